@@ -29,6 +29,10 @@ export class ClosedElection {
      */
     readonly isRestored: boolean;
     /**
+     * The strikes from the roll, in order.
+     */
+    readonly strikes: Strike[];
+    /**
      * The number of tested seals.
      */
     readonly tests: number;
@@ -68,6 +72,27 @@ export class Steps {
     readonly entries: string[];
 }
 
+/**
+ * Voters who were struck from the roll together.
+ */
+export class Strike {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * How many ballots that took out of the count.
+     */
+    readonly ballots: number;
+    /**
+     * The public reason.
+     */
+    readonly reason: string;
+    /**
+     * How many they are.
+     */
+    readonly voters: number;
+}
+
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 
 export interface InitOutput {
@@ -76,13 +101,18 @@ export interface InitOutput {
     readonly __wbg_get_closedelection_ballots: (a: number) => number;
     readonly __wbg_get_closedelection_ballotsHash: (a: number) => [number, number];
     readonly __wbg_get_closedelection_isRestored: (a: number) => number;
+    readonly __wbg_get_closedelection_strikes: (a: number) => [number, number];
     readonly __wbg_get_closedelection_tests: (a: number) => number;
     readonly __wbg_get_refusal_code: (a: number) => [number, number];
     readonly __wbg_get_refusal_detail: (a: number) => [number, number];
     readonly __wbg_get_steps_decrypts: (a: number) => number;
     readonly __wbg_get_steps_entries: (a: number) => [number, number];
+    readonly __wbg_get_strike_ballots: (a: number) => number;
+    readonly __wbg_get_strike_reason: (a: number) => [number, number];
+    readonly __wbg_get_strike_voters: (a: number) => number;
     readonly __wbg_refusal_free: (a: number, b: number) => void;
     readonly __wbg_steps_free: (a: number, b: number) => void;
+    readonly __wbg_strike_free: (a: number, b: number) => void;
     readonly closedelection_steps: (a: number, b: number, c: number, d: number, e: number, f: any) => [number, number, number];
     readonly closedelection_verify: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: any) => [number, number, number];
     readonly __wbindgen_externrefs: WebAssembly.Table;

@@ -107,6 +107,16 @@ export class ClosedElection {
         return ret !== 0;
     }
     /**
+     * The strikes from the roll, in order.
+     * @returns {Strike[]}
+     */
+    get strikes() {
+        const ret = wasm.__wbg_get_closedelection_strikes(this.__wbg_ptr);
+        var v1 = getArrayJsValueFromWasm0(ret[0], ret[1]);
+        wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
+        return v1;
+    }
+    /**
      * The number of tested seals.
      * @returns {number}
      */
@@ -212,6 +222,61 @@ export class Steps {
     }
 }
 if (Symbol.dispose) Steps.prototype[Symbol.dispose] = Steps.prototype.free;
+
+/**
+ * Voters who were struck from the roll together.
+ */
+export class Strike {
+    static __wrap(ptr) {
+        const obj = Object.create(Strike.prototype);
+        obj.__wbg_ptr = ptr;
+        StrikeFinalization.register(obj, obj.__wbg_ptr, obj);
+        return obj;
+    }
+    __destroy_into_raw() {
+        const ptr = this.__wbg_ptr;
+        this.__wbg_ptr = 0;
+        StrikeFinalization.unregister(this);
+        return ptr;
+    }
+    free() {
+        const ptr = this.__destroy_into_raw();
+        wasm.__wbg_strike_free(ptr, 0);
+    }
+    /**
+     * How many ballots that took out of the count.
+     * @returns {number}
+     */
+    get ballots() {
+        const ret = wasm.__wbg_get_strike_ballots(this.__wbg_ptr);
+        return ret >>> 0;
+    }
+    /**
+     * The public reason.
+     * @returns {string}
+     */
+    get reason() {
+        let deferred1_0;
+        let deferred1_1;
+        try {
+            const ret = wasm.__wbg_get_strike_reason(this.__wbg_ptr);
+            deferred1_0 = ret[0];
+            deferred1_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
+        }
+    }
+    /**
+     * How many they are.
+     * @returns {number}
+     */
+    get voters() {
+        const ret = wasm.__wbg_get_strike_voters(this.__wbg_ptr);
+        return ret >>> 0;
+    }
+}
+if (Symbol.dispose) Strike.prototype[Symbol.dispose] = Strike.prototype.free;
 function __wbg_get_imports() {
     const import0 = {
         __proto__: null,
@@ -223,6 +288,10 @@ function __wbg_get_imports() {
         },
         __wbg_refusal_new: function(arg0) {
             const ret = Refusal.__wrap(arg0);
+            return ret;
+        },
+        __wbg_strike_new: function(arg0) {
+            const ret = Strike.__wrap(arg0);
             return ret;
         },
         __wbindgen_generic_0000000000000001: function(arg0, arg1) {
@@ -254,6 +323,9 @@ const RefusalFinalization = (typeof FinalizationRegistry === 'undefined')
 const StepsFinalization = (typeof FinalizationRegistry === 'undefined')
     ? { register: () => {}, unregister: () => {} }
     : new FinalizationRegistry(ptr => wasm.__wbg_steps_free(ptr, 1));
+const StrikeFinalization = (typeof FinalizationRegistry === 'undefined')
+    ? { register: () => {}, unregister: () => {} }
+    : new FinalizationRegistry(ptr => wasm.__wbg_strike_free(ptr, 1));
 
 function getArrayJsValueFromWasm0(ptr, len) {
     ptr = ptr >>> 0;
