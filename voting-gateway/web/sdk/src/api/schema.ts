@@ -911,8 +911,8 @@ export interface paths {
         };
         /**
          * List an election's audiences
-         * @description For those who run the election. Shows the groups and the exceptions of each question that not everyone may answer, and warns
-         *     of small audiences. Until the election is published, the sizes follow the roll and the member list. For a vote, they
+         * @description For those who run the election. Shows the groups and the exceptions of each question that not everyone may answer, and
+         *     of each group that a condition names. It warns of small ones. Until the election is published, the sizes follow the roll and the member list. For a vote, they
          *     are those on its meeting's roll.
          */
         get: operations["listAudiences"];
@@ -1067,6 +1067,8 @@ export interface paths {
          *     quorum is available to certify the count, the gateway finishes later by itself. The same goes for an election with a
          *     partner, also if that is away. It is cancelled if it has fewer ballots than its minimum.
          *
+         *     The count stops while the election `awaits` its final roll or the decision of a tie, and goes on when that comes.
+         *
          *     A result that reveals how people voted is held until `POST /elections/{id}/publish-result`. Deprecated: a second `close`
          *     publishes it too, unless it has `hold_revealing=true` or the first one's `Idempotency-Key`. Never retry without one of them.
          */
@@ -1209,6 +1211,28 @@ export interface paths {
         get: operations["listEvents"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/final-roll": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Declare the roll final
+         * @description For those who run a closed election that announced `striking`, once every request to strike voters is answered. Nobody can be
+         *     struck afterwards. The count then goes on as closing would have let it, and a result that reveals how people voted is held.
+         *     Repeat the call to resume after an interruption.
+         */
+        post: operations["declareRollFinal"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1381,7 +1405,7 @@ export interface paths {
         /**
          * List voting links
          * @description For those who run the election. Paged. Keep the links secret: anyone with a link can vote in that voter's place. Voters
-         *     whose keys were generated offline have no link.
+         *     whose keys were generated offline have no link, nor do those who have been struck from the roll.
          */
         get: operations["listLinks"];
         put?: never;
@@ -2573,6 +2597,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Read an election's rules
+         * @description For whoever may see the election. Puts each question's own rules into sentences. Those who may see the certified figures also
+         *     learn how the rules decided the result.
+         */
+        get: operations["getElectionRules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/run-off": {
         parameters: {
             query?: never;
@@ -2584,7 +2629,8 @@ export interface paths {
          * List the run-offs on offer
          * @description For those who run the election. Once the result is published, a contest is listed if seats stayed unfilled for lack of a
          *     majority, or because a tie failed. Motions, withheld contests, those that missed their quorum and those that a casting vote has
-         *     decided have no run-off.
+         *     decided have no run-off. Under a contest's own rules, a missed condition on votes counts like a missed majority. Those whom a
+         *     maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off.
          */
         get: operations["listRunOffs"];
         put?: never;
@@ -2625,6 +2671,99 @@ export interface paths {
          */
         put: operations["setSecrecy"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/strikes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List requests to strike voters
+         * @description For those who run the election. Includes answered requests.
+         */
+        get: operations["listStrikeRequests"];
+        put?: never;
+        /**
+         * Request to strike voters from the roll
+         * @description For those who run an election that announced `striking`, from the opening until the roll is declared final. A second person
+         *     who runs it must approve. The voters' ballots are then taken out of the count without being decrypted, and each voter is
+         *     mailed. Their number, their pseudonyms, the time and the reason become public. Voters who are struck already are left out.
+         *     Repeating a request that is still unanswered returns that one.
+         */
+        post: operations["askToStrike"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/strikes/{number}/agree": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Approve a request to strike voters
+         * @description For those who run the election, except the request's author. It cannot be undone: look at the request's `too_few` first.
+         *     Repeat the call to resume after an interruption.
+         */
+        post: operations["agreeToStrike"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/strikes/{number}/decline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Decline a request to strike voters
+         * @description For those who run the election. The author can use this to retract the request.
+         */
+        post: operations["declineToStrike"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/tie": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the tie for which the count waits
+         * @description For those who run the election, or the meeting of a vote. There is one only if the question's rules leave ties to a person.
+         */
+        get: operations["getTie"];
+        put?: never;
+        /**
+         * Decide a tie
+         * @description For those who run the election, or the meeting of a vote. The decision goes on the ledger, and cannot be changed. The count
+         *     then goes on as closing would have let it, and may stop at another tie. Repeat the call to resume after an interruption.
+         */
+        post: operations["decideTie"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5157,6 +5296,73 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the saved rules
+         * @description For organisers and administrators. The whole organisation shares them.
+         */
+        get: operations["listSavedRules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/rules/reading": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read rules back
+         * @description For organisers and administrators. Stores nothing. Converts rules between a file and an object, and puts them into sentences.
+         *     If they do not fit the `contest`, or contradict each other, the response says so in `problem`. A file or table that cannot be
+         *     read at all is refused with `invalid_rules`. What depends on the roll or on the rest of the election is checked only there.
+         */
+        post: operations["readRules"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/rules/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Save rules
+         * @description For organisers and administrators. Replaces any rules of this name. An election has its own copy, so none changes. The
+         *     organisation can keep 50 sets of rules, of 16 KiB each.
+         */
+        put: operations["saveRules"];
+        post?: never;
+        /**
+         * Delete saved rules
+         * @description For organisers and administrators. It is no error if none have this name.
+         */
+        delete: operations["deleteSavedRules"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/today": {
         parameters: {
             query?: never;
@@ -5565,7 +5771,7 @@ export interface components {
          * @description The outcome of a question, without its figures.
          */
         AnnouncedVerdict: {
-            /** @description Present if the paper decided a ranked count, and online ballots that stay sealed might have changed it. */
+            /** @description Present if the paper decided, and online ballots that stay sealed might have changed it. */
             inconclusive?: boolean;
             /** @description What was decided. */
             outcome: components["schemas"]["AnnouncedOutcome"];
@@ -5604,11 +5810,18 @@ export interface components {
         };
         /**
          * AudienceList
-         * @description The questions that not everyone may answer.
+         * @description The questions that not everyone may answer, and the groups that their conditions name.
          */
         AudienceList: {
-            /** @description One item for each such contest. */
+            /**
+             * @description The voters on the roll of a secret election who are so few that the sums of these groups may show their votes: in a group, in
+             *     several, or in none. Omitted if there are none, and once voting has closed.
+             */
+            at_risk?: components["schemas"]["GroupDisclosure"][];
+            /** @description One item for each contest that not everyone may answer. */
             contests: components["schemas"]["ContestAudience"][];
+            /** @description One item for each of a contest's `groups`. Omitted if there are none. */
+            groups?: components["schemas"]["ContestAudience"][];
         };
         /**
          * AudienceModel
@@ -5754,6 +5967,11 @@ export interface components {
             write_p99_us?: number;
         };
         /**
+         * @description The decision that a closed election needs before its count can go on.
+         * @enum {string}
+         */
+        AwaitedDecision: "final-roll" | "tie";
+        /**
          * @description What a closed election with paper needs before it can be counted.
          * @enum {string}
          */
@@ -5776,6 +5994,8 @@ export interface components {
             position: string;
             /** @description Present if the ballot does not count, because its voter also voted on paper and paper wins. That is settled after the close. */
             replaced_by_paper?: boolean;
+            /** @description Present if the ballot does not count, because its voter has been struck from the roll. */
+            struck?: boolean;
         };
         /**
          * BallotFileFigures
@@ -5829,6 +6049,8 @@ export interface components {
             replaced_by_paper?: boolean;
             /** @description unknown, pending, final or refused. */
             status: string;
+            /** @description Present if the ballot does not count, because its voter has been struck from the roll. */
+            struck?: boolean;
         };
         /**
          * BlockModel
@@ -6014,7 +6236,7 @@ export interface components {
          * @description How a voter's link can get to them. The first that applies is given.
          * @enum {string}
          */
-        CardLink: "own-key" | "over" | "frozen" | "not-announced" | "no-mail-server" | "no-address" | "mailable";
+        CardLink: "own-key" | "over" | "frozen" | "not-announced" | "no-mail-server" | "no-address" | "mailable" | "struck";
         /**
          * CardMissing
          * @description How somebody who is not on a roll can be added to it.
@@ -6447,12 +6669,17 @@ export interface components {
             allow_blank: boolean;
             /** @description The documents. Check a file's hash before showing it. */
             attachments?: components["schemas"]["AttachmentModel"][];
-            /** @description Who may answer. Omitted if everyone may. The election's terms list the audiences in the order in which they first appear. */
+            /**
+             * @description Who may answer. Omitted if everyone may. The election's terms list the audiences in the order in which they first appear:
+             *     each contest's `audience`, and then its `groups`.
+             */
             audience?: components["schemas"]["AudienceModel"];
             /** @description Present if every voter has one vote here, whatever their weight. */
             by_head?: boolean;
             /** @description Whether earlier stages of the count break a tie. Omitted if it is the default. */
             earlier_stages?: components["schemas"]["EarlierStagesRule"];
+            /** @description The groups that its conditions name in `among`, in the order in which they first do. */
+            groups?: components["schemas"]["AudienceModel"][];
             /**
              * Format: uint16
              * @description Maximum number of options on a ballot.
@@ -6491,6 +6718,11 @@ export interface components {
             /** @description The majority that a winner needs. Present only if `thresholds.majority` cannot express it. */
             required_majority?: components["schemas"]["MajorityModel"];
             /**
+             * @description Its own rules, exactly as the ledger has them. If they name a `method`, that counts in place of the one above. Omitted if it
+             *     has none.
+             */
+            rules?: components["schemas"]["RulesDocument"];
+            /**
              * Format: uint16
              * @description Number of seats to fill.
              */
@@ -6527,6 +6759,8 @@ export interface components {
             blank: number;
             /** @description Present if every voter had one vote here, whatever their weight. */
             by_head?: boolean;
+            /** @description The method that counted, if the contest's own rules name one. */
+            counted_by?: components["schemas"]["CountedBy"];
             /** @description Indexes of the options between which a lot decided. */
             decided_by_lot: number[];
             /**
@@ -6534,7 +6768,7 @@ export interface components {
              *     the `verdict` in the result's `accounts` says `carried` or `rejected`.
              */
             decision?: components["schemas"]["Decision"];
-            /** @description The count method. */
+            /** @description The count method, unless there is a `counted_by`. Then it only says how a ballot was filled in. */
             method: components["schemas"]["Method"];
             /** @description Present if this is a motion. It is carried exactly if the option with index 0 is elected. */
             motion?: boolean;
@@ -6565,7 +6799,7 @@ export interface components {
              * @description The number of votes that equals 100 % under the majority rule. Omitted if shares do not apply, as with rankings.
              */
             share_of?: number;
-            /** @description Every tie. */
+            /** @description Every tie. One between lists whose people are the options is only in the `findings` of its account. */
             ties: components["schemas"]["TieModel"][];
             /** @description The question. */
             title: string;
@@ -6583,6 +6817,21 @@ export interface components {
             weight: number;
             /** @description Present if so few answered that their ballots were not decrypted. Nobody is then elected. */
             withheld?: boolean;
+        };
+        /**
+         * ContestRules
+         * @description One question's own rules, and what they did to its result.
+         */
+        ContestRules: {
+            /**
+             * Format: uint16
+             * @description Index of the contest, from 0.
+             */
+            contest: number;
+            /** @description How they decided the result. Empty unless the caller may see the certified figures. */
+            explanations: string[];
+            /** @description The rules. */
+            rules: string[];
         };
         /**
          * CopiedMeeting
@@ -6715,6 +6964,16 @@ export interface components {
             vote?: string;
         };
         /**
+         * CountedBy
+         * @description The method that a question's own rules count by, in place of its `method`.
+         */
+        CountedBy: {
+            /** @description Its name in a rules file, such as `ers97`. */
+            name: string;
+            /** @description Its heading, in English. */
+            title: string;
+        };
+        /**
          * CountedRanking
          * @description Paper ballots that give the same ranking.
          */
@@ -6796,6 +7055,35 @@ export interface components {
          * @enum {string}
          */
         DecidedBy: "hands" | "unopposed" | "casting-vote";
+        /**
+         * DecidedByRules
+         * @description The fields of a new question that a rules file decides. Those that it leaves open are omitted.
+         */
+        DecidedByRules: {
+            /** @description Present if every voter has one vote, whatever their weight. */
+            by_head?: boolean;
+            /**
+             * Format: uint16
+             * @description Maximum number of options on a ballot.
+             */
+            max?: number;
+            /**
+             * Format: uint16
+             * @description The highest score.
+             */
+            max_score?: number;
+            /** @description The question's method. If the rules count by another, this only says how a ballot is filled in. */
+            method?: components["schemas"]["Method"];
+            /** @description Present if the question is a motion. */
+            motion?: boolean;
+            /**
+             * Format: uint16
+             * @description Number of seats to fill.
+             */
+            seats?: number;
+            /** @description The rule for options that a ballot does not rank. */
+            unranked?: components["schemas"]["UnrankedRule"];
+        };
         /**
          * @description The figure that decides between a contest's options.
          * @enum {string}
@@ -6978,6 +7266,8 @@ export interface components {
             few?: number;
             /** @description Indexes of the contests with too few ballots, if others have enough. `few` is then the smallest of their numbers. */
             few_in?: number[];
+            /** @description The groups whose separate sums reveal votes, where a contest's rules ask for such sums. */
+            groups?: components["schemas"]["GroupDisclosure"][];
             /** @description Indexes of the contests in which the sums and the ballots' weights show how at least one voter chose, from 0. */
             weights?: number[];
             /** @description Indexes of the contests for which the gateway could not rule that out. */
@@ -7013,6 +7303,8 @@ export interface components {
              * @description Ballots that the holder of their proxy has cast.
              */
             proxy_ballots: number;
+            /** @description Present if they have been struck from the roll, so that no ballot of theirs counts. */
+            struck?: boolean;
         };
         /**
          * DoorRequest
@@ -7047,6 +7339,11 @@ export interface components {
          * @description An election with all its details.
          */
         Election: {
+            /**
+             * @description Present while the count of a closed election waits for a person's decision. If the result is held, only those who run the
+             *     election are told of a tie.
+             */
+            awaits?: components["schemas"]["AwaitedDecision"];
             /** @description Present while a closed election cannot be decrypted or counted because of its paper ballots. */
             awaits_paper?: components["schemas"]["AwaitedPaper"];
             /** @description The digest that sealed ballots are bound to, once the key is fixed. Otherwise equal to `context`. */
@@ -7124,7 +7421,10 @@ export interface components {
             managed: boolean;
             /** @description The meeting's id, if this is a meeting or one of its votes. */
             meeting?: string;
-            /** @description The names of a meeting's audiences, in the order of its terms. A vote has them too if one of its questions has an audience. */
+            /**
+             * @description The names of a meeting's audiences, in the order of its terms. A vote has them too if one of its questions has an `audience` or
+             *     `groups`.
+             */
             meeting_audiences?: string[];
             /** @description The caller's certified key. */
             my_key?: string;
@@ -7176,12 +7476,12 @@ export interface components {
             roll_extensions: components["schemas"]["RollExtensionModel"][];
             /**
              * Format: uint64
-             * @description Number of voters on the roll.
+             * @description Number of voters on the roll, without any who have been struck from it.
              */
             roll_size: number;
             /**
              * Format: uint64
-             * @description Total weight of the roll. Omitted if the ledger does not record it.
+             * @description Total weight of those voters. Omitted if the ledger does not record it.
              */
             roll_weight?: number;
             /** @description Trustees, ceremony and key of a sealed election. */
@@ -7195,6 +7495,10 @@ export interface components {
              * @description When voting opens, if `timing` is fixed. Otherwise it binds nobody, and is 1970-01-01 if none was given.
              */
             start_date: string;
+            /** @description Present if the election has announced that ineligible voters may be struck from the roll before the count. */
+            striking?: boolean;
+            /** @description Present if the election announced that voters may be struck from its roll: how many have been, and why. */
+            struck?: components["schemas"]["StruckModel"];
             /** @description fixed or officer. */
             timing: string;
             /** @description Title. */
@@ -7357,6 +7661,14 @@ export interface components {
             weight_decimals_unknown?: boolean;
             /** @description Options withdrawn after the election was published. Votes for them count for nobody. */
             withdrawals: components["schemas"]["WithdrawalModel"][];
+        };
+        /**
+         * ElectionRules
+         * @description The own rules of an election's questions, in sentences.
+         */
+        ElectionRules: {
+            /** @description One item for each question that has rules of its own. */
+            contests: components["schemas"]["ContestRules"][];
         };
         /**
          * ElectionVisibility
@@ -7648,7 +7960,11 @@ export interface components {
              * @description The valid ballots, without blank ones.
              */
             valid: number;
-            /** @description The votes or points of each option, in the order of the options. Not for a ranked question. */
+            /**
+             * @description The votes or points of each option, in the order of the options. Not for a ranked question. With yes and no, they are the
+             *     yes votes, followed by the no votes. With strike-outs, they are the ballots that keep each candidate, followed by the ballots
+             *     of each list.
+             */
             votes?: number[];
         };
         /**
@@ -7656,6 +7972,10 @@ export interface components {
          * @enum {string}
          */
         FileKind: "photo" | "pdf" | "statement";
+        /** @description What a count found under a question's own rules: the conditions with their figures, who has which seat, and why others have none. docs/reference/rules.md lists its keys. */
+        FindingsDocument: {
+            [key: string]: unknown;
+        };
         /**
          * FirstAdministrator
          * @description The first administrator's account, which has no password yet.
@@ -7760,6 +8080,34 @@ export interface components {
             name: string;
         };
         /**
+         * GroupDisclosure
+         * @description Voters whose secrecy is at risk because a question's rules add up groups separately. They are one of those groups, or what is left
+         *     if the sums are subtracted from each other.
+         */
+        GroupDisclosure: {
+            /** @description What puts them at risk. */
+            cause: components["schemas"]["GroupRisk"];
+            /**
+             * Format: uint16
+             * @description The contest's index, from 0.
+             */
+            contest: number;
+            /** @description The names of the groups that none of them is in, if `within` does not single them out. */
+            outside: string[];
+            /**
+             * Format: uint64
+             * @description The number of people. Present with `few` and `difference`. A holder of proxies is one person.
+             */
+            people?: number;
+            /** @description The names of the groups that all of them are in. */
+            within: string[];
+        };
+        /**
+         * @description Why the sums of some voters may show how they voted.
+         * @enum {string}
+         */
+        GroupRisk: "few" | "alike" | "weights" | "difference";
+        /**
          * GroupSize
          * @description One group of a column.
          */
@@ -7812,7 +8160,7 @@ export interface components {
          * @description The cause of an alarm.
          * @enum {string}
          */
-        GuardAlarmKind: "restored" | "rolled-back" | "second-history" | "changed-weight" | "unknown-voter" | "other-terms" | "closed-early" | "too-few-voters" | "count-dropped" | "invalid-history" | "vanished" | "partner-restored" | "key-missing" | "other";
+        GuardAlarmKind: "restored" | "rolled-back" | "second-history" | "changed-weight" | "unknown-voter" | "other-terms" | "closed-early" | "most-struck" | "too-few-voters" | "count-dropped" | "invalid-history" | "vanished" | "partner-restored" | "key-missing" | "other";
         /**
          * GuardCode
          * @description The code from a link that a partner has mailed to a member or to the scrutineer.
@@ -7878,6 +8226,11 @@ export interface components {
              * @description The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
              */
             objections?: number;
+            /**
+             * Format: uint64
+             * @description The number of voters whom home has struck from the roll. Omitted if there are none.
+             */
+            struck?: number;
             /** @description What it needs before it decrypts. */
             waits_for?: components["schemas"]["GuardWait"];
         };
@@ -7967,13 +8320,15 @@ export interface components {
             roll_pinned_at?: string;
             /**
              * Format: uint64
-             * @description The number of voters on the roll.
+             * @description The number of voters on the roll, without any who have been struck from it.
              */
             roll_size: number;
             /** @description Alarms and objections. */
             standing: components["schemas"]["GuardStanding"];
             /** @description This server's newest signed statement about it. */
             statement?: string;
+            /** @description Present if the election announced that voters may be struck from its roll: how many have been, and why. */
+            struck?: components["schemas"]["StruckModel"];
             /** @description Present if this server tells the members what is recorded in their name. */
             telling?: components["schemas"]["GuardedTelling"];
             /** @description Its title. */
@@ -9735,6 +10090,11 @@ export interface components {
             held?: boolean;
             /** @description Id. The routes for an election's details, ballots, paper and result accept it too. */
             id: string;
+            /**
+             * @description Present during the session, until the vote closes, if too few attend for a quorum in the vote's own rules. It can be called
+             *     all the same, but then decides nothing.
+             */
+            missed_quorum?: components["schemas"]["MissedQuorum"];
             /** @description draft (on the agenda), open, closed, tallied, published or cancelled. */
             phase: components["schemas"]["Phase"];
             /** @description Whether it was on the agenda before the meeting opened. Otherwise it is from the floor. */
@@ -9991,6 +10351,8 @@ export interface components {
             scrutineer: string;
             /** @description That person's address. Only a member who objects gets it. */
             scrutineer_email?: string;
+            /** @description Present if they have been struck from the roll, so that no ballot of theirs counts. */
+            struck?: boolean;
             /** @description The title of the election or meeting. */
             title: string;
             /** @description The votes of a meeting that have a ballot in their name. */
@@ -10190,6 +10552,31 @@ export interface components {
              * @default
              */
             version: string;
+        };
+        /**
+         * MissedQuorum
+         * @description A quorum of a vote that those who attend do not reach, even if all of them vote.
+         */
+        MissedQuorum: {
+            /**
+             * Format: uint64
+             * @description Those who are present or represented, or have voted ahead.
+             */
+            attending: number;
+            /** @description Whether the two figures are weights, in the roll's units. Otherwise they are numbers of members. */
+            by_weight: boolean;
+            /**
+             * Format: uint16
+             * @description The contest's index, from 0.
+             */
+            contest: number;
+            /** @description The name of the group in which it must hold. Omitted if it is about all members. */
+            group?: string;
+            /**
+             * Format: uint64
+             * @description The least that it takes.
+             */
+            needed: number;
         };
         /**
          * MixModel
@@ -10409,6 +10796,11 @@ export interface components {
              *     not `scottish-stv`. Only for `instant-runoff`, `scottish-stv` and `wigm-stv`.
              */
             earlier_stages?: components["schemas"]["EarlierStagesRule"];
+            /**
+             * @description Who is in each group that a condition of `rules` names in `among`. A group needs no entry, or only its name, if the meeting,
+             *     an earlier contest or the draft that is replaced has it.
+             */
+            groups?: components["schemas"]["NewAudience"][];
             /** @description The majority that a winner needs. Default: `most-votes`. Only for plurality, approval and score. */
             majority?: components["schemas"]["MajorityRule"];
             /**
@@ -10421,7 +10813,7 @@ export interface components {
              * @description The highest score, up to 100. Default: 5. Only for the method `score`.
              */
             max_score?: number;
-            /** @description The count method. Only a motion may omit it. */
+            /** @description The count method. Only a motion may omit it, or a contest whose `rules` decide it. */
             method?: components["schemas"]["Method"];
             /**
              * Format: uint16
@@ -10448,7 +10840,8 @@ export interface components {
             quorum_of?: components["schemas"]["QuorumBase"];
             /**
              * Format: uint8
-             * @description Minimum turnout, as a percentage of the roll. Default: 0. Only for plurality, approval and score.
+             * @description Minimum turnout, as a percentage of the roll. Default: 0. For a ranking, for lists and in a meeting, it becomes a condition
+             *     in `rules`.
              */
             quorum_percent?: number;
             /**
@@ -10459,8 +10852,13 @@ export interface components {
             /** @description Any majority, in place of `majority`. Only for plurality, approval and score. */
             required_majority?: components["schemas"]["MajorityModel"];
             /**
+             * @description Its own rules. Their `method` decides the one above, and their `seats`, `marks`, `points`, `unranked`, `by_head` and `motion`
+             *     fill in what this request leaves out. To take the rules away from a draft, send `{}`: leaving them out is refused.
+             */
+            rules?: components["schemas"]["RulesDocument"];
+            /**
              * Format: uint16
-             * @description Number of seats to fill. Default: 1.
+             * @description Number of seats to fill. Default: 1. If there are more seats than candidates, the rest stay vacant.
              */
             seats?: number;
             /** @description The full wording, up to 20,000 bytes. */
@@ -10617,6 +11015,11 @@ export interface components {
              * @description When voting opens, RFC 3339. Only fixed timing needs it.
              */
             start_date?: string;
+            /**
+             * @description Whether ineligible voters may be struck from the roll before the count, which then waits until the roll is declared final.
+             *     It cannot be combined with proxies. Default: false. A draft that is replaced without this field keeps its setting.
+             */
+            striking?: boolean;
             /** @description Whether the times are binding. Default: `fixed` if a time is given, and otherwise `officer`, who opens and closes by hand. */
             timing?: components["schemas"]["TimingRule"];
             /** @description Title. */
@@ -10928,6 +11331,16 @@ export interface components {
             return_to?: string;
         };
         /**
+         * NewStrike
+         * @description The voters to strike from the roll.
+         */
+        NewStrike: {
+            /** @description Why they may not vote. It is public, so it must not identify them. */
+            reason: string;
+            /** @description Their labels on the roll, at most 800. */
+            voters: string[];
+        };
+        /**
          * NewTerms
          * @description How the trustees of a draft get their key. With neither field, they hold the long ceremony.
          */
@@ -10936,6 +11349,24 @@ export interface components {
             key_of?: string;
             /** @description Hold a ceremony of two steps instead of five. */
             short_ceremony?: boolean;
+        };
+        /**
+         * NewTieDecision
+         * @description A person's decision of a tie.
+         */
+        NewTieDecision: {
+            /** @description The indexes of all who are tied, as the caller saw them. With these, a repeated request cannot decide a later tie. */
+            among?: number[];
+            /** @description Who decided and how, such as "The chair, by casting vote". It is published with the result. */
+            by: string;
+            /**
+             * Format: uint16
+             * @description Index of the contest, from 0.
+             * @default 0
+             */
+            contest: number;
+            /** @description The indexes of those who are picked, in order: as many as the tie has `places`. */
+            picked: number[];
         };
         /**
          * NewToken
@@ -11588,6 +12019,28 @@ export interface components {
             vote: string;
         };
         /**
+         * OpenTieModel
+         * @description A tie that a person must decide.
+         */
+        OpenTieModel: {
+            /** @description Those who are tied. */
+            among: components["schemas"]["TiedOption"][];
+            /**
+             * Format: uint16
+             * @description Index of the contest, from 0.
+             */
+            contest: number;
+            /**
+             * Format: uint16
+             * @description How many to pick.
+             */
+            places: number;
+            /** @description What they are picked for. */
+            purpose: components["schemas"]["PickedFor"];
+            /** @description The contest's title. */
+            title: string;
+        };
+        /**
          * OpenVote
          * @description A request to open a vote that is on the agenda, or to call one that is open ahead.
          */
@@ -11600,8 +12053,15 @@ export interface components {
          * @description One option and its figures.
          */
         OptionAccount: {
+            /**
+             * Format: uint64
+             * @description Its no votes, if the ballot has yes and no. `votes` are then its yes votes.
+             */
+            against?: number;
             /** @description The figure that decides, as people read it: the roll's decimals are applied, as in `432.75`. */
             deciding: string;
+            /** @description The name of its list, if the options are people on lists. */
+            list?: string;
             /** @description What became of it. Omitted if there is nothing to say. */
             mark?: components["schemas"]["OptionMark"];
             /** @description Its name. */
@@ -11611,13 +12071,25 @@ export interface components {
              * @description Its index in the contest, from 0.
              */
             option: number;
+            /** @description Present if one of the contest's own rules kept it from a seat, or out of the count. */
+            passed_over?: boolean;
+            /** @description The name of the seat that it won, if seats have names. */
+            seat?: string;
             /**
              * Format: uint16
              * @description The seats that it won. The options of a motion have none.
              */
             seats: number;
-            /** @description `votes` as a percentage of `share_of`, with one decimal. Omitted if shares do not apply. */
+            /**
+             * @description `votes` as a percentage of `share_of`, with one decimal. If the highest share of yes wins, it is that share: of `votes` and
+             *     `against` together. Omitted if shares do not apply.
+             */
             share?: string;
+            /**
+             * Format: uint16
+             * @description Its number among the substitutes, from 1. With lists, each has its own. Omitted if it is none.
+             */
+            substitute?: number;
             /**
              * Format: uint64
              * @description The direct sum from the ballots: votes, scores or first preferences.
@@ -12336,6 +12808,11 @@ export interface components {
             position: string;
         };
         /**
+         * @description What the decision of a tie picks somebody for.
+         * @enum {string}
+         */
+        PickedFor: "election" | "exclusion" | "surplus" | "order";
+        /**
          * PingFrame
          * @description Asks for a pong.
          */
@@ -12350,7 +12827,7 @@ export interface components {
          * @description What a contest decided, in one word.
          * @enum {string}
          */
-        PlainVerdict: "pending" | "carried" | "rejected" | "elected" | "answered" | "vacant" | "no-quorum" | "no-majority" | "tied" | "no-votes" | "withheld";
+        PlainVerdict: "pending" | "carried" | "rejected" | "elected" | "answered" | "vacant" | "no-quorum" | "no-majority" | "tied" | "no-votes" | "withheld" | "nobody-qualified";
         /**
          * PongFrame
          * @description The answer to `ping`.
@@ -12459,7 +12936,7 @@ export interface components {
             detail: string;
             /** @description The errors in individual lines of an uploaded list. */
             errors?: components["schemas"]["LineError"][];
-            /** @description The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member` and `invalid_organisation`. */
+            /** @description The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member`, `invalid_organisation` and `invalid_rules`. */
             field?: string;
             /**
              * Format: uint64
@@ -12621,7 +13098,8 @@ export interface components {
             of: components["schemas"]["QuorumBase"];
             /**
              * Format: uint8
-             * @description Its percentage of the roll. It is 0 if an earlier release certified a missed quorum by mistake.
+             * @description Its percentage of the roll. It is 0 if the contest's own rules state it in another way, such as a third, or if an earlier
+             *     release certified a missed quorum by mistake.
              */
             percent: number;
             /** @description Whether it was reached. */
@@ -12707,6 +13185,8 @@ export interface components {
             recorded_at: string;
             /** @description Present if the ballot does not count, because its voter also voted on paper and paper wins. That is settled after the close. */
             replaced_by_paper?: boolean;
+            /** @description Present if the ballot does not count, because its voter has been struck from the roll. */
+            struck?: boolean;
         };
         /**
          * RecoveryCodes
@@ -12917,6 +13397,8 @@ export interface components {
              * @description Index of the contest, from 0.
              */
             contest: number;
+            /** @description The method that counts, if the contest's own rules name one. */
+            counted_by?: components["schemas"]["CountedBy"];
             /**
              * Format: uint8
              * @description Decimal places of this contest's votes: with 2, a number of 43275 means 432.75 votes.
@@ -12924,8 +13406,12 @@ export interface components {
             decimals: number;
             /** @description Those who could answer. */
             entitled: components["schemas"]["RollModel"];
+            /** @description The findings in English sentences. `GET /elections/{id}/rules` has them in other languages. Omitted if there are none. */
+            explanations?: string[];
             /** @description What the options' `deciding` figures are. */
             figure: components["schemas"]["DecidingFigure"];
+            /** @description What the count found under them. Omitted until the result is final, and if it is withheld. */
+            findings?: components["schemas"]["FindingsDocument"];
             /**
              * Format: uint64
              * @description Weight of the invalid ballots.
@@ -12935,13 +13421,16 @@ export interface components {
             kind: components["schemas"]["QuestionKind"];
             /** @description The majority that a winner needs. Omitted if the most votes win. */
             majority?: components["schemas"]["MajorityAccount"];
-            /** @description The count method. */
+            /** @description The count method, unless there is a `counted_by`. Then it only says how a ballot was filled in. */
             method: components["schemas"]["Method"];
             /** @description The options, best first. A motion has for, then against. Empty if no ballot was opened. */
             options: components["schemas"]["OptionAccount"][];
             /** @description The part of the figures that rests on the tellers' word. Omitted if there is none. */
             paper?: components["schemas"]["PaperShare"];
-            /** @description The turnout that the contest needs. Omitted if it needs none, and until the result is final. */
+            /**
+             * @description The turnout that the contest needs. Omitted if it needs none, and until the result is final. Other conditions are only in
+             *     `findings`, and if one of those is missed, this is omitted too.
+             */
             quorum?: components["schemas"]["QuorumAccount"];
             /**
              * Format: uint64
@@ -12952,6 +13441,8 @@ export interface components {
             restores: components["schemas"]["RestoreModel"][];
             /** @description Those against whom the majority and the quorum are measured. They are the entitled, unless the majority `includes_absent`. */
             roll: components["schemas"]["RollModel"];
+            /** @description The contest's own rules. Omitted if it has none. */
+            rules?: components["schemas"]["RulesDocument"];
             /**
              * Format: uint16
              * @description Number of seats to fill.
@@ -12962,7 +13453,16 @@ export interface components {
              * @description The number of votes that equals 100 %: the base of the `majority`, or else the valid votes. Omitted if shares do not apply.
              */
             share_of?: number;
-            /** @description The ties on which a seat may have depended, in the order of the count. */
+            /**
+             * Format: uint64
+             * @description The number of voters who could have answered, but were struck from the roll. No other figure includes them. Omitted if there
+             *     are none.
+             */
+            struck?: number;
+            /**
+             * @description The ties on which a seat may have depended, in the order of the count. One between lists whose people are the options is only
+             *     in `findings`.
+             */
             ties: components["schemas"]["TieAccount"][];
             /** @description The question. */
             title: string;
@@ -13149,6 +13649,40 @@ export interface components {
             replace?: boolean;
         };
         /**
+         * RollVoter
+         * @description A voter in the list of a roll.
+         */
+        RollVoter: {
+            /** @description Whether a key is certified. */
+            certified: boolean;
+            /**
+             * Format: uint8
+             * @description Decimal places of the weight: with 1, a weight of 125 means 12.5 votes. Omitted if weights are whole votes.
+             */
+            decimals?: number;
+            /** @description E-mail address, if it differs from the label. Empty if the voter has none. */
+            email?: string;
+            /** @description Whether they voted. */
+            has_voted: boolean;
+            /** @description The voter's identifier: a member number, an e-mail address, or the label of a pre-registered credential. */
+            label: string;
+            /** @description The voter's language. */
+            language?: string;
+            /** @description Name. */
+            name: string;
+            /** @description Postal address, with line breaks. */
+            postal?: string;
+            /** @description Present if they have been struck from the roll. They cannot vote, and no ballot of theirs counts. */
+            struck?: boolean;
+            /** @description The reason why e-mail to this voter cannot be delivered. */
+            undeliverable?: string;
+            /**
+             * Format: uint64
+             * @description Weight of their ballot.
+             */
+            weight: number;
+        };
+        /**
          * RoundModel
          * @description One step of a count, and the totals after it. Amounts have the count method's decimals.
          */
@@ -13225,6 +13759,63 @@ export interface components {
             /** @description `all` (the default), `attention` for rows with a problem or a doubt, or `left_out`. */
             show?: string;
         };
+        /** @description A question's own rules: conditions, limits, lists, seats and steps for ties. It has the keys of a rules file, which docs/reference/rules.md lists. */
+        RulesDocument: {
+            [key: string]: unknown;
+        };
+        /**
+         * RulesProblem
+         * @description A rule that does not fit its question, or that contradicts another.
+         */
+        RulesProblem: {
+            /** @description The key at fault, such as `limits[0].at_most`. */
+            field: string;
+            /** @description The reason, in English. */
+            reason: string;
+        };
+        /**
+         * RulesReading
+         * @description Rules as the gateway understands them.
+         */
+        RulesReading: {
+            /** @description The fields of the question that they decide. */
+            contest: components["schemas"]["DecidedByRules"];
+            /** @description The rules, for the `rules` of a new question. */
+            document: components["schemas"]["RulesDocument"];
+            /** @description Why an election would refuse them. Omitted if they are sound, and if there is no question to try them on. */
+            problem?: components["schemas"]["RulesProblem"];
+            /** @description The rules in sentences. */
+            sentences: string[];
+            /** @description The same as a rules file, in TOML. */
+            text: string;
+        };
+        /**
+         * RulesToRead
+         * @description Rules to read back. Give either `text` or `document`; with neither, the `rules` of `contest` are read.
+         */
+        RulesToRead: {
+            /** @description The question to try them on. */
+            contest?: components["schemas"]["NewContest"];
+            /** @description The same as an object. */
+            document?: components["schemas"]["RulesDocument"];
+            /**
+             * @description A table of candidates and their labels, as a CSV file or a workbook in Base64. The labels that the rules use are added
+             *     to their `candidates`.
+             */
+            labels?: string;
+            /** @description The language of the sentences, such as `de`. Default: English. */
+            language?: string;
+            /** @description A rules file, in TOML or JSON. */
+            text?: string;
+        };
+        /**
+         * RulesToSave
+         * @description Rules to save.
+         */
+        RulesToSave: {
+            /** @description The rules. Their `candidates` are dropped, because the next election has others. */
+            document: components["schemas"]["RulesDocument"];
+        };
         /**
          * RunOffChoice
          * @description One way to hold a run-off.
@@ -13267,6 +13858,26 @@ export interface components {
         RunOffOffers: {
             /** @description The contests with seats that stayed unfilled for lack of a majority, or because a tie failed. Empty before the count. */
             contests: components["schemas"]["RunOffOffer"][];
+        };
+        /**
+         * SavedRules
+         * @description Rules that are saved under a name.
+         */
+        SavedRules: {
+            /** @description The rules, for the `rules` of a new question. */
+            document: components["schemas"]["RulesDocument"];
+            /** @description The name. */
+            name: string;
+            /** @description The same as a rules file, in TOML. */
+            text: string;
+        };
+        /**
+         * SavedRulesList
+         * @description The rules that the organisation has saved.
+         */
+        SavedRulesList: {
+            /** @description The rules, in the order of their names. */
+            rules: components["schemas"]["SavedRules"][];
         };
         /**
          * Scrutineer
@@ -13451,6 +14062,8 @@ export interface components {
              * @description The number of people who can vote. Present if they are fewer than three. A holder of proxies is one person.
              */
             few?: number;
+            /** @description The same for the groups that a question's rules add up separately. Omitted if none is at risk. */
+            groups?: components["schemas"]["GroupDisclosure"][];
             /** @description Whether the totals are likely to add up in only one way. A holder's ballots count as one weight. */
             weights: boolean;
         };
@@ -13859,6 +14472,109 @@ export interface components {
             sha256: string;
         };
         /**
+         * StrikeModel
+         * @description Voters who were struck together, for one reason.
+         */
+        StrikeModel: {
+            /**
+             * Format: date-time
+             * @description When they were struck.
+             */
+            at: string;
+            /**
+             * Format: uint64
+             * @description How many of them had cast a ballot.
+             */
+            ballots: number;
+            /** @description The public reason. */
+            reason: string;
+            /**
+             * Format: uint64
+             * @description Their number.
+             */
+            voters: number;
+        };
+        /**
+         * StrikeRequest
+         * @description A request to strike voters from the roll.
+         */
+        StrikeRequest: {
+            /**
+             * Format: date-time
+             * @description When they agreed or declined.
+             */
+            answered_at?: string;
+            /** @description The person who agreed or declined. */
+            answered_by?: string;
+            /**
+             * Format: date-time
+             * @description When the request was made.
+             */
+            asked_at: string;
+            /** @description The person who made the request. */
+            asked_by: string;
+            /** @description Whether the caller can agree: another person made the request, or an earlier agreement was interrupted. */
+            may_agree: boolean;
+            /**
+             * Format: uint32
+             * @description Its number, from 1.
+             */
+            number: number;
+            /** @description The reason. It is public once they are struck. */
+            reason: string;
+            /** @description asked, agreed (but interrupted: agree again to finish it), struck or declined. */
+            state: string;
+            /** @description Present until it is answered, if striking them now would leave a secret election with too few ballots to be decrypted. */
+            too_few?: components["schemas"]["TooFewLeft"];
+            /** @description The voters. */
+            voters: components["schemas"]["StrikeRequestVoter"][];
+        };
+        /**
+         * StrikeRequestVoter
+         * @description A voter whom a request would strike.
+         */
+        StrikeRequestVoter: {
+            /** @description Whether the server can tell them by email. If not, the organisers must. */
+            by_mail: boolean;
+            /** @description Their label on the roll. */
+            label: string;
+            /** @description Their name, which may be empty. */
+            name: string;
+        };
+        /**
+         * StrikeRequests
+         * @description All requests to strike voters from an election's roll.
+         */
+        StrikeRequests: {
+            /** @description The requests, oldest first. */
+            requests: components["schemas"]["StrikeRequest"][];
+        };
+        /**
+         * StruckModel
+         * @description Who has been struck from an election's roll. It names nobody.
+         */
+        StruckModel: {
+            /**
+             * Format: uint64
+             * @description How many of them had cast a ballot, which was taken out of the count.
+             */
+            ballots: number;
+            /** @description Whether the roll has been declared final. Nobody can be struck afterwards, and nothing is decrypted or counted before. */
+            final: boolean;
+            /** @description Each time that voters were struck, the oldest first. */
+            strikes: components["schemas"]["StrikeModel"][];
+            /**
+             * Format: uint64
+             * @description The number of voters who have been struck.
+             */
+            voters: number;
+            /**
+             * Format: uint64
+             * @description Their total weight.
+             */
+            weight: number;
+        };
+        /**
          * SubscribeFrame
          * @description Subscribes to a channel.
          */
@@ -13993,13 +14709,16 @@ export interface components {
          * @description What ends a tie.
          * @enum {string}
          */
-        TieEnding: "lot" | "order" | "earlier-round" | "more-votes" | "nothing";
+        TieEnding: "lot" | "order" | "earlier-round" | "more-votes" | "nothing" | "person" | "rule";
         /**
          * TieModel
          * @description A tie, and how it was decided.
          */
         TieModel: {
-            /** @description The tie-breaker: earlier-round, lot, order, or more-votes between lists. The value fails means that no tied option wins. */
+            /**
+             * @description The tie-breaker: earlier-round, lot, order, or more-votes between lists. Under a contest's own rules it can also be
+             *     person or rule. The value fails means that no tied option wins.
+             */
             by: string;
             /**
              * Format: uint32
@@ -14028,6 +14747,27 @@ export interface components {
          * @enum {string}
          */
         TieStake: "precedence" | "exclusion" | "surplus" | "comparison";
+        /**
+         * TieStatus
+         * @description Whether a count is waiting for a person to decide a tie.
+         */
+        TieStatus: {
+            /** @description The tie, if it is. Deciding it may bring the count to another. */
+            tie?: components["schemas"]["OpenTieModel"];
+        };
+        /**
+         * TiedOption
+         * @description An option or a list in a tie.
+         */
+        TiedOption: {
+            /**
+             * Format: uint16
+             * @description The index by which a decision picks it.
+             */
+            index: number;
+            /** @description Its name. */
+            name: string;
+        };
         /**
          * @description The rule for when an election opens and closes.
          * @enum {string}
@@ -14079,7 +14819,7 @@ export interface components {
          * @description The kinds of item, the most urgent first.
          * @enum {string}
          */
-        TodayKind: "server-trouble" | "partner-stopped" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "mail-stuck" | "close-voting" | "count-paper" | "count-votes" | "partner-awaited" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
+        TodayKind: "server-trouble" | "partner-stopped" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "approve-strike" | "mail-stuck" | "close-voting" | "final-roll" | "decide-tie" | "count-paper" | "count-votes" | "partner-awaited" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
         /**
          * TokenExpiringFrame
          * @description Asks for an `auth` frame.
@@ -14135,6 +14875,22 @@ export interface components {
          * @enum {string}
          */
         TooFewCandidates: "vote" | "extend" | "elect";
+        /**
+         * TooFewLeft
+         * @description Fewer online ballots than a secret election needs in order to be decrypted.
+         */
+        TooFewLeft: {
+            /**
+             * Format: uint64
+             * @description The ballots that would be left.
+             */
+            ballots: number;
+            /**
+             * Format: uint64
+             * @description The number that the election requires.
+             */
+            needed: number;
+        };
         /**
          * TranslatedContest
          * @description A contest's texts in one language.
@@ -14451,7 +15207,10 @@ export interface components {
          * @description One recorded vote of an open election. It never names a person.
          */
         VoteRecord: {
-            /** @description `contest-option`, or `contest-blank`. */
+            /**
+             * @description `contest-option`, or `contest-blank`. Under a contest's own rules, it can also be `contest-no:option` for a no, or
+             *     `contest-list:index` for the list whose people the voter could strike out.
+             */
             candidate_id: string;
             /** @description The election. */
             election_id: string;
@@ -14575,11 +15334,11 @@ export interface components {
             next?: string;
             /**
              * Format: uint64
-             * @description Number of voters on the roll.
+             * @description Number of voters in the list, including any who have been struck.
              */
             total: number;
             /** @description The voters on this page. */
-            voters: components["schemas"]["VoterItem"][];
+            voters: components["schemas"]["RollVoter"][];
         };
         /**
          * VoterReach
@@ -14736,7 +15495,7 @@ export interface components {
          * @description Whether a ballot can be cast now, or else why not. The first that applies is given.
          * @enum {string}
          */
-        VotingStatus: "cancelled" | "closed" | "not-signed-in" | "not-on-roll" | "absent" | "already-voted" | "no-question" | "not-open-yet" | "voted-on-paper" | "can-vote-again" | "can-vote";
+        VotingStatus: "cancelled" | "closed" | "not-signed-in" | "not-on-roll" | "absent" | "already-voted" | "no-question" | "not-open-yet" | "voted-on-paper" | "can-vote-again" | "can-vote" | "struck";
         /**
          * WebAuthnCredential
          * @description WebAuthn's `PublicKeyCredential`.
@@ -17670,6 +18429,45 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["Events"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    declareRollFinal: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Election"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -20710,6 +21508,45 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    getElectionRules: {
+        parameters: {
+            query?: {
+                /** @description A language such as `de`. English stands in for one that the server lacks, and is the default. */
+                language?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ElectionRules"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     listRunOffs: {
         parameters: {
             query?: never;
@@ -20860,6 +21697,244 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["SecrecyModel"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listStrikeRequests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["StrikeRequests"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    askToStrike: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewStrike"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["StrikeRequest"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    agreeToStrike: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["StrikeRequest"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    declineToStrike: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["StrikeRequest"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getTie: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["TieStatus"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    decideTie: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewTieDecision"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Election"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -26606,6 +27681,152 @@ export interface operations {
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["Retention"];
                 };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listSavedRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["SavedRulesList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    readRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["RulesToRead"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["RulesReading"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    saveRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["RulesToSave"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["SavedRules"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    deleteSavedRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No rules have this name any more. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
