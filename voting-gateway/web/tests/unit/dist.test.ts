@@ -14,13 +14,13 @@ const FIRST_LOAD_JS = 129.7 * KB;
 /** The styles of all pages together. */
 const ALL_CSS = 17.2 * KB;
 /** The ballot route, beyond the election list. */
-const BALLOT_JS = 20.9 * KB;
+const BALLOT_JS = 21.5 * KB;
 /** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
 /** The verifying worker, which replays every rule and loads only on request. */
-const VERIFIER_JS = 62 * KB;
+const VERIFIER_JS = 75 * KB;
 /** The trustee's worker, which verifies too, and also deals and decrypts. */
-const KEEPER_JS = 62 * KB;
+const KEEPER_JS = 68 * KB;
 /** The WebAssembly counter. */
 const COUNTER_WASM = 1_000 * KB;
 /** The WebAssembly mixer. */
