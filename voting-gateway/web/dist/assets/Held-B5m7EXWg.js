@@ -1,1 +1,0 @@
-import{St as e,a as t,u as n}from"./ballot-BWJr13Ft.js";import{_n as r}from"./application-C4n0tyox.js";var i=r();function a({contests:r,held:a}){return(0,i.jsx)(`div`,{className:`paper`,children:r.map((r,o)=>{let s=a[o]??`blank`;return!e(s)&&(0,i.jsx)(t,{contest:r,draft:n(s)},r.title+o.toString())})})}export{a as t};

@@ -1,1 +1,0 @@
-import{Rt as e,qt as t,wt as n}from"./ballot-BWJr13Ft.js";import{n as r,r as i}from"./strict-Bq3FzLkT.js";async function a(a,o){let s=r(o),c=i(o,t(await n(`voting/key-proof/v1`,t(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-41516f13.js"

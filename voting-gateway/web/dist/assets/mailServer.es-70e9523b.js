@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-70e9523b.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-41516f13.js"

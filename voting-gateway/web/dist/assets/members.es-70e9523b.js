@@ -1,0 +1,1 @@
+export{default}from"./members.en-70e9523b.js"

@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-41516f13.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-41516f13.js"

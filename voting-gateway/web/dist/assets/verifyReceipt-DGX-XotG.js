@@ -1,1 +1,0 @@
-import{Q as e}from"./index-D5fXuoOC.js";import{t}from"./receipts-Dsa9SZZ_.js";import{g as n}from"./ballot-BWJr13Ft.js";import{Bt as r}from"./application-C4n0tyox.js";async function i(e){let i=await t(n,e);return{receipt:e,check:i,knownNetwork:r(i.genesis)}}var a=t=>e({queryKey:[`verified`,t.ballot_hash,t.proof.length],queryFn:()=>i(t),staleTime:1/0});export{i as n,a as t};
