@@ -257,11 +257,13 @@ mod tests {
     use voting_core::ballot::Selection;
     use voting_core::count::Roll;
     use voting_core::count::bylaws::Bylaws;
-    use voting_core::election::ElectionDefinition;
+    use voting_core::election::{Charter, ElectionDefinition, Phase};
+    use voting_core::entry::Act;
     use voting_core::ranking::Ranking;
-    use voting_core::tally::{ContestReport, ElectionTally};
-    use voting_core::testing::definition;
-    use voting_count::{BallotBox, Rules};
+    use voting_core::tally::ElectionTally;
+    use voting_core::testing::chain::pseudonym;
+    use voting_core::testing::sealed::SealedChain;
+    use voting_core::testing::{TestChain, definition};
 
     use super::*;
 
@@ -311,21 +313,26 @@ mod tests {
         assert!(figures.note.starts_with("Only the outcome was announced."), "{figures:?}");
     }
 
-    /// Counts ballots that mark these options, and returns the contest with its account.
+    /// Holds an open election whose voters have these weights and marks, and returns the contest with its account.
     fn under_rules(contest: Contest, rules: &str, ballots: &[(u64, &[u16])]) -> (Contest, ResultAccount) {
         let bylaws: Bylaws = serde_json::from_str(rules).unwrap();
-        let definition = ElectionDefinition { contests: vec![contest.clone()], ..definition(1, &[]) };
-        let (mut tally, mut file) =
-            (ElectionTally::new(&definition), BallotBox::new(contest.options.iter().map(|option| option.name.clone())));
-        for (weight, marks) in ballots {
-            tally.add(&definition, &[Selection::Marks(marks.to_vec())], *weight).unwrap();
-            file.add_ranking(*weight, marks.iter().map(|mark| contest.options[usize::from(*mark)].name.as_str())).unwrap();
-        }
-        let count = file.count_under(&Rules { seats: Some(contest.seats), ..Rules::of(contest.method) }, &bylaws, &[]).unwrap();
-        let report = ContestReport::of(&contest, &tally.0[0], &count.outcome, count.verdict);
-        let found = (&count.outcome, count.findings.as_ref().unwrap());
-        let account = ResultAccount::of_count_under((&contest, &bylaws), &report, found, Roll { voters: 20, weight: None });
-        (contest, account)
+        let charter = Charter::from(ElectionDefinition { contests: vec![contest.clone()], ..definition(1, &[]) });
+        let (id, voters) = (charter.definition.id, || (0_u64..).zip(ballots));
+        let mut election = SealedChain { chain: TestChain::new(1), id, dealers: Vec::new() };
+        let weight = ballots.iter().map(|(weight, _)| weight).sum();
+        election.act(charter.with_bylaws(vec![bylaws]).into_act()).unwrap();
+        election.act(Act::WeighRoll { size: ballots.len() as u64, weight }).unwrap();
+        election.advance(Phase::Ready).unwrap();
+        let certified = election.chain.certification(id, voters().map(|(voter, (weight, _))| (pseudonym(voter), *weight, voter)));
+        election.chain.append(&[certified]).unwrap();
+        election.advance(Phase::Scheduled).unwrap();
+        election.advance(Phase::Open).unwrap();
+        let cast: Vec<_> =
+            voters().map(|(voter, (_, marks))| election.vote(voter, 1, vec![Selection::Marks(marks.to_vec())])).collect();
+        election.chain.append(&cast).unwrap();
+        election.advance(Phase::Closed).unwrap();
+        election.chain.certify_and_publish(id).unwrap();
+        (contest, ResultAccount::of_election(election.election(), Scale::WHOLE).remove(0))
     }
 
     #[test]
