@@ -2,6 +2,7 @@
 
 use voting_client::api::full::DisclosureModel;
 use voting_client::api::{AnnouncedOutcome, AnnouncedVerdict, MissedQuorum, ParsedElection, SecrecyWarning};
+use voting_core::election::Contest;
 
 use crate::output::pluralize;
 
@@ -57,11 +58,15 @@ fn describe_outcome(verdict: &AnnouncedVerdict) -> String {
 
 /// Returns a warning if the result would reveal how individuals voted.
 pub(crate) fn revealed(election: &ParsedElection) -> String {
-    let Some(DisclosureModel { few, few_in, alike, weights, weights_undecided, groups, .. }) = &election.full.discloses else {
-        return String::new();
-    };
-    let title = |place: &u16| election.contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
-    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(|people| too_few(people, election.full.paper.is_some()));
+    let describe = |found| reasons(found, &election.contests, election.full.paper.is_some());
+    election.full.discloses.as_ref().map(describe).unwrap_or_default()
+}
+
+/// Never empty, even if a newer gateway has a reason that this version cannot read: a held result must not pass for a final one.
+fn reasons(found: &DisclosureModel, contests: &[Contest], has_paper: bool) -> String {
+    let DisclosureModel { few, few_in, alike, weights, weights_undecided, groups, .. } = found;
+    let title = |place: &u16| contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
+    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(|people| too_few(people, has_paper));
     let few = few.chain(
         few_in
             .iter()
@@ -74,7 +79,8 @@ pub(crate) fn revealed(election: &ParsedElection) -> String {
     let weights = weights
         .map(|(place, show)| format!(" In `{}`, the totals and the public weights {show} how some people voted.", title(place)));
     let groups = groups.iter().map(|group| format!(" In `{}`, {group}.", title(&group.contest)));
-    few.chain(alike).chain(weights).chain(groups).collect()
+    let all: String = few.chain(alike).chain(weights).chain(groups).collect();
+    if all.is_empty() { " It may show how some people voted.".to_owned() } else { all }
 }
 
 /// The ledger has the paper figures apart, so either kind of voter can be too few.
@@ -93,7 +99,19 @@ fn too_few(people: u64, has_paper: bool) -> String {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::{from_value, json};
+    use voting_core::election::CountMethodId;
+
     use super::*;
+
+    #[test]
+    fn every_held_result_has_a_reason() {
+        let contests = [Contest::new("Canon 12", CountMethodId::Plurality, ["For", "Against"])];
+        let clergy = json!({"contest": 0, "within": ["Clergy"], "outside": [], "cause": "alike"});
+        let of_group = reasons(&from_value(json!({"alike": [], "groups": [clergy]})).unwrap(), &contests, false);
+        assert!(of_group.starts_with(" In `Canon 12`, everyone in `Clergy` voted the same way"), "{of_group}");
+        assert!(!reasons(&from_value(json!({"alike": [], "later_reason": [0]})).unwrap(), &contests, false).is_empty());
+    }
 
     #[test]
     fn a_ranked_verdict_keeps_its_caveat() {
