@@ -8,6 +8,7 @@ use voting_gateway::api::{
 
 use crate::client::Client;
 use crate::decision::Wording;
+use crate::decisions::describe_strikes;
 use crate::disclosure::revealed;
 use crate::exit::Result;
 use crate::output::{sanitize, table, table_of};
@@ -15,15 +16,17 @@ use crate::proceedings::{describe_decision, describe_ties_of};
 use crate::question::{indented, own_rules};
 use crate::{mistakes, restores, units};
 
-/// Fetches an election's result. Also returns it as text, with the restores that its reader should know of.
+/// Fetches an election's result. Also returns it as text, with the strikes and restores that its reader should know of.
 pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<(ElectionResult, String)> {
     let result = client.accounted_result(election).await?;
     let reasons = revealed(election);
     let shown = with_corrections(result.clone(), &election.full.corrections);
     let contests = if shown.accounts.iter().any(|account| account.rules.is_some()) { election.rules()? } else { Vec::new() };
     let outlook = Outlook::of(client, election).await;
+    let strikes = election.full.struck.iter().flat_map(|struck| describe_strikes(struck, str::to_owned));
     let text = result_text(&shown, &shown.accounts, &contests, &reasons, &outlook)
         + units::doubt(result.units)
+        + &strikes.map(|strike| strike + "\n").collect::<String>()
         + &restores::describe(&election.full.restores)
         + &mistakes::describe(&election.full);
     Ok((result, text))
@@ -119,7 +122,9 @@ fn result_text(
         return format!("{text}This result is held back, so take care before you pass it on.{reasons}\n");
     }
     if !is_unpublished && !result.is_final {
-        return text + "Voting is still open: these are the votes so far.\n";
+        let has_closed = result.phase() == Ok(Phase::Closed);
+        let standing = if has_closed { "Voting has closed, but the count is not final" } else { "Voting is still open" };
+        return format!("{text}{standing}: these are the votes so far.\n");
     }
     // A casting vote goes beyond the count, and nobody can check it.
     let is_all = outlook.ties.is_empty() && result.casting_votes.is_empty();
@@ -266,6 +271,9 @@ mod tests {
         assert!(text.contains("66.7 %") && text.contains("4 ballots, 1 of them blank"), "{text}");
         assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
         assert!(!text.contains("by lot"), "no seat depends on it: {text}");
+        let mut waiting = result.clone();
+        waiting.phase = Phase::Closed.to_string();
+        assert!(text_of(&waiting).contains("Voting has closed, but the count is not final"));
         let mut typo = CorrectionModel::new(voting_core::entry::Wording::Option { question: 0, option: 1 });
         typo.corrected = "Rob".to_owned();
         let mut accounted = result.clone();

@@ -108,7 +108,7 @@ pub(super) async fn tie(client: &Client, context: &Context, args: &TieArgs) -> R
 /// Says how far the count has come.
 async fn report(client: &Client, context: &Context, handle: &Election, progress: Progress) -> Result<()> {
     let (id, election) = (handle.id(), progress.shown.election);
-    context.out.result(&election, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
+    context.out.result(&election.full, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
     if let Some(reason) = &election.full.cancel_reason {
         context.out.note(sanitize(reason));
     }

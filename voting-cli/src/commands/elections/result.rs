@@ -3,7 +3,7 @@
 use serde::Serialize;
 use voting_core::election::Phase;
 use voting_gateway::api::full::{ContestResult, ElectionResult};
-use voting_gateway::api::{AwaitedDecision, AwaitedPaper, ParsedElection, RestoreModel};
+use voting_gateway::api::{AwaitedDecision, AwaitedPaper, ParsedElection, RestoreModel, StruckModel};
 
 use super::{ElectionArg, run_off};
 use crate::context::Context;
@@ -13,13 +13,15 @@ use crate::naming::readable;
 use crate::output::Format;
 use crate::partner::{self, Status, WithPartner};
 
-/// A result, and the restores that its reader should know of.
+/// A result, and the strikes and restores that its reader should know of.
 #[derive(Serialize)]
 struct Shown<'a> {
     #[serde(flatten)]
     result: &'a ElectionResult,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     restores: &'a [RestoreModel],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    struck: Option<&'a StruckModel>,
 }
 
 pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
@@ -32,7 +34,7 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
         Err(error) if context.out.format() != Format::Json => return Err(explain(error, &election, status.as_ref())),
         fetched => fetched?,
     };
-    let shown = Shown { result: &result, restores: &election.full.restores };
+    let shown = Shown { result: &result, restores: &election.full.restores, struck: election.full.struck.as_ref() };
     let guard = status.as_ref().map(|status| partner::describe(status, election.phase)).unwrap_or_default();
     context.out.result(&WithPartner { shown: &shown, partner: status.as_ref() }, || text + &guard)?;
     let has_unfilled = |contest: &ContestResult| contest.options.iter().map(|option| option.seats).sum::<u16>() < contest.seats;
