@@ -155,6 +155,10 @@ async fn a_struck_voter_is_told_and_gets_no_key_link_or_reminder() {
     let marked: Vec<_> =
         club.ann.voters(None).await.unwrap().into_iter().filter(|voter| voter.struck).map(|voter| voter.label).collect();
     assert_eq!(marked, [label(4)]);
+    for (voter, struck_from) in [(4, json!([club.ann.id().to_string()])), (3, Value::Null)] {
+        let (_, export) = club.gateway.post("/members/export", Some(&club.token), json!({"member": label(voter)})).await;
+        assert_eq!(export["struck_from"], struck_from, "{export}");
+    }
 
     let mailings = format!("/elections/{}/mailings", club.ann.id());
     assert!(club.gateway.post(&mailings, Some(&club.token), json!({"kind": "invitation"})).await.0 < 300);

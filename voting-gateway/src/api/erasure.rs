@@ -109,7 +109,13 @@ impl ErasureApi {
         let mut export = MemberExport::default();
         (export.exported_at, export.member_list, export.nominations) = (self.0.clock.now().to_string(), member, nominations);
         for listing in listings {
-            export.rolls.push(self.roll_entry(listing).await?);
+            let (election, label) = (listing.election.clone(), listing.voter.label.clone());
+            let entry = self.roll_entry(listing).await?;
+            // Without the election's secret, nothing links them to a strike.
+            if entry.audit_id.is_some() && self.0.rolls.is_struck(&election, &label).await? {
+                export.struck_from.push(entry.election.clone());
+            }
+            export.rolls.push(entry);
         }
         Ok(Json(export))
     }

@@ -98,6 +98,10 @@ pub struct MemberExport {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nominations: Vec<MemberNomination>,
+    /// The ids of those elections in `rolls` that have struck them from the roll. Omitted if there are none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub struck_from: Vec<String>,
 }
 
 /// The outcome of erasing one member from the member list.
