@@ -18,12 +18,15 @@
 //! assert_eq!(bylaws.sentences(&contest, false)[0].to_string(), "At most 2 of the winners may have the same employer.");
 //! ```
 
+mod cautions;
 mod conditions;
 mod english;
 mod figures;
+mod labels;
 mod phrases;
 mod rules;
 mod seats;
+mod stakes;
 mod ties;
 
 use std::collections::BTreeMap;
@@ -196,6 +199,12 @@ impl Bylaws {
     pub fn sentences(&self, contest: &Contest, is_by_head: bool) -> Vec<Sentence> {
         Context { bylaws: self, contest, decimals: 0, is_by_head }.rules()
     }
+
+    /// Points out what is allowed but may be a mistake, such as a misspelt label. These are for organisers, not for voters.
+    #[must_use]
+    pub fn cautions(&self, contest: &Contest) -> Vec<Sentence> {
+        Context { bylaws: self, contest, decimals: 0, is_by_head: true }.cautions()
+    }
 }
 
 impl Findings {
@@ -220,6 +229,12 @@ impl Findings {
             None => sentences.extend(context.seats(self)),
         }
         sentences
+    }
+
+    /// Says what becomes of those who are picked in the tie for which the count waits, if there is one.
+    #[must_use]
+    pub fn stake_of_open_tie(&self, bylaws: &Bylaws, contest: &Contest) -> Option<Sentence> {
+        Context { bylaws, contest, decimals: 0, is_by_head: true }.open_stake(self.open_tie.as_ref()?, self)
     }
 }
 

@@ -3,6 +3,7 @@
 
 mod ballot_box;
 mod bylaws;
+mod cautions;
 mod documents;
 mod ers97;
 mod own_methods;

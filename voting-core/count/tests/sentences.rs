@@ -220,7 +220,10 @@ fn a_recount_names_the_limit_and_not_who_holds_its_seats() {
     });
     assert_eq!(
         explained(&ballots(&PEOPLE, &[(9, "Ada"), (8, "Bob Cyd"), (2, "Cyd"), (1, "Dee")]), WigmStv, 2, rules),
-        ["The ballots were counted again without Bob, because “town: ely” may have at most 1 seat."]
+        [
+            "The ballots were counted again without Bob, because “town: ely” may have at most 1 seat.",
+            "The rounds are those of the last count. The first preferences as cast are from before it, so its first round may differ."
+        ]
     );
 }
 
@@ -290,7 +293,7 @@ fn a_tie_names_the_step_that_ended_it() {
     let narrowed = "Ada, Bob and Cyd were tied. The first steps for ties narrowed this down to Bob and Cyd.";
     assert_eq!(
         explained(&tied, Plurality, 1, rules("listed")),
-        [format!("{narrowed} The tie was decided by the order in which they are listed, in favour of Bob.")]
+        [format!("{narrowed} The tie was decided by the order in which they are listed, in favour of Bob. A seat was at stake.")]
     );
     assert_eq!(
         explained(&tied, Plurality, 1, rules("fail")),
@@ -301,12 +304,15 @@ fn a_tie_names_the_step_that_ended_it() {
     );
 
     let waiting = count(&tied, Plurality, 1, rules("person"));
-    assert_eq!(english(&waiting.sentences().1), ["Bob and Cyd are tied. The count waits for a person to pick 1 of them."]);
+    assert_eq!(
+        english(&waiting.sentences().1),
+        ["Bob and Cyd are tied. The count waits for a person to pick 1 of them. A seat is at stake."]
+    );
     let decision = waiting.findings.unwrap().open_tie.unwrap().decide(vec![2], "The chair");
     let decided = tied.count_under(&Rules::of(Plurality), &waiting.bylaws, &[decision]).unwrap();
     assert_eq!(
         english(&decided.sentences().1),
-        [format!("{narrowed} The tie was decided by a person (“The chair”), in favour of Cyd.")]
+        [format!("{narrowed} The tie was decided by a person (“The chair”), in favour of Cyd. A seat was at stake.")]
     );
 
     let transfers = ballots(&PEOPLE, &[(5, "Ada"), (3, "Bob Ada"), (2, "Cyd Ada"), (1, "Dee Cyd")]);

@@ -138,3 +138,21 @@ fn a_ballot_with_too_many_marks_is_invalid() {
     let counted = count("method = 'plurality'\nseats = 2\nmarks = 2", "count,Ada,Bob,Cyd\n3,x,x,\n1,x,,x\n9,x,x,x\n");
     assert_eq!((counted.elected(), counted.ballots.invalid), (vec!["Ada", "Bob"], 9));
 }
+
+#[test]
+fn a_table_of_lists_and_votes_is_called_that() {
+    let (mut counter, table) = (counter("method = 'dhondt'\nseats = 3"), "list,votes\nRed,50\nBlue,30\n");
+    let source = counter.read("lists.csv", table.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
+    assert_eq!(source.file.describe_format(), "CSV, a choice and its number of votes in each row");
+}
+
+#[test]
+fn the_notes_point_to_labels_that_look_alike() {
+    let mut counter = counter(
+        "method = 'approval'\nseats = 2\nlimits = [{ label = 'firm', at_most = 1 }]\n\
+         candidates = [{ name = 'Ada', firm = 'Acme' }, { name = 'Bob', firm = 'Acne' }]",
+    );
+    let source = counter.read("ballots.csv", STV.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
+    let notes = counter.settle_doubts(source).unwrap().file.notes;
+    assert!(notes.iter().any(|note| note.0.contains("“firm: Acme” and “firm: Acne” look alike")), "{notes:?}");
+}

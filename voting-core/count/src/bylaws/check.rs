@@ -200,20 +200,39 @@ impl Bylaws {
         // "Re-open nominations" has a copy for each seat, so vacancies must not make a count larger than candidates can.
         let fits = contest.method.form() != BallotForm::Ranking || usize::from(contest.seats) <= MAX_RANKED_OPTIONS;
         Flaw::unless(fits, "seats", "a ranking can fill at most 200 seats")?;
-        for (at, named) in self.named_seats.iter().enumerate() {
-            text(&format!("named_seats[{at}].name"), &named.name)?;
-            Flaw::unless(named.seats > 0, &format!("named_seats[{at}].seats"), "a name needs at least one seat")?;
-        }
-        let named: u32 = self.named_seats.iter().map(|named| u32::from(named.seats)).sum();
-        let reason = format!("the named seats add up to {named}, but the question fills {}", contest.seats);
-        Flaw::unless(named == 0 || named == u32::from(contest.seats), "named_seats", &reason)?;
-        Flaw::unless(named == 0 || !self.apportions(contest), "named_seats", "seats that go to lists cannot have names")?;
+        self.check_named_seats(Some(contest.seats))?;
+        Flaw::unless(
+            self.named_seats.is_empty() || !self.apportions(contest),
+            "named_seats",
+            "seats that go to lists cannot have names",
+        )?;
         let has_people = !contest.thresholds.is_motion() && (self.lists.is_some() || !contest.method.is_list_method());
         let about_people =
             [("one_office", self.one_office), ("substitutes", self.substitutes > 0), ("limits", !self.limits.is_empty())];
         about_people
             .into_iter()
             .try_for_each(|(field, is_set)| Flaw::unless(has_people || !is_set, field, "this needs a question that elects people"))
+    }
+
+    pub(super) fn check_named_seats(&self, seats: Option<u16>) -> Result<(), Flaw> {
+        for (at, named) in self.named_seats.iter().enumerate() {
+            text(&format!("named_seats[{at}].name"), &named.name)?;
+            Flaw::unless(named.seats > 0, &format!("named_seats[{at}].seats"), "a name needs at least one seat")?;
+        }
+        let Some(seats) = seats else { return Ok(()) };
+        let named: u32 = self.named_seats.iter().map(|named| u32::from(named.seats)).sum();
+        let reason = format!("the named seats add up to {named}, but the question fills {seats}");
+        Flaw::unless(named == 0 || named == u32::from(seats), "named_seats", &reason)
+    }
+
+    pub(super) fn check_last_step(&self) -> Result<(), Flaw> {
+        let Some((last, steps)) = self.ties.split_last() else { return Ok(()) };
+        Flaw::unless(last.is_final(), "ties", "the last step for ties must settle them all: `lot`, `listed`, `person` or `fail`")?;
+        Flaw::unless(
+            !steps.iter().any(TieStep::is_final),
+            "ties",
+            "no tie gets past `lot`, `listed`, `person` or `fail`, so that step must be the last",
+        )
     }
 
     fn check_ties(&self, contest: &Contest) -> Result<(), Flaw> {
@@ -229,13 +248,8 @@ impl Bylaws {
         )?;
         let reason = "an order of people cannot break a tie between their lists; use the step `listed` instead";
         Flaw::unless(!has_order || !self.ballot.is_for_people_on_lists(), "ties", reason)?;
-        let Some((last, steps)) = self.ties.split_last() else { return Ok(()) };
-        Flaw::unless(last.is_final(), "ties", "the last step for ties must settle them all: `lot`, `listed`, `person` or `fail`")?;
-        Flaw::unless(
-            !steps.iter().any(TieStep::is_final),
-            "ties",
-            "no tie gets past `lot`, `listed`, `person` or `fail`, so that step must be the last",
-        )?;
+        let Some((_, steps)) = self.ties.split_last() else { return Ok(()) };
+        self.check_last_step()?;
         Flaw::unless(!has_order, "ties", "a question cannot have both an order for ties and steps for them")?;
         if contest.thresholds.is_motion() {
             return Flaw::unless(steps.is_empty() && ends_openly, "ties", "a tied motion either fails or is decided by a person");
@@ -263,7 +277,7 @@ impl Bylaws {
     }
 }
 
-fn check_limit(limit: &Limit, at: usize) -> Result<(), Flaw> {
+pub(super) fn check_limit(limit: &Limit, at: usize) -> Result<(), Flaw> {
     let field = format!("limits[{at}]");
     [&limit.label].into_iter().chain(&limit.value).chain(limit.held.keys()).try_for_each(|words| text(&field, words))?;
     Flaw::unless(limit.at_least > 0 || limit.at_most.is_some(), &field, "a limit needs `at_least` or `at_most`")?;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::check::check_limit;
 use super::{Base, Bylaws, Condition, Flaw, Limit, Measure, TieStep};
 use crate::{BallotForm, Contest, CountMethodId};
 
@@ -13,13 +14,50 @@ impl Bylaws {
     pub fn check(&self, contest: &Contest) -> Result<(), Flaw> {
         self.check_applicable(contest)?;
         self.check_spellings()?;
-        self.limits.iter().enumerate().try_for_each(|(at, limit)| self.check_meant(limit, &format!("limits[{at}]")))?;
-        self.check_minimums(contest)?;
+        for (at, limit) in self.limits.iter().enumerate() {
+            let field = format!("limits[{at}]");
+            self.check_label(&limit.label, &field)?;
+            self.check_meant(limit, &field)?;
+        }
+        self.check_minimums(contest.seats)?;
         for (at, condition) in self.conditions.iter().enumerate() {
             self.check_reachable(condition, &format!("conditions[{at}]"), contest)?;
         }
         self.check_points(contest)?;
         self.check_tie_steps(contest)
+    }
+
+    /// Finds what no candidates could put right, in bylaws that have no contest yet. `seats` is given if it is known.
+    ///
+    /// # Errors
+    /// The first [`Flaw`] found.
+    pub fn check_alone(&self, seats: Option<u16>) -> Result<(), Flaw> {
+        self.check_spellings()?;
+        for (at, limit) in self.limits.iter().enumerate() {
+            let field = format!("limits[{at}]");
+            check_limit(limit, at)?;
+            self.check_meant(limit, &field)?;
+            self.check_for_any_value(limit, &field, seats)?;
+        }
+        seats.map_or(Ok(()), |seats| self.check_minimums(seats))?;
+        for (at, condition) in self.conditions.iter().enumerate() {
+            check_bar(condition, &format!("conditions[{at}]"))?;
+        }
+        Flaw::unless(self.total_points != Some(0), "total_points", "a ballot must have at least one point to give")?;
+        self.check_named_seats(seats)?;
+        self.check_last_step()
+    }
+
+    /// Checks a minimum for each value against the value that would need the fewest seats.
+    fn check_for_any_value(&self, limit: &Limit, field: &str, seats: Option<u16>) -> Result<(), Flaw> {
+        if limit.value.is_some() {
+            return Ok(());
+        }
+        let (label, wanted) = (&limit.label, limit.at_least.saturating_sub(limit.held.values().copied().max().unwrap_or(0)));
+        let maximums = self.limits.iter().filter(|other| other.label == *label && other.value.is_none());
+        let Some(room) = maximums.filter_map(|other| other.at_most).chain(seats).min() else { return Ok(()) };
+        let reason = format!("each `{label}` is to win at least {wanted} of the seats, but can win at most {room}");
+        Flaw::unless(wanted <= room, field, &reason)
     }
 
     /// A limit would take "Acme" and "ACME" for two employers.
@@ -42,7 +80,6 @@ impl Bylaws {
     }
 
     fn check_meant(&self, limit: &Limit, field: &str) -> Result<(), Flaw> {
-        self.check_label(&limit.label, field)?;
         for value in limit.values(&self.candidates) {
             let others = self
                 .limits
@@ -56,7 +93,7 @@ impl Bylaws {
         Ok(())
     }
 
-    fn check_minimums(&self, contest: &Contest) -> Result<(), Flaw> {
+    fn check_minimums(&self, seats: u16) -> Result<(), Flaw> {
         let mut wanted: BTreeMap<&str, BTreeMap<&str, u32>> = BTreeMap::new();
         for limit in &self.limits {
             for value in limit.values(&self.candidates) {
@@ -66,24 +103,19 @@ impl Bylaws {
         }
         wanted.into_iter().try_for_each(|(label, values)| {
             let sum: u32 = values.values().sum();
-            let reason = format!("the minimums for `{label}` add up to {sum} seats, but the question fills {}", contest.seats);
-            Flaw::unless(sum <= u32::from(contest.seats), "limits", &reason)
+            let reason = format!("the minimums for `{label}` add up to {sum} seats, but the question fills {seats}");
+            Flaw::unless(sum <= u32::from(seats), "limits", &reason)
         })
     }
 
     fn check_reachable(&self, condition: &Condition, field: &str, contest: &Contest) -> Result<(), Flaw> {
         let bar = condition.needs;
         let whole = u128::from(bar.denominator().unwrap_or(1));
-        let may_exceed = match condition.base() {
-            Some(Base::RootOfEntitled) | None => true,
-            Some(_) => false,
-        };
-        Flaw::unless(may_exceed || bar.needed(whole) <= whole, field, &format!("nothing can reach {bar} of the whole"))?;
-        Flaw::unless(bar.needed(whole) > 0, field, "a bar of zero asks for nothing")?;
+        check_bar(condition, field)?;
         let has_one_vote =
             contest.method.form() == BallotForm::Ranking || (contest.method.form() == BallotForm::Marks && contest.max == 1);
         let is_for_all = condition.measure == Measure::Votes && condition.only.is_empty() && condition.except.is_empty();
-        if is_for_all && has_one_vote && !may_exceed && !self.apportions(contest) {
+        if is_for_all && has_one_vote && !may_exceed(condition) && !self.apportions(contest) {
             // Any base that the denominator divides will do, if it is so large that one vote more hardly matters.
             let base = whole << 32;
             let reason = format!("a ballot has one vote, so {} winners cannot each have {bar} of them", contest.seats);
@@ -115,6 +147,19 @@ impl Bylaws {
         }
         Ok(())
     }
+}
+
+/// Whether a bar is anything but a share of a whole.
+fn may_exceed(condition: &Condition) -> bool {
+    matches!(condition.base(), Some(Base::RootOfEntitled) | None)
+}
+
+fn check_bar(condition: &Condition, field: &str) -> Result<(), Flaw> {
+    let bar = condition.needs;
+    Flaw::unless(bar.is_in_range(), &format!("{field}.needs"), "this fraction is too fine")?;
+    let whole = u128::from(bar.denominator().unwrap_or(1));
+    Flaw::unless(may_exceed(condition) || bar.needed(whole) <= whole, field, &format!("nothing can reach {bar} of the whole"))?;
+    Flaw::unless(bar.needed(whole) > 0, field, "a bar of zero asks for nothing")
 }
 
 /// Whether sorting by length and then by bytes puts such values in their natural order.

@@ -117,6 +117,10 @@ pub const ENGLISH: &[(&str, &str)] = &[
     ("too-few-vacant", "If that is not possible, those seats stay vacant."),
     ("limits-move-up", "If a winner would break a limit, the next in the final order of the count moves up."),
     ("limits-recount", "If the winners break a limit, the lowest winner who breaks it is left out, and the ballots are counted again."),
+    ("label-values", "The candidates by “{label}”: {values}."),
+    ("label-missing", "{names} do not have this label."),
+    ("label-missing-one", "{names} does not have this label."),
+    ("label-unused", "The rules name {tags}, which no candidate has."),
     ("named-seats", "The winners get the seats in this order: {names}."),
     ("substitutes", "Up to {number} runners-up become substitutes, in order."),
     ("substitutes-one", "The first runner-up becomes a substitute."),
@@ -165,6 +169,8 @@ pub const ENGLISH: &[(&str, &str)] = &[
     ("passed-over", "{names} were passed over, {because}."),
     ("passed-over-one", "{names} was passed over, {because}."),
     ("recounted", "The ballots were counted again without {names}, {because}."),
+    ("rounds-of-recount", "The rounds are those of the last count. The first preferences as cast are from before it, so its first round may differ."),
+    ("withdrawn-passed-on", "Votes for {names} (withdrawn) count for the next preference from the first round on."),
     ("because-held", "because {holders} already hold the {number} seats that {group} may have"),
     ("because-held-one", "because {holders} already holds the only seat that {group} may have"),
     ("because-maximum", "because {group} may have at most {seats}"),
@@ -187,6 +193,8 @@ pub const ENGLISH: &[(&str, &str)] = &[
     ("seats-go-to-one", "The seat “{seat}” goes to {names}."),
     ("substitutes-are", "The substitutes{list} are, in order: {names}."),
     ("substitutes-are-one", "The substitute{list} is {names}."),
+    ("substitutes-missing", "Too few substitutes were found{list}, so {number} places stay empty."),
+    ("substitutes-missing-one", "Too few substitutes were found{list}, so one place stays empty."),
     ("for-list", " for {list}"),
     ("left-vacant", "The count left {seats} vacant."),
     // Results: ties
@@ -208,6 +216,22 @@ pub const ENGLISH: &[(&str, &str)] = &[
     ("open-exclusion", "{names} are tied. The count waits for a person to decide who leaves it."),
     ("open-surplus", "{names} are tied. The count waits for a person to decide whose surplus is transferred first."),
     ("open-motion", "The count waits for a person to decide."),
+    // What depends on a tie
+    ("stake-motion", "The decision carries or rejects the motion."),
+    ("stake-exclusion", "Whoever is picked is excluded from the count."),
+    ("stake-surplus", "Whoever is picked has their surplus transferred first."),
+    ("stake-seat", "A seat is at stake."),
+    ("stake-named-seat", "A seat “{seat}” is at stake."),
+    ("stake-which-seat", "All of them are elected either way; whoever is picked gets a seat “{seat}”."),
+    ("stake-substitute", "No seat is at stake; whoever is picked becomes substitute number {number}."),
+    ("stake-was-seat", "A seat was at stake."),
+    ("stake-was-named-seat", "A seat “{seat}” was at stake."),
+    ("stake-was-which-seat", "All of them are elected; the tie decided who gets a seat “{seat}”."),
+    ("stake-was-substitute", "No seat was at stake, only who becomes substitute number {number}."),
+    // Cautions for organisers
+    ("caution-alike", "{one} and {other} look alike, but count as different values. Check the spelling."),
+    ("caution-unused", "A rule is about {tag}, but no candidate has that label. Check the spelling."),
+    ("caution-more-no", "A candidate with more no votes than yes votes can win. To prevent that, add the condition that a candidate needs more yes votes than no votes (in a rules file: {condition})."),
 ];
 
 pub(super) struct English;

@@ -142,10 +142,15 @@ pub(super) fn detailed(name: impl Into<Argument>, detail: impl Into<Argument>) -
 
 /// Lists the first names, and says how many more there are.
 pub(super) fn some_of(names: impl IntoIterator<Item = Argument>) -> Argument {
+    first_of(names, MAX_NAMES)
+}
+
+/// Like [`some_of`], with another bound.
+pub(super) fn first_of(names: impl IntoIterator<Item = Argument>, most: usize) -> Argument {
     let mut names: Vec<_> = names.into_iter().collect();
     // "And 1 more" would be no shorter than the name.
-    if names.len() > MAX_NAMES + 1 {
-        let more = names.split_off(MAX_NAMES).len();
+    if names.len() > most + 1 {
+        let more = names.split_off(most).len();
         names.push(Sentence::new("more").with("number", Amount::whole(more as u64)).into());
     }
     Argument::List(names)

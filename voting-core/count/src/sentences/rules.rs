@@ -21,6 +21,7 @@ impl Context<'_> {
             StvLimits::MoveUp => Sentence::new("limits-move-up"),
             StvLimits::Recount => Sentence::new("limits-recount"),
         }));
+        sentences.extend(self.labels());
         sentences.extend(self.named_seats());
         sentences.extend(self.substitutes());
         sentences.extend(bylaws.allows_vacancies.then(|| Sentence::new("allows-vacancies")));

@@ -27,16 +27,28 @@ impl Context<'_> {
         let mut sentences = Vec::from_iter(findings.quota.map(quota));
         sentences.extend(findings.lists.iter().filter(|list| list.seats > 0).map(|list| self.list(list, findings)));
         sentences.extend(self.lists_without_seats(findings));
+        sentences.extend(self.withdrawn());
         sentences.extend(self.passed_over(findings));
+        let was_recounted = findings.passed_over.iter().any(|passed| passed.caused_recount);
+        sentences.extend(was_recounted.then(|| Sentence::new("rounds-of-recount")));
         sentences.extend(findings.shortfalls.iter().filter_map(|shortfall| self.shortfall(shortfall)));
         let named = findings.seated.iter().filter_map(|seated| Some((seated.seat.as_deref()?, self.name(&seated.who))));
         sentences.extend(grouped(named).into_iter().map(|(seat, names)| {
             Sentence::counted("seats-go-to", names.len() == 1).with("seat", seat).with("names", Argument::List(names))
         }));
         sentences.extend(self.substitutes_found(findings));
+        sentences.extend(self.substitutes_missing(findings));
         let has_vacancies = findings.vacant > 0 && !self.is_motion() && !self.has_answers();
         sentences.extend(has_vacancies.then(|| Sentence::new("left-vacant").with("seats", seats(findings.vacant))));
         sentences
+    }
+
+    /// Explains why the first round has more votes for somebody than their first preferences.
+    fn withdrawn(self) -> Option<Sentence> {
+        let options = self.contest.withdrawn.iter().filter_map(|option| self.contest.options.get(usize::from(*option)));
+        let names: Vec<Argument> = options.map(|option| option.name.as_str().into()).collect();
+        let have_passed_on = self.contest.method.transfers_votes() && !names.is_empty();
+        have_passed_on.then(|| Sentence::new("withdrawn-passed-on").with("names", some_of(names)))
     }
 
     fn list(self, list: &ListResult, findings: &Findings) -> Sentence {
@@ -119,6 +131,19 @@ impl Context<'_> {
             Sentence::counted("substitutes-are", names.len() == 1).with("list", list).with("names", some_of(names))
         };
         by_list.into_iter().map(sentence).collect()
+    }
+
+    fn substitutes_missing(self, findings: &Findings) -> Vec<Sentence> {
+        let missing = |list: Option<&ListResult>| {
+            let found = findings.substitutes.iter().filter(|seated| seated.list.as_ref() == list.map(|list| &list.who.name));
+            let number = self.bylaws.substitutes.saturating_sub(found.count() as u16);
+            let list = list.map(|list| Sentence::new("for-list").with("list", self.name(&list.who)));
+            (number > 0).then(|| Sentence::counted("substitutes-missing", number == 1).with("list", list).with("number", number))
+        };
+        if self.bylaws.lists.is_none() {
+            return Vec::from_iter(missing(None));
+        }
+        findings.lists.iter().filter(|list| list.seats > 0).filter_map(|list| missing(Some(list))).collect()
     }
 
     fn limit(&self, index: u16) -> Option<&Limit> {

@@ -40,7 +40,10 @@ impl Context<'_> {
         });
         let picked = names(if narrowed.is_some() { &last } else { &tie.picked });
         let ending = way.map_or(Sentence::new("tie-failed"), |way| {
-            Sentence::new(&format!("tie-{}", purpose(tie.purpose))).with("by", way).with("picked", picked)
+            Sentence::new(&format!("tie-{}", purpose(tie.purpose)))
+                .with("by", way)
+                .with("picked", picked)
+                .and(self.past_stake(tie, findings))
         });
         Sentence::new("tied").with("names", names(&tie.between)).with("round", round).and(narrowed).and(ending)
     }
@@ -50,7 +53,9 @@ impl Context<'_> {
             return Sentence::new("motion-tied").and(Sentence::new("open-motion"));
         }
         let names = self.tied(&tie.among, findings);
-        Sentence::new(&format!("open-{}", purpose(tie.purpose))).with("names", names).with("number", tie.places)
+        let waits = Sentence::new(&format!("open-{}", purpose(tie.purpose))).with("names", names).with("number", tie.places);
+        // The sentences for an exclusion and a surplus have their stake in them.
+        waits.and(self.open_stake(tie, findings).filter(|_| tie.purpose == TiePurpose::Election))
     }
 
     /// Says how a step decides, unless it decides nothing.

@@ -160,6 +160,8 @@ pub enum Format {
     CsvAnswersPerCandidate,
     /// A table with a row per candidate, which has their list and their total of votes.
     CsvListTotals,
+    /// A table with one choice in each row, such as a list, and the number of votes for it.
+    CsvTotals,
 }
 
 impl Format {
@@ -173,6 +175,7 @@ impl Format {
             Self::CsvScores => "CSV, a column per candidate with scores",
             Self::CsvAnswersPerCandidate => "CSV, a column per candidate with yes or no",
             Self::CsvListTotals => "CSV, a row per candidate with their list and votes",
+            Self::CsvTotals => "CSV, a choice and its number of votes in each row",
             Self::CsvGrid => "CSV, a column per candidate and rank",
             Self::CsvAnswers => "CSV, the choices of a voter in one cell",
             Self::CsvLines => "CSV, a line per candidate of a ballot",

@@ -4,7 +4,7 @@ mod decisions;
 mod reading;
 
 use voting_count::bylaws::{BallotKind, Base, Bylaws, Flaw, Measure};
-use voting_count::{BallotBox, Ballots, CountMethodId, Rules, RulesError, Ties};
+use voting_count::{BallotBox, Ballots, Contest, CountMethodId, Rules, RulesError, Ties};
 
 use super::explained::Explained;
 use super::{FileCount, FileCountError, Result, by_lists};
@@ -67,7 +67,7 @@ impl FileCounter {
     /// [`FileCountError`].
     pub fn settle_doubts(&self, source: Source) -> Result<Source> {
         let mut source = source.settle_doubts_by(&self.rules, &|source| self.count(source))?;
-        let notes = self.bylaws(&source).map(|bylaws| notes(&bylaws, &source.file.candidates));
+        let notes = self.bylaws(&source).map(|bylaws| notes(&bylaws, &self.rules, &source.file.candidates));
         source.file.notes.extend(notes.unwrap_or_default());
         Ok(source)
     }
@@ -154,7 +154,7 @@ impl FileCounter {
     }
 }
 
-fn notes(bylaws: &Bylaws, options: &[String]) -> Vec<Note> {
+fn notes(bylaws: &Bylaws, rules: &Rules, options: &[String]) -> Vec<Note> {
     let mut labels: Vec<&str> =
         bylaws.limits.iter().filter(|limit| limit.value.is_none()).map(|limit| limit.label.as_str()).collect();
     labels.dedup();
@@ -166,5 +166,14 @@ fn notes(bylaws: &Bylaws, options: &[String]) -> Vec<Note> {
             .then(|| format!("no `{label}` is given for {}, so no limit on it applies to them", listed(&names)))
     };
     let one_office = "a file has one question, so nobody is known to hold another office; count those who do as withdrawn";
-    labels.into_iter().filter_map(unlabelled).chain(bylaws.one_office.then(|| one_office.to_owned())).map(Note).collect()
+    let mut contest = Contest::new("", rules.method, options);
+    contest.thresholds = rules.thresholds;
+    let cautions = bylaws.cautions(&contest).into_iter().map(|caution| caution.to_string());
+    labels
+        .into_iter()
+        .filter_map(unlabelled)
+        .chain(cautions)
+        .chain(bylaws.one_office.then(|| one_office.to_owned()))
+        .map(Note)
+        .collect()
 }

@@ -126,6 +126,10 @@ sentence-too-few-lapse = Ist das nicht möglich, können andere diese Sitze erha
 sentence-too-few-vacant = Ist das nicht möglich, bleiben diese Sitze unbesetzt.
 sentence-limits-move-up = Würde eine gewählte Person eine Grenze verletzen, rückt die nächste in der Endreihenfolge der Auszählung nach.
 sentence-limits-recount = Verletzen die Gewählten eine Grenze, scheidet die letzte von ihnen aus, die sie verletzt, und es wird neu ausgezählt.
+sentence-label-values = Die Kandidaturen nach „{ $label }“: { $values }.
+sentence-label-missing = Ohne diese Angabe: { $names }.
+sentence-label-missing-one = Ohne diese Angabe: { $names }.
+sentence-label-unused = Die Regeln nennen { $tags }, doch das trifft auf keine Kandidatur zu.
 sentence-named-seats = Die Gewählten erhalten die Sitze in dieser Reihenfolge: { $names }.
 sentence-substitutes = Bis zu { $number } Nächstplatzierte werden der Reihe nach Ersatzmitglieder.
 sentence-substitutes-one = Die nächstplatzierte Person wird Ersatzmitglied.
@@ -180,6 +184,8 @@ sentence-left-out-one = { $names } blieb wegen der Wahl bei „{ $question }“ 
 sentence-passed-over = { $names } wurden übergangen, { $because }.
 sentence-passed-over-one = { $names } wurde übergangen, { $because }.
 sentence-recounted = Es wurde ohne { $names } neu ausgezählt, { $because }.
+sentence-rounds-of-recount = Die Runden sind die der letzten Auszählung. Die Erstpräferenzen laut Stimmzettel stammen von davor, deshalb kann die erste Runde abweichen.
+sentence-withdrawn-passed-on = Stimmen für { $names } (zurückgezogen) zählen von der ersten Runde an für die nächste Präferenz.
 sentence-because-held = weil { $holders } schon die { $number } Sitze haben, die { $group } höchstens zustehen
 sentence-because-held-one = weil { $holders } schon den einzigen Sitz hat, der { $group } zusteht
 sentence-because-maximum = weil { $group } höchstens { $seats } haben darf
@@ -202,6 +208,8 @@ sentence-seats-go-to = Die Sitze „{ $seat }“ gehen an { $names }.
 sentence-seats-go-to-one = Der Sitz „{ $seat }“ geht an { $names }.
 sentence-substitutes-are = Ersatzmitglieder{ $list } sind der Reihe nach { $names }.
 sentence-substitutes-are-one = Ersatzmitglied{ $list } ist { $names }.
+sentence-substitutes-missing = Es fanden sich zu wenige Ersatzmitglieder{ $list }, deshalb bleiben { $number } Plätze frei.
+sentence-substitutes-missing-one = Es fanden sich zu wenige Ersatzmitglieder{ $list }, deshalb bleibt ein Platz frei.
 sentence-for-list = { " " }für { $list }
 sentence-left-vacant = Die Auszählung ließ { $seats } unbesetzt.
 
@@ -225,3 +233,23 @@ sentence-open-election = { $names } liegen gleichauf. Die Auszählung wartet, bi
 sentence-open-exclusion = { $names } liegen gleichauf. Die Auszählung wartet, bis eine Person entscheidet, wer ausscheidet.
 sentence-open-surplus = { $names } liegen gleichauf. Die Auszählung wartet, bis eine Person entscheidet, wessen Überschuss zuerst übertragen wird.
 sentence-open-motion = Die Auszählung wartet, bis eine Person entscheidet.
+
+## What depends on a tie
+
+sentence-stake-motion = Mit der Entscheidung ist der Antrag angenommen oder abgelehnt.
+sentence-stake-exclusion = Wer ausgewählt wird, scheidet aus.
+sentence-stake-surplus = Wer ausgewählt wird, dessen Überschuss wird zuerst übertragen.
+sentence-stake-seat = Es geht um einen Sitz.
+sentence-stake-named-seat = Es geht um einen Sitz „{ $seat }“.
+sentence-stake-which-seat = Gewählt sind sie in jedem Fall alle; wer ausgewählt wird, erhält einen Sitz „{ $seat }“.
+sentence-stake-substitute = Es geht um keinen Sitz; wer ausgewählt wird, wird Ersatzmitglied Nummer { $number }.
+sentence-stake-was-seat = Es ging um einen Sitz.
+sentence-stake-was-named-seat = Es ging um einen Sitz „{ $seat }“.
+sentence-stake-was-which-seat = Gewählt sind sie alle; es ging darum, wer einen Sitz „{ $seat }“ erhält.
+sentence-stake-was-substitute = Es ging um keinen Sitz, sondern darum, wer Ersatzmitglied Nummer { $number } wird.
+
+## Cautions for organisers
+
+sentence-caution-alike = { $one } und { $other } ähneln sich, gelten aber als verschiedene Angaben. Prüfen Sie die Schreibweise.
+sentence-caution-unused = Eine Regel betrifft { $tag }, doch keine Kandidatur hat diese Angabe. Prüfen Sie die Schreibweise.
+sentence-caution-more-no = Auch wer mehr Nein- als Ja-Stimmen hat, kann gewinnen. Das verhindert die Bedingung, dass mehr Ja- als Nein-Stimmen nötig sind (in einer Regeldatei: { $condition }).

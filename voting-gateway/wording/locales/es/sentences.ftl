@@ -126,6 +126,10 @@ sentence-too-few-lapse = Si no es posible, esos puestos pueden ir a otras candid
 sentence-too-few-vacant = Si no es posible, esos puestos quedan vacantes.
 sentence-limits-move-up = Si la elección de una persona incumple un límite, ocupa su lugar la siguiente en el orden final del recuento.
 sentence-limits-recount = Si el resultado incumple un límite, se excluye a la última persona elegida que lo incumple y se repite el recuento.
+sentence-label-values = Las candidaturas según «{ $label }»: { $values }.
+sentence-label-missing = Sin esta etiqueta: { $names }.
+sentence-label-missing-one = Sin esta etiqueta: { $names }.
+sentence-label-unused = Las reglas mencionan { $tags }, que no corresponde a ninguna candidatura.
 sentence-named-seats = Las personas elegidas reciben los puestos en este orden: { $names }.
 sentence-substitutes = Hasta { $number } de las siguientes personas clasificadas quedan como suplentes, por orden.
 sentence-substitutes-one = La siguiente persona clasificada queda como suplente.
@@ -180,6 +184,8 @@ sentence-left-out-one = { $names } quedó fuera por haber ganado en «{ $questio
 sentence-passed-over = { $names } no obtienen puesto, { $because }.
 sentence-passed-over-one = { $names } no obtiene puesto, { $because }.
 sentence-recounted = Se repitió el recuento sin { $names }, { $because }.
+sentence-rounds-of-recount = Las rondas son las del último recuento. Las primeras preferencias emitidas son anteriores a él, así que su primera ronda puede diferir.
+sentence-withdrawn-passed-on = Tras la retirada de { $names }, sus votos cuentan para la siguiente preferencia desde la primera ronda.
 sentence-because-held = porque { $holders } ya ocupan los { $number } puestos permitidos para { $group }
 sentence-because-held-one = porque { $holders } ya ocupa el único puesto permitido para { $group }
 sentence-because-maximum = porque el límite para { $group } es de { $seats }
@@ -202,6 +208,8 @@ sentence-seats-go-to = Los puestos «{ $seat }» corresponden a { $names }.
 sentence-seats-go-to-one = El puesto «{ $seat }» corresponde a { $names }.
 sentence-substitutes-are = Suplentes{ $list }, por orden: { $names }.
 sentence-substitutes-are-one = Suplente{ $list }: { $names }.
+sentence-substitutes-missing = No hay suficientes suplentes{ $list }, así que quedan { $number } puestos sin cubrir.
+sentence-substitutes-missing-one = No hay suficientes suplentes{ $list }, así que queda un puesto sin cubrir.
 sentence-for-list = { " " }de { $list }
 sentence-left-vacant = El recuento dejó { $seats } sin cubrir.
 
@@ -225,3 +233,23 @@ sentence-open-election = Empate entre { $names }. El recuento espera a que una p
 sentence-open-exclusion = Empate entre { $names }. El recuento espera a que una persona decida a quién se elimina.
 sentence-open-surplus = Empate entre { $names }. El recuento espera a que una persona decida qué excedente se transfiere primero.
 sentence-open-motion = El recuento espera a que decida una persona.
+
+## What depends on a tie
+
+sentence-stake-motion = La decisión aprueba o rechaza la moción.
+sentence-stake-exclusion = La candidatura designada queda eliminada.
+sentence-stake-surplus = El excedente de la candidatura designada se transfiere primero.
+sentence-stake-seat = Está en juego un puesto.
+sentence-stake-named-seat = Está en juego un puesto «{ $seat }».
+sentence-stake-which-seat = Todas estas personas resultan elegidas en cualquier caso; quien se designe obtiene un puesto «{ $seat }».
+sentence-stake-substitute = No está en juego ningún puesto titular, solo la suplencia número { $number }.
+sentence-stake-was-seat = Estaba en juego un puesto.
+sentence-stake-was-named-seat = Estaba en juego un puesto «{ $seat }».
+sentence-stake-was-which-seat = Todas estas personas resultan elegidas; se decidía quién obtiene un puesto «{ $seat }».
+sentence-stake-was-substitute = No estaba en juego ningún puesto titular, solo la suplencia número { $number }.
+
+## Cautions for organisers
+
+sentence-caution-alike = { $one } y { $other } se parecen, pero cuentan como valores distintos. Revise la ortografía.
+sentence-caution-unused = Una regla se refiere a { $tag }, pero ninguna candidatura tiene esa etiqueta. Revise la ortografía.
+sentence-caution-more-no = Puede ganar una candidatura con más noes que síes. Para evitarlo, añada la condición de que hacen falta más síes que noes (en un archivo de reglas: { $condition }).

@@ -126,6 +126,10 @@ sentence-too-few-lapse = Si c’est impossible, ces sièges peuvent aller à d�
 sentence-too-few-vacant = Si c’est impossible, ces sièges restent vacants.
 sentence-limits-move-up = Si l’élection d’une personne enfreint une limite, la suivante dans le classement final prend sa place.
 sentence-limits-recount = Si le résultat enfreint une limite, la dernière personne élue qui l’enfreint est écartée, et les bulletins sont recomptés.
+sentence-label-values = Les candidatures selon « { $label } » : { $values }.
+sentence-label-missing = Sans cette mention : { $names }.
+sentence-label-missing-one = Sans cette mention : { $names }.
+sentence-label-unused = Les règles citent { $tags }, ce qui ne correspond à aucune candidature.
 sentence-named-seats = Les personnes élues reçoivent les sièges dans cet ordre : { $names }.
 sentence-substitutes = Jusqu’à { $number } personnes classées ensuite deviennent suppléantes, dans l’ordre.
 sentence-substitutes-one = La première personne classée ensuite devient suppléante.
@@ -180,6 +184,8 @@ sentence-left-out-one = Candidature écartée en raison d’une élection à «�
 sentence-passed-over = { $names } n’obtiennent pas de siège, { $because }.
 sentence-passed-over-one = { $names } n’obtient pas de siège, { $because }.
 sentence-recounted = Les bulletins ont été recomptés sans { $names }, { $because }.
+sentence-rounds-of-recount = Les tours sont ceux du dernier dépouillement. Les premières préférences exprimées lui sont antérieures, et son premier tour peut donc en différer.
+sentence-withdrawn-passed-on = Après le retrait de { $names }, les voix correspondantes vont à la préférence suivante dès le premier tour.
 sentence-because-held = car { $holders } occupent déjà les { $number } sièges permis pour { $group }
 sentence-because-held-one = car { $holders } occupe déjà le seul siège permis pour { $group }
 sentence-because-maximum = car la limite pour { $group } est de { $seats }
@@ -202,6 +208,8 @@ sentence-seats-go-to = Les sièges « { $seat } » reviennent à { $names }.
 sentence-seats-go-to-one = Le siège « { $seat } » revient à { $names }.
 sentence-substitutes-are = Suppléance{ $list }, dans l’ordre : { $names }.
 sentence-substitutes-are-one = Suppléance{ $list } : { $names }.
+sentence-substitutes-missing = Faute de personnes, { $number } places de suppléance{ $list } restent vacantes.
+sentence-substitutes-missing-one = Faute de personnes, une place de suppléance{ $list } reste vacante.
 sentence-for-list = { " " }pour { $list }
 sentence-left-vacant = Le dépouillement a laissé { $seats } à pourvoir.
 
@@ -225,3 +233,23 @@ sentence-open-election = Égalité entre { $names }. Le dépouillement attend qu
 sentence-open-exclusion = Égalité entre { $names }. Le dépouillement attend qu’une personne décide de l’élimination.
 sentence-open-surplus = Égalité entre { $names }. Le dépouillement attend qu’une personne décide quel excédent est transféré en premier.
 sentence-open-motion = Le dépouillement attend qu’une personne tranche.
+
+## What depends on a tie
+
+sentence-stake-motion = La décision entraîne l’adoption ou le rejet de la motion.
+sentence-stake-exclusion = La candidature désignée est éliminée.
+sentence-stake-surplus = L’excédent de la candidature désignée est transféré en premier.
+sentence-stake-seat = Un siège est en jeu.
+sentence-stake-named-seat = Un siège « { $seat } » est en jeu.
+sentence-stake-which-seat = Toutes ces personnes sont élues de toute façon ; la désignation donne un siège « { $seat } ».
+sentence-stake-substitute = Aucun siège n’est en jeu, seulement la place de suppléance numéro { $number }.
+sentence-stake-was-seat = Un siège était en jeu.
+sentence-stake-was-named-seat = Un siège « { $seat } » était en jeu.
+sentence-stake-was-which-seat = Toutes ces personnes sont élues ; il s’agissait d’attribuer un siège « { $seat } ».
+sentence-stake-was-substitute = Aucun siège n’était en jeu, seulement la place de suppléance numéro { $number }.
+
+## Cautions for organisers
+
+sentence-caution-alike = { $one } et { $other } se ressemblent, mais comptent comme des valeurs différentes. Vérifiez l’orthographe.
+sentence-caution-unused = Une règle porte sur { $tag }, mais aucune candidature n’a cette mention. Vérifiez l’orthographe.
+sentence-caution-more-no = Une candidature qui a plus de non que de oui peut l’emporter. Pour l’éviter, ajoutez la condition qu’il faut plus de oui que de non (dans un fichier de règles : { $condition }).

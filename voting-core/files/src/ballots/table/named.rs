@@ -155,7 +155,8 @@ pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], options: &Re
         }
         ballots.add(count, &ranking)
     })?;
-    finish(Format::CsvRanks, index, ballots, options)
+    let has_totals = columns.len() == 1 && rows.plan.weight.is_some();
+    finish(if has_totals { Format::CsvTotals } else { Format::CsvRanks }, index, ballots, options)
 }
 
 /// Reads a single column whose cells hold a name, a ranking or a list of ticked names.

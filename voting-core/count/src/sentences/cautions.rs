@@ -1,0 +1,92 @@
+//! Points organisers to rules that are allowed, but may not do what they expect.
+
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
+
+use super::Sentence;
+use super::phrases::{Context, grouped, tag};
+use crate::bylaws::{Base, Condition, Measure};
+
+/// The most cautions of one kind about one label. With more, the whole table needs another look anyway.
+const MAX_CAUTIONS: usize = 10;
+/// Shorter words are codes, such as `F` and `M`, which differ by one letter on purpose.
+const MIN_LETTERS: usize = 3;
+/// The condition as a rules file has it, in every language.
+const MORE_YES_THAN_NO: &str = r#"measure = "votes", needs = "more than 1/2", of = "for-and-against""#;
+
+impl Context<'_> {
+    pub(super) fn cautions(self) -> Vec<Sentence> {
+        let bylaws = self.bylaws;
+        let of_limits = bylaws.limits.iter().map(|limit| (limit.label.as_str(), limit.value.as_deref()));
+        let selectors = bylaws.conditions.iter().flat_map(|condition| condition.only.iter().chain(&condition.except));
+        let selectors = selectors.filter(|item| self.contest.options.iter().all(|option| option.name != **item));
+        let of_conditions = selectors.filter_map(|item| item.split_once('=')).map(|(label, value)| (label, Some(value)));
+        // Where the options are people, a misspelt list becomes a list of its own.
+        let lists = bylaws.lists.iter().filter(|_| bylaws.ballot.is_for_people_on_lists());
+        let used = grouped(of_limits.chain(of_conditions).chain(lists.map(|lists| (lists.label.as_str(), None))));
+        let mut cautions: Vec<_> = used.into_iter().flat_map(|(label, named)| self.spellings(label, &named)).collect();
+        cautions.extend(self.lets_the_rejected_win().then(|| Sentence::new("caution-more-no").with("condition", MORE_YES_THAN_NO)));
+        cautions
+    }
+
+    /// `named` are the values that rules are about.
+    fn spellings(self, label: &str, named: &[Option<&str>]) -> Vec<Sentence> {
+        let mut values: Vec<&str> = self.values(label).into_iter().map(|(value, _)| value).collect();
+        let (has_candidates, mut cautions) = (!values.is_empty(), Vec::new());
+        let held = self.bylaws.limits.iter().filter(|limit| limit.label == label).flat_map(|limit| limit.held.keys());
+        for value in named.iter().flatten().copied().chain(held.map(String::as_str)) {
+            if !values.contains(&value) {
+                values.push(value);
+                // It is nothing unusual that no candidate is like a sitting member.
+                let is_odd = has_candidates && named.contains(&Some(value)) && cautions.len() < MAX_CAUTIONS;
+                cautions.extend(is_odd.then(|| Sentence::new("caution-unused").with("tag", tag(label, value))));
+            }
+        }
+        let folded: Vec<_> = values.iter().map(|value| words(value)).collect();
+        let pairs = (0..values.len()).flat_map(|other| (0..other).map(move |one| (one, other)));
+        let alike = pairs.filter(|(one, other)| look_alike(&folded[*one], &folded[*other])).take(MAX_CAUTIONS);
+        cautions.extend(alike.map(|(one, other)| {
+            Sentence::new("caution-alike").with("one", tag(label, values[one])).with("other", tag(label, values[other]))
+        }));
+        cautions
+    }
+
+    fn lets_the_rejected_win(self) -> bool {
+        let asks_for_half = |condition: &Condition| {
+            let is_for_all = condition.among.is_none() && condition.only.is_empty() && condition.except.is_empty();
+            let is_share = condition.base().is_some_and(|base| base != Base::RootOfEntitled);
+            let is_half = 2 * u64::from(condition.needs.numerator()) >= u64::from(condition.needs.denominator().unwrap_or(1));
+            condition.measure == Measure::Votes && is_for_all && is_share && is_half
+        };
+        let own = self.contest.thresholds.conditions(self.is_by_head);
+        self.bylaws.ballot.is_yes_no() && !own.iter().chain(&self.bylaws.conditions).any(asks_for_half)
+    }
+}
+
+/// Splits a value into words, without capitals, accents and punctuation.
+fn words(value: &str) -> Vec<Vec<char>> {
+    let plain: Vec<char> = value.nfd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase).collect();
+    plain.split(|letter| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).map(<[char]>::to_vec).collect()
+}
+
+fn look_alike(one: &[Vec<char>], other: &[Vec<char>]) -> bool {
+    let mut different = one.iter().zip(other).filter(|(one, other)| one != other);
+    let has_one_slip = different.next().is_some_and(|(one, other)| is_slip(one, other)) && different.next().is_none();
+    (has_one_slip && one.len() == other.len()) || (!one.is_empty() && one.iter().flatten().eq(other.iter().flatten()))
+}
+
+/// Whether two words differ by one letter, by two that changed places, or by a plural's ending. Numbers differ on purpose.
+fn is_slip(one: &[char], other: &[char]) -> bool {
+    let (short, long) = if one.len() <= other.len() { (one, other) } else { (other, one) };
+    let start = short.iter().zip(long).take_while(|(one, other)| one == other).count();
+    let (rest, longer_rest) = (&short[start..], &long[start..]);
+    let end = rest.iter().rev().zip(longer_rest.iter().rev()).take_while(|(one, other)| one == other).count();
+    short.len() >= MIN_LETTERS
+        && match (&rest[..rest.len() - end], &longer_rest[..longer_rest.len() - end]) {
+            ([], [added]) => added.is_alphabetic(),
+            ([old], [new]) => old.is_alphabetic() || new.is_alphabetic(),
+            ([first, second], [third, fourth]) => first.is_alphabetic() && (first, second) == (fourth, third),
+            ([], ['e', 's' | 'n']) | (['y'], ['i', 'e', 's']) => end == 0,
+            _ => false,
+        }
+}

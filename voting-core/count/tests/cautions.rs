@@ -1,0 +1,142 @@
+//! What keeps an organiser from a silent mistake: labels read back, cautions, early checks, and what is at stake in a tie.
+
+use serde_json::{Value, json};
+use voting_count::CountMethodId::{Approval, InstantRunoff};
+use voting_count::bylaws::Bylaws;
+use voting_count::findings::Findings;
+use voting_count::sentences::Sentence;
+use voting_count::{BallotBox, Contest, CountMethodId, Rules};
+
+const PEOPLE: [&str; 4] = ["Ada", "Bob", "Cyd", "Dee"];
+
+fn bylaws(rules: Value) -> Bylaws {
+    serde_json::from_value(rules).unwrap()
+}
+
+fn english(sentences: &[Sentence]) -> Vec<String> {
+    sentences.iter().map(ToString::to_string).collect()
+}
+
+fn board() -> Contest {
+    Contest::new("Board", Approval, PEOPLE)
+}
+
+fn limited(limit: Value, values: &[&str]) -> Bylaws {
+    let candidates: Value = PEOPLE.iter().zip(values).map(|(name, value)| json!({"name": name, "firm": value})).collect();
+    bylaws(json!({"limits": [limit], "candidates": candidates}))
+}
+
+#[test]
+fn labels_are_read_back_as_they_came_out() {
+    let limit = json!({"label": "firm", "value": "Bolt", "at_least": 1, "held": {"Core": 1}});
+    let rules = limited(limit.clone(), &["Acme", "Dyno", "Acme"]);
+    assert_eq!(
+        english(&rules.sentences(&board(), true))[1],
+        "The candidates by “firm”: Acme (Ada and Cyd) and Dyno (Bob). Dee does not have this label. \
+         The rules name “firm: Bolt” and “firm: Core”, which no candidate has."
+    );
+    assert_eq!(
+        english(&rules.cautions(&board())),
+        ["A rule is about “firm: Bolt”, but no candidate has that label. Check the spelling."]
+    );
+    let translated = Contest::new("Board", Approval, ["Ада", "Bob", "Cyd"]);
+    assert!(!english(&rules.sentences(&translated, true))[1].contains("Ада"));
+    let early = limited(limit, &[]);
+    assert_eq!((early.sentences(&board(), true).len(), early.cautions(&board()).len()), (1, 0));
+}
+
+#[test]
+fn values_that_look_alike_get_a_caution_but_no_refusal() {
+    let cautions = |values: [&str; 2]| {
+        let rules = limited(json!({"label": "firm", "at_most": 1}), &values);
+        rules.check(&board()).unwrap();
+        english(&rules.cautions(&board()))
+    };
+    assert_eq!(
+        cautions(["Acme", "Acne"]),
+        ["“firm: Acme” and “firm: Acne” look alike, but count as different values. Check the spelling."]
+    );
+    for pair in ["woman/women", "Zürich/Zurich", "Acme/Amce", "city/cities", "coach/coaches", "Bolt/Bolts", "Big Co/BigCo."] {
+        assert_eq!(cautions(pair.split_once('/').unwrap().into()).len(), 1, "{pair}");
+    }
+    for pair in ["F/M", "man/woman", "East/West", "Ward A/Ward B", "1960/1970", "Ward1/Ward2", "+/-"] {
+        assert!(cautions(pair.split_once('/').unwrap().into()).is_empty(), "{pair}");
+    }
+}
+
+#[test]
+fn yes_and_no_get_a_caution_unless_the_rejected_cannot_win() {
+    let cautions = |conditions| english(&bylaws(json!({"ballot": "yes-no", "conditions": conditions})).cautions(&board()));
+    assert!(cautions(json!([]))[0].contains(r#"needs = "more than 1/2", of = "for-and-against""#));
+    assert_eq!(cautions(json!([{"measure": "votes", "needs": "1/3"}])).len(), 1);
+    assert!(cautions(json!([{"measure": "votes", "needs": "more than 1/2", "of": "for-and-against"}])).is_empty());
+}
+
+#[test]
+fn the_impossible_is_found_without_candidates() {
+    let women = |seats| json!({"label": "gender", "value": "woman", "at_least": seats});
+    for (rules, needs_seats) in [
+        (json!({"limits": [women(6)]}), true),
+        (json!({"limits": [{"label": "region", "at_least": 6}]}), true),
+        (json!({"limits": [women(3), {"label": "gender", "value": "man", "at_least": 3}]}), true),
+        (json!({"named_seats": [{"name": "chair", "seats": 1}]}), true),
+        (json!({"limits": [women(3), {"label": "gender", "at_most": 2}]}), false),
+        (json!({"conditions": [{"measure": "turnout", "needs": "more than 100%"}]}), false),
+        (json!({"ties": ["lot", "person"]}), false),
+    ] {
+        let rules = bylaws(rules);
+        assert_eq!((rules.check_alone(Some(5)).is_err(), rules.check_alone(None).is_ok()), (true, needs_seats), "{rules:?}");
+    }
+    bylaws(json!({"limits": [women(5), {"label": "region", "at_least": 6, "held": {"North": 1}}]})).check_alone(Some(5)).unwrap();
+}
+
+/// Ada leads, and Bob and Cyd are tied. Returns the stake, and all that is said once Cyd has been picked.
+fn tie(method: CountMethodId, seats: u16, mut rules: Value) -> (String, String) {
+    let mut ballots = BallotBox::new(["Ada", "Bob", "Cyd"]);
+    [(3, "Ada"), (2, "Bob"), (2, "Cyd")].into_iter().for_each(|(count, name)| ballots.add_ranking(count, [name]).unwrap());
+    rules["ties"] = json!(["person"]);
+    let (bylaws, rules) = (bylaws(rules), Rules { seats: Some(seats), ..Rules::of(method) });
+    let findings = ballots.count_under(&rules, &bylaws, &[]).unwrap().findings.unwrap();
+    let contest = Contest { seats, ..Contest::new("Board", method, ["Ada", "Bob", "Cyd"]) };
+    let stake = findings.stake_of_open_tie(&bylaws, &contest).unwrap().to_string();
+    let decided = ballots.count_under(&rules, &bylaws, &[findings.open_tie.unwrap().decide(vec![2], "The chair")]).unwrap();
+    (stake, english(&decided.sentences().1).join(" "))
+}
+
+#[test]
+fn a_tie_says_what_is_at_stake() {
+    let terms = json!({"named_seats": [{"name": "long", "seats": 2}, {"name": "short", "seats": 1}]});
+    let posts = json!({"named_seats": [{"name": "chair", "seats": 1}, {"name": "deputy", "seats": 1}]});
+    for ((stake, decided), open, past) in [
+        (tie(Approval, 2, json!({})), "A seat is at stake.", "A seat was at stake."),
+        (tie(Approval, 2, posts), "A seat “deputy” is at stake.", "A seat “deputy” was at stake."),
+        (
+            tie(Approval, 3, terms),
+            "All of them are elected either way; whoever is picked gets a seat “long”.",
+            "All of them are elected; the tie decided who gets a seat “long”.",
+        ),
+        (
+            tie(Approval, 1, json!({"substitutes": 1})),
+            "No seat is at stake; whoever is picked becomes substitute number 1.",
+            "No seat was at stake, only who becomes substitute number 1.",
+        ),
+        (tie(InstantRunoff, 1, json!({})), "Whoever is picked is excluded from the count.", "Cyd left the count."),
+    ] {
+        assert!(stake == open && decided.contains(past), "{stake} / {decided}");
+    }
+}
+
+#[test]
+fn a_missing_substitute_is_mentioned() {
+    let (_, decided) = tie(Approval, 2, json!({"substitutes": 2}));
+    assert!(decided.ends_with("The substitute is Bob. Too few substitutes were found, so one place stays empty."), "{decided}");
+}
+
+#[test]
+fn the_votes_of_the_withdrawn_are_accounted_for() {
+    let contest = Contest { withdrawn: vec![3], ..Contest::new("Chair", InstantRunoff, PEOPLE) };
+    assert_eq!(
+        english(&Findings::default().sentences(Bylaws::none(), &contest, 0, true)),
+        ["Votes for Dee (withdrawn) count for the next preference from the first round on."]
+    );
+}
