@@ -4,6 +4,7 @@ use voting_client::api::{
     MajorityOf, OptionAccount, OptionMark, PlainVerdict, QuestionKind, QuorumAccount, QuorumBase, ResultAccount, RollModel, Scale,
     TieEnding,
 };
+use voting_core::count::findings::{PassedOver, Reason};
 use voting_core::count::{CountMethodId, QuorumOf, RequiredMajority, Settings, Ties, Unranked, asks_a_question};
 use voting_core::election::{BallotForm, Contest, Majority};
 
@@ -61,11 +62,21 @@ impl Wording<'_> {
             Some(OptionMark::Vacant) => pluralize(option.seats, "vacant seat", "vacant seats"),
             Some(OptionMark::Withdrawn) => "withdrawn".to_owned(),
             _ => {
-                let passed_over = option.passed_over.map(|_| "passed over".to_owned());
+                let passed_over = option.passed_over.map(|_| self.why_passed_over(option).to_owned());
                 let substitute = option.substitute.map(|number| format!("substitute {number}"));
                 passed_over.into_iter().chain(substitute).collect::<Vec<_>>().join(", ")
             }
         }
+    }
+
+    /// Tells a condition that an option or its list has missed from a rule that gave its seat to another.
+    fn why_passed_over(self, option: &OptionAccount) -> &'static str {
+        let has_missed = |PassedOver { who, reason, .. }: &PassedOver| {
+            let is_meant = who.option.map_or(option.list.as_ref() == Some(&who.name), |index| index == option.option);
+            is_meant && matches!(reason, Reason::Condition { .. })
+        };
+        let lacks_support = self.0.findings().is_some_and(|found| found.passed_over.iter().any(has_missed));
+        if lacks_support { "too little support" } else { "passed over" }
     }
 
     /// Describes the turnout. The weight is stated separately if it differs from the number of ballots.

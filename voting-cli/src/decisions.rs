@@ -1,6 +1,6 @@
 //! Words for what people decide between the opening and the count: strikes, the final roll and ties.
 
-use voting_client::api::{AwaitedDecision, ParsedElection, StruckModel, TooFewLeft};
+use voting_client::api::{AwaitedDecision, ParsedElection, PickedFor, StruckModel, TooFewLeft};
 
 use crate::output::{Output, pluralize, sanitize};
 
@@ -31,6 +31,16 @@ pub(crate) fn describe_total(struck: &StruckModel) -> String {
 pub(crate) fn describe_too_few(too_few: TooFewLeft) -> String {
     let left = pluralize(too_few.ballots, "online ballot", "online ballots");
     format!("this leaves {left}, but nothing can be decrypted with fewer than {}", too_few.needed)
+}
+
+/// Says what the decision of a tie picks somebody for, as in "picked Ada to win".
+pub(crate) const fn describe_purpose(purpose: PickedFor) -> &'static str {
+    match purpose {
+        PickedFor::Exclusion => "to be excluded from the count",
+        PickedFor::Surplus => "to have their surplus transferred first",
+        PickedFor::Order => "to be placed first",
+        _ => "to win",
+    }
 }
 
 /// Returns the step that a count is waiting for, if that is a decision.

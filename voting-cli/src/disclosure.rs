@@ -86,10 +86,10 @@ fn reasons(found: &DisclosureModel, contests: &[Contest], has_paper: bool) -> St
 /// The ledger has the paper figures apart, so either kind of voter can be too few.
 fn too_few(people: u64, has_paper: bool) -> String {
     match people {
-        1 if has_paper => " Only 1 person voted online, or only 1 on paper: the separate figures show how.".to_owned(),
+        1 if has_paper => " Only 1 person used one of the two ways to vote, online or paper: its figures show how.".to_owned(),
         _ if has_paper => {
             format!(
-                " Only {people} people voted online, or only {people} on paper: each can learn a lot about how the others voted."
+                " Only {people} people used one of the two ways to vote, online or paper: each can learn a lot about how the others voted."
             )
         }
         1 => " Only 1 person voted: the result shows how.".to_owned(),

@@ -32,6 +32,9 @@ fn explain(fault: Fault) -> CliError {
         Fault::Upload { error, .. } => CliError { what, ..CliError::from(error) },
         Fault::TooLarge { .. } => CliError::usage(what, "use a smaller file"),
         Fault::NotText { .. } => CliError::usage(what, "save it as plain text"),
+        Fault::NoRules { saved, .. } if !saved.is_empty() => {
+            CliError::usage(what, format!("check the name; the saved rules are: {}", saved.join(", ")))
+        }
         Fault::SecondFile { .. } => CliError::usage(what, "give each candidate only one"),
         Fault::Meeting { .. } => {
             CliError::usage(what, "to start from an earlier meeting: voting meetings copy MEETING --title TEXT")

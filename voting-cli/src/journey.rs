@@ -7,7 +7,7 @@
 //! They follow from where the election is, so a step that was taken in the browser is not suggested again.
 
 use voting_client::api::full::Mailings;
-use voting_client::api::{MailKind, ParsedElection};
+use voting_client::api::{AwaitedPaper, MailKind, ParsedElection};
 use voting_client::office::Election;
 use voting_core::election::{Phase, Timing};
 
@@ -67,7 +67,11 @@ pub(crate) fn missing_step(election: &ParsedElection) -> String {
         Phase::Draft | Phase::Ready => format!("announce it first: voting {noun} announce {id}"),
         Phase::Scheduled if is_by_hand(election) => format!("open it first: voting {noun} open {id}"),
         Phase::Open if is_by_hand(election) => format!("close it first: voting {noun} close {id}"),
-        Phase::Closed => awaited_step(election).unwrap_or_else(|| format!("have it counted first: voting {noun} close {id}")),
+        Phase::Closed => awaited_step(election).unwrap_or_else(|| match election.full.awaits_paper {
+            Some(AwaitedPaper::Settlement) => format!("when all paper voters are marked: voting paper settle {id}"),
+            Some(AwaitedPaper::Figures) => format!("see which paper figures are missing: voting paper status {id}"),
+            None => format!("have it counted first: voting {noun} close {id}"),
+        }),
         Phase::Tallied => format!("publish its result first: voting elections publish-result {id}"),
         _ => format!("see where it stands: voting {noun} show {id}"),
     }

@@ -2,6 +2,7 @@
 
 use voting_client::api::full::Election;
 use voting_client::api::{CorrectionModel, ReplacedElection, WordingPlace};
+use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Contest, Terms};
 
 use crate::local_time::localize_times;
@@ -23,6 +24,18 @@ pub(crate) fn corrected_name(corrections: &[CorrectionModel], question: usize, o
             && made.option.map(usize::from) == Some(option)
     });
     newest.map(|made| made.corrected.as_str())
+}
+
+/// Returns a question and its own rules with the corrected names, for finding the option that somebody has typed.
+pub(crate) fn corrected(at: usize, contest: &Contest, bylaws: &Bylaws, corrections: &[CorrectionModel]) -> (Contest, Bylaws) {
+    let (mut contest, mut bylaws) = (contest.clone(), bylaws.clone());
+    for (index, option) in contest.options.iter_mut().enumerate() {
+        if let Some(name) = corrected_name(corrections, at, index) {
+            bylaws.rename_option(&option.name, name);
+            name.clone_into(&mut option.name);
+        }
+    }
+    (contest, bylaws)
 }
 
 /// Puts the newest correction before an option's name, as the minutes do.

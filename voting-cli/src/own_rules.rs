@@ -81,6 +81,11 @@ impl OwnRules {
         Ok((file != RulesFile::default()).then_some(file))
     }
 
+    /// Whether the options change the limits of the file.
+    pub(crate) fn has_limits(&self) -> bool {
+        !self.at_most.is_empty() || !self.at_least.is_empty()
+    }
+
     /// Returns the options that give the same rules again, with each file by its name alone.
     pub(crate) fn arguments(&self, shared: Shared<'_>) -> Vec<(String, String)> {
         let name = |path: &Path| path.file_name().unwrap_or_default().to_string_lossy().into_owned();

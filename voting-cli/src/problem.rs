@@ -177,6 +177,8 @@ const ADVICE: &[(&str, &str)] = &[
     ("support_refused", "ask another member to support it; `voting nominations show ELECTION` says how many must"),
     ("unknown_voter", "name the voter as the roll does, by member number or email address"),
     ("paper_unsettled", "make it final first: voting paper settle ELECTION"),
+    ("roll_not_final", "when nobody else is to be struck, declare the roll final: voting elections final-roll ELECTION"),
+    ("voter_struck", "no ballot of this voter can count; if you named others too, run the command again with only those"),
     ("wrong_phase", "see where it stands: voting elections show ELECTION"),
 ];
 
@@ -243,6 +245,10 @@ mod tests {
         assert!(error.next.contains("nothing was imported"));
         let early = Problem::from(ProblemBody { status: 409, code: "too_early".to_owned(), ..ProblemBody::default() });
         assert!(explain_refusal(&early).next.contains("closes by itself"));
+        for (code, advice) in [("roll_not_final", "final-roll"), ("voter_struck", "no ballot")] {
+            let body = ProblemBody { status: 403, code: code.to_owned(), ..ProblemBody::default() };
+            assert!(explain_refusal(&body.into()).next.contains(advice), "{code}");
+        }
         let busy =
             Problem { body: ProblemBody { status: 429, ..ProblemBody::default() }, retry_after: Some(Duration::from_secs(40)) };
         assert!(explain_refusal(&busy).next.contains("wait 40 seconds"));

@@ -111,9 +111,25 @@ fn instruction(contest: &Contest, bylaws: &Bylaws) -> String {
         (BallotForm::Marks, _, 1) => "mark one".to_owned(),
         (BallotForm::Marks, min, max) => format!("mark {min} to {max}"),
         (BallotForm::Ranking, min, max) => format!("rank {min} to {max}, the best first"),
-        (BallotForm::Scores, min, max) => format!("score {min} to {max} from 0 to {}", contest.max_score),
+        (BallotForm::Scores, min, max) => match bylaws.total_points {
+            Some(total) => format!("share up to {total} points among {min} to {max} options, at most {} each", contest.max_score),
+            None => format!("score {min} to {max} from 0 to {}", contest.max_score),
+        },
     };
     let blank = if contest.allow_blank { ", or leave it blank" } else { "" };
     let by = counted_by(contest.method, bylaws).map(|method| format!("; counted by {method}")).unwrap_or_default();
     format!("{asked}{blank}{by}{seats}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cumulative_voting_shares_points() {
+        let mut bylaws = Bylaws::default();
+        bylaws.total_points = Some(5);
+        let contest = Contest::new("Projects", CountMethodId::Score, ["Roof", "Boat"]);
+        assert!(instruction(&contest, &bylaws).starts_with("share up to 5 points among"));
+    }
 }

@@ -3,7 +3,8 @@
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
 use voting_gateway::api::full::{ContestResult, ElectionResult, MeetingVote};
 use voting_gateway::api::{
-    CorrectionModel, OptionAccount, ParsedElection, PlainVerdict, QuestionKind, ResultAccount, Scale, WithdrawalModel,
+    CorrectionModel, DecidingFigure, OptionAccount, ParsedElection, PlainVerdict, QuestionKind, ResultAccount, Scale,
+    WithdrawalModel,
 };
 
 use crate::client::Client;
@@ -95,9 +96,15 @@ fn result_text(
             text.push_str(&format!("{}\n", options_table(account)));
         }
         let bylaws = account.bylaws().unwrap_or_default();
-        // Where people stand on lists, the rounds are about those lists, which are no options.
-        if contest.rounds.len() > 1 && !bylaws.ballot.is_for_people_on_lists() {
+        // Lists have a round for each seat, which would bury the result.
+        let has_lists = CountMethodId::from(account.method).is_list_method() || bylaws.ballot.is_for_people_on_lists();
+        if contest.rounds.len() > 1 && !has_lists {
             text.push_str(&format!("\n{}\n", rounds_table(contest, account.scale())));
+            if was_recounted(account) {
+                text.push_str(
+                    "These are the rounds of the last recount, so round 1 includes the votes passed on from those it left out.\n",
+                );
+            }
             if !bylaws.limits.is_empty() {
                 text.push_str("The rounds show whom the method elects. The limits have the last word.\n");
             }
@@ -177,7 +184,11 @@ pub(crate) fn options_table(account: &ResultAccount) -> String {
         BallotForm::Marks if has_no_votes => ("yes", "share of yes"),
         BallotForm::Marks => ("votes", "share"),
         BallotForm::Scores => ("points", "share"),
-        BallotForm::Ranking => ("first preferences", "at the end"),
+        BallotForm::Ranking => {
+            let first = if was_recounted(account) { "first preferences before the recount" } else { "first preferences" };
+            let is_by_rounds = !matches!(account.figure, DecidingFigure::Victories | DecidingFigure::Points);
+            (first, if is_by_rounds { "at the end" } else { CountMethodId::from(account.method).decides_by() })
+        }
     };
     let has_further =
         account.rules.is_none() || form == BallotForm::Ranking || account.options.iter().any(|option| option.share.is_some());
@@ -195,6 +206,11 @@ pub(crate) fn options_table(account: &ResultAccount) -> String {
     table_of(&headings.into_iter().flatten().collect::<Vec<_>>(), rows) + &people_table(account).unwrap_or_default()
 }
 
+/// Whether the rules had the ballots counted again without somebody.
+fn was_recounted(account: &ResultAccount) -> bool {
+    account.findings().is_some_and(|found| found.passed_over.iter().any(|passed| passed.caused_recount))
+}
+
 /// Formats the people who get the seats, where voters have only chosen their lists.
 fn people_table(account: &ResultAccount) -> Option<String> {
     let seated = account.findings().filter(|found| account.kind == QuestionKind::Lists && !found.seated.is_empty())?.seated;
@@ -206,13 +222,12 @@ fn people_table(account: &ResultAccount) -> Option<String> {
 fn rounds_table(contest: &ContestResult, scale: Scale) -> String {
     let names = |places: &[u16]| names(contest, places).join(", ");
     let rows = (1u32..).zip(&contest.rounds).map(|(number, round)| {
-        let step = match (round.step.as_str(), &round.value, round.divisor) {
+        let step = match (round.step.as_str(), &round.value) {
             ("first", ..) => "first preferences".to_owned(),
-            ("surplus", Some(value), _) => format!("surplus of {} at {value}", names(&round.options)),
+            ("surplus", Some(value)) => format!("surplus of {} at {value}", names(&round.options)),
             ("exclude", ..) => format!("{} excluded", names(&round.options)),
             ("adjust", ..) => "shares adjusted".to_owned(),
             ("fill", ..) => "seats left are filled".to_owned(),
-            ("seat", _, Some(divisor)) => format!("a seat for {}, votes divided by {divisor}", names(&round.options)),
             (other, ..) => other.to_owned(),
         };
         let quota = amount(round.quota.as_deref(), scale);
@@ -250,6 +265,28 @@ mod tests {
             reasons,
             &Outlook::default(),
         )
+    }
+
+    #[test]
+    fn a_table_says_what_its_figures_are_and_why_somebody_has_no_seat() {
+        let result: ElectionResult = serde_json::from_value(json!({
+            "election_id": ElectionId([1; 16]), "phase": "published", "final": true, "total_votes": 3,
+            "contests": [{
+                "title": "Who?", "method": "plurality", "seats": 1, "ballots": 3, "weight": 3, "blank": 0, "undervotes": 0, "ties": [],
+                "options": [{"id": "0-0", "contest": 0, "name": "Ada", "votes": 3, "share": "100.0", "elected": false}], "share_of": 3,
+            }],
+        }))
+        .unwrap();
+        let contests = definition(1, &["Ada", "Bob"]).contests;
+        let mut account = ResultAccount::of_reported(&contests, &Election::default(), &result, &[]).remove(0);
+        let reason = json!({"kind": "condition", "condition": 0});
+        let passed = json!({"who": {"name": "Ada", "option": 0}, "reason": reason, "caused_recount": true});
+        account.findings = Some(serde_json::from_value(json!({"passed_over": [passed]})).unwrap());
+        (account.method, account.figure) = (CountMethodId::Schulze.into(), DecidingFigure::Victories);
+        let ada = account.options.iter_mut().find(|option| option.option == 0).unwrap();
+        (ada.mark, ada.passed_over) = (None, Some(true));
+        let table = options_table(&account);
+        assert!(["ranks above", "before the recount", "too little support"].iter().all(|words| table.contains(words)), "{table}");
     }
 
     #[test]

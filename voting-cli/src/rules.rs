@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::error::{ContextKind, ContextValue};
 use voting_ballot_files::BallotFile;
 use voting_ballot_files::ballots::{Best, Repeated, WriteIns};
 use voting_core::count::{
@@ -146,7 +147,14 @@ impl TypedValueParser for RulesParser {
             return Ok(RulesChoice::Saved(text.into_owned()));
         }
         let is_file = Statute::named(&text).is_none() && (path.exists() || text.contains(['.', '/', '\\']));
-        if is_file { Ok(RulesChoice::File(path.to_owned())) } else { statutes().parse_ref(command, arg, value) }
+        if is_file {
+            return Ok(RulesChoice::File(path.to_owned()));
+        }
+        statutes().parse_ref(command, arg, value).map_err(|mut error| {
+            let tip = "this command asks no server; to use saved rules, put them in a file: voting rules show NAME > rules.toml";
+            error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+            error
+        })
     }
 
     fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {

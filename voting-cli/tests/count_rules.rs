@@ -64,5 +64,6 @@ fn a_mistake_in_the_rules_has_its_file_and_line() {
     person.run(&["count", &ballots, "--rules", &rules]).exits(2).says("cannot read");
     std::fs::write(&rules, "points = 3\nseat = 3\n").unwrap();
     person.run(&["count", &ballots, "--rules", &rules]).exits(2).says("rules.toml: line 2").says("did you mean `seats`?");
+    person.run(&["count", &ballots, "--rules", "Board rules"]).exits(2).says("voting rules show NAME > rules.toml");
     person.run(&["import", &ballots, "--rules", &rules]).exits(2).says("possible values: alaska");
 }

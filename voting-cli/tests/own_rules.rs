@@ -19,6 +19,15 @@ fn a_file_is_read_back_and_checked_without_a_server() {
     assert_eq!(person.json(&["rules", "check", &rules, "--labels", &labels])["checked"], true);
     person.run(&["rules", "check", &rules, "--labels", &labels, "--method", "meek-stv"]).exits(2).says("`stv_limits`");
     person.run(&["rules", "check", &person.write("wrong.toml", "seats = 2\nlimit = 1")]).exits(2).says("line 2");
+    let six = person.write("six.toml", "seats = 5\nlimits = [{ label = 'gender', value = 'woman', at_least = 6 }]");
+    person.run(&["rules", "check", &six]).exits(2).says("at least 6");
+    person.run(&["rules", "save", "Six", &six]).exits(2).says("at least 6");
+    person
+        .run(&["rules", "check", &six, "--seats", "9", "--at-most", "gender:woman=1"])
+        .exits(2)
+        .says("at most 1")
+        .says("--at-most");
+    person.run(&["rules", "check", &rules, "--labels", &labels, "--at-most", "employer:Acne=1"]).exits(0).says("warning: ");
     person.line("elections create --title Board --candidate Ada --threshold 5").exits(2).says("--threshold 5%");
 }
 
@@ -32,6 +41,10 @@ fn saved_rules_cap_an_employer_in_a_secret_election() {
     admin.line("rules show board").exits(0).says(&format!("# {CAP}")).says("substitutes = 1");
     admin.line("elections create --title Board --candidate Ada --rules Bored").exits(2).says("the saved rules are: Board");
     let id = draft(&office, &format!("--title Board --by-head --rules board --labels {labels} --quorum 1/3"));
+    let file =
+        |rules: &str| admin.write("next.toml", format!("title = 'Next'\n[[contests]]\nrules = '{rules}'\nlabels = 'people.csv'\n"));
+    admin.run(&["elections", "apply", &file("Bored")]).exits(2).says("next.toml:3:9").says("the saved rules are: Board");
+    admin.run(&["elections", "apply", &file("board")]).exits(0).says(CAP);
     admin.line("rules delete Board").exits(0);
     let shown = admin.run(&["elections", "show", &id]).exits(0).says(CAP).says("Ada (employer: Acme");
     assert!(!shown.stdout.contains("phone"), "labels that no rule uses stay private: {shown:?}");
@@ -86,6 +99,12 @@ fn yes_and_no_and_strike_outs_are_cast_by_name_and_an_export_counts_alike() {
     let exported = admin.json(&["export", &senate, "--format", "csv", "-o", &admin.path("senate.csv").display().to_string()]);
     let count = exported["command"].as_str().unwrap().strip_prefix("voting ").unwrap();
     assert_eq!(admin.line(&format!("{count} --output json")).exits(0).json()["elected"], json!(["Bob"]), "{count}");
+
+    let export = |name: &str| admin.run(&["export", &senate, "--format", "csv", "-o", &admin.path(name).display().to_string()]);
+    export("senate.txt").exits(0).says("Count them with");
+    admin.write("other.rules.toml", "seats = 9");
+    export("other.csv").exits(2).says("other.rules.toml exists");
+    assert!(!admin.path("other.csv").exists());
 }
 
 #[test]
@@ -114,4 +133,16 @@ fn a_draft_keeps_its_rules_groups_and_striking_through_a_file() {
     assert_eq!(admin.json(&["elections", "apply", &file])["effect"], "unchanged");
     admin.write("board.toml", BOARD.replace("seats", "sets"));
     admin.run(&["elections", "apply", &file]).exits(2).says("election.toml:5:9").says("board.toml: line 2");
+}
+
+#[test]
+fn an_export_has_no_command_if_its_file_cannot_give_the_result() {
+    let (_network, office) = club();
+    let admin = &office.admin;
+    let houses = "motion = true\nconditions = [{ measure = 'turnout', needs = '1/2', among = 'youth' }]";
+    let id = draft(&office, &format!("--title Fee --open --by-head --rules {}", admin.write("houses.toml", houses)));
+    office.open(&id);
+    booth(&office, &id)(1, "--choice For").exits(0);
+    let exported = admin.json(&["export", &id, "--format", "csv", "-o", &admin.path("fee.csv").display().to_string()]);
+    assert!(exported["command"].is_null() && exported["no_command"].as_str().unwrap().contains("which group"), "{exported}");
 }

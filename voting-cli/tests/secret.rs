@@ -52,7 +52,7 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     secretary.run(&["elections", "publish-result", "Board"]).exits(0).says("is published");
     assert_eq!(secretary.json(&["elections", "results", "Board"])["contests"][0]["options"][0]["name"], "Cyd");
     secretary.run(&["export", "Board", "-o", &bundle]).exits(0);
-    secretary.run(&["verify", &bundle]).exits(0).says(SECRET).says("first preferences").says("at the end");
+    secretary.run(&["verify", &bundle]).exits(0).says(SECRET).says("first preferences").says("ranks above");
     let verified = secretary.json(&["verify", &bundle]);
     assert!(verified["secrecy"] == "secret" && verified["roll_frozen"] == false, "{verified}");
     secretary.run(&export).exits(0);

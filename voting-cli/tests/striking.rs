@@ -32,16 +32,22 @@ fn two_people_strike_a_voter_and_the_chair_decides_the_tie_that_is_left() {
     phones[2].line("receipt show").exits(0).says("you were struck from the roll of `Board`");
 
     secretary.line("elections close Board").exits(0).says(&format!("voting elections final-roll {id}"));
+    let closed = secretary.line("elections close Board --output json").exits(0).json();
+    assert!(closed["awaits"] == "final-roll" && closed["struck"]["voters"] == 1, "{closed}");
     secretary.line("elections final-roll Board").exits(0).says(&format!("voting elections decide-tie {id}"));
     assert_eq!(secretary.line("elections final-roll Board --output json").exits(0).json()["awaits"], "tie");
     secretary.line("elections decide-tie Board").exits(0).says("  Ada\n  Bob\n");
     chair.line("elections decide-tie Board --pick Eve --by Lot").exits(2).says("pick from Ada, Bob");
-    chair.run(&["elections", "decide-tie", "Board", "--pick", "bob", "--by", "The chair"]).exits(0).says("is published");
+    chair
+        .run(&["elections", "decide-tie", "Board", "--pick", "bob", "--by", "The chair"])
+        .exits(0)
+        .says("is recorded")
+        .says("is published");
     secretary.line("elections results Board").exits(0).says("which took 1 ballot out of the count: Left in May");
     assert_eq!(secretary.line("elections results Board --output json").exits(0).json()["struck"]["voters"], 1);
 
     let bundle = secretary.path("board.bundle").display().to_string();
     secretary.run(&["export", &id, "-o", &bundle]).exits(0);
     let verified = secretary.run(&["verify", &bundle]).exits(0).says("2 on the roll, 1 struck from it");
-    verified.says("which took 1 ballot out of the count: Left in May").says("who picked Bob: The chair");
+    verified.says("which took 1 ballot out of the count: Left in May").says("who picked Bob to win: The chair");
 }

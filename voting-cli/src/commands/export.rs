@@ -3,6 +3,7 @@
 mod ballots;
 mod minutes;
 mod partner;
+mod recount;
 
 use std::path::{Path, PathBuf};
 
@@ -26,7 +27,7 @@ use crate::{files, state, units};
 /// With --format blt or csv the file contains only the ballots, for `voting count` and other programs. They come from the bundle,
 /// which is verified first. Of a secret election, only rankings can be exported, once they are mixed and decrypted. Paper
 /// ballots are included only if they are rankings: of others, the tellers enter just the totals. A question's own rules are
-/// written beside the file, as NAME.rules.toml.
+/// written beside the file, as NAME.rules.toml. The command to count by them is printed only if it gives the certified result.
 ///
 /// With --format pdf the file is the minutes to sign, as the server writes them. --format docx has the same for a word processor.
 #[derive(Debug, clap::Args)]

@@ -2,13 +2,14 @@
 
 mod reading;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use serde_json::json;
-use voting_ballot_files::rules::MethodName;
+use voting_ballot_files::rules::{MethodName, RulesFile};
 use voting_client::api::{RulesDocument, SavedRules};
 use voting_core::count::Statute;
+use voting_core::count::bylaws::Flaw;
 
 use self::reading::Reading;
 use crate::client::Client;
@@ -65,7 +66,8 @@ enum Command {
 
 /// Read a file of rules back in sentences, without a server
 ///
-/// If you give the candidates, with --candidate or --labels, it also checks that the rules fit them and do not contradict each other.
+/// It refuses rules that contradict each other. If you give the candidates, with --candidate or --labels, it also checks that the rules
+/// fit them, and warns of labels that look misspelt.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -97,7 +99,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             if Statute::named(&name).is_some() {
                 return Err(CliError::usage(format!("to --rules, `{name}` means a statute"), "choose another name"));
             }
-            let document = RulesDocument::of(&read_rules(&file)?);
+            let rules = read_rules(&file)?;
+            let contradiction = |flaw: Flaw| CliError::usage(describe_flaw(&file, &rules, &flaw), "correct the file");
+            rules.bylaws.check_alone(rules.seats).map_err(contradiction)?;
+            let document = RulesDocument::of(&rules);
             let saved = organiser(context).await?.save_rules(&name, document).await?;
             let text = Reading::of(&parse(&saved)?, Vec::new()).describe();
             out.result(&saved, || format!("The rules are saved as `{}`.\n\n{text}", saved.name))
@@ -123,13 +128,30 @@ fn check(args: Check, out: &Output) -> Result<()> {
     (file.method, file.seats) = (args.method.or(file.method), args.seats.or(file.seats));
     let reading = Reading::of(&file, args.candidate);
     if let Some(flaw) = &reading.flaw {
-        let what = format!("{}: `{}`: {}", args.file.display(), flaw.field, flaw.reason);
-        return Err(CliError::usage(what, "correct the file, or give the election's --method, --seats and --labels"));
+        let next = if args.own.has_limits() && flaw.field.starts_with("limits") {
+            "--at-most and --at-least change the file's limits: correct them, or the file"
+        } else {
+            "correct the file, or give the election's --method, --seats and --labels"
+        };
+        return Err(CliError::usage(describe_flaw(&args.file, &file, flaw), next));
     }
+    reading.cautions.iter().for_each(|caution| out.warn(caution));
     if !reading.is_checked {
         out.note("to check that these rules fit an election, give its candidates with --candidate or --labels");
     }
     out.result(&reading, || reading.describe())
+}
+
+/// Names a limit by its label and numbers too, because an option may have added or changed it.
+fn describe_flaw(path: &Path, rules: &RulesFile, flaw: &Flaw) -> String {
+    let index = flaw.field.strip_prefix("limits[").and_then(|rest| rest.split_once(']')?.0.parse::<usize>().ok());
+    let limit = index.and_then(|index| rules.bylaws.limits.get(index)).map(|limit| {
+        let value = limit.value.as_ref().map(|value| format!(":{value}")).unwrap_or_default();
+        let least = if limit.at_least > 0 { format!(", at least {}", limit.at_least) } else { String::new() };
+        let most = limit.at_most.map(|most| format!(", at most {most}")).unwrap_or_default();
+        format!(" ({}{value}{least}{most})", limit.label)
+    });
+    format!("{}: `{}`{}: {}", path.display(), flaw.field, limit.unwrap_or_default(), flaw.reason)
 }
 
 async fn list(client: &Client, out: &Output) -> Result<()> {

@@ -4,3 +4,4 @@ mod attendance_list;
 mod commands;
 mod holders;
 mod proceedings;
+mod recount;

@@ -8,6 +8,7 @@ use voting_core::election::Phase;
 use voting_gateway::api::full::Election;
 
 use super::create::{describe_new, warn_of_past_start};
+use super::show::warn_of_rules;
 use crate::client::Client;
 use crate::context::Context;
 use crate::draft_files;
@@ -75,10 +76,12 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
                 format!("This would change the draft `{title}`:\n  {lines}\n{UNCHECKED}")
             } else {
                 warn_of_past_start(election, &context.out);
+                warn_of_rules(election, &context.out);
                 format!("Changed the draft `{title}`:\n  {lines}{}", new_timing(&changes))
             }
         }
         (_, Some(election)) if matches!(election.phase, Phase::Draft | Phase::Ready) => {
+            warn_of_rules(election, &context.out);
             format!("Nothing to change: the draft `{}` is as the file says.", election.full.title)
         }
         (_, Some(election)) => {

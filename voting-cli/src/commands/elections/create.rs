@@ -8,7 +8,7 @@ use voting_core::election::{Phase, ResultVisibility, RevoteRule, Timing};
 use voting_gateway::api::full::NewElection;
 use voting_gateway::api::{NO_END, NO_START, NewTerms, ParsedElection, Scale, SecrecyRule};
 
-use super::show::{describe, note_single_votes};
+use super::show::{describe, note_single_votes, warn_of_rules};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
@@ -240,6 +240,7 @@ pub(super) fn describe_new(election: &ParsedElection, out: &Output) -> Result<St
         out.note("you open and close this election yourself, so voters are not shown its times; --timing fixed makes them binding");
     }
     warn_of_past_start(election, out);
+    warn_of_rules(election, out);
     note_single_votes(election, out);
     let id = election.id;
     let is_nominated = election.full.contests.iter().any(|contest| contest.nominated == Some(true));

@@ -1,7 +1,7 @@
 //! `voting elections final-roll` and `decide-tie`: the decisions that a count may wait for.
 
 use serde_json::json;
-use voting_client::api::{OpenTieModel, PickedFor, TooFewLeft};
+use voting_client::api::{AwaitedDecision, OpenTieModel, ParsedElection, TooFewLeft};
 use voting_client::office::{Election, Progress};
 use voting_core::election::Phase;
 
@@ -10,8 +10,9 @@ use super::steps::conclude;
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
-use crate::decisions::{awaited_step, describe_too_few, describe_total};
+use crate::decisions::{awaited_step, describe_purpose, describe_too_few, describe_total};
 use crate::exit::{CliError, Exit, Result};
+use crate::mistakes::{corrected_name, mark_name};
 use crate::naming::managed;
 use crate::output::{join_with_and, sanitize};
 
@@ -75,9 +76,13 @@ pub(super) async fn final_roll(client: &Client, context: &Context, args: &FinalR
 pub(super) async fn tie(client: &Client, context: &Context, args: &TieArgs) -> Result<()> {
     let (handle, out) = (managed(client, &args.which.election).await?, &context.out);
     let (id, tie) = (handle.id(), handle.tie().await?);
+    let election = handle.show().await?.election;
     let Some(by) = &args.by else {
         out.result(&json!({ "tie": tie }), || {
-            tie.as_ref().map_or_else(|| "The count is not waiting for a tie to be decided.\n".to_owned(), describe)
+            tie.as_ref().map_or_else(
+                || "The count is not waiting for a tie to be decided.\n".to_owned(),
+                |tie| describe(&renamed(tie, &election, Names::Both)),
+            )
         })?;
         let command =
             |tie: OpenTieModel| format!("voting elections decide-tie {id}{} --by TEXT", " --pick NAME".repeat(tie.places.into()));
@@ -85,11 +90,15 @@ pub(super) async fn tie(client: &Client, context: &Context, args: &TieArgs) -> R
         return Ok(());
     };
     let Some(tie) = tie else {
-        let next = awaited_step(&handle.show().await?.election)
-            .unwrap_or_else(|| format!("see where it stands: voting elections show {id}"));
+        let next = awaited_step(&election).unwrap_or_else(|| format!("see where it stands: voting elections show {id}"));
         return Err(CliError::new(Exit::Refused, "the count is not waiting for a tie to be decided", next).with_code("no_such_tie"));
     };
-    let picked = args.pick.iter().map(|name| find_tied(&tie, name)).collect::<Result<Vec<_>>>()?;
+    let [original, corrected, tie] = [Names::Original, Names::Corrected, Names::Both].map(|names| renamed(&tie, &election, names));
+    let picked = args
+        .pick
+        .iter()
+        .map(|name| find_tied(&tie, name).or_else(|_| find_tied(&original, name)).or_else(|_| find_tied(&corrected, name)));
+    let picked = picked.collect::<Result<Vec<_>>>()?;
     if args.consent.needs_prompt(out) {
         let names: Vec<_> = picked.iter().map(|(_, name)| sanitize(name)).collect();
         let question = format!(
@@ -102,6 +111,12 @@ pub(super) async fn tie(client: &Client, context: &Context, args: &TieArgs) -> R
     }
     let decision = tie.decide(picked.iter().map(|(index, _)| *index).collect(), by);
     let progress = handle.decide_tie(&decision).await?;
+    let has_another = progress.shown.election.full.awaits == Some(AwaitedDecision::Tie);
+    out.note(if has_another {
+        "the decision is recorded, and the count has come to another tie"
+    } else {
+        "the decision is recorded"
+    });
     report(client, context, &handle, progress).await
 }
 
@@ -119,6 +134,35 @@ async fn report(client: &Client, context: &Context, handle: &Election, progress:
     Ok(())
 }
 
+/// Which name to give an option whose name was corrected.
+#[derive(Clone, Copy)]
+enum Names {
+    Original,
+    Corrected,
+    Both,
+}
+
+fn renamed(tie: &OpenTieModel, election: &ParsedElection, names: Names) -> OpenTieModel {
+    let (mut tie, at) = (tie.clone(), usize::from(tie.contest));
+    // Where people stand on lists, the tied are those lists, which are no options.
+    let bylaws = election.full.contests.get(at).and_then(|contest| contest.bylaws().ok()).unwrap_or_default();
+    let Some(contest) = election.contests.get(at).filter(|_| !bylaws.ballot.is_for_people_on_lists()) else { return tie };
+    for tied in &mut tie.among {
+        let index = usize::from(tied.index);
+        let (Some(option), Some(corrected)) = (contest.options.get(index), corrected_name(&election.full.corrections, at, index))
+        else {
+            continue;
+        };
+        tied.name.clone_from(&option.name);
+        match names {
+            Names::Original => {}
+            Names::Corrected => corrected.clone_into(&mut tied.name),
+            Names::Both => mark_name(&mut tied.name, &election.full.corrections, at, index),
+        }
+    }
+    tie
+}
+
 /// Returns the index and the name of the one who is meant. Like two candidates, two names may differ only in case.
 fn find_tied<'a>(tie: &'a OpenTieModel, typed: &str) -> Result<(u16, &'a str)> {
     let (typed, all) = (typed.trim(), tie.among.iter());
@@ -134,12 +178,10 @@ fn find_tied<'a>(tie: &'a OpenTieModel, typed: &str) -> Result<(u16, &'a str)> {
 }
 
 fn describe(tie: &OpenTieModel) -> String {
-    let purpose = match tie.purpose {
-        PickedFor::Exclusion => "to be excluded from the count",
-        PickedFor::Surplus => "to have their surplus transferred first",
-        PickedFor::Order => "to be placed first",
-        _ => "to win",
-    };
     let tied: String = tie.among.iter().map(|tied| format!("  {}\n", sanitize(&tied.name))).collect();
-    format!("In `{}`, these are tied:\n{tied}Pick {} of them {purpose}.\n", sanitize(&tie.title), tie.places)
+    let (title, places) = (sanitize(&tie.title), tie.places);
+    match &tie.stake {
+        Some(stake) => format!("In `{title}`, these are tied:\n{tied}{}\nPick {places} of them.\n", sanitize(stake)),
+        None => format!("In `{title}`, these are tied:\n{tied}Pick {places} of them {}.\n", describe_purpose(tie.purpose)),
+    }
 }

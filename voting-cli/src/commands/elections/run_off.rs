@@ -2,7 +2,7 @@
 
 use voting_client::office::Election;
 use voting_core::election::{Contest, Phase};
-use voting_gateway::api::{NewRunOff, ParsedElection, RunOffKeep, RunOffOffer};
+use voting_gateway::api::{NewRunOff, ParsedElection, RunOffBar, RunOffKeep, RunOffOffer};
 
 use super::ElectionArg;
 use super::show::describe;
@@ -108,6 +108,13 @@ fn describe_offer(offer: &RunOffOffer, contests: &[Contest]) -> String {
             RunOffKeep::TopTwo => "top-two",
         };
         text.push_str(&format!("   --keep {keep:<9}  {}\n", choice.options.join(", ")));
+    }
+    for barred in &offer.barred {
+        let why = match barred.reason {
+            RunOffBar::OtherOffice => "they have won another office",
+            _ => "a limit on seats has been reached",
+        };
+        text.push_str(&format!("   {} cannot stand again: {why}.\n", barred.name));
     }
     text + "\n"
 }

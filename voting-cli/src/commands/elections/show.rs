@@ -96,6 +96,15 @@ pub(super) fn note_single_votes(election: &ParsedElection, out: &Output) {
     }
 }
 
+/// Warns of own rules that are valid, but may not do what their author means.
+pub(super) fn warn_of_rules(election: &ParsedElection, out: &Output) {
+    for (contest, shown) in election.contests.iter().zip(&election.full.contests) {
+        for caution in shown.bylaws().unwrap_or_default().cautions(contest) {
+            out.warn(format!("{}: {caution}", contest.title));
+        }
+    }
+}
+
 /// Formats an election as text.
 pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) -> Result<String> {
     let terms = election.full.terms()?;

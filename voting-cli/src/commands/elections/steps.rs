@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
+use serde::Serialize;
 use serde_json::json;
 use voting_client::ShownElection;
 use voting_client::office::{DEFAULT_PATIENCE, Election, WaitsFor};
 use voting_core::Timestamp;
 use voting_core::election::Phase;
-use voting_gateway::api::{AwaitedPaper, ElectionNews, NO_END, ParsedElection, ReplacementNote};
+use voting_gateway::api::{AwaitedDecision, AwaitedPaper, ElectionNews, NO_END, ParsedElection, ReplacementNote, StruckModel};
 
 use super::ElectionArg;
 use crate::client::Client;
@@ -50,6 +51,17 @@ pub(super) enum Step {
     PublishResult,
     Prolong { until: Timestamp },
     Cancel { reason: String, mail: bool },
+}
+
+/// An election after a step. Its own JSON is that of earlier releases, which had neither of the other fields.
+#[derive(Serialize)]
+struct Report<'a> {
+    #[serde(flatten)]
+    election: &'a ParsedElection,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    awaits: Option<AwaitedDecision>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    struck: Option<&'a StruckModel>,
 }
 
 /// The confirmation prompt for a step.
@@ -165,6 +177,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Announce(_))) {
         super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
         super::create::warn_of_past_start(&draft.election, &context.out);
+        super::show::warn_of_rules(&draft.election, &context.out);
         super::show::note_single_votes(&draft.election, &context.out);
         note_what_striking_takes(&draft.election, &context.out);
         for note in draft.election.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
@@ -197,7 +210,8 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     if announces_proxies {
         handle.proxies_full().await?.warnings.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
     }
-    context.out.result(&election, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
+    let report = Report { election: &election, awaits: election.full.awaits, struck: election.full.struck.as_ref() };
+    context.out.result(&report, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
     if let Some(reason) = election.full.cancel_reason.as_ref().filter(|_| may_reveal) {
         context.out.note(sanitize(reason));
     }

@@ -11,14 +11,14 @@ use voting_client::audit::{Extent, Replay};
 use voting_core::ElectionId;
 use voting_core::ballot::Selection;
 use voting_core::bundle::{BundleReader, ballots_that_count};
-use voting_core::count::bylaws::{BallotKind, Condition, Measure};
+use voting_core::count::bylaws::BallotKind;
 use voting_core::election::BallotForm;
 use voting_core::formats::ballots::{BallotFile, BallotFileError};
-use voting_core::report::{command_for, command_under};
+use voting_core::report::command_for;
 use voting_core::state::{ElectionState, PaperContest};
 use voting_core::verify::Options;
 
-use super::{Args, Contents};
+use super::{Args, Contents, recount};
 use crate::bundle::{download, verify};
 use crate::client::Client;
 use crate::context::Context;
@@ -56,7 +56,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let is_mixed = election.definition().is_mixed() && contests[at].method.form() == BallotForm::Ranking;
     let mut chosen = if is_mixed { mixed_ballots(&election, at, context)? } else { cast_ballots(&bundle, &election, at)? };
     let wrong = |error: BallotFileError| CliError::usage(&error, &error.next);
-    let roll = election.roll_of(at);
+    let roll = recount::roll(&election, at);
     let is_weighted = roll.weight.is_some_and(|weight| weight != roll.voters) || chosen.iter().any(|(_, weight)| *weight != 1);
     if !is_mixed {
         chosen.extend(paper_ballots(&election, at, is_weighted, context));
@@ -65,58 +65,58 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let (contest, bylaws) = (&contests[at], election.terms().bylaws(at));
     let ballots = BallotFile::of_contest_under(contest, bylaws, cast, is_weighted).map_err(wrong)?;
     let text = if args.format == Contents::Blt { ballots.to_blt() } else { ballots.to_csv() }.map_err(wrong)?;
-    let rules_file = (!bylaws.is_empty()).then(|| args.out.with_extension("rules.toml"));
-    files::write(&args.out, &text, args.force)?;
-    if let Some(path) = &rules_file {
-        files::write(path, RulesFile::of(contest, bylaws).to_toml(), args.force)?;
-        gaps(&election, at, &chosen, is_weighted).into_iter().for_each(|gap| context.out.warn(gap));
-    }
     let scale = client.units(id).await?.scale().in_contest(election.terms(), at);
+    let rules_file = (!bylaws.is_empty()).then(|| args.out.with_extension("rules.toml"));
+    // The rules come first, so that nothing is written if others are in their way.
+    if let Some(path) = &rules_file {
+        let rules = RulesFile::of(contest, bylaws).to_toml();
+        if !std::fs::read(path).is_ok_and(|there| there == rules.as_bytes()) {
+            files::write(path, rules, args.force)?;
+        }
+    }
+    files::write(&args.out, &text, args.force)?;
+    if bylaws.ballot == BallotKind::StrikeOuts {
+        warn_of_bare_lists(&chosen, context);
+    }
     if scale.one() > 1 {
         context.out.note(format!("ballot files have whole numbers, so one vote is {} in this file and in its count", scale.one()));
     }
     let (file, rules_file) = (args.out.display().to_string(), rules_file.map(|path| path.display().to_string()));
     let counting = match &rules_file {
-        Some(rules) => command_under((file.as_str(), rules.as_str()), (contest, bylaws), election.findings(at), roll, is_weighted),
-        None => command_for(&file, contest, roll, is_weighted),
+        Some(rules) => recount::command(&election, at, (file.as_str(), rules.as_str()), is_weighted),
+        None => Ok(command_for(&file, contest, roll, is_weighted)),
     };
-    let mut answer =
-        json!({ "election": id, "file": args.out, "question": contest.title, "ballots": chosen.len(), "command": counting });
+    let mut answer = json!({
+        "election": id, "file": args.out, "question": contest.title, "ballots": chosen.len(), "command": counting.as_ref().ok(),
+    });
     if let Some(rules) = &rules_file {
         answer["rules"] = json!(rules);
+    }
+    if let Err(reason) = &counting {
+        answer["no_command"] = json!(reason);
     }
     context.out.result(&answer, || {
         let mut rows = vec![("file", file), ("ballots", pluralize(chosen.len() as u64, "ballot", "ballots"))];
         rows.extend(rules_file.map(|rules| ("rules", rules)));
-        format!("{}Count them with: {counting}\n", fields(&rows))
+        let next = match counting {
+            Ok(command) => format!("Count them with: {command}"),
+            Err(reason) => format!(
+                "There is no command to recount them: {reason}.\nTo check the result, export the bundle and give it to `voting verify`."
+            ),
+        };
+        format!("{}{next}\n", fields(&rows))
     })
 }
 
-/// Says what a contest's own rules need, and a file of its ballots cannot hold.
-fn gaps(election: &ElectionState, at: usize, chosen: &[(Selection, u64)], is_weighted: bool) -> Vec<String> {
-    let (bylaws, is_by_head) = (election.terms().bylaws(at), election.terms().question(at).is_by_head);
-    let has = |test: &dyn Fn(&Condition) -> bool| bylaws.conditions.iter().any(test);
-    let has_weights = election.roll_weight().is_some_and(|weight| weight != election.roll_size());
-    let in_other_unit = |condition: &Condition| match condition.counts_heads(is_by_head) {
-        true => is_weighted && condition.measure.needs_ballots(),
-        false => is_by_head && has_weights,
-    };
-    let unknown = [
-        (!bylaws.groups().is_empty(), "who is in which group"),
-        (has(&|condition| condition.measure == Measure::Attendance), "who attended"),
-        (has(&in_other_unit), "both the heads and the weights"),
-    ];
-    let unknown = unknown.into_iter().filter(|(is_needed, _)| *is_needed);
-    let mut gaps: Vec<String> = unknown
-        .map(|(_, what)| format!("the file does not show {what}, so only `voting verify` can check all the conditions"))
-        .collect();
-    let is_bare = |(selection, _): &&(Selection, u64)| matches!(selection, Selection::Marks(cells) if cells.len() == 1);
-    let bare = chosen.iter().filter(is_bare).count() as u64;
-    if bylaws.ballot == BallotKind::StrikeOuts && bare > 0 {
-        let ballots = pluralize(bare, "ballot strikes", "ballots strike");
-        gaps.push(format!("{ballots} out a whole list, which the file shows as blank, so counting it may give a different result"));
+/// Warns of ballots that choose a list and strike out everyone on it.
+fn warn_of_bare_lists(chosen: &[(Selection, u64)], context: &Context) {
+    let bare = chosen.iter().filter(|(selection, _)| matches!(selection, Selection::Marks(cells) if cells.len() == 1)).count();
+    if bare > 0 {
+        let ballots = pluralize(bare as u64, "ballot strikes", "ballots strike");
+        context
+            .out
+            .warn(format!("{ballots} out a whole list, which the file shows as blank, so counting it may give other figures"));
     }
-    gaps
 }
 
 /// Returns the online answers to a contest with their weights in it, in the order of the ledger.

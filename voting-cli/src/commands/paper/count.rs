@@ -11,6 +11,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::lists::read_file;
+use crate::mistakes;
 use crate::naming::{find_listed_option, find_question};
 use crate::output::{fields, join_with_and, pluralize, sanitize};
 use crate::units::WithUnits;
@@ -76,20 +77,23 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let units = shown.election.full.units;
     let terms = shown.election.full.terms()?;
     let (scale, cells) = (units.scale().in_contest(&terms, at), terms.bylaws(at).cells(&contests[at]).into_owned());
+    let (renamed, bylaws) = mistakes::corrected(at, &contests[at], terms.bylaws(at), &shown.election.full.corrections);
+    let corrected = bylaws.cells(&renamed).into_owned();
     let (contest, at) = (&cells, at as u16); // an election has few contests
     let read = match &args.file {
         Some(path) => from_file(election, at, path, context).await?,
-        None => args.typed(contest, scale)?,
+        None => args.typed(contest, &corrected, scale)?,
     };
     let typed_or = |typed: Option<&str>, read| typed.map_or(Ok(read), |typed| figure(typed, scale));
     let (blank, invalid) = (typed_or(args.blank.as_deref(), read.blank)?, typed_or(args.invalid.as_deref(), read.invalid)?);
     let figures = FiguresModel { blank, invalid, ..read };
+    bylaws.total_points.map_or(Ok(()), |each| check_points(&figures, each, scale))?;
     let before = election.paper_full().await?;
     let count = before.contests.get(usize::from(at));
     if let Some(count) = count {
         warnings(count, &figures, scale).iter().for_each(|warning| out.warn(warning));
     }
-    let summary = describe(contest, count, &figures, scale);
+    let summary = describe(&corrected, count, &figures, scale);
     let question = format!("{summary}These figures are final once another teller enters the same.\nEnter them?");
     args.consent.confirm(out, &question, "nothing was entered")?;
     let status = election.count_paper_full(at, &figures).await?;
@@ -118,7 +122,8 @@ async fn from_file(election: &Election, contest: u16, path: &Path, context: &Con
 }
 
 impl CountArgs {
-    fn typed(&self, contest: &Contest, scale: Scale) -> Result<FiguresModel> {
+    /// Takes each option by its name in `contest`, or else by its `corrected` one.
+    fn typed(&self, contest: &Contest, corrected: &Contest, scale: Scale) -> Result<FiguresModel> {
         let valid = self.valid.as_deref().map(|typed| figure(typed, scale)).transpose()?;
         let (title, form) = (sanitize(&contest.title), contest.method.form());
         if form == BallotForm::Ranking {
@@ -133,7 +138,7 @@ impl CountArgs {
         }
         let mut votes = vec![None; contest.options.len()];
         for (name, number) in &self.votes {
-            let option = find_listed_option(contest, name).map_err(|error| {
+            let option = find_listed_option(contest, name).or_else(|_| find_listed_option(corrected, name)).map_err(|error| {
                 CliError::usage(error.what, format!("{}; enter abstentions and blank ballots with --blank", error.next))
             })?;
             let (option, number) = (usize::from(option), figure(number, scale)?);
@@ -148,6 +153,18 @@ impl CountArgs {
         })?;
         Ok(FiguresModel { valid, votes: Some(votes), ..FiguresModel::default() })
     }
+}
+
+/// Refuses more points than the valid ballots can give, with so many on `each`. The ledger would too, but it names no figures.
+fn check_points(figures: &FiguresModel, each: u16, scale: Scale) -> Result<()> {
+    let given = figures.votes.iter().flatten().copied().fold(0, u64::saturating_add);
+    let most = figures.valid.saturating_mul(each.into());
+    if given <= most {
+        return Ok(());
+    }
+    let what =
+        format!("the points add up to {}, but the valid ballots can give at most {}", scale.format(given), scale.format(most));
+    Err(CliError::usage(what, format!("check --votes and --valid; a ballot with more than {each} points is invalid")))
 }
 
 fn warnings(count: &PaperCount, figures: &FiguresModel, scale: Scale) -> Vec<String> {
@@ -185,4 +202,34 @@ fn describe(contest: &Contest, count: Option<&PaperCount>, figures: &FiguresMode
     let rows: Vec<_> = votes.chain(kinds.map(|(kind, number)| (format!("{kind} {unit}"), number))).collect();
     let rows: Vec<_> = rows.iter().map(|(label, number)| (label.as_str(), number.clone())).collect();
     format!("{}\n{}", sanitize(&contest.title), fields(&rows))
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::election::CountMethodId;
+
+    use super::*;
+
+    #[test]
+    fn an_option_is_found_by_its_old_or_its_corrected_name() {
+        #[derive(clap::Parser)]
+        struct Line {
+            #[command(flatten)]
+            args: CountArgs,
+        }
+        let named = |name: &str| Contest::new("Chair", CountMethodId::Plurality, ["Ann", name]);
+        for typed in ["Muller=2", "Müller=2"] {
+            let Line { args } = clap::Parser::parse_from(["count", "Board", "--votes", typed]);
+            assert_eq!(args.typed(&named("Muller"), &named("Müller"), Scale::WHOLE).unwrap().votes, Some(vec![0, 2]));
+        }
+    }
+
+    #[test]
+    fn too_many_points_are_refused_with_their_figures() {
+        let figures = FiguresModel { valid: 3, votes: Some(vec![10, 10]), ..FiguresModel::default() };
+        assert!(
+            check_points(&figures, 5, Scale::WHOLE).unwrap_err().what.ends_with("20, but the valid ballots can give at most 15")
+        );
+        assert!(check_points(&figures, 7, Scale::WHOLE).is_ok());
+    }
 }

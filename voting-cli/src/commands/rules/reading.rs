@@ -16,6 +16,9 @@ pub(super) struct Reading<'a> {
     /// Whether there were options to try the rules on.
     #[serde(rename = "checked")]
     pub(super) is_checked: bool,
+    /// What may not be as their author means it.
+    #[serde(skip)]
+    pub(super) cautions: Vec<String>,
     /// Why an election would refuse them.
     #[serde(skip)]
     pub(super) flaw: Option<Flaw>,
@@ -36,9 +39,10 @@ impl<'a> Reading<'a> {
             Err(flaw) => (Bylaws::default(), Some(flaw)),
         };
         bylaws.allows_vacancies = is_checked && usize::from(contest.seats) > options.len() && !method.is_list_method();
-        let flaw = flaw.or_else(|| is_checked.then(|| bylaws.check(&contest)).and_then(Result::err));
+        let flaw = flaw.or_else(|| if is_checked { bylaws.check(&contest).err() } else { bylaws.check_alone(rules.seats).err() });
+        let cautions = if is_checked { bylaws.cautions(&contest).iter().map(ToString::to_string).collect() } else { Vec::new() };
         let sentences = bylaws.sentences(&contest, rules.by_head).iter().map(ToString::to_string).collect();
-        Self { rules, sentences, is_checked, flaw }
+        Self { rules, sentences, is_checked, cautions, flaw }
     }
 
     /// Formats what the file says about the question itself, and then the sentences.

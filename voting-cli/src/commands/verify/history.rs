@@ -3,7 +3,7 @@
 use voting_client::api::{DecidedTie, Scale, StruckModel};
 use voting_core::state::{Breach, ElectionState, RecordedBreach, RollExtension, Withdrawal};
 
-use crate::decisions::describe_strikes;
+use crate::decisions::{describe_purpose, describe_strikes};
 use crate::output::{pluralize, sanitize};
 
 /// Formats the late and the struck voters, the withdrawals, the decisions of ties and the restores, each as a paragraph.
@@ -29,8 +29,11 @@ fn decisions(election: &ElectionState) -> Vec<String> {
     let paragraph = |tie: DecidedTie| {
         let (among, picked) = (tie.among.join(", "), tie.picked.join(", "));
         sanitize(&format!(
-            "In `{}`, a tie between {among} was decided at {} by a person, who picked {picked}: {}",
-            tie.title, tie.at, tie.by
+            "In `{}`, a tie between {among} was decided at {} by a person, who picked {picked} {}: {}",
+            tie.title,
+            tie.at,
+            describe_purpose(tie.purpose),
+            tie.by
         ))
     };
     DecidedTie::all(election).into_iter().map(paragraph).collect()

@@ -240,9 +240,14 @@ fn describe_error(contest: &Contest, bylaws: &Bylaws, error: SelectionError) -> 
 fn score_of(contest: &Contest, lot: Lot, text: &str) -> Result<(u16, u16)> {
     let score = text.rsplit_once('=').and_then(|(name, score)| Some((name.trim(), score.trim().parse::<u16>().ok()?)));
     let (name, score) = score.ok_or_else(|| {
+        let example = format!("{}={}", contest.options[0].name, contest.max_score.min(3));
         CliError::usage(
             format!("`{text}` is not in the form NAME=3"),
-            format!("give a score between 0 and {}, as in --score {}=3", contest.max_score, contest.options[0].name),
+            format!(
+                "give a score between 0 and {most}, as in --score {example}, or --question {number}:{example} if there are several questions",
+                most = contest.max_score,
+                number = u32::from(lot.contest) + 1
+            ),
         )
     })?;
     Ok((find_option(contest, lot, name)?, score))

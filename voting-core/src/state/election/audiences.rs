@@ -198,7 +198,8 @@ impl ElectionState {
     }
 
     /// Like [`ElectionState::entitled_in`], but in a meeting's vote with the absent members too.
-    pub(super) fn members_in(&self, contest: usize) -> Roll {
+    #[must_use]
+    pub fn members_in(&self, contest: usize) -> Roll {
         match self.vote.as_ref().and_then(|vote| vote.call()) {
             Some(call) => self.part_of(Roll { voters: call.roll.voters, weight: Some(call.roll.weight) }, &call.audiences, contest),
             None => self.entitled_in(contest),

@@ -53,6 +53,14 @@ pub enum Fault {
         /// The mistake.
         error: RulesFileError,
     },
+    /// A question names rules that are neither in a file nor saved.
+    #[error("there is no file {}, and no saved rules have this name", .path.display())]
+    NoRules {
+        /// The file.
+        path: PathBuf,
+        /// The names of the saved rules.
+        saved: Vec<String>,
+    },
     /// The gateway has not taken a file.
     #[error("{}: {error}", .path.display())]
     Upload {
@@ -112,6 +120,7 @@ impl Fault {
             | Self::NotText { path }
             | Self::SecondFile { path, .. }
             | Self::Rules { path, .. }
+            | Self::NoRules { path, .. }
             | Self::Upload { path, .. }
             | Self::Client(Error::Storage(StorageError::Io { path, .. })) => Some(path.as_path()),
             _ => None,

@@ -14,6 +14,7 @@ use super::error::{DraftError, Fault};
 use super::own_rules::{rules_of, set_rules};
 use crate::client::Client;
 use crate::error::{Error, StorageError};
+use crate::naming::is_same_title;
 
 /// How much of a text file is read: a text at its limit in any encoding, with room for indentation.
 const MAX_TEXT_FILE_BYTES: usize = 200_000;
@@ -32,6 +33,8 @@ pub struct LocalFiles {
     pub statements: Vec<(u16, PathBuf)>,
     /// Its own rules.
     pub rules: Option<PathBuf>,
+    /// The name of the saved rules to take if there is no such file as [`Self::rules`].
+    pub saved_rules: Option<String>,
     /// A table of the candidates' labels.
     pub labels: Option<PathBuf>,
 }
@@ -39,7 +42,7 @@ pub struct LocalFiles {
 impl LocalFiles {
     /// Uploads the files, and names them in the question. Its wording, rules and labels go into the question itself.
     pub async fn add_to(&self, question: &mut NewContest, client: &Client) -> Result<(), DraftError> {
-        self.add_rules_to(question)?;
+        self.add_rules_to(question, client).await?;
         if let Some(path) = &self.text {
             question.text = Some(read_text(path)?);
         }
@@ -60,11 +63,14 @@ impl LocalFiles {
         Ok(())
     }
 
-    fn add_rules_to(&self, question: &mut NewContest) -> Result<(), DraftError> {
+    async fn add_rules_to(&self, question: &mut NewContest, client: &Client) -> Result<(), DraftError> {
         let wrong = |path: &Path, error: RulesFileError| Fault::Rules { path: path.to_owned(), error };
         let mut rules = match (&self.rules, &self.labels) {
             (None, None) => return Ok(()),
-            (Some(path), _) => RulesFile::read(&read_bytes(path, MAX_RULES_BYTES)?).map_err(|error| wrong(path, error))?,
+            (Some(path), _) => match &self.saved_rules {
+                Some(name) if path.is_dir() || !path.exists() => saved_rules(client, name, path).await?,
+                _ => RulesFile::read(&read_bytes(path, MAX_RULES_BYTES)?).map_err(|error| wrong(path, error))?,
+            },
             (None, Some(_)) => rules_of(question).unwrap_or_default(),
         };
         if let Some(path) = &self.labels {
@@ -73,6 +79,17 @@ impl LocalFiles {
         set_rules(question, rules);
         Ok(())
     }
+}
+
+/// Fetches the rules that are saved under a name, whatever its capitals. `path` is the file that it might have meant.
+async fn saved_rules(client: &Client, name: &str, path: &Path) -> Result<RulesFile, DraftError> {
+    let all = client.saved_rules().await?;
+    let found = all.iter().find(|saved| saved.name == name).or_else(|| all.iter().find(|saved| is_same_title(name, &saved.name)));
+    let Some(found) = found else {
+        let saved = all.iter().map(|saved| saved.name.clone()).collect();
+        return Err(Fault::NoRules { path: path.to_owned(), saved }.into());
+    };
+    RulesFile::from_json(&found.document.to_value()).map_err(|error| Fault::Rules { path: path.to_owned(), error }.into())
 }
 
 /// Uploads a PDF, and names it after its file.

@@ -68,6 +68,7 @@ impl Reader<'_> {
         files.labels = table.item("labels").map(|item| self.file(item)).transpose()?;
         match table.item("rules") {
             Some(item) if item.0.is_string() => {
+                files.saved_rules = item.0.as_str().map(str::to_owned);
                 files.rules = Some(self.file(item)?);
                 Ok(None)
             }

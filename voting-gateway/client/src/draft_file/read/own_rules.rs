@@ -15,7 +15,7 @@ const NO_NAMES: &str = "`groups` is for the groups that the rules name, as in gr
 /// Reads rules that stand in the file itself.
 pub(super) fn inline_rules((value, path): Item) -> Result<RulesFile, Mistake> {
     if !value.is_object() {
-        return Err(Mistake::of_type(&path, "a table of rules, or the name of a file", &value));
+        return Err(Mistake::of_type(&path, "a table of rules, or the name of a file or of saved rules", &value));
     }
     RulesFile::from_json(&value).map_err(|error| {
         let steps = error.field().unwrap_or_default().split(['.', '[', ']']).filter(|step| !step.is_empty());
