@@ -46,11 +46,13 @@ async fn the_count_waits_for_each_tie_and_then_ends_as_closing_had_asked() {
     assert_eq!(election.tie().await.unwrap(), None, "voting is still open");
 
     assert_eq!(election.close().await.unwrap().waits_for, Some(WaitsFor::Tie));
-    assert_eq!(awaits_for_strangers(&gateway, election.id()).await, "tie");
+    assert_eq!(awaits_for_strangers(&gateway, election.id()).await, Value::Null, "they may not see the result yet");
     assert_eq!(gateway.get("/today", Some(&token)).await.1["needs"][0]["kind"], "decide-tie");
     let first = election.tie().await.unwrap().unwrap();
     let names: Vec<_> = first.among.iter().map(|tied| tied.name.as_str()).collect();
     assert_eq!((first.title.as_str(), first.places, names), ("Chair", 1, vec!["Ada", "Bob"]));
+    let (_, in_german) = gateway.get(&format!("/elections/{}/tie?language=de", election.id()), Some(&token)).await;
+    assert!(first.stake.is_some() && in_german["tie"]["stake"].as_str() != first.stake.as_deref(), "{in_german}");
     for picked in [vec![2], vec![0, 1], vec![]] {
         assert!(election.decide_tie(&first.decide(picked, BY)).await.unwrap_err().has_code("no_such_tie"));
     }

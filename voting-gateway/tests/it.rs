@@ -75,6 +75,7 @@ mod released;
 mod restores;
 mod roles;
 mod roll;
+mod rule_slips;
 mod run_off;
 mod sealed;
 mod secret;

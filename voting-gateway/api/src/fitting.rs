@@ -24,11 +24,15 @@ pub enum Venue {
 /// Returns the fields that a file decides in a contest that has this method so far.
 #[must_use]
 pub fn decided_by(file: &RulesFile, present: Option<CountMethodId>) -> DecidedByRules {
+    let method = file.contest_method(present);
+    // Without a limit for each candidate, a voter may give one of them all the points.
+    let has_scores = method.or(present).is_none_or(|method| method.form() == BallotForm::Scores);
+    let all_points = file.bylaws.total_points.filter(|_| has_scores).map(|total| total.min(MAX_SCORE));
     DecidedByRules {
-        method: file.contest_method(present).map(Into::into),
+        method: method.map(Into::into),
         seats: file.seats,
         max: file.marks,
-        max_score: file.points,
+        max_score: file.points.or(all_points),
         unranked: file.unranked.map(Into::into),
         by_head: file.by_head.then_some(true),
         motion: file.motion.then_some(true),
@@ -43,10 +47,8 @@ pub fn fill_in(contest: &mut NewContest, file: &RulesFile) {
     contest.unranked = contest.unranked.or(decided.unranked);
     contest.by_head = contest.by_head.or(decided.by_head);
     contest.motion = contest.motion.or(decided.motion);
-    // Without a limit for each candidate, a voter may give one of them all the points.
-    let points = decided.max_score.or(file.bylaws.total_points.map(|total| total.min(MAX_SCORE)));
-    if points.is_some() && CountMethodId::from(contest.method).form() == BallotForm::Scores {
-        contest.max_score = contest.max_score.filter(|highest| *highest > 0).or(points);
+    if decided.max_score.is_some() && CountMethodId::from(contest.method).form() == BallotForm::Scores {
+        contest.max_score = contest.max_score.filter(|highest| *highest > 0).or(decided.max_score);
     }
     // Rules outlive their candidates, and a ballot cannot mark more of those than stand.
     let stated = contest.max.filter(|max| contest.seats.is_none_or(|seats| *max > seats));
@@ -84,5 +86,19 @@ fn move_quorum(contest: &mut NewContest, bylaws: &mut Bylaws) {
         if !bylaws.conditions.contains(&condition) {
             bylaws.conditions.push(condition);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_total_of_points_implies_the_highest_score() {
+        let mut file = RulesFile::default();
+        file.bylaws.total_points = Some(9);
+        assert_eq!(decided_by(&file, Some(CountMethodId::Score)).max_score, Some(9));
+        file.points = Some(3);
+        assert_eq!(decided_by(&file, Some(CountMethodId::Score)).max_score, Some(3));
     }
 }

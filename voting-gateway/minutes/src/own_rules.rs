@@ -2,7 +2,7 @@
 
 /// The rules of one question, and what they did to its result. All sentences are in the minutes' language, and are printed as they are.
 ///
-/// Of a [held vote](crate::HeldVote), only `rules` and `announced` are printed.
+/// Of a [held vote](crate::HeldVote), only `rules`, `announced` and `missed_quorum` are printed.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct OwnRules {
@@ -12,6 +12,8 @@ pub struct OwnRules {
     pub outcome: Option<String>,
     /// Replaces that sentence while the figures are held back.
     pub announced: Option<String>,
+    /// The figures of a quorum that was missed, for when the others are held back.
+    pub missed_quorum: Vec<String>,
     /// What the rules did to the result.
     pub explanations: Vec<String>,
     /// Whether the explanations have a tie that a lot decided, so that its seed is printed.

@@ -57,6 +57,12 @@ impl Access {
         Ok(sees(&self.viewer(account), self.rolls.keyring().known(), election))
     }
 
+    /// Whether the caller may see an election's result.
+    pub(crate) async fn shows_results(&self, caller: Option<&Caller>, election: &ElectionState) -> Result<bool, StoreError> {
+        let account = self.identified(caller.map(|caller| caller.account.clone()), election).await?;
+        Ok(self.viewer(account).sees_results(self.rolls.keyring().known(), election))
+    }
+
     /// Decides on a request by its headers. A token that is not valid makes its sender an outsider.
     pub(crate) async fn admission(&self, headers: &HeaderMap, election: &Arc<ElectionState>) -> Result<Admission, Problem> {
         if !self.settings.is_members_only(election).await? {

@@ -538,8 +538,11 @@ impl ElectionsApi {
         shown.sealing =
             definition.secrecy.trustees().map(|trustees| sealing_model(trustees, election, self.0.elections.invitations(id), link));
         shown.discloses = managed.then(|| Disclosure::of(election)).flatten().map(disclosure_model);
-        // A tie is part of the result, so it is held with it.
-        if (managed || Disclosure::of(election).is_none()) && self.0.elections.open_tie(election).await?.is_some() {
+        // A tie is part of the result, so it is hidden with it.
+        if election.may_have_open_tie()
+            && (managed || self.0.access.shows_results(caller, election).await?)
+            && self.0.elections.open_tie(election).await?.is_some()
+        {
             shown.awaits = Some(AwaitedDecision::Tie);
         }
         shown.chain = state.chain().to_string();

@@ -6,10 +6,12 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::RulesToRead;
 use voting_api::{ElectionRules, RulesReading, RulesToSave, SavedRules, SavedRulesList};
+use voting_core::election::Phase;
 
 use super::rules_reading;
 use crate::access::viewer::Viewer;
 use crate::accounts::Role;
+use crate::elections::namesakes::doubtful_spelling;
 use crate::problem::Problem;
 use crate::rulebook::rules_of;
 use crate::state::GatewayState;
@@ -44,7 +46,11 @@ impl RulesApi {
         let election = self.0.access.election_for(caller.as_ref(), &id).await?;
         let sees_figures = election.report().is_some() && self.0.access.shows(caller, &election, Viewer::sees_results).await?;
         let scale = if sees_figures { Some(self.0.rolls.units(&election).await.scale()) } else { None };
-        Ok(Json(rules_of(&election, scale, language.as_deref())))
+        let mut rules = rules_of(&election, scale, language.as_deref());
+        if election.phase() <= Phase::Ready {
+            rules.problem = doubtful_spelling(&election.charter());
+        }
+        Ok(Json(rules))
     }
 
     /// Read rules back

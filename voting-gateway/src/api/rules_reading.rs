@@ -30,8 +30,9 @@ pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     contest.thresholds = question.complete(contest.thresholds);
     let flaw = bylaws.as_ref().map_or_else(|flaw| Some(flaw.clone()), |bylaws| flaw_in(bylaws, &contest));
     reading.problem = flaw.filter(|_| !contest.options.is_empty()).map(Into::into);
-    let sentences = bylaws.unwrap_or_else(|_| as_written(file)).sentences(&contest, question.is_by_head);
-    reading.sentences = in_words(&sentences, request.language.as_deref());
+    let (bylaws, language) = (bylaws.unwrap_or_else(|_| as_written(file)), request.language.as_deref());
+    reading.sentences = in_words(&bylaws.sentences(&contest, question.is_by_head), language);
+    reading.cautions = in_words(&bylaws.cautions(&contest), language);
     Ok(reading)
 }
 

@@ -9,7 +9,7 @@ use voting_core::election::MAX_TITLE_BYTES;
 use voting_core::entry::Wording;
 
 use super::elections::{ElectionsApi, refuse_in_meetings};
-use super::models::{NewRunOff, RunOffChoice, RunOffOffer, RunOffOffers};
+use super::models::{BarredCandidate, NewRunOff, RunOffChoice, RunOffOffer, RunOffOffers};
 use crate::agenda::casting_votes;
 use crate::audit::note_about;
 use crate::elections::run_off::{Offer, offers};
@@ -31,11 +31,12 @@ impl RunOffApi {
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<RunOffOffers>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
         let model = |(contest, offer): (u16, Offer)| {
-            let name = |option: u16| election.definition().option_name(contest, option).map(str::to_owned);
+            let name = |option: u16| election.wording(&Wording::Option { question: contest, option }).map(str::to_owned);
             let choice =
                 |(keep, options): (_, Vec<u16>)| RunOffChoice { keep, options: options.into_iter().filter_map(name).collect() };
             let run_off = self.0.elections.run_off_of(election.id(), contest).map(|run_off| run_off.id().to_string());
-            RunOffOffer { contest, seats: offer.seats, choices: offer.choices().map(choice).collect(), run_off }
+            let barred = offer.barred.iter().filter_map(|(option, bar)| Some(BarredCandidate::new(name(*option)?, *bar))).collect();
+            RunOffOffer { contest, seats: offer.seats, choices: offer.choices().map(choice).collect(), run_off, barred }
         };
         let decided = casting_votes(&self.0.ledgers.meeting_of(&election), &election);
         let is_open = |(contest, _): &(u16, Offer)| decided.iter().all(|decision| decision.contest != Some(*contest));

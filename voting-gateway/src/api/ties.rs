@@ -2,13 +2,14 @@
 
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
-use poem_openapi::param::Path;
+use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 
 use super::elections::{ElectionsApi, refuse_meeting};
 use super::models::full::Election;
-use super::models::{NewTieDecision, OpenTieModel, TieStatus};
+use super::models::{NewTieDecision, TieStatus};
 use crate::problem::Problem;
+use crate::rulebook::tie_in_words;
 use crate::state::GatewayState;
 
 pub(crate) struct TiesApi(pub(super) GatewayState);
@@ -19,11 +20,18 @@ impl TiesApi {
     ///
     /// For those who run the election, or the meeting of a vote. There is one only if the question's rules leave ties to a person.
     #[oai(path = "/elections/:id/tie", method = "get", operation_id = "getTie")]
-    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<TieStatus>, Problem> {
+    async fn get(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// The language of `stake`, such as `de`. English stands in for one that the server lacks, and is the default.
+        language: Query<Option<String>>,
+    ) -> Result<Json<TieStatus>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
         refuse_meeting(&election)?;
         let mut shown = TieStatus::default();
-        shown.tie = self.0.elections.open_tie(&election).await?.map(|(contest, tie)| OpenTieModel::new(&election, contest, &tie));
+        let found = self.0.elections.findings_at_tie(&election).await?;
+        shown.tie = found.and_then(|(contest, findings)| tie_in_words(&election, contest, &findings, language.as_deref()));
         Ok(Json(shown))
     }
 

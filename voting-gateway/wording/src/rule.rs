@@ -25,13 +25,24 @@ pub struct Rule<'a> {
     pub is_by_head: bool,
     /// The name and size of the group that could answer, unless everybody could.
     pub audience: Option<(&'a str, u64)>,
+    /// Whether the question has further rules, which are stated beside this one.
+    pub has_own_rules: bool,
 }
 
 impl<'a> Rule<'a> {
     /// Starts from a rule that has nothing but its method and seats.
     #[must_use]
     pub const fn new(method: &'a str, seats: u16) -> Self {
-        Self { method, seats, majority: None, is_motion: false, has_points: false, is_by_head: false, audience: None }
+        Self {
+            method,
+            seats,
+            majority: None,
+            is_motion: false,
+            has_points: false,
+            is_by_head: false,
+            audience: None,
+            has_own_rules: false,
+        }
     }
 }
 
@@ -100,6 +111,7 @@ impl Language {
         let parts = [
             (needs.is_none() || rule.method != PLURALITY).then_some(method),
             needs,
+            rule.has_own_rules.then(|| self.text("result-rule-own")),
             (rule.seats > 1).then(|| self.labelled("result-rule-seats", &self.number(rule.seats))),
             rule.is_by_head.then(|| self.text("result-rule-by-head")),
             rule.audience.map(|(name, size)| self.say("result-rule-audience", &[("name", name), ("count", &self.number(size))])),
@@ -150,6 +162,7 @@ mod tests {
         assert_eq!(line(usual), "Rule: Most votes win");
         assert_eq!(line(Rule { is_motion: true, ..usual }), "Rule: More votes for than against");
         assert_eq!(line(Rule { is_by_head: true, ..Rule::new("our-own", 2) }), "Rule: our-own · Seats: 2 · One vote per person");
+        assert_eq!(line(Rule { has_own_rules: true, ..usual }), "Rule: Most votes win · Subject to this question’s own rules");
         let majority = Some(Majority::new((2, 3), true, Base::Members));
         assert_eq!(
             line(Rule { majority, audience: Some(("Youth", 1200)), ..usual }),

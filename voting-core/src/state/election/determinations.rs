@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::ElectionState;
 use crate::count::bylaws::{TieDecision, TieStep};
-use crate::count::findings::OpenTie;
+use crate::count::findings::{Findings, OpenTie};
 use crate::crypto::PublicKey;
 use crate::election::{Headcount, MAX_TITLE_BYTES, Phase};
 use crate::entry::{Determination, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES, StruckVoter};
@@ -38,6 +38,14 @@ impl ElectionState {
     #[must_use]
     pub fn open_tie_with(&self, seed: Digest) -> Option<(u16, OpenTie)> {
         self.count_tally(self.tally().filter(|_| self.may_have_open_tie())?, seed).open_tie()
+    }
+
+    /// Like [`ElectionState::open_tie_with`], but returns all that the contest's count has found up to the tie.
+    #[must_use]
+    pub fn findings_at_open_tie(&self, seed: Digest) -> Option<(u16, Findings)> {
+        let counted = self.count_tally(self.tally().filter(|_| self.may_have_open_tie())?, seed);
+        let (contest, _) = counted.open_tie()?;
+        Some((contest, counted.findings.into_iter().nth(contest.into())??))
     }
 
     /// Whether a count is due that may leave a tie to a person. Unlike [`ElectionState::open_tie`], this is quick.

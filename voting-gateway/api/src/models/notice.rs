@@ -1,5 +1,7 @@
 //! A meeting's notice: what its mail, its letter and its page all say.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::agenda::{AgendaKind, MeetingRules};
@@ -76,6 +78,10 @@ pub struct NoticeQuestion {
     /// The name of the group that may answer, unless everyone may.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub audience: Option<String>,
+    /// Its own rules in sentences, for each language of the server, such as `en`. Omitted if it has none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub rules: BTreeMap<String, Vec<String>>,
 }
 
 /// A candidate or an option.

@@ -27,11 +27,14 @@ impl CountedBy {
 
 /// The own rules of an election's questions, in sentences.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct ElectionRules {
     /// One item for each question that has rules of its own.
     pub contests: Vec<ContestRules>,
+    /// Present if a draft cannot be announced because one person might pass for two under `one_office`. It says why, in English.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub problem: Option<String>,
 }
 
 /// One question's own rules, and what they did to its result.
@@ -60,6 +63,10 @@ pub struct RulesReading {
     pub contest: DecidedByRules,
     /// The rules in sentences.
     pub sentences: Vec<String>,
+    /// What is allowed but probably not meant, in sentences. Omitted if there is nothing.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cautions: Vec<String>,
     /// Why an election would refuse them. Omitted if they are sound, and if there is no question to try them on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<RulesProblem>,

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
 #[serde(rename_all = "kebab-case")]
 pub enum RunOffKeep {
-    /// Everyone who is neither elected nor withdrawn.
+    /// Everyone who is neither elected, withdrawn nor barred by the rules.
     All,
     /// All but the one with the fewest votes.
     DropLast,
@@ -53,6 +53,41 @@ pub struct RunOffOffer {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     pub run_off: Option<String>,
+    /// Those whom the question's own rules keep out of every choice. Omitted if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    pub barred: Vec<BarredCandidate>,
+}
+
+/// A candidate who may not stand in a run-off.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct BarredCandidate {
+    /// The name.
+    pub name: String,
+    /// The reason.
+    pub reason: RunOffBar,
+}
+
+impl BarredCandidate {
+    /// Says who is barred, and why.
+    #[must_use]
+    pub const fn new(name: String, reason: RunOffBar) -> Self {
+        Self { name, reason }
+    }
+}
+
+/// What keeps a candidate out of a run-off.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum RunOffBar {
+    /// They have won another office, and may not hold both.
+    OtherOffice,
+    /// Those with their label already have as many seats as the rules allow.
+    Maximum,
 }
 
 /// One way to hold a run-off.

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use voting_core::count::TiePurpose;
 use voting_core::count::findings::OpenTie;
-use voting_core::entry::Determination;
+use voting_core::entry::{Determination, Wording};
 use voting_core::state::{Determined, ElectionState};
 
 /// The decision that a closed election needs before its count can go on.
@@ -30,7 +30,7 @@ pub struct TieStatus {
 
 /// A tie that a person must decide.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct OpenTieModel {
     /// Index of the contest, from 0.
@@ -43,6 +43,9 @@ pub struct OpenTieModel {
     pub places: u16,
     /// Those who are tied.
     pub among: Vec<TiedOption>,
+    /// What the decision settles, as a sentence in the language that was asked for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stake: Option<String>,
 }
 
 /// What the decision of a tie picks somebody for.
@@ -68,7 +71,7 @@ pub enum PickedFor {
 pub struct TiedOption {
     /// The index by which a decision picks it.
     pub index: u16,
-    /// Its name.
+    /// Its name, after any corrections.
     pub name: String,
 }
 
@@ -146,7 +149,7 @@ impl OpenTieModel {
     #[must_use]
     pub fn new(election: &ElectionState, contest: u16, tie: &OpenTie) -> Self {
         let among = tie.among.iter().map(|index| TiedOption { index: *index, name: name_in(election, contest, *index) }).collect();
-        Self { contest, title: title_of(election, contest), purpose: tie.purpose.into(), places: tie.places, among }
+        Self { contest, title: title_of(election, contest), purpose: tie.purpose.into(), places: tie.places, among, stake: None }
     }
 
     /// Returns the decision that picks these indexes. `by` says who decided and how.
@@ -157,17 +160,17 @@ impl OpenTieModel {
 }
 
 fn title_of(election: &ElectionState, contest: u16) -> String {
-    election.rules().contests.get(usize::from(contest)).map(|rules| rules.title.clone()).unwrap_or_default()
+    election.wording(&Wording::Question { question: contest }).unwrap_or_default().to_owned()
 }
 
 /// Returns the name that has this index in a tie: that of a list if seats go to lists, or else that of an option.
 fn name_in(election: &ElectionState, contest: u16, index: u16) -> String {
     let (bylaws, at) = (election.terms().bylaws(contest.into()), usize::from(index));
     let name = election.rules().contests.get(usize::from(contest)).and_then(|rules| {
-        if bylaws.apportions(rules) {
+        if bylaws.apportions(rules) && !rules.method.is_list_method() {
             bylaws.list_names(rules).get(at).copied()
         } else {
-            Some(rules.options.get(at)?.name.as_str())
+            election.wording(&Wording::Option { question: contest, option: index })
         }
     });
     name.unwrap_or_default().to_owned()

@@ -122,6 +122,7 @@ impl Question<'_> {
             note: caveat.into_iter().chain([language.text("result-outcome-only")]).collect::<Vec<_>>().join(" "),
             rule: self.rule(),
             own_rules: self.own().rules(),
+            explanations: self.own().missed_quorum(),
             ..Figures::default()
         }
     }
@@ -159,6 +160,7 @@ impl Question<'_> {
         rule.has_points = method.form() == BallotForm::Scores;
         rule.is_by_head = account.by_head;
         rule.audience = account.audience.as_deref().map(|name| (name, account.entitled.voters));
+        rule.has_own_rules = !self.own().rules().is_empty();
         one_line(&self.language.rule(rule))
     }
 
@@ -364,7 +366,7 @@ mod tests {
         );
         let figures = question(&account, &texts).figures(15);
         assert_eq!(figures.outcome, "Elected: Bob (Blue) and Ada (Red)");
-        assert_eq!(figures.rule, "Rule: Party lists (largest remainders) · Seats: 2");
+        assert_eq!(figures.rule, "Rule: Party lists (largest remainders) · Subject to this question’s own rules · Seats: 2");
         assert_eq!(question(&account, &texts).outcome_only().outcome, "Elected: Ada and Bob");
     }
 

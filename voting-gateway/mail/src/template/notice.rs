@@ -124,6 +124,7 @@ impl NoticeStyle {
         for question in &item.questions {
             passages.extend(self.introduction(item, question));
             passages.extend(wording(&question.text));
+            passages.extend(question.rules.get(self.language.tag()).and_then(|rules| wording(&rules.join("\n"))));
             passages.extend(list(question.candidates.iter().map(|candidate| self.candidate(candidate))));
             passages.extend(self.papers(&question.attachments));
         }

@@ -159,3 +159,11 @@ fn a_long_agenda_loses_its_longest_wordings_whole() {
         assert!(text.contains(&language.text("mail-notice-more-items")) && html.len() < 90_000, "{}", html.len());
     }
 }
+
+#[test]
+fn a_vote_comes_with_its_own_rules() {
+    let mut notice = annual();
+    notice["items"][1]["questions"][0]["rules"] = json!({"de": ["Elf müssen da sein."], "en": ["Eleven must attend."]});
+    let text = written(draft(notice, &style())).text;
+    assert!(text.contains("Eleven must attend.") && !text.contains("Elf"), "{text}");
+}

@@ -2,7 +2,7 @@
 
 use voting_api::{OptionAccount, PlainVerdict, QuestionKind, ResultAccount, Scale};
 use voting_core::count::CountMethodId;
-use voting_core::count::bylaws::{Base, Bylaws};
+use voting_core::count::bylaws::{Base, Bylaws, Measure};
 use voting_core::election::Contest;
 use voting_core::entry::Determination;
 use voting_core::state::ElectionState;
@@ -39,6 +39,19 @@ impl OwnRules<'_> {
         let mut sentences = findings.sentences(&bylaws, self.contest, self.scale.decimals(), self.account.by_head);
         // The verdict and its vacancies say these already.
         sentences.retain(|sentence| !matches!(sentence.id(), "left-vacant" | "no-quorum"));
+        in_language(&sentences, self.language)
+    }
+
+    /// Says how many took part and how many were needed, if that is why nothing is decided. It tells nothing about any ballot, so it
+    /// is also for readers who may only know the outcome.
+    pub fn missed_quorum(&self) -> Vec<String> {
+        let Some((bylaws, mut findings)) = self.account.bylaws().zip(self.account.findings()) else { return Vec::new() };
+        findings.conditions.retain(|result| matches!(result.condition.measure, Measure::Turnout | Measure::Attendance));
+        if findings.missed_quorum().is_none() {
+            return Vec::new();
+        }
+        let mut sentences = findings.sentences(&bylaws, self.contest, self.scale.decimals(), self.account.by_head);
+        sentences.retain(|sentence| sentence.id() != "no-quorum");
         in_language(&sentences, self.language)
     }
 

@@ -63,7 +63,7 @@ impl Words {
     /// Words a vote, without its heading and its roll call.
     pub(super) fn vote(self, vote: &Vote, ballot: &Ballot, held: Option<&HeldVote>) -> Vec<Block> {
         let words = Self { is_on_amendment: ballot.amendment.is_some(), awaits_casting_vote: ballot.awaits_casting_vote, ..self };
-        let mut record = Vec::from(self.circumstances(vote).map(|line| Block::Text(Role::Lead, line)));
+        let mut record = Vec::from(self.circumstances(vote, ballot).map(|line| Block::Text(Role::Lead, line)));
         match &vote.end {
             End::Unfinished => match held {
                 Some(held) => record.extend(words.held(vote, ballot, held)),
@@ -95,8 +95,10 @@ impl Words {
     }
 
     /// Says how and when the vote was held, and then who was there.
-    fn circumstances(self, vote: &Vote) -> [String; 2] {
+    fn circumstances(self, vote: &Vote, ballot: &Ballot) -> [String; 2] {
         let texts = self.texts;
+        // Own rules may have a quorum too.
+        let whose = if ballot.own_rules.is_empty() { "minutes-facts-quorum" } else { "minutes-quorum-of-meeting" };
         let how = [
             Some(texts.text(if vote.is_secret { "minutes-vote-secret" } else { "minutes-vote-by-name" })),
             vote.is_from_floor.then(|| texts.text("minutes-vote-from-floor")),
@@ -107,7 +109,7 @@ impl Words {
             Some(self.attendees(vote.present, vote.represented)),
             (vote.early > 0).then(|| texts.labelled("minutes-vote-early", &texts.number(vote.early))),
             Some(texts.labelled("minutes-facts-entitled", &self.headcount(vote.entitled))),
-            self.quorum(vote.quorum).map(|quorum| texts.labelled("minutes-facts-quorum", &quorum)),
+            self.quorum(vote.quorum).map(|quorum| texts.labelled(whose, &quorum)),
         ];
         [in_a_line(how), in_a_line(who)]
     }

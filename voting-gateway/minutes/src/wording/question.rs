@@ -39,7 +39,7 @@ impl Words {
     pub(super) fn subject(self, question: &Question, own: &OwnRules) -> Vec<Block> {
         let mut blocks = vec![Block::Text(Role::Body, question.wording.clone())];
         blocks.extend(self.attachments(&question.attachments));
-        blocks.push(Block::Text(Role::Lead, self.rule(question)));
+        blocks.push(Block::Text(Role::Lead, self.rule(question, own)));
         blocks.extend(own.rules.iter().map(|rule| Block::Text(Role::Lead, rule.clone())));
         blocks
     }
@@ -50,13 +50,14 @@ impl Words {
         notes.map(|note| Block::Text(Role::Note, note)).collect()
     }
 
-    fn rule(self, Question { rule, kind, audience, .. }: &Question) -> String {
+    fn rule(self, Question { rule, kind, audience, .. }: &Question, own: &OwnRules) -> String {
         let mut stated = wording::Rule::new(&rule.method, rule.seats);
         stated.majority = rule.majority.map(|majority| self.majority(majority));
         stated.is_motion = *kind == Kind::Motion;
         stated.has_points = rule.unit == Unit::Points;
         stated.is_by_head = rule.is_by_head;
         stated.audience = audience.as_ref().map(|(name, size)| (name.as_str(), *size));
+        stated.has_own_rules = !own.rules.is_empty();
         self.texts.rule(stated)
     }
 

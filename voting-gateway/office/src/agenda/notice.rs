@@ -3,11 +3,13 @@
 use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason, is_kept_place};
 use voting_core::election::{Contest, ContestOption, Phase};
 use voting_core::state::{ElectionState, LedgerState};
+use voting_wording::Language;
 
 use super::item::{Item, Matter};
 use super::outline::Outline;
 use super::rules::rules;
 use super::venue::venue;
+use crate::rulebook::rules_of;
 
 /// Returns a meeting's notice as it stands now.
 pub fn notice(state: &LedgerState, meeting: &ElectionState) -> MeetingNotice {
@@ -43,6 +45,7 @@ fn notice_item(item: &Item<'_>) -> NoticeItem {
         }
         Matter::Vote(vote) => {
             model.questions = vote.rules().contests.iter().enumerate().map(|(at, rules)| question(vote, at, rules)).collect();
+            add_own_rules(&mut model.questions, vote);
             // A ballot on a wording that has been amended will not count.
             model.early_voting = vote.phase() == Phase::Open && item.is_waiting() && !item.needs_successor();
         }
@@ -80,6 +83,17 @@ fn question(vote: &ElectionState, at: usize, rules: &Contest) -> NoticeQuestion 
     model.seats = rules.seats;
     model.audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned());
     model
+}
+
+/// One notice serves readers of all languages.
+fn add_own_rules(questions: &mut [NoticeQuestion], vote: &ElectionState) {
+    for language in Language::all().filter(|_| vote.terms().have_bylaws()) {
+        for own in rules_of(vote, None, Some(language.tag())).contests {
+            if let Some(question) = questions.get_mut(usize::from(own.contest)) {
+                question.rules.insert(language.tag().to_owned(), own.rules);
+            }
+        }
+    }
 }
 
 fn is_described(candidate: &NoticeCandidate) -> bool {

@@ -8,6 +8,7 @@ use voting_core::entry::{Correction, Wording};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState};
 
+use super::namesakes::check_correction;
 use super::preconditions::check_nominated;
 use super::service::Elections;
 use crate::codes::Code;
@@ -42,7 +43,7 @@ impl Elections {
                 // The authorities would keep one that comes too early, and record it once the meeting is announced.
                 match now.refusal_of(&entry)? {
                     Some(refusal) => Err(refusal.into()),
-                    None => Ok(Plan::submit(entry)),
+                    None => check_correction(now.election()?, place, correction.corrected()).map(|()| Plan::submit(entry)),
                 }
             })
             .await

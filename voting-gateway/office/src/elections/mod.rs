@@ -9,6 +9,7 @@ pub mod corrections;
 pub mod custody;
 pub mod disclosure;
 pub mod forget;
+pub mod namesakes;
 mod open_ties;
 mod opened;
 pub(crate) mod own_rules;

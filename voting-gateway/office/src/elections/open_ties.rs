@@ -6,14 +6,14 @@ use std::sync::Arc;
 use lru::LruCache;
 use parking_lot::Mutex;
 use tokio::sync::OnceCell;
-use voting_core::count::findings::OpenTie;
+use voting_core::count::findings::Findings;
 use voting_core::ids::Digest;
 
 /// Far more counts than ever wait for a person at one time.
 const MAX_REMEMBERED: NonZeroUsize = NonZeroUsize::new(256).expect("not zero");
 
-/// Once it is known: the index of the contest and its tie, or that there is none.
-type Finding = OnceCell<Option<(u16, OpenTie)>>;
+/// Once it is known: the index of the contest and what its count has found up to the tie, or that there is none.
+type Finding = OnceCell<Option<(u16, Arc<Findings>)>>;
 
 /// The findings, by the digest of the election's state.
 pub(super) struct OpenTies(Mutex<LruCache<Digest, Arc<Finding>>>);

@@ -7,6 +7,7 @@ use voting_core::state::ElectionState;
 use voting_core::text::join_with_and;
 use voting_core::time::Timestamp;
 
+use super::namesakes::check_spellings;
 use super::own_rules::{default_option, is_given, needed_labels};
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -19,6 +20,7 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
     check_labelled(&election.charter())?;
     // A draft may be older than some of the rules.
     election.charter().check()?;
+    check_spellings(&election.charter())?;
     check_end(election, now)?;
     if roll.voters == 0 {
         return Err(Problem::new(Code::EmptyRoll, "nobody is on the roll: add voters, then announce the election"));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use voting_api::NewTieDecision;
 use voting_core::count::bylaws::TieDecision;
-use voting_core::count::findings::OpenTie;
+use voting_core::count::findings::{Findings, OpenTie};
 use voting_core::election::MAX_TITLE_BYTES;
 use voting_core::entry::Determination;
 use voting_core::ids::Digest;
@@ -18,6 +18,11 @@ use crate::problem::Problem;
 impl Elections {
     /// Returns the tie for which a count waits, with the index of its contest. Each state is counted once, on a thread that may block.
     pub async fn open_tie(&self, election: &Arc<ElectionState>) -> Result<Option<(u16, OpenTie)>, Problem> {
+        Ok(self.findings_at_tie(election).await?.and_then(|(contest, findings)| Some((contest, findings.open_tie.clone()?))))
+    }
+
+    /// Like [`Self::open_tie`], with all that the contest's count has found so far.
+    pub async fn findings_at_tie(&self, election: &Arc<ElectionState>) -> Result<Option<(u16, Arc<Findings>)>, Problem> {
         if !election.may_have_open_tie() {
             return Ok(None);
         }
@@ -25,12 +30,12 @@ impl Elections {
         known.get_or_try_init(|| self.find_tie(Arc::clone(election))).await.cloned()
     }
 
-    async fn find_tie(&self, election: Arc<ElectionState>) -> Result<Option<(u16, OpenTie)>, Problem> {
+    async fn find_tie(&self, election: Arc<ElectionState>) -> Result<Option<(u16, Arc<Findings>)>, Problem> {
         let seed = self.lot_seed(&election).await?;
         let permit = Arc::clone(&self.counts).acquire_owned().await.map_err(Problem::internal)?;
         let found = tokio::task::spawn_blocking(move || {
             let _permit = permit;
-            election.open_tie_with(seed)
+            election.findings_at_open_tie(seed).map(|(contest, findings)| (contest, Arc::new(findings)))
         });
         found.await.map_err(Problem::internal)
     }

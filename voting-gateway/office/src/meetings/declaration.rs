@@ -169,6 +169,8 @@ impl Declaration {
                 |vote: &ElectionState| vote.phase() == Phase::Published || announced_at(outline.state, vote.id()).is_some();
             return Err(out_of_order(if business.ballots().all(is_public) {
                 "this vote has no tie that one more vote would decide: its result stands, or members vote again"
+            } else if business.ballots().any(ElectionState::may_have_open_tie) {
+                "the rules of this vote leave its ties to a person: if its count has stopped at one, decide that tie instead"
             } else {
                 "the result of this vote is not public yet: wait for its count, then announce or publish it"
             }));

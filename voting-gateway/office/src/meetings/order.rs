@@ -92,6 +92,9 @@ pub(super) fn check_not_being_amended(item: &Item<'_>) -> Result<(), Problem> {
         Some(Phase::Open) => "close the vote on it first",
         Some(Phase::Published) => "it is tied, so give the casting vote first",
         Some(Phase::Tallied) => "announce or publish its result first",
+        Some(_) if moved.own.ballots().any(ElectionState::may_have_open_tie) => {
+            "decide its tie if it has one, or wait for its count"
+        }
         Some(_) => "wait for its count, or cancel that vote",
     };
     Err(out_of_order(format!("an amendment to `{}` is pending: {advice}", item.title())))

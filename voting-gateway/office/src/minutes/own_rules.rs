@@ -34,6 +34,7 @@ fn described(worded: own_rules::OwnRules<'_>) -> OwnRules {
         .announced_people()
         .or(account.is_withheld_for_group().then_some(Verdict::WithheldForGroup))
         .map(|verdict| language.verdict(&verdict));
+    own.missed_quorum = worded.missed_quorum();
     own.has_lot = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Lot);
     own.options = account.options.iter().map(standing).collect();
     if account.kind == QuestionKind::Lists {

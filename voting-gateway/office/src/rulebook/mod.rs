@@ -4,4 +4,4 @@ mod service;
 mod words;
 
 pub use service::{PATH, Rulebook, TAG, unreadable};
-pub use words::{in_words, rules_of};
+pub use words::{in_words, rules_of, tie_in_words};

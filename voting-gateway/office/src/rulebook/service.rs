@@ -52,6 +52,7 @@ impl Rulebook {
         let name = checked_name(name)?;
         let mut file = RulesFile::from_json(&document.to_value()).map_err(|error| unreadable("document", &error))?;
         (file.name, file.bylaws.candidates, file.bylaws.allows_vacancies) = (Some(name.to_owned()), Vec::new(), false);
+        file.bylaws.check_alone(file.seats).map_err(|flaw| Problem::about_field(Code::InvalidRules, "document", flaw))?;
         let document = RulesDocument::of(&file);
         if to_json(&document)?.len() > MAX_DOCUMENT_BYTES {
             let reason = format!("saved rules can have at most {MAX_DOCUMENT_BYTES} bytes");

@@ -1,6 +1,7 @@
 //! Puts an election's own rules, and what they did to its result, into a reader's language.
 
-use voting_api::{ContestRules, ElectionRules, Scale};
+use voting_api::{ContestRules, ElectionRules, OpenTieModel, Scale};
+use voting_core::count::findings::Findings;
 use voting_core::count::sentences::Sentence;
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template::{self, own_rules::read_back};
@@ -27,6 +28,17 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
         all.contests.push(rules);
     }
     all
+}
+
+/// Describes the tie at which the count of a contest has stopped, and says what is at stake.
+pub fn tie_in_words(election: &ElectionState, at: u16, findings: &Findings, language: Option<&str>) -> Option<OpenTieModel> {
+    let (language, mut tie) = (found(language), OpenTieModel::new(election, at, findings.open_tie.as_ref()?));
+    let (texts, words) =
+        (election.charter().definition_in(language.tag()), template::Language::of(language.tag()).unwrap_or_default());
+    let contest = template::as_shown(texts.contests.get(usize::from(at))?, at, election, words);
+    let stake = findings.stake_of_open_tie(election.terms().bylaws(at.into()), &contest);
+    tie.stake = in_language(stake.as_slice(), language).pop();
+    Some(tie)
 }
 
 /// Words sentences in the language with this tag.

@@ -122,7 +122,7 @@ for (const way of ['Secret ballot', 'By name']) {
     await shows(chair, 'The paper ballots have been counted.');
     await chair.getByRole('link', { name: 'Back to the meeting' }).last().click();
     if (way === 'Secret ballot') {
-      await shows(chair, 'Only 2 people voted online, or only 2 on paper.');
+      await shows(chair, 'Only 2 people used one of the two ways to vote, online or paper.');
       await press(chair, 'Publish the figures');
     }
     for (const page of [chair, phone]) await shows(region(page, title), 'Carried: 3 for, 2 against');

@@ -23,6 +23,7 @@ minutes-secrecy-trustees = Geheime Stimmabgabe. Zum Entschlüsseln nötige Treuh
 minutes-secrecy-weak = Bei so wenigen hätte der Betreiber des Servers zwei Ergebnisse erhalten und durch ihren Vergleich auf Stimmen schließen können.
 minutes-secrecy-mixed = Rangfolgen wurden vor dem Entschlüsseln gemischt und sind anonym veröffentlicht.
 
+minutes-quorum-of-meeting = Quorum der Versammlung
 minutes-quorum-met = erreicht ({ $conditions })
 minutes-quorum-missed = nicht erreicht ({ $conditions })
 minutes-quorum-people = Mitglieder: { $counted }, nötig: { $needed }

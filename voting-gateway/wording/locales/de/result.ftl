@@ -28,6 +28,7 @@ result-rule-label = Regel
 result-rule-seats = Sitze
 result-rule-by-head = Eine Stimme pro Person
 result-rule-audience = Nur für „{ $name }“ (stimmberechtigt: { $count })
+result-rule-own = Vorbehaltlich der eigenen Regeln dieser Frage
 result-rule-more-for = Mehr Ja- als Nein-Stimmen
 result-rule-at-least = Mindestens { $part } { $base }
 result-rule-more-than = Mehr als { $part } { $base }

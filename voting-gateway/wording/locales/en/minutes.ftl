@@ -25,6 +25,7 @@ minutes-secrecy-trustees = Secret ballot. Trustees needed to decrypt: { $thresho
 minutes-secrecy-weak = So few were needed that the server’s operator could have obtained two results, and worked out votes by comparing them.
 minutes-secrecy-mixed = Rankings were shuffled before decryption, and are published anonymously.
 
+minutes-quorum-of-meeting = Quorum of the meeting
 minutes-quorum-met = met ({ $conditions })
 minutes-quorum-missed = not met ({ $conditions })
 minutes-quorum-people = members: { $counted }, needed: { $needed }

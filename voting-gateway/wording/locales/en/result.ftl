@@ -34,6 +34,7 @@ result-rule-label = Rule
 result-rule-seats = Seats
 result-rule-by-head = One vote per person
 result-rule-audience = Only for “{ $name }” (entitled to vote: { $count })
+result-rule-own = Subject to this question’s own rules
 result-rule-more-for = More votes for than against
 result-rule-at-least = At least { $part } { $base }
 result-rule-more-than = More than { $part } { $base }

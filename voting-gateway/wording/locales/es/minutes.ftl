@@ -23,6 +23,7 @@ minutes-secrecy-trustees = Votación secreta. Custodios necesarios para descifra
 minutes-secrecy-weak = Al bastar tan pocos, quien administra el servidor podría haber obtenido dos resultados y deducido votos al compararlos.
 minutes-secrecy-mixed = Las papeletas con preferencias se mezclaron antes de descifrarlas y se publican de forma anónima.
 
+minutes-quorum-of-meeting = Cuórum de la asamblea
 minutes-quorum-met = alcanzado ({ $conditions })
 minutes-quorum-missed = no alcanzado ({ $conditions })
 minutes-quorum-people = miembros: { $counted }, mínimo: { $needed }

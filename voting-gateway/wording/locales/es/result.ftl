@@ -28,6 +28,7 @@ result-rule-label = Regla
 result-rule-seats = Puestos
 result-rule-by-head = Un voto por persona
 result-rule-audience = Solo para «{ $name }» (con derecho a voto: { $count })
+result-rule-own = Sin perjuicio de las reglas propias de esta pregunta
 result-rule-more-for = Más votos a favor que en contra
 result-rule-at-least = Al menos { $part } { $base }
 result-rule-more-than = Más de { $part } { $base }

@@ -23,6 +23,7 @@ minutes-secrecy-trustees = Scrutin secret. Garants requis pour déchiffrer : { 
 minutes-secrecy-weak = Avec si peu de garants requis, l’exploitant du serveur aurait pu obtenir deux résultats et en déduire des votes en les comparant.
 minutes-secrecy-mixed = Les classements ont été mélangés avant le déchiffrement et sont publiés anonymement.
 
+minutes-quorum-of-meeting = Quorum de l’assemblée
 minutes-quorum-met = atteint ({ $conditions })
 minutes-quorum-missed = non atteint ({ $conditions })
 minutes-quorum-people = membres : { $counted }, minimum : { $needed }

@@ -28,6 +28,7 @@ result-rule-label = Règle
 result-rule-seats = Sièges
 result-rule-by-head = Une voix par personne
 result-rule-audience = Réservé à « { $name } » (inscrits : { $count })
+result-rule-own = Sous réserve des règles propres à cette question
 result-rule-more-for = Plus de voix pour que de voix contre
 result-rule-at-least = Au moins { $part } { $base }
 result-rule-more-than = Plus de { $part } { $base }

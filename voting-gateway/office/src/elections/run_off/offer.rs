@@ -4,7 +4,7 @@
 
 use std::cmp::Reverse;
 
-use voting_api::RunOffKeep;
+use voting_api::{RunOffBar, RunOffKeep};
 use voting_core::count::{Outcome, TieBreak, asks_a_question};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Presentation, Question};
 use voting_core::tally::{ContestReport, Decision, OptionResult};
@@ -20,6 +20,8 @@ pub struct Offer {
     candidates: Vec<(u16, u128)>,
     /// The option that re-opens nominations. It is no candidate, and stays on every ballot.
     reopen: Option<u16>,
+    /// Those whom the rules keep from standing again.
+    pub barred: Vec<(u16, RunOffBar)>,
 }
 
 impl Offer {
@@ -43,12 +45,13 @@ impl Offer {
             report.options.iter().filter(is_candidate).map(|line| (line.option, line.total.units)).collect();
         candidates.sort_by_key(|(_, total)| Reverse(*total));
         let unfilled = rules.seats.saturating_sub(report.options.iter().map(|line| line.seats).sum());
-        Self { seats: unfilled, unfilled, candidates, reopen }.among(|_| true)
+        Self { seats: unfilled, unfilled, candidates, reopen, barred: Vec::new() }.without(|_| None)
     }
 
     /// Leaves out those who may not stand, and the seats for which nobody is left.
-    pub(super) fn among(mut self, may_stand: impl Fn(u16) -> bool) -> Option<Self> {
-        self.candidates.retain(|(option, _)| may_stand(*option));
+    pub(super) fn without(mut self, bar: impl Fn(u16) -> Option<RunOffBar>) -> Option<Self> {
+        self.barred.extend(self.candidates.iter().filter_map(|(option, _)| Some((*option, bar(*option)?))));
+        self.candidates.retain(|(option, _)| self.barred.iter().all(|(barred, _)| barred != option));
         self.seats = self.seats.min(u16::try_from(self.candidates.len()).unwrap_or(u16::MAX));
         (self.seats > 0).then_some(self)
     }
@@ -187,6 +190,13 @@ mod tests {
         }
         let question = Contest { thresholds: majority(), ..Contest::new("Shed?", CountMethodId::Plurality, ["Yes", "No"]) };
         assert!(offer(&question, &[3, 3]).is_none() && offer(&contest(2, 1, majority().as_motion()), &[3, 3]).is_none());
+    }
+
+    #[test]
+    fn an_offer_says_who_is_barred() {
+        let all = offer(&contest(3, 1, majority()), &[2, 2, 1]).unwrap();
+        let rest = all.without(|option| (option == 0).then_some(RunOffBar::OtherOffice)).unwrap();
+        assert_eq!((rest.everyone(), rest.barred), (vec![1, 2], vec![(0, RunOffBar::OtherOffice)]));
     }
 
     #[test]

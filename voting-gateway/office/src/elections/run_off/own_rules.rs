@@ -1,5 +1,6 @@
 //! Run-offs under a question's own rules. The first round's winners count as sitting members, and keep the seats that they have won.
 
+use voting_api::RunOffBar;
 use voting_core::count::bylaws::{Bylaws, IfTooFew, Labelled, Limit, Measure, TieStep};
 use voting_core::count::findings::ConditionResult;
 use voting_core::election::Contest;
@@ -16,13 +17,15 @@ pub(super) fn offer(election: &ElectionState, at: usize) -> Result<Offer, Proble
     let ((rules, report), outcome) =
         election.rules().contests.get(at).zip(report).zip(election.outcomes().get(at)).ok_or(Code::NoRunOff)?;
     let (bylaws, winners) = (election.terms().bylaws(at), winners(election, at));
-    let may_stand = |option: u16| {
+    let bar = |option: u16| {
+        if name_of(rules, option).is_some_and(|name| holds_other_office(election, at, name)) {
+            return Some(RunOffBar::OtherOffice);
+        }
         let together: Vec<&str> = winners.iter().chain([&option]).filter_map(|option| name_of(rules, *option)).collect();
-        broken_maximum(bylaws, &together).is_none()
-            && name_of(rules, option).is_some_and(|name| !holds_other_office(election, at, name))
+        broken_maximum(bylaws, &together).map(|_| RunOffBar::Maximum)
     };
     let Some(findings) = election.findings(at) else {
-        return Ok(Offer::of(rules, report, outcome).and_then(|offer| offer.among(may_stand)).ok_or(Code::NoRunOff)?);
+        return Ok(Offer::of(rules, report, outcome).and_then(|offer| offer.without(bar)).ok_or(Code::NoRunOff)?);
     };
     if bylaws.apportions(rules) {
         return Err(refused("seats that go to lists are shared out in one count, so they have no run-off"));
@@ -35,7 +38,7 @@ pub(super) fn offer(election: &ElectionState, at: usize) -> Result<Offer, Proble
     let is_open = findings.conditions.iter().any(is_missed) || findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
     let offer =
         Offer::for_unfilled(rules, report).filter(|_| is_open && findings.missed_quorum().is_none()).ok_or(Code::NoRunOff)?;
-    let mut offer = offer.among(may_stand).ok_or_else(|| refused("the rules let none of the remaining candidates have a seat"))?;
+    let mut offer = offer.without(bar).ok_or_else(|| refused("the rules let none of the remaining candidates have a seat"))?;
     // A seat that is kept for a minimum must stay on the ballot, or it would be taken from the others.
     if bylaws.limits.iter().any(|limit| limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant) {
         offer.seats = offer.unfilled;

@@ -18,7 +18,8 @@ export function RunOffs({ election }: { election: Election }) {
   return data?.contests.map((offer) => <RunOff key={`${election.id} ${offer.contest}`} election={election} offer={offer} />);
 }
 
-function RunOff({ election, offer: { contest, seats, choices, run_off: existing } }: { election: Election; offer: RunOffOffer }) {
+function RunOff({ election, offer }: { election: Election; offer: RunOffOffer }) {
+  const { contest, seats, choices, run_off: existing, barred = [] } = offer;
   const t = useTranslations('admin.statutes.runOff');
   const heading = useId();
   const queries = useQueryClient();
@@ -54,6 +55,9 @@ function RunOff({ election, offer: { contest, seats, choices, run_off: existing 
         {title}
       </h2>
       <p>{t('why', { seats })}</p>
+      {barred.map(({ name: candidate, reason }) => (
+        <p key={candidate}>{t(`barred.${reason}`, { name: candidate })}</p>
+      ))}
       <ChoiceField
         legend={t('who')}
         value={keep}

@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { Button } from '../../../ui/Button';
 import { Dialog } from '../../../ui/Dialog';
@@ -55,7 +55,7 @@ function FinalRoll({ election, ...dialog }: AskProps): ReactNode {
 
 function Tie({ election: { id }, ...dialog }: AskProps): ReactNode {
   const t = useTranslations();
-  const { data, error } = useQuery(tieQuery(id));
+  const { data, error } = useQuery(tieQuery(id, useLocale()));
   // The key drops what was picked if somebody else has moved the count on to another tie.
   if (data?.tie) return <TieDialog key={JSON.stringify(data.tie)} id={id} tie={data.tie} {...dialog} />;
   if (!data && !error) return null;

@@ -14,7 +14,7 @@ interface TieDialogProps {
 }
 
 /** Records whom a person picked among the tied, and who that was. Picks count in the order in which they are made. */
-export function TieDialog({ id, tie: { contest, title, purpose, places, among }, ...dialog }: TieDialogProps): ReactNode {
+export function TieDialog({ id, tie: { contest, title, purpose, places, among, stake }, ...dialog }: TieDialogProps): ReactNode {
   const t = useTranslations('decisions.tie');
   const name = useId();
   const group = useRef<HTMLFieldSetElement>(null);
@@ -37,6 +37,7 @@ export function TieDialog({ id, tie: { contest, title, purpose, places, among },
   return (
     <ActionDialog {...dialog} title={t('title')} action={t('action')} isReady={isReady} run={run}>
       <p>{t('lead', { title })}</p>
+      {stake && <p>{stake}</p>}
       <fieldset ref={group} aria-describedby={isChecked && !hasPicks ? `${name}-error` : undefined}>
         <legend className="field-legend">
           {t(`ask.${purpose}`, { count: places })} {places > 1 && t('inOrder')}

@@ -33,8 +33,12 @@ export function answerStrike(id: string, number: number, agrees: boolean): Promi
 export const declareRollFinal = (id: string): Promise<Election> => responseBody(api.POST('/elections/{id}/final-roll', path(id)));
 
 /** It is never cached, because deciding one tie may bring the count to another. */
-export const tieQuery = (id: string) =>
-  queryOptions({ queryKey: ['tie', id], queryFn: () => responseBody(api.GET('/elections/{id}/tie', path(id))), gcTime: 0 });
+export const tieQuery = (id: string, language: string) =>
+  queryOptions({
+    queryKey: ['tie', id, language],
+    queryFn: () => responseBody(api.GET('/elections/{id}/tie', { params: { path: { id }, query: { language } } })),
+    gcTime: 0,
+  });
 
 export const decideTie = (id: string, body: Schemas['NewTieDecision']): Promise<Election> =>
   responseBody(api.POST('/elections/{id}/tie', { ...path(id), body }));

@@ -1,10 +1,12 @@
 /** The votes that a meeting has held, and its close. */
+import { useQueries } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import type { Meeting, MeetingVote } from '../../meeting/api';
 import { adjournmentOf } from '../../meeting/business';
 import { isOutstanding } from '../../meeting/scene';
+import { tieQuery } from '../decisions/service';
 import { Fold } from '../fields';
 import { heldOf, isFinished, isVoting } from './agenda';
 import { HeldVote } from './HeldVote';
@@ -50,6 +52,9 @@ export function CloseMeeting({ meeting, children }: MeetingProps & { children: R
   const early = left.reduce((sum, item) => sum + item.early_ballots, 0);
   const ties = agenda.flatMap((item) => item.ties).length;
   const held = meeting.votes.filter((vote) => vote.held && !vote.verdicts).length;
+  const locale = useLocale();
+  const uncounted = isAsking ? meeting.votes.filter(({ phase }) => phase === 'closed') : [];
+  const stopped = useQueries({ queries: uncounted.map((vote) => tieQuery(vote.id, locale)) }).filter(({ data }) => data?.tie).length;
   const isBusy = isVoting(meeting);
   return (
     <div className="row">
@@ -63,6 +68,7 @@ export function CloseMeeting({ meeting, children }: MeetingProps & { children: R
           <p>{t('closeBody')}</p>
           {held > 0 && <p>{secrecy('closing', { count: held })}</p>}
           {ties > 0 && <p>{t('closeTies', { count: ties })}</p>}
+          {stopped > 0 && <p>{t('closeStopped', { count: stopped })}</p>}
           {left.length > 0 && (
             <p>
               {t('closeUnused', { count: left.length })} {early > 0 && t('closeEarly', { count: early })}{' '}

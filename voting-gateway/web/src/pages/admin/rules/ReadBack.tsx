@@ -47,6 +47,11 @@ export function Sentences({ reading, isCurrent, error, retry }: LiveReading): Re
               {sentence}
             </p>
           ))}
+          {[...new Set(reading.cautions)].map((caution) => (
+            <Notice key={caution} tone="warning">
+              <p className="check-words">{caution}</p>
+            </Notice>
+          ))}
         </>
       ) : (
         <p>{t('reading')}</p>

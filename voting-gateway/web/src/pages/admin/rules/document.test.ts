@@ -153,8 +153,8 @@ describe('a file', () => {
     expect([question.kind, question.seats, question.max]).toEqual(['seats', 2, max]);
   });
 
-  it('lets one candidate have all the points, unless it says otherwise', () => {
-    const scores = [{}, { max_score: 3 }].map((more) => loaded({ total_points: 9 }, { method: 'score', ...more }).maxScore);
+  it('takes the highest score from the gateway’s reading', () => {
+    const scores = [{ max_score: 9 }, { max_score: 3 }].map((more) => loaded({ total_points: 9 }, { method: 'score', ...more }).maxScore);
     expect(scores).toEqual([9, 3]);
   });
 

@@ -8,8 +8,6 @@ import type { OptionDraft, QuestionDraft } from '../model';
 import { countedBy } from './counting';
 import { adopted, documentOf, listLabel } from './document';
 
-const MAX_SCORE = 100;
-
 export interface RulesFile extends Omit<Bylaws, 'method'> {
   name?: string;
   method?: string;
@@ -95,8 +93,7 @@ function withKind(question: QuestionDraft, before: QuestionDraft): QuestionDraft
 /** Gives a question the rules of a file. The candidates keep their labels, unless the file has some. */
 export function withFile(before: QuestionDraft, file: RulesFile, decided: Decided): Applied {
   const { name, method, seats, marks, points, unranked, by_head, motion, ...rules } = file;
-  // As in the API, a voter may give one candidate all the points unless the file limits that.
-  const base = withDecided(before, { max_score: Math.min(rules.total_points ?? 0, MAX_SCORE), ...decided });
+  const base = withDecided(before, decided);
   const document = { ...rules, method: method === base.method ? undefined : method } as Bylaws;
   const { question, strangers } = withDocument(base, document);
   const relabelled = (option: OptionDraft, place: number): OptionDraft => ({ ...base.options[place], ...option });

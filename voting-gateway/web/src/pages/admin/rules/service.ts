@@ -19,6 +19,8 @@ export interface Reading {
   text: string;
   contest: Decided;
   sentences: string[];
+  /** What is allowed but probably not meant. */
+  cautions?: string[];
   /** A contradiction. Its reason is in English. */
   problem?: { field: string; reason: string };
 }

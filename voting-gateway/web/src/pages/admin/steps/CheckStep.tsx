@@ -38,6 +38,7 @@ import { WeightsWarning } from '../WeightsWarning';
 import { AudienceWords, hasOwnTerms } from './AudienceWords';
 import { CancelsEarlier } from './CancelsEarlier';
 import { GroupWords } from './GroupWords';
+import { Namesakes } from './Namesakes';
 import { Phone } from './Preview';
 import { PublishAndInvite, useInvitable } from './PublishAndInvite';
 import { Translations } from './Translations';
@@ -128,6 +129,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
+      <Namesakes state={state} />
       <Vacancies questions={draft.questions} />
       <div className="check-columns">
         <BallotWords ballot={ballotOf(draft)} onChange={changeField} termsOf={termsOf} rulesOf={rulesOf} />

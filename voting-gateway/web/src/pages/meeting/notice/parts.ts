@@ -68,8 +68,9 @@ export function partsOf(notice: MeetingNotice, call: Call, style: Style): Part[]
   ];
 }
 
-function itemParts(item: Item, number: number, { t, medium }: Style): Part[] {
-  const questions = item.questions.flatMap(({ title, seats, audience, text, candidates, attachments }): Part[] => {
+function itemParts(item: Item, number: number, { t, region, medium }: Style): Part[] {
+  const { language } = new Intl.Locale(region);
+  const questions = item.questions.flatMap(({ title, seats, audience, text, candidates, attachments, rules }): Part[] => {
     const terms = [
       (title !== item.title || item.questions.length > 1) && title,
       seats > 1 && t('seats', { count: seats }),
@@ -78,6 +79,7 @@ function itemParts(item: Item, number: number, { t, medium }: Style): Part[] {
     return [
       ...part('question', terms.filter(Boolean).join(' · ')),
       ...part('text', text),
+      ...part('note', (rules?.[language] ?? rules?.en)?.join(' ')),
       ...candidates.map((candidate): Part => ({ is: 'candidate', candidate })),
       ...papers(attachments),
     ];

@@ -1,0 +1,33 @@
+//! Slips under an organisation's own rules that would change a result without a word.
+
+use serde_json::json;
+use voting_client::{Client, Draft, Question};
+use voting_core::count::bylaws::Bylaws;
+
+use crate::support::Gateway;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn two_spellings_of_a_name_cannot_be_announced_for_two_offices() {
+    let gateway = Gateway::start().await;
+    let token = gateway.login("admin").await;
+    let mut rules = Bylaws::default();
+    rules.one_office = true;
+    let draft = Draft::new("Board").open_ballots().question(Question::choose_one("Chair", ["Jörg Muller", "Bob"]));
+    let draft = draft.question(Question::choose_one("Treasurer", ["Jörg Müller", "Cyd"]).rules(&rules));
+    let election = Client::new(gateway.url("")).unwrap().with_token(token.clone()).office().create(draft).await.unwrap();
+    election.enrol(["ann@example.org", "ben@example.org"]).await.unwrap();
+    let (_, read) = gateway.get(&format!("/elections/{}/rules", election.id()), Some(&token)).await;
+    assert!(read["problem"].as_str().is_some_and(|problem| problem.contains("could win both offices")), "{read}");
+    assert!(election.open().await.is_err_and(|error| error.has_code("invalid_definition")));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_reading_has_cautions() {
+    let gateway = Gateway::start().await;
+    let token = gateway.login("admin").await;
+    let options = ["Ada", "Bob"].map(|name| json!({"name": name, "description": ""}));
+    let contest = json!({"title": "Board", "method": "approval", "options": options});
+    let (_, read) =
+        gateway.post("/rules/reading", Some(&token), json!({"document": {"ballot": "yes-no"}, "contest": contest})).await;
+    assert!(read["cautions"][0].is_string(), "{read}");
+}
