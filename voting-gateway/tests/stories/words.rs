@@ -117,7 +117,6 @@ fn describe_own_rules(own: &OwnRules) -> String {
         (own.has_maximum, "not both Ada and Bob of Acme, or Cyd and Dee of Zenith"),
         (own.minimum == Some(IfTooFew::Lapse), "one from the south if possible, like Bob and Dee"),
         (own.minimum == Some(IfTooFew::Vacant), "a seat kept for the south, where Bob and Dee live"),
-        (own.unlabelled.is_some(), "no labels for the nominee"),
         (own.has_named_seats, "a long term for the first winner"),
         (own.substitutes > 0, substitutes.as_str()),
         (own.ties == Some(TieChain::EldestThenPerson), "in a tie the eldest, in the order Ada or Cyd, Bob, Dee"),

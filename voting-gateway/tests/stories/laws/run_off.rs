@@ -62,8 +62,7 @@ pub(crate) fn check(earlier: &Vote, counted: Option<&Counted<'_>>, keep: Keep, c
             if contest.seats < question.seats && (own.has_limits() || own.has_named_seats) {
                 own.sitting.extend(account.winners().map(|won| name_in(question, &won.name)));
             }
-            let has_office = own.has_one_office && contests.len() == 1 && counted.accounts[0].kind == QuestionKind::Candidates;
-            let holders = if has_office { counted.accounts[0].winner_names() } else { Vec::new() };
+            let holders = if contests.len() == 1 { holders_of_other_offices(earlier, counted, place) } else { Vec::new() };
             let is_barred = |option: &OptionAccount| {
                 holders.contains(&option.name) || own.keep_apart(name_in(question, &option.name), &own.sitting)
             };
@@ -88,6 +87,18 @@ pub(crate) fn check(earlier: &Vote, counted: Option<&Counted<'_>>, keep: Keep, c
         next.questions.push(Question { options, seats: contest.seats, own, ..question.clone() });
     }
     Ok(next)
+}
+
+/// Returns the winners of other questions who may not have this one's seat too. The rule of the later question binds both.
+fn holders_of_other_offices(earlier: &Vote, counted: &Counted<'_>, place: usize) -> Vec<String> {
+    let mut holders = Vec::new();
+    for (other, account) in counted.accounts.iter().enumerate() {
+        let is_exclusive = other != place && earlier.rules.questions[other.max(place)].own.has_one_office;
+        if is_exclusive && account.kind == QuestionKind::Candidates {
+            holders.extend(account.winner_names());
+        }
+    }
+    holders
 }
 
 /// Candidates with equal votes are all kept or all dropped, so a tie at the cut can go either way.

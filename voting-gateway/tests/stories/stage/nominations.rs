@@ -1,11 +1,16 @@
 //! Members nominate the last candidate of a question, with the links that they then vote with.
 
+use serde_json::Value;
 use voting_client::Nominations;
 use voting_client::api::full::NewContest;
-use voting_client::api::{NewNomination, NominationCall, NominationDecision, NominationRules, NominationSupport, NomineeConsent};
+use voting_client::api::{
+    NewNomination, NewSealing, NominationCall, NominationDecision, NominationRules, NominationSupport, NomineeConsent,
+    RulesDocument, VoteTime,
+};
 use voting_core::seams::Clock as _;
 
 use super::organiser::REASON;
+use super::setting::{new_election, new_vote};
 use super::{Attempt, Stage};
 use crate::fault::{Fault, Law};
 use crate::site::PERIOD;
@@ -15,10 +20,13 @@ use crate::story::{NOMINATORS, REFUSED_NOMINEE, Who, label_of};
 const POST: u16 = 1;
 
 impl Stage<'_, '_> {
-    /// Leaves an item's nominee off its questions, if it has one.
+    /// Leaves an item's nominee off its questions and their rules, if it has one.
     pub(super) fn await_nominee(&self, item: usize, contests: &mut [NewContest]) {
         if self.year.model.nominated == Some(item) {
-            let (contest, nominee) = (&mut contests[0], self.story.agenda[item].questions[0].last_candidate());
+            let (contest, question) = (&mut contests[0], &self.story.agenda[item].questions[0]);
+            let (nominee, mut bylaws) = (question.last_candidate(), question.bylaws());
+            bylaws.candidates.retain(|candidate| candidate.name != nominee);
+            contest.rules = contest.rules.is_some().then(|| RulesDocument::from(&bylaws));
             contest.options.retain(|option| option.name != nominee);
             (contest.nominated, contest.reopen) = (Some(true), contest.reopen.map(|option| option - 1));
         }
@@ -53,6 +61,30 @@ impl Stage<'_, '_> {
         office.close_early().await?;
         self.sessions.clear();
         self.year.nominated_in = Some(home);
+        Ok(())
+    }
+
+    /// Edits the question to give the nominee the labels that its rules go by. The draft must keep the hash of the nominations.
+    pub(super) async fn label_nominee(&self, item: usize, sealing: Option<NewSealing>) -> Attempt {
+        let story = self.story;
+        if !story.agenda[item].questions[0].own.use_labels() {
+            return Ok(());
+        }
+        let id = self.year.ids[item].unwrap();
+        let draft = self.office.election(id);
+        let before = draft.show().await?.election.full;
+        if story.is_meeting() {
+            let vote = self.office.meeting(self.year.home()).vote(id);
+            vote.replace_full(new_vote(story, &story.agenda[item], VoteTime::Later)).await?;
+        } else {
+            let mut new = new_election(story, sealing);
+            (new.start_date, new.end_date) = (before.start_date, before.end_date);
+            draft.client().put::<Value>(&format!("/elections/{id}"), &new).await?;
+        }
+        let hash = draft.show().await?.election.full.nominations_hash;
+        if hash.is_none() || hash != before.nominations_hash {
+            return Err(Fault::new(Law::AllRecordsAgree, "Labelling the nominee has lost the hash of the nominations.").into());
+        }
         Ok(())
     }
 

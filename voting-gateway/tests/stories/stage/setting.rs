@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use voting_client::api::full::{NewContest, NewMeeting, NewVote};
+use voting_client::api::full::{NewContest, NewElection, NewMeeting, NewVote};
 use voting_client::api::{
     Fraction, MajorityComparison, MeetingRules, NewRepresentative, NewSealing, NewTrustee, ProxyRulesModel, QuorumRule, RollSource,
     RulesDocument, SecrecyRule, TieRule, VoteTime,
@@ -10,7 +10,7 @@ use voting_client::api::{
 use voting_client::office::{Election, MemberImport, VoterList};
 use voting_client::system::random_key;
 use voting_client::{Draft, Trustee};
-use voting_core::election::{Phase, RevoteRule, SERVER_TRUSTEE};
+use voting_core::election::{Phase, RevoteRule, SERVER_TRUSTEE, Timing};
 use voting_core::seams::Clock as _;
 use voting_core::{Contest, ElectionId};
 
@@ -36,7 +36,7 @@ impl Stage<'_, '_> {
         let sealing = self.appoint_trustees();
         let home = match last_year {
             Some(earlier) if story.procedure.is_copied => self.copy_meeting(earlier).await?,
-            _ => self.create(sealing, last_year).await?,
+            _ => self.create(sealing.clone(), last_year).await?,
         };
         self.year.homes.push(home);
         if !story.is_meeting() {
@@ -55,6 +55,7 @@ impl Stage<'_, '_> {
         }
         if let Some(item) = self.year.model.nominated {
             Box::pin(self.hold_nominations(item)).await?;
+            Box::pin(self.label_nominee(item, sealing)).await?;
         }
         self.publish_with_ceremony(home).await
     }
@@ -120,15 +121,8 @@ impl Stage<'_, '_> {
     }
 
     fn draft(&self, sealing: Option<NewSealing>) -> Draft {
-        let (story, item) = (self.story, &self.story.agenda[0]);
-        let mut new = voting_client::api::full::NewElection::default();
-        let mut contests: Vec<_> = item.questions.iter().map(new_contest).collect();
-        self.await_nominee(0, &mut contests);
-        (new.title, new.contests) = (TITLE.to_owned(), Some(contests));
-        (new.paper, new.revote, new.proxies) = (item.paper.map(Into::into), Some(revote(item).into()), proxy_rules(story));
-        (new.secrecy, new.sealing) = ((story.secrecy == Secrecy::Open).then_some(SecrecyRule::Open), sealing);
-        new.striking = story.desk.allows_striking.then_some(true);
-        new.timing = Some(voting_core::election::Timing::Officer.into());
+        let (story, mut new) = (self.story, new_election(self.story, sealing));
+        self.await_nominee(0, new.contests.as_deref_mut().unwrap_or_default());
         let mut draft = Draft::from(new);
         if story.has_trustees() {
             draft = draft.short_ceremony();
@@ -151,6 +145,18 @@ pub(super) fn list_of(story: &Story, members: impl DoubleEndedIterator<Item = Wh
     };
     let rows: String = if story.is_listed_backwards { members.rev().map(row).collect() } else { members.map(row).collect() };
     VoterList::csv(format!("Member number,Name,Email,Weight,Section\n{rows}"))
+}
+
+/// It has no dates yet.
+pub(super) fn new_election(story: &Story, sealing: Option<NewSealing>) -> NewElection {
+    let (item, mut new) = (&story.agenda[0], NewElection::default());
+    (new.title, new.contests) = (TITLE.to_owned(), Some(item.questions.iter().map(new_contest).collect()));
+    (new.paper, new.revote, new.proxies) = (item.paper.map(Into::into), Some(revote(item).into()), proxy_rules(story));
+    (new.secrecy, new.sealing) = ((story.secrecy == Secrecy::Open).then_some(SecrecyRule::Open), sealing);
+    new.striking = story.desk.allows_striking.then_some(true);
+    let timing = if story.has_fixed_times() { Timing::Fixed } else { Timing::Officer };
+    new.timing = Some(timing.into());
+    new
 }
 
 fn new_meeting(story: &Story, quorum: Option<Quorum>, trustees: Option<NewSealing>) -> NewMeeting {

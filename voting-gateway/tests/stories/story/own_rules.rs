@@ -50,8 +50,6 @@ pub(crate) struct OwnRules {
     pub(crate) has_people: bool,
     /// ERS97, or largest remainders.
     pub(crate) method: Option<FurtherMethod>,
-    /// A nominee has no labels, because the rules are written before anybody is proposed.
-    pub(crate) unlabelled: Option<Name>,
     /// In a run-off, those who have won a seat already.
     pub(crate) sitting: Vec<Name>,
 }
@@ -90,28 +88,16 @@ impl OwnRules {
         self.needs_youth || self.needs_both_units
     }
 
-    fn use_labels(&self) -> bool {
+    pub(crate) fn use_labels(&self) -> bool {
         self.has_limits() || self.ties == Some(TieChain::EldestThenPerson)
-    }
-
-    fn profile_of(&self, name: Name) -> Option<[&'static str; 3]> {
-        CANDIDATES.iter().position(|other| *other == name && self.unlabelled != Some(name)).map(|place| PROFILES[place])
     }
 
     /// Whether the maximum keeps somebody from sitting with these winners.
     pub(crate) fn keep_apart(&self, name: Name, winners: &[Name]) -> bool {
-        let employer = |name: Name| self.profile_of(name).map(|[employer, ..]| employer);
+        let employer = |name: Name| profile_of(name).map(|[employer, ..]| employer);
         self.has_maximum
             && employer(name).is_some()
             && winners.iter().any(|&other| other != name && employer(other) == employer(name))
-    }
-
-    pub(crate) fn is_from_the_south(&self, name: Name) -> bool {
-        self.profile_of(name).is_some_and(|[_, region, _]| region == SOUTH) || PEOPLE.iter().any(|[_, second]| *second == name)
-    }
-
-    pub(crate) fn birth_of(&self, name: Name) -> Option<&'static str> {
-        self.profile_of(name).map(|[.., born]| born)
     }
 
     /// Returns the people on a list, in order.
@@ -119,6 +105,18 @@ impl OwnRules {
         let lists = CANDIDATES.into_iter().zip(PEOPLE).filter(|(name, _)| *name == list && self.has_people);
         lists.flat_map(|(_, people)| people).collect()
     }
+}
+
+fn profile_of(name: Name) -> Option<[&'static str; 3]> {
+    CANDIDATES.iter().position(|other| *other == name).map(|place| PROFILES[place])
+}
+
+pub(crate) fn is_from_the_south(name: Name) -> bool {
+    profile_of(name).is_some_and(|[_, region, _]| region == SOUTH) || PEOPLE.iter().any(|[_, second]| *second == name)
+}
+
+pub(crate) fn birth_of(name: Name) -> Option<&'static str> {
+    profile_of(name).map(|[.., born]| born)
 }
 
 impl Question {
@@ -170,11 +168,11 @@ impl Question {
     fn labels(&self, option: Name) -> Vec<Labelled> {
         let own = &self.own;
         if own.has_people {
-            let region = |person: Name| if own.is_from_the_south(person) { SOUTH } else { "North" };
+            let region = |person: Name| if is_from_the_south(person) { SOUTH } else { "North" };
             let labelled = |person: Name| Labelled::new(person).with("list", option).with("region", region(person));
             return own.people_on(option).into_iter().map(labelled).collect();
         }
-        let Some([employer, region, born]) = own.profile_of(option).filter(|_| own.use_labels()) else { return Vec::new() };
+        let Some([employer, region, born]) = profile_of(option).filter(|_| own.use_labels()) else { return Vec::new() };
         vec![Labelled::new(option).with("employer", employer).with("region", region).with("born", born)]
     }
 }
@@ -191,7 +189,6 @@ pub(crate) fn make_sensible(story: &mut Story) {
             fit_ties(question, nominee);
             fit_seats(question, place, nominee);
             let own = &mut question.own;
-            own.unlabelled = if own.use_labels() { nominee.or(own.unlabelled) } else { None };
             own.sitting.clear();
             // Ranked pairs needs its lot once it has any rules.
             let needs_lot = own.ties.is_some() || (question.method == CountMethodId::RankedPairs && !own.are_none());

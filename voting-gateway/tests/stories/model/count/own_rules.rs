@@ -12,7 +12,7 @@ use voting_count::Lot;
 
 use super::{Contest, Decision, Weighed};
 use crate::model::{Model, Vote};
-use crate::story::own_rules::{OwnQuorum, TieChain};
+use crate::story::own_rules::{OwnQuorum, TieChain, birth_of};
 use crate::story::{AGAINST, Answer, FOR, Name, Question, REOPEN, SPOILT, TOP_SCORE, Who};
 
 /// What the rules do to people, besides electing some.
@@ -152,7 +152,7 @@ impl Race<'_> {
             None => order.sort_by_key(|(index, _)| self.lot.rank(*index)),
             Some(TieChain::Person) => order.reverse(),
             Some(TieChain::EldestThenPerson) => {
-                order.sort_by_key(|&(index, name)| (own.birth_of(name).is_none(), own.birth_of(name), Reverse(index)));
+                order.sort_by_key(|&(index, name)| (birth_of(name).is_none(), birth_of(name), Reverse(index)));
             }
         }
         order.into_iter().map(|(_, name)| name).filter(|name| !self.contest.withdrawn.contains(name)).collect()

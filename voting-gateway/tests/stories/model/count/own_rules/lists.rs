@@ -8,6 +8,7 @@ use voting_count::bylaws::FurtherMethod;
 
 use super::{Effects, Filled, Race, owned};
 use crate::story::Name;
+use crate::story::own_rules::is_from_the_south;
 
 /// Every divisor up to 10 divides this, so the averages are whole.
 const SCALE: i64 = 5_040;
@@ -41,7 +42,7 @@ impl Race<'_> {
                 last = Some(winner);
             }
         }
-        let lacks_south = own.minimum.is_some() && !seated.iter().any(|&person| own.is_from_the_south(person));
+        let lacks_south = own.minimum.is_some() && !seated.iter().any(|&person| is_from_the_south(person));
         if let Some(last) = last.filter(|_| lacks_south) {
             // The holder of the last seat gives way. The model does not follow a seat to another list.
             let waiting = &mut lists[last].waiting;

@@ -7,7 +7,7 @@ use voting_count::findings::{BrokenTie, Findings, Seated};
 use voting_count::{Count, CountMethodId, Rules, TiePurpose};
 
 use super::{Effects, Filled, Race, owned};
-use crate::story::own_rules::{FIRST_SEAT, OTHER_SEATS, OwnRules};
+use crate::story::own_rules::{FIRST_SEAT, OTHER_SEATS, OwnRules, is_from_the_south};
 use crate::story::{Name, REOPEN};
 
 /// What the method alone says.
@@ -153,6 +153,6 @@ impl<'a> Board<'a> {
     fn meets_limits(&self, winners: &[Name]) -> bool {
         let all = [self.own.sitting.as_slice(), winners].concat();
         let has_too_many = winners.iter().any(|&name| self.own.keep_apart(name, &all));
-        !has_too_many && (!self.needs_south || all.iter().any(|&name| self.own.is_from_the_south(name)))
+        !has_too_many && (!self.needs_south || all.iter().any(|&name| is_from_the_south(name)))
     }
 }
