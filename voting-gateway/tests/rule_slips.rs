@@ -1,5 +1,6 @@
 //! Slips under an organisation's own rules that would change a result without a word.
 
+use reqwest::Method;
 use serde_json::json;
 use voting_client::{Client, Draft, Question};
 use voting_core::count::bylaws::Bylaws;
@@ -30,4 +31,13 @@ async fn a_reading_has_cautions() {
     let (_, read) =
         gateway.post("/rules/reading", Some(&token), json!({"document": {"ballot": "yes-no"}, "contest": contest})).await;
     assert!(read["cautions"][0].is_string(), "{read}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn impossible_rules_are_not_saved() {
+    let gateway = Gateway::start().await;
+    let token = gateway.login("admin").await;
+    let document = json!({"seats": 5, "limits": [{"label": "gender", "value": "woman", "at_least": 6}]});
+    let (_, refused) = gateway.ask(Method::PUT, "/rules/bad", Some(&token), Some(json!({"document": document}))).await;
+    assert_eq!(refused["code"], "invalid_rules", "{refused}");
 }

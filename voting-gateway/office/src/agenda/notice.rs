@@ -1,15 +1,17 @@
 //! A meeting's notice, which its mail, its letter and its page all render.
 
+use std::collections::BTreeMap;
+
 use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason, is_kept_place};
 use voting_core::election::{Contest, ContestOption, Phase};
 use voting_core::state::{ElectionState, LedgerState};
-use voting_wording::Language;
+use voting_gateway_mail::template::own_rules::read_back;
+use voting_gateway_mail::template::{Language, as_shown};
 
 use super::item::{Item, Matter};
 use super::outline::Outline;
 use super::rules::rules;
 use super::venue::venue;
-use crate::rulebook::rules_of;
 
 /// Returns a meeting's notice as it stands now.
 pub fn notice(state: &LedgerState, meeting: &ElectionState) -> MeetingNotice {
@@ -45,7 +47,6 @@ fn notice_item(item: &Item<'_>) -> NoticeItem {
         }
         Matter::Vote(vote) => {
             model.questions = vote.rules().contests.iter().enumerate().map(|(at, rules)| question(vote, at, rules)).collect();
-            add_own_rules(&mut model.questions, vote);
             // A ballot on a wording that has been amended will not count.
             model.early_voting = vote.phase() == Phase::Open && item.is_waiting() && !item.needs_successor();
         }
@@ -81,19 +82,19 @@ fn question(vote: &ElectionState, at: usize, rules: &Contest) -> NoticeQuestion 
         model.candidates.push(sole);
     }
     model.seats = rules.seats;
+    model.rules = own_rules(vote, at, rules);
     model.audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned());
     model
 }
 
-/// One notice serves readers of all languages.
-fn add_own_rules(questions: &mut [NoticeQuestion], vote: &ElectionState) {
-    for language in Language::all().filter(|_| vote.terms().have_bylaws()) {
-        for own in rules_of(vote, None, Some(language.tag())).contests {
-            if let Some(question) = questions.get_mut(usize::from(own.contest)) {
-                question.rules.insert(language.tag().to_owned(), own.rules);
-            }
-        }
-    }
+/// Words a question's own rules in every language, because one notice serves all readers.
+fn own_rules(vote: &ElectionState, at: usize, rules: &Contest) -> BTreeMap<String, Vec<String>> {
+    let (bylaws, is_by_head) = (vote.terms().bylaws(at), vote.terms().question(at).is_by_head);
+    let worded = |language: Language| {
+        let contest = as_shown(rules, at as u16, vote, language);
+        (language.tag().to_owned(), read_back(bylaws, &contest, is_by_head, true, *language))
+    };
+    Language::all().filter(|_| !bylaws.is_empty()).map(worded).collect()
 }
 
 fn is_described(candidate: &NoticeCandidate) -> bool {
