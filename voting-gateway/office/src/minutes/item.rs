@@ -74,11 +74,19 @@ impl Course<'_> {
         let wording = self.wording(item);
         let of_amendments = item.amendments.iter().map(|amendment| (&amendment.votes, &amendment.wording, false));
         for (votes, wording, is_from_floor) in of_amendments.chain([(&item.votes, &wording, item.from_floor)]) {
-            for (at, _) in votes.iter().filter_map(|vote| self.call(vote)) {
+            for (id, (at, _)) in votes.iter().filter_map(|id| Some((id, self.call(id)?))) {
                 let Some(vote) = recorded.votes.get_mut(at) else { continue };
                 vote.is_from_floor = is_from_floor;
                 if let (End::Counted { count, .. }, false) = (&mut vote.end, item.amendments.is_empty()) {
-                    count.questions.iter_mut().filter(|it| it.wording == *wording).for_each(|it| it.wording.clear());
+                    let is_on_it =
+                        self.vote(id).is_some_and(|vote| wording_of(vote.definition(), vote.terms()) == wording.as_str());
+                    for question in &mut count.questions {
+                        // The remark on ballots that were left sealed follows the wording, and must stay.
+                        let remark = question.wording.strip_prefix(&format!("{wording}\n\n")).filter(|_| is_on_it);
+                        if remark.is_some() || question.wording == *wording {
+                            question.wording = remark.unwrap_or_default().to_owned();
+                        }
+                    }
                 }
             }
         }
