@@ -19,6 +19,9 @@ use crate::model::proceedings::Fate;
 use crate::stage::{Corrected, Counted, Stage, Year};
 use crate::story::{MOTION, decimal};
 
+/// No row of a story's tables has more bytes after the name.
+const LONGEST_ROW: usize = 100;
+
 pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
     let (office, year) = (stage.office.client(), &stage.year);
     if stage.story.is_meeting() {
@@ -36,7 +39,7 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
             continue;
         }
         let reader = if stage.story.is_members_only { office.clone() } else { stage.site.device() };
-        let text = minutes(&reader, home).await?;
+        let text = year.corrections.iter().fold(minutes(&reader, home).await?, unwrapped);
         check_text("minutes", &text, year, &rounds)?;
         proceedings::check_minutes(&text, &year.model)?;
         desk::check_remarks("minutes", &text, home, year)?;
@@ -249,6 +252,24 @@ fn marked(name: &str, correction: Option<&Corrected>) -> String {
         Some(made) => format!("{} (corrected from {name})", made.new),
         None => name.to_owned(),
     }
+}
+
+/// Puts a corrected name together again where it takes two lines of a table, so that the row's figures are read in its middle.
+fn unwrapped(mut text: String, made: &Corrected) -> String {
+    let name = marked(&made.old, Some(made));
+    for (at, _) in name.match_indices(' ').filter(|(at, _)| *at >= made.new.len()) {
+        let (head, tail) = name.split_at(at);
+        let starts: Vec<_> = text.rmatch_indices(head).map(|(start, _)| start + head.len()).collect();
+        for start in starts {
+            let Some((cells, _)) = text[start..].split_once(tail) else { continue };
+            let begins_with_figure = cells.trim_start().starts_with(|first: char| first.is_ascii_digit());
+            if begins_with_figure && cells.len() <= LONGEST_ROW && !cells.contains(&made.new) {
+                let (end, mended) = (start + cells.len() + tail.len(), format!("{tail}{cells}"));
+                text.replace_range(start..end, &mended);
+            }
+        }
+    }
+    text
 }
 
 /// Each option with its figure, as the roll has it. The minutes begin with the sum from the ballots, and a mail has what decided.
