@@ -124,6 +124,7 @@ async fn every_post_route_honours_a_key_or_says_why_not() {
         "/members/export",
         "/partners/invitations",
         "/practice/sign-in",
+        "/rules/reading",
     ];
     assert_eq!(ignoring, expected);
     gateway.stop().await;

@@ -31,7 +31,9 @@ impl Problem {
 
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
-        let Details { body, field, retry_after_seconds } = *self.0;
+        let Details { mut body, field, retry_after_seconds } = *self.0;
+        // A problem that arose on a blocking thread could not know its request.
+        body.request_id = body.request_id.or_else(|| super::REQUEST_ID.try_with(Clone::clone).ok());
         let mut json = body.to_json().unwrap_or_default();
         if let Some(field) = field {
             field.add_to(&mut json);

@@ -90,7 +90,8 @@ pub(super) fn check_correction(election: &ElectionState, place: Wording, correct
 fn belied(renamed: &Candidate<'_>, corrected: &str, other: &Candidate<'_>, shown: &str) -> Option<&'static str> {
     if renamed.person() == other.person() {
         let is_by_name = renamed.label.is_none() && other.label.is_none();
-        (is_by_name && corrected != shown).then_some("one person")
+        // The same slip in two questions is mended in one after the other.
+        (is_by_name && !are_alike(&letters(corrected), &letters(shown))).then_some("one person")
     } else {
         (!renamed.is_told_from(other) && letters(corrected) == letters(shown)).then_some("two people, who could win both offices")
     }
@@ -163,7 +164,8 @@ mod tests {
     #[test]
     fn a_correction_neither_joins_nor_parts_people() {
         let is_refused = |old: &str, new: &str, other: &str| belied(&named(old), new, &named(other), named(other).name).is_some();
-        assert!(is_refused("Miler", "Müller", "Müller") && is_refused("Muller", "Müller", "Muller"));
+        assert!(is_refused("Miler", "Müller", "Müller") && is_refused("Muller", "Schmidt", "Muller"));
+        assert!(!is_refused("Muller", "Müller", "Muller"));
         assert!(!is_refused("Muller=1", "Müller", "Muller=1") && !is_refused("Miler=1", "Müller", "Müller=2"));
         assert!(!is_refused("Muller", "Müller", "Cyd"));
     }
