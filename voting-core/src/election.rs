@@ -322,6 +322,11 @@ fn check_contest(contest: &Contest, index: usize, allows_vacancies: bool) -> Res
     contest.settings().check(contest.method).map_err(|reason| E::Settings { contest: index, reason })
 }
 
+/// Seats beyond the number of options stay vacant, so nobody needs a majority for them.
+fn most_winners(contest: &Contest) -> u16 {
+    contest.seats.min(u16::try_from(contest.options.len()).unwrap_or(u16::MAX))
+}
+
 /// Checks that ballots have enough marks to give the required majority to a winner for every seat.
 fn check_reachable(contest: &Contest, index: usize) -> Result<(), DefinitionError> {
     let unreachable =
@@ -329,7 +334,7 @@ fn check_reachable(contest: &Contest, index: usize) -> Result<(), DefinitionErro
     if contest.thresholds.majority() == Majority::Absolute && contest.method.form() == BallotForm::Scores {
         return unreachable("scores do not say who agrees; choose approval, or a simple majority");
     }
-    let reachable = contest.thresholds.required().is_none_or(|required| required.can_fill(contest.seats, contest.max));
+    let reachable = contest.thresholds.required().is_none_or(|required| required.can_fill(most_winners(contest), contest.max));
     if reachable { Ok(()) } else { unreachable("ballots do not have votes enough for so many seats; let them mark more options") }
 }
 

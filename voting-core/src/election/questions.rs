@@ -168,7 +168,10 @@ fn check_majority(majority: RequiredMajority, contest: &Contest) -> Result<(), &
     let scores_of_all =
         matches!(majority.base(), MajorityBase::Entitled | MajorityBase::Present) && contest.method.form() == BallotForm::Scores;
     require(!scores_of_all, "scores do not say who agrees; choose approval, or a majority of the votes cast")?;
-    require(majority.can_fill(contest.seats, contest.max), "so many winners cannot all reach it; let voters mark more options")
+    require(
+        majority.can_fill(super::most_winners(contest), contest.max),
+        "so many winners cannot all reach it; let voters mark more options",
+    )
 }
 
 fn check_reopen(option: u16, contest: &Contest) -> Result<(), &'static str> {

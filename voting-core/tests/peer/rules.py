@@ -127,7 +127,7 @@ def contest_is_acceptable(contest, allows_vacancies):
 
 def contest_is_winnable(contest):
     """Whether ballots have enough votes for every winner to reach the majority: over half, or two thirds."""
-    majority, seats, votes = contest["thresholds"]["majority"], contest["seats"], contest["max"]
+    majority, seats, votes = contest["thresholds"]["majority"], min(contest["seats"], len(contest["options"])), contest["max"]
     if majority == "absolute" and form_of(contest) == "scores":
         return False
     return {"most-votes": True, "two-thirds": 2 * seats <= 3 * votes}.get(majority, seats < 2 * votes)

@@ -162,6 +162,6 @@ def majority_is_acceptable(majority: Fields, contest: Fields) -> bool:
         and majority not in IN_THRESHOLDS.values()
         and contest["method"][0] in ("plurality", "approval", "score")
         and contest["thresholds"]["majority"] == "most-votes"
-        and contest["seats"] * p + margin_of(majority) <= contest["max"] * q
+        and min(contest["seats"], len(contest["options"])) * p + margin_of(majority) <= contest["max"] * q
         and (form_of(contest) != "scores" or majority["base"][0] not in ("entitled", "present"))
     )

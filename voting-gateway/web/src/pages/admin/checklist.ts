@@ -135,7 +135,7 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   if (required === null || found.length > 0) return found;
   // Scores do not express approval, so they cannot give a majority of all who may vote.
   if (usesScores(contest.method) && (required.base === 'entitled' || required.base === 'present')) add('majorityScores', 'majority');
-  else if (!fillsSeats(required, contest.seats, most)) add('majoritySeats', 'majority');
+  else if (!fillsSeats(required, Math.min(contest.seats, places), most)) add('majoritySeats', 'majority');
   return found;
 }
 
