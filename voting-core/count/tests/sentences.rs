@@ -323,6 +323,29 @@ fn a_tie_names_the_step_that_ended_it() {
 }
 
 #[test]
+fn tied_lists_have_the_same_claim_and_a_changed_order_is_explained() {
+    let said = |method: &str, votes: u64, lists: Value| {
+        let candidates = labelled("list", ["Red", "Red", "Blue", "Blue"]);
+        let rules = json!({"method": method, "ballot": "people", "lists": lists, "candidates": candidates, "ties": ["listed"]});
+        explained(&ballots(&PEOPLE, &[(votes, "Bob"), (2, "Cyd")]), Approval, 2, rules)
+    };
+    let decided = "The tie was decided by the order in which they are listed, in favour of Red.";
+    let by_votes = said("dhondt", 4, json!({"order": "votes"}));
+    assert_eq!(
+        by_votes[0],
+        format!("Red and Blue had the same claim to the last seat (the same average after division). {decided}")
+    );
+    assert_eq!(
+        by_votes[1],
+        "Red won 2 seats with 4 votes: Bob and Ada. Its people’s own votes changed the order in which they were listed."
+    );
+    let by_remainders = said("largest-remainder", 6, json!({}));
+    assert_eq!(by_remainders[0], format!("Red and Blue had the same claim to the last seat (the same remainder). {decided}"));
+    let averaged = said("dhondt", 6, json!({"average": true}));
+    assert_eq!(averaged[0], "Red won 2 seats with 6 votes and an average of 3 votes per candidate: Ada and Bob.");
+}
+
+#[test]
 fn a_list_election_with_140_candidates_takes_a_few_lines() {
     let lists = ["Red", "Blue", "Green", "Gold", "Grey", "Pink", "Teal"];
     let people = lists.iter().flat_map(|list| (1..=20).map(move |at| json!({"name": format!("{list} {at}"), "list": list})));

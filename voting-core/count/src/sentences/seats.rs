@@ -2,7 +2,7 @@
 
 use super::phrases::{Context, detailed, grouped, seats, some_of, tag};
 use super::{Argument, Sentence};
-use crate::bylaws::Limit;
+use crate::bylaws::{Limit, ListOrder, TieStep};
 use crate::findings::{Findings, ListResult, Reason, Seated, Shortfall};
 use crate::{Amount, asks_a_question};
 
@@ -60,13 +60,39 @@ impl Context<'_> {
             _ => Sentence::new("list-won-for").with("names", Argument::List(people)),
         };
         let won = won.with("list", self.name(&list.who)).with("seats", seats(list.seats)).with("votes", self.strength(list));
-        won.and((empty > 0).then(|| Sentence::new("list-unfilled").with("seats", seats(empty))))
+        won.and((empty > 0).then(|| Sentence::new("list-unfilled").with("seats", seats(empty)))).and(self.reordered(list, findings))
+    }
+
+    /// Says why a list's seats did not go to its first people in the order in which they are listed.
+    fn reordered(self, list: &ListResult, findings: &Findings) -> Option<Sentence> {
+        let id = match self.bylaws.lists.as_ref()?.order {
+            ListOrder::Listed => return None,
+            ListOrder::Votes => "reordered-by-votes",
+            ListOrder::Promote => "reordered-by-promotion",
+            ListOrder::Demote => "reordered-by-strike-outs",
+        };
+        // A minimum changes the order too, and the findings do not tell the two causes apart.
+        let gave_way = findings.passed_over.iter().any(|passed| matches!(passed.reason, Reason::Minimum { .. }));
+        let has_stopped = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
+        if gave_way || (has_stopped && !self.bylaws.limits.is_empty()) {
+            return None;
+        }
+        let could_win = |name: &&str| {
+            let mut withdrawn = self.contest.withdrawn.iter().map(|option| self.contest.options.get(usize::from(*option)));
+            let is_withdrawn = withdrawn.any(|option| option.is_some_and(|option| option.name == *name));
+            !is_withdrawn && findings.passed_over.iter().all(|passed| passed.who.name != *name)
+        };
+        let listed = self.bylaws.candidates.iter().filter(|person| self.bylaws.list_of(person) == Some(list.who.name.as_str()));
+        let listed = listed.map(|person| person.name.as_str()).filter(could_win);
+        let winners = findings.seated.iter().filter(|seated| seated.list.as_ref() == Some(&list.who.name));
+        winners.zip(listed).any(|(seated, name)| seated.who.name != name).then(|| Sentence::new(id))
     }
 
     fn strength(self, list: &ListResult) -> Sentence {
-        let Some(average) = list.average else { return self.votes(self.own_figure(Amount::whole(list.votes))) };
+        let total = self.votes(self.own_figure(Amount::whole(list.votes)));
+        let Some(average) = list.average else { return total };
         let id = if average.decimals == 0 { "average" } else { "average-about" };
-        Sentence::new(id).with("votes", self.votes(self.own_figure(average)))
+        Sentence::new(id).with("total", total).with("votes", self.votes(self.own_figure(average)))
     }
 
     /// Those that dropped out have been named already.

@@ -34,13 +34,10 @@ impl Context<'_> {
         // The tie may have been one between victories, or belong to a count that was repeated.
         let is_unclear =
             self.contest.method == CountMethodId::RankedPairs || findings.passed_over.iter().any(|passed| passed.caused_recount);
-        if tie.purpose != TiePurpose::Election || is_unclear || self.has_answers() {
+        if tie.purpose != TiePurpose::Election || is_unclear || self.has_answers() || self.bylaws.apportions(self.contest) {
             return None;
         }
         let picked = *tie.picked.last()?;
-        if self.bylaws.apportions(self.contest) {
-            return Some(Sentence::new("stake-was-seat"));
-        }
         let find = |among: &[Seated], option: u16| among.iter().position(|seated| seated.who.option == Some(option));
         if let Some(at) = find(&findings.substitutes, picked) {
             return Some(Sentence::new("stake-was-substitute").with("number", place(at)));

@@ -2,7 +2,7 @@
 
 use super::phrases::{Context, some_of};
 use super::{Argument, Sentence};
-use crate::bylaws::TieStep;
+use crate::bylaws::{FurtherMethod, TieStep};
 use crate::findings::{BrokenTie, Findings, OpenTie};
 use crate::{Amount, BallotForm, TiePurpose};
 
@@ -45,7 +45,12 @@ impl Context<'_> {
                 .with("picked", picked)
                 .and(self.past_stake(tie, findings))
         });
-        Sentence::new("tied").with("names", names(&tie.between)).with("round", round).and(narrowed).and(ending)
+        let tied = if self.bylaws.apportions(self.contest) {
+            self.same_claim("lists-tied", (tie.ended_by != TieStep::Fail).then_some(tie.picked.len() as u16))
+        } else {
+            Sentence::new("tied").with("round", round)
+        };
+        tied.with("names", names(&tie.between)).and(narrowed).and(ending)
     }
 
     pub(super) fn open_tie(self, tie: &OpenTie, findings: &Findings) -> Sentence {
@@ -53,9 +58,25 @@ impl Context<'_> {
             return Sentence::new("motion-tied").and(Sentence::new("open-motion"));
         }
         let names = self.tied(&tie.among, findings);
+        if self.bylaws.apportions(self.contest) {
+            return self.same_claim("open-lists", Some(tie.places)).with("names", names).with("number", tie.places);
+        }
         let waits = Sentence::new(&format!("open-{}", purpose(tie.purpose))).with("names", names).with("number", tie.places);
         // The sentences for an exclusion and a surplus have their stake in them.
         waits.and(self.open_stake(tie, findings).filter(|_| tie.purpose == TiePurpose::Election))
+    }
+
+    /// Says what tied lists have in common, which need not be their votes. `places` are the seats at stake, if they are known.
+    fn same_claim(self, id: &str, places: Option<u16>) -> Sentence {
+        // Under a minimum, the tie may be about an earlier seat whose holder gives way.
+        let seats = match places.filter(|_| self.bylaws.limits.is_empty()) {
+            Some(1) => Sentence::new("last-seats-one"),
+            Some(places) => Sentence::new("last-seats").with("number", places),
+            None => Sentence::new("a-seat"),
+        };
+        let by_remainders = self.bylaws.method == Some(FurtherMethod::LargestRemainder);
+        let claim = Sentence::new(if by_remainders { "same-remainder" } else { "same-average" });
+        Sentence::new(id).with("seats", seats).with("claim", claim)
     }
 
     /// Says how a step decides, unless it decides nothing.
