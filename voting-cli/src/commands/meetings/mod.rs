@@ -173,7 +173,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         }
         Command::Open(args) => sitting::open(&args, context).await?,
         Command::Adjourn(args) => sitting::adjourn(args, context).await?,
-        Command::Close(args) => args.confirmed("Close", "No further vote can be held.", context).await?.close_full().await?,
+        Command::Close(args) => sitting::close(&args, context).await?,
     };
     context.out.result(&meeting, || show::describe(&meeting, meeting.units.scale()) + &show::next_steps(&meeting))
 }

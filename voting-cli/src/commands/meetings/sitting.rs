@@ -1,9 +1,9 @@
-//! `voting meetings open` and `adjourn`: the beginning and the end of a sitting.
+//! `voting meetings open`, `adjourn` and `close`: the beginning and the end of a sitting.
 
 use voting_client::api::NewAdjournment;
 use voting_client::api::full::Meeting;
-use voting_core::Timestamp;
 use voting_core::election::Phase;
+use voting_core::{ElectionId, Timestamp};
 
 use super::groups::warn_of_proxy_risks;
 use super::{MeetingArg, StepArgs};
@@ -36,6 +36,20 @@ pub(super) struct AdjournArgs {
     no_mail: bool,
     #[command(flatten)]
     consent: Consent,
+}
+
+/// Closes a meeting, after a warning for each vote whose count is waiting for a tie to be decided.
+pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting> {
+    let meeting = args.which.managed(&context.client()?).await?;
+    // A program token may run a meeting that it may not read.
+    let votes = meeting.show_full().await.map(|shown| shown.votes).unwrap_or_default();
+    for vote in votes.iter().filter(|vote| vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none()) {
+        let Ok(id) = vote.id.parse::<ElectionId>() else { continue };
+        if meeting.vote(id).election().tie().await.is_ok_and(|tie| tie.is_some()) {
+            context.out.warn(format!("a vote has no result until its tie is decided: voting elections decide-tie {id}"));
+        }
+    }
+    Ok(args.confirmed("Close", "No further vote can be held.", context).await?.close_full().await?)
 }
 
 /// Opens or resumes a meeting. Being early is only a warning in a script, which may be older than that check.
