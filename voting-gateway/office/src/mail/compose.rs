@@ -136,6 +136,9 @@ async fn with_link(
     values.extend(access_code.map(|code| ("access_code", code)));
     let mut draft = draft(wording(mail, kind, election), words, language, values);
     draft.remarks = mail.remarks(election, kind, language);
+    if kind == Kind::Invitation && election.terms().allow_striking() {
+        draft.remarks.push(language.text("mail-striking-announced"));
+    }
     if let Some(extent) = kind.notice() {
         let has_chair = mail.rolls.chair(election).await?.is_some();
         draft.notice = mail.notice_text(election.id(), extent, language, has_chair);

@@ -17,3 +17,5 @@ mail-struck-text =
 
 mail-struck-ballot-secret = Falls Sie bereits abgestimmt hatten, zählt Ihr Stimmzettel nicht. Er wurde aus der Zählung genommen, ohne entschlüsselt zu werden.
 mail-struck-ballot-open = Falls Sie bereits abgestimmt hatten, zählt Ihr Stimmzettel nicht.
+
+mail-striking-announced = Wer nicht wahlberechtigt ist, kann aus dem Wählerverzeichnis gestrichen werden; der Stimmzettel dieser Person zählt dann nicht.

@@ -19,3 +19,6 @@ mail-struck-text =
 
 mail-struck-ballot-secret = If you had already voted, your ballot does not count. It was taken out without being decrypted.
 mail-struck-ballot-open = If you had already voted, your ballot does not count.
+
+# Added to the invitation if voters may be struck.
+mail-striking-announced = The organisers may strike anyone who is not eligible to vote from the roll, and that person’s ballot then does not count.

@@ -17,3 +17,5 @@ mail-struck-text =
 
 mail-struck-ballot-secret = Si ya había votado, su papeleta no cuenta. Se ha retirado del recuento sin descifrarla.
 mail-struck-ballot-open = Si ya había votado, su papeleta no cuenta.
+
+mail-striking-announced = Quien no tenga derecho a voto puede ser excluido del censo, en cuyo caso su papeleta no cuenta.

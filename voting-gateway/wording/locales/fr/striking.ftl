@@ -17,3 +17,5 @@ mail-struck-text =
 
 mail-struck-ballot-secret = Si vous aviez déjà voté, votre bulletin ne compte pas. Il a été écarté sans être déchiffré.
 mail-struck-ballot-open = Si vous aviez déjà voté, votre bulletin ne compte pas.
+
+mail-striking-announced = Toute personne qui n’a pas le droit de voter peut être radiée de la liste électorale, auquel cas son bulletin ne compte pas.
