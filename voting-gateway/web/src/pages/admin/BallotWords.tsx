@@ -1,10 +1,12 @@
 /** Every word that voters will read on a ballot, in rows that can each be changed. It needs the `admin` texts. */
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, Suspense, useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { type CurrentContest, currentContests } from 'voting-sdk/api/elections';
 import type { Election } from 'voting-sdk/api/types';
 import '../../styles/vote.css';
 import './words/words.css';
+import { Ruled } from '../elections/Extras';
+import { hasOwnBallot } from '../elections/ownRules';
 import { RuleLines } from '../elections/RuleLines';
 import { Attachments } from '../files';
 import { useRule } from '../vote/words';
@@ -127,13 +129,17 @@ function QuestionWords({
 
 function Instructions({ contest }: { contest: CurrentContest }) {
   const t = useTranslations('vote');
+  const shown = asShown(contest);
   // Nominations may bring any number of candidates, so a limit holds however few there are now.
-  const rule = useRule(asShown(contest), contest.nominated && contest.max > 0 ? Number.POSITIVE_INFINITY : undefined);
+  const rule = useRule(shown, contest.nominated && contest.max > 0 ? Number.POSITIVE_INFINITY : undefined);
   return (
     <div className="words-rules">
-      <p>
-        {rule} {contest.order === 'drawn' && t('drawn')}
-      </p>{' '}
+      <Suspense>
+        <p>
+          {hasOwnBallot(contest) ? <Ruled part="instruction" contest={shown} usual={rule} /> : rule}{' '}
+          {contest.order === 'drawn' && t('drawn')}
+        </p>
+      </Suspense>{' '}
       <RuleLines contest={contest} withMethod />
     </div>
   );

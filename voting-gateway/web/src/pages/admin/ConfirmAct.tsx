@@ -127,11 +127,11 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
   const instead = voted < election.roll_size && <p>{t(hasFixedDates(election) ? 'closeExtend' : 'closeWait')}</p>;
   return (
     <ActionDialog {...dialog} title={t('closeTitle')} run={() => closeVoting(election.id, publishes && hasResult)}>
-      <p>{t('closeBody', { voted: formatNumber(voted, region), roll: formatNumber(election.roll_size, region) })}</p>
+      <p>{t(election.paper ? 'closeBodyOnline' : 'closeBody', { voted: formatNumber(voted, region), roll: formatNumber(election.roll_size, region) })}</p>
       {shortfall && <ShortfallNotice {...shortfall}>{instead}</ShortfallNotice>}
       {!shortfall && election.sealing && areFewBallots(voted) && (
         <Notice tone="warning">
-          <p>{t('closeFew')}</p>
+          <p>{t(election.paper ? 'closeFewOnline' : 'closeFew')}</p>
           {instead}
         </Notice>
       )}
@@ -151,7 +151,7 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
 
 /** Warns that the result would reveal the choices of individual voters. */
 function DisclosureWarning({
-  election: { contests },
+  election: { contests, paper },
   discloses,
 }: {
   election: Election;
@@ -164,7 +164,7 @@ function DisclosureWarning({
   const isCertain = few !== undefined || alike.length + weights.length > 0 || groups.some(({ cause }) => cause === 'alike');
   return (
     <Notice tone="warning" title={t(isCertain ? 'disclosedTitle' : 'disclosedMaybeTitle')}>
-      {few !== undefined && <p>{t('disclosedFew', { count: few })}</p>}
+      {few !== undefined && <p>{t(paper ? 'disclosedFewBesidePaper' : 'disclosedFew', { count: few })}</p>}
       {about(alike, 'disclosedAlike')}
       {about(weights, 'disclosedWeights')}
       {about(undecided, 'disclosedUndecided')}

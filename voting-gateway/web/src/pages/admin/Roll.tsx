@@ -99,9 +99,9 @@ export function Roll({ id, withVotes = false, isChangeable = false, mayStrike = 
                         {voter.name || voter.label}
                       </button>
                     ),
-                    [voter.struck && t('struck'), voter.label, voter.email, voter.undeliverable && t('undeliverable')].filter(Boolean).join(' · '),
+                    [voter.label, voter.email, voter.undeliverable && t('undeliverable')].filter(Boolean).join(' · '),
                     formatDecimal(new Scale(voter.decimals).text(voter.weight), region),
-                    ...(withVotes ? [voter.struck ? '–' : t(voter.has_voted ? 'yes' : 'no')] : []),
+                    ...(withVotes ? [voter.struck ? t('struck') : t(voter.has_voted ? 'yes' : 'no')] : []),
                   ],
                 }))}
                 onPrevious={cursors.length > 1 ? () => setCursors(cursors.slice(0, -1)) : undefined}

@@ -57,6 +57,8 @@ function useOutcome(): (verdict: Verdict) => string {
     const list = (name: (winner: Verdict['winners'][number]) => string): string => formatList(winners.map(name), region);
     const names = list(({ name }) => name);
     if (outcome === 'answered') return t('sentence.answered', { name: names });
+    // The outcome does not say why, and a quorum may be missed although everyone present has voted.
+    if (outcome === 'undecided') return t('held.undecided');
     if (outcome !== 'elected') return t(`sentence.${outcome}`);
     if (winners.every(({ seats }) => seats === 1)) return t('sentence.elected', { count: winners.length, names });
     return t('sentence.seats', { lists: list(({ name, seats }) => t('sentence.list', { name, count: seats })) });

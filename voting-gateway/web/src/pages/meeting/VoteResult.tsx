@@ -72,15 +72,18 @@ interface QuestionProps {
 }
 
 function Question({ vote, account, casting, isNamed, mostBars }: QuestionProps) {
+  const t = useTranslations('result.decision');
   const describe = useSentence();
   const { rule } = useTerms()(account);
   // "Nobody is elected" leaves a hall asking why.
   const givesReason = reasonIn(account) && (account.kind === 'candidates' || account.kind === 'lists');
+  // Everyone present may have voted, so a missed quorum is not put down to the turnout.
+  const noQuorum = account.verdict === 'no-quorum' && t('other-quorum', { question: String(!givesReason) });
   return (
     <div className="vote-result stack">
       {isNamed && <p className="vote-result-title">{account.title}</p>}
       <div className="vote-result-sentence" role="status">
-        {casting ? <Tie account={account} /> : givesReason ? <DecisionNotice account={account} /> : describe(account)}
+        {casting ? <Tie account={account} /> : noQuorum || (givesReason ? <DecisionNotice account={account} /> : describe(account))}
       </div>
       {casting && <CastingVote casting={casting} />}
       <Explanations election={vote} account={account} />

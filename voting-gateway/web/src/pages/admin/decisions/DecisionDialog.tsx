@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { Button } from '../../../ui/Button';
@@ -23,9 +23,9 @@ export default function DecisionDialog({ decision, election, onLeave }: Decision
   const t = useTranslations('decisions');
   const queries = useQueryClient();
   const refresh = (): void => void queries.invalidateQueries();
-  const onDone = ({ awaits }: Election): void => {
+  const onDone = (): void => {
     onLeave();
-    toast(t(decision === 'tie' && awaits === 'tie' ? 'tie.another' : `${decision}.done`));
+    toast(t(`${decision}.done`));
     refresh();
   };
   const Ask = decision === 'tie' ? Tie : FinalRoll;
@@ -34,7 +34,7 @@ export default function DecisionDialog({ decision, election, onLeave }: Decision
 
 interface AskProps {
   election: Election;
-  onDone: (election: Election) => void;
+  onDone: () => void;
   onFailed: () => void;
   onLeave: () => void;
 }
@@ -53,12 +53,22 @@ function FinalRoll({ election, ...dialog }: AskProps): ReactNode {
   );
 }
 
-function Tie({ election: { id }, ...dialog }: AskProps): ReactNode {
+/** It stays open if the count goes on to another tie. Otherwise the page would look as if the decision had been lost. */
+function Tie({ election: { id }, onDone, ...dialog }: AskProps): ReactNode {
   const t = useTranslations();
-  const { data, error } = useQuery(tieQuery(id, useLocale()));
+  const queries = useQueryClient();
+  const query = tieQuery(id, useLocale());
+  const { data, error } = useQuery(query);
+  const [decided, setDecided] = useState<'just now' | 'earlier'>();
+  const goOn = async (): Promise<void> => {
+    setDecided('just now');
+    await queries.resetQueries({ queryKey: query.queryKey });
+    if (queries.getQueryData(query.queryKey)?.tie) setDecided('earlier');
+    else onDone();
+  };
   // The key drops what was picked if somebody else has moved the count on to another tie.
-  if (data?.tie) return <TieDialog key={JSON.stringify(data.tie)} id={id} tie={data.tie} {...dialog} />;
-  if (!data && !error) return null;
+  if (data?.tie) return <TieDialog key={JSON.stringify(data.tie)} id={id} tie={data.tie} isFurther={decided !== undefined} onDone={() => void goOn()} {...dialog} />;
+  if (decided === 'just now' || (!data && !error)) return null;
   const leave = (): void => {
     dialog.onFailed();
     dialog.onLeave();

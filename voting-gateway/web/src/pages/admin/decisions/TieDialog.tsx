@@ -2,19 +2,22 @@ import { type ReactNode, useId, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { Field, FieldError } from '../../../ui/Field';
+import { Notice } from '../../../ui/Notice';
 import { ActionDialog } from '../ActionDialog';
 import { decideTie, type OpenTie } from './service';
 
 interface TieDialogProps {
   id: string;
   tie: OpenTie;
+  /** Whether the user has just decided another tie. */
+  isFurther?: boolean;
   onDone: (election: Election) => void;
   onFailed: () => void;
   onLeave: () => void;
 }
 
 /** Records whom a person picked among the tied, and who that was. Picks count in the order in which they are made. */
-export function TieDialog({ id, tie: { contest, title, purpose, places, among, stake }, ...dialog }: TieDialogProps): ReactNode {
+export function TieDialog({ id, tie: { contest, title, purpose, places, among, stake }, isFurther, ...dialog }: TieDialogProps): ReactNode {
   const t = useTranslations('decisions.tie');
   const name = useId();
   const group = useRef<HTMLFieldSetElement>(null);
@@ -35,7 +38,8 @@ export function TieDialog({ id, tie: { contest, title, purpose, places, among, s
   const run = () => decideTie(id, { contest, picked, by: by.trim(), among: among.map(({ index }) => index) });
 
   return (
-    <ActionDialog {...dialog} title={t('title')} action={t('action')} isReady={isReady} run={run}>
+    <ActionDialog {...dialog} title={t(isFurther ? 'furtherTitle' : 'title')} action={t('action')} isReady={isReady} run={run}>
+      {isFurther && <Notice tone="success">{t('another')}</Notice>}
       <p>{t('lead', { title })}</p>
       {stake && <p>{stake}</p>}
       <fieldset ref={group} aria-describedby={isChecked && !hasPicks ? `${name}-error` : undefined}>

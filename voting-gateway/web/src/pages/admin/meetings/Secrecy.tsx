@@ -9,6 +9,7 @@ import { Notice } from '../../../ui/Notice';
 import type { Meeting, MeetingVote, SecrecyWarning } from '../../meeting/api';
 import { GroupRisks } from '../../meeting/GroupRisks';
 import { HeldResult } from '../../meeting/HeldResult';
+import { OwnQuorum } from '../../meeting/OwnQuorum';
 import { SecrecyNotice } from '../../meeting/SecrecyNotice';
 import { VoteResult } from '../../meeting/VoteResult';
 import { ActionDialog } from '../ActionDialog';
@@ -31,7 +32,7 @@ export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { wa
   const canChange = warning?.by_head_helps && !vote.ahead && !vote.voted_ahead?.voters;
   return (
     <>
-      {vote.missed_quorum && <OwnQuorum {...vote.missed_quorum} />}
+      <OwnQuorum vote={vote} />
       <SecrecyNotice warning={warning}>
         {canChange && (
           <div>
@@ -52,16 +53,6 @@ export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { wa
         </ActionDialog>
       )}
     </>
-  );
-}
-
-function OwnQuorum({ group, by_weight: isByWeight, needed, attending }: NonNullable<MeetingVote['missed_quorum']>) {
-  const t = useTranslations('chair.ownQuorum');
-  return (
-    <Notice tone="warning" title={t('title')}>
-      {group !== undefined && <p>{t('group', { group })}</p>}
-      <p>{isByWeight ? t('weight') : t('heads', { needed, attending })}</p>
-    </Notice>
   );
 }
 

@@ -1,10 +1,11 @@
 /** The quorum, and the threshold for lists. */
-import { type ReactNode, useContext } from 'react';
+import { type ReactNode, useContext, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Condition, Measure } from 'voting-sdk/bylaws/types';
 import { Field } from '../../../ui/Field';
 import { SelectField } from '../fields';
 import { InMeeting } from '../steps/questionFields';
+import { useDebounced } from '../useDebounced';
 import {
   COMPARISONS,
   type Comparison,
@@ -16,22 +17,34 @@ import {
   withCondition,
 } from './controls';
 import type { ControlProps } from './parts';
+import { barSlip } from './slips';
+import { useSlipText } from './useSlipText';
 
 export function ConditionFields(props: ControlProps): ReactNode {
   const t = useTranslations('ownRules.quorum');
   const { question, onRules } = props;
   const isInMeeting = useContext(InMeeting);
   const quorum = question.rules.conditions?.find(isQuorum);
+  const [chosen, setChosen] = useState<Measure>('turnout');
+  const percent = quorum ? null : question.quorum;
+  const choose = (measure: Measure): void => {
+    setChosen(measure);
+    if (quorum) onRules(withCondition(question.rules, isQuorum, { ...quorum, measure }));
+  };
   return (
     <>
-      <BarFields {...props} name="quorum" kind={isQuorum} measure="turnout" />
-      {quorum && (isInMeeting || quorum.measure === 'attendance') && (
+      {percent ? (
+        <p className="muted">{t('inPercent', { percent })}</p>
+      ) : (
+        <BarFields {...props} name="quorum" kind={isQuorum} measure={chosen} />
+      )}
+      {!percent && (isInMeeting || quorum?.measure === 'attendance') && (
         <SelectField<Measure>
           label={t('measure')}
           hint={t('inMeeting')}
-          value={quorum.measure}
+          value={quorum?.measure ?? chosen}
           options={(['turnout', 'attendance'] as const).map((value) => ({ value, label: t(`measures.${value}`) }))}
-          onChange={(measure) => onRules(withCondition(question.rules, isQuorum, { ...quorum, measure }))}
+          onChange={choose}
         />
       )}
       {(givesSeatsToLists(question) || question.rules.conditions?.some(isThreshold)) && (
@@ -52,6 +65,11 @@ function BarFields({ id, question: { rules }, name, kind, measure, onRules }: Ba
   const t = useTranslations('ownRules');
   const condition = rules.conditions?.find(kind);
   const [comparison, figure] = partsOf(condition?.needs);
+  const isInMeeting = useContext(InMeeting);
+  const textOf = useSlipText();
+  const slip = barSlip(condition?.needs);
+  // Half a fraction is no slip while it is being typed.
+  const isSettled = useDebounced(slip ?? '') === slip;
   const set = (words: Comparison, typed: string): void => {
     // The base is the usual one, and a fixed number must not state any.
     const next: Condition = { measure, ...condition, of: undefined, needs: `${words} ${typed}` };
@@ -61,7 +79,8 @@ function BarFields({ id, question: { rules }, name, kind, measure, onRules }: Ba
     <div id={condition && `${id}.conditions[${rules.conditions?.indexOf(condition)}]`} className="stack">
       <Field
         label={t(`${name}.label`)}
-        hint={t(`${name}.hint`)}
+        hint={t(name === 'quorum' && isInMeeting ? 'quorum.meetingHint' : `${name}.hint`)}
+        error={isSettled ? textOf(slip) : undefined}
         value={figure}
         autoComplete="off"
         onChange={({ target }) => set(comparison, target.value)}

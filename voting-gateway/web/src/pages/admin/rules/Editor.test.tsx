@@ -152,12 +152,49 @@ it('edits one document with all its controls', async () => {
   const shared = { ...CAP, conditions: [{ measure: 'turnout', needs: 'more than 1/3' }], substitutes: 2, one_office: true };
   await sends({ ...shared, method: 'ers97', stv_limits: 'recount', ties: ['first-stages', 'person'] });
   await set('Ballot', 'yes-no');
+  const moreYes = { measure: 'votes', needs: 'more than 1/2', of: 'for-and-against' };
+  await sends({ ...shared, conditions: [...shared.conditions, moreYes], ballot: 'yes-no', ties: ['person'] });
+  fireEvent.click(screen.getByLabelText('Needs more yes than no'));
   await sends({ ...shared, ballot: 'yes-no', ties: ['person'] });
+  fireEvent.click(screen.getByLabelText('Needs more yes than no'));
   await set('Ballot', 'points');
   await set('Points for each voter to share out', '9');
   await sends({ ...shared, total_points: 9, ties: ['person'] });
   await press('Remove these rules');
   await sends(undefined);
+});
+
+it('names every slip at its field, in the organiser’s language', async () => {
+  await show({ rules: { limits: [{ label: 'employer', at_most: 1, at_least: 2 }] } }, 'de');
+  await set('Quorum', '4/3');
+  await screen.findByText('Das verlangt mehr als 100% und ist nie zu erreichen.');
+  for (const label of ['Quorum', 'Mindestzahl an Sitzen']) expect(screen.getByLabelText(label).getAttribute('aria-invalid')).toBe('true');
+  await set('Quorum', 'ein Drittel');
+  await screen.findByText('Quorum: Verwenden Sie Ziffern, etwa 1/3, 25% oder 40.');
+});
+
+it('warns of a candidate who escapes a cap for want of a label', async () => {
+  await open({ rules: CAP });
+  await set('employer of Ada', 'Acme');
+  await waitFor(() => expect(screen.getAllByText(/the limit does not apply/)).toHaveLength(2));
+});
+
+it('is pointed to from the other rules, and takes over their field for a quorum', async () => {
+  await show();
+  screen.getByText(/see “Your own rules” under “More settings”/);
+  screen.getByLabelText('Quorum in percent');
+  for (const title of ['More settings', 'Your own rules']) {
+    fireEvent((await screen.findByText(title)).parentElement as HTMLElement, new Event('toggle'));
+  }
+  await screen.findByLabelText('Quorum');
+  await waitFor(() => expect(screen.queryByLabelText('Quorum in percent')).toBeNull());
+});
+
+it('leaves a quorum in percent where it was set', async () => {
+  await open({ quorum: 25 });
+  screen.getByText(/has a quorum of 25%/);
+  screen.getByLabelText('Quorum in percent');
+  expect(screen.queryByLabelText('Quorum')).toBeNull();
 });
 
 it('takes a threshold, and the people of each list in order', async () => {
@@ -196,14 +233,14 @@ it('keeps its rules if a file cannot be read, and takes over edited text', async
   await open({ rules: { substitutes: 1 } });
   vi.mocked(readRules).mockRejectedValueOnce(new Problem({ code: 'invalid_rules', status: 422, detail: 'line 1: no such key' }));
   await pick('Load a rules file', 'sets = 3');
-  await screen.findByText('line 1: no such key');
+  await screen.findByText('Line 1: no such key');
   await sends({ substitutes: 1 });
   await press('Edit as text');
   await set('The rules', '{"conditions":[{"measure":"turnout","needs":"9","among":"Youth"}]}');
   await within(await dialog()).findByText('en: quorum 9');
   await press('Use this text');
   await screen.findByText('Who is in the group “Youth”?');
-  expect(screen.queryByText('line 1: no such key')).toBeNull();
+  expect(screen.queryByText('Line 1: no such key')).toBeNull();
   fireEvent.click(await screen.findByLabelText(/Under 25/));
   await waitFor(() =>
     expect(requestOf(current).groups).toEqual([{ name: 'Youth', groups: [{ column: 'Section', value: 'Under 25' }], except: [] }]),
@@ -224,11 +261,11 @@ it('loads labels from a table, and says who is not on the ballot', async () => {
 it('opens by itself in the organiser’s language, shows a contradiction, and can be led to', async () => {
   vi.mocked(readRules).mockImplementation(async (request) => ({
     ...answer(request),
-    problem: { field: 'limits[0]', reason: 'nobody has that label' },
+    problem: { field: 'limits[0]', reason: '`limits[0].label`: nobody has the label `employer`' },
   }));
   await show({ rules: CAP }, 'de');
   await screen.findByText('de: quorum none');
-  expect(screen.getByText('nobody has that label').lang).toBe('en');
+  expect(screen.getByText('Nobody has the label “employer”').lang).toBe('en');
   focusField('contests[0].rules.limits[0].at_most');
   expect(document.activeElement).toBe(await screen.findByLabelText('Merkmal'));
 });

@@ -1,5 +1,5 @@
 /** Edits a question's own rules. Controls, files and text all change one document, which the gateway reads back. */
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { isPartyList } from 'voting-sdk/ballot/form';
 import { Button } from '../../../ui/Button';
@@ -12,14 +12,13 @@ import { FileField } from '../../trustee/FileField';
 import { hasRules } from '../draft';
 import { contestField } from '../fieldPath';
 import type { QuestionDraft } from '../model';
-import type { QuestionFieldsProps, QuestionUpdate } from '../steps/questionFields';
 import { ConditionFields } from './ConditionFields';
 import { hasPeople, labelNames } from './document';
 import { fileOf, withoutRules } from './file';
 import { GroupFields } from './GroupFields';
 import { LimitFields } from './LimitFields';
-import type { ControlProps } from './parts';
-import { RulesProblem, Sentences, useReadingOf } from './ReadBack';
+import type { ControlProps, EditorProps } from './parts';
+import { RulesProblem, SentencesOrSlips, useReadingOf } from './ReadBack';
 import { SavedChoice, SaveForm } from './Saved';
 import { BallotFields, SeatFields, TieField } from './SeatFields';
 import { TextForm } from './TextForm';
@@ -29,13 +28,17 @@ import type { LiveReading } from './useReading';
 /** A table for the wrong question has a row for each of its candidates. A few show that. */
 const MAX_STRANGERS_NAMED = 10;
 
-export default function Editor({ onUpdate, ...fields }: QuestionFieldsProps & { onUpdate: QuestionUpdate }): ReactNode {
+export default function Editor({ onUpdate, onShown, ...fields }: EditorProps): ReactNode {
   const t = useTranslations('ownRules');
   const heading = useId();
   const { question, place, onChange } = fields;
   const { kind, method, rules } = question;
   const live = useReadingOf(question);
   const loading = useLoading(question, onUpdate);
+  useEffect(() => {
+    onShown(true);
+    return () => onShown(false);
+  }, [onShown]);
   const controls: ControlProps = {
     id: contestField(place, 'rules'),
     question,
@@ -72,7 +75,7 @@ export default function Editor({ onUpdate, ...fields }: QuestionFieldsProps & { 
         <h3 id={heading} className="field-legend">
           {t('inWords')}
         </h3>
-        <Sentences {...live} />
+        <SentencesOrSlips question={question} live={live} />
       </section>
       <Actions question={question} live={live} loading={loading} onClear={() => onUpdate(withoutRules)} />
     </>

@@ -14,26 +14,29 @@ interface LabelsProps {
   /** What the option is called, even before it has a name. */
   name: string;
   labels: string[];
+  /** The labels that draw a warning if they are left empty. */
+  expected: string[];
   isList: boolean;
   onChange: (changes: Partial<OptionDraft>) => void;
 }
 
-export default function Labels({ option, name, labels, isList, onChange }: LabelsProps): ReactNode {
+export default function Labels({ option, name, labels, expected, isList, onChange }: LabelsProps): ReactNode {
   return isList ? (
     <People list={name} people={option.people ?? []} labels={labels} onChange={(people) => onChange({ people })} />
   ) : (
-    <Values name={name} labels={labels} values={option.labels} onChange={(values) => onChange({ labels: values })} />
+    <Values name={name} labels={labels} expected={expected} values={option.labels} onChange={(values) => onChange({ labels: values })} />
   );
 }
 
 interface ValuesProps {
   name: string;
   labels: string[];
+  expected?: string[];
   values: LabelValues | undefined;
   onChange: (values: LabelValues) => void;
 }
 
-function Values({ name, labels, values = {}, onChange }: ValuesProps): ReactNode {
+function Values({ name, labels, expected = [], values = {}, onChange }: ValuesProps): ReactNode {
   const t = useTranslations('ownRules.labels');
   // A label may be called "constructor".
   const own = new Map(Object.entries(values));
@@ -45,6 +48,7 @@ function Values({ name, labels, values = {}, onChange }: ValuesProps): ReactNode
             key={label}
             label={label}
             aria-label={t('of', { label, name })}
+            hint={expected.includes(label) && !own.get(label)?.trim() ? t('missing') : undefined}
             value={own.get(label) ?? ''}
             autoComplete="off"
             onChange={({ target }) => onChange({ ...values, [label]: target.value })}

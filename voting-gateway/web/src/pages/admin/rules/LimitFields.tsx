@@ -9,6 +9,8 @@ import { MAX_SEATS } from '../methods';
 import { useRefocus } from '../useRefocus';
 import { transfersVotes } from './document';
 import type { ControlProps } from './parts';
+import { limitSlips } from './slips';
+import { useSlipText } from './useSlipText';
 
 /** The ledger's limit. */
 const MAX_LIMITS = 16;
@@ -76,6 +78,8 @@ interface LimitRowProps {
 
 function LimitRow({ id, limit, number, onChange, onRemove }: LimitRowProps): ReactNode {
   const t = useTranslations('ownRules.limits');
+  const textOf = useSlipText();
+  const slips = limitSlips(limit);
   return (
     <fieldset id={id} className="stack-tight">
       <legend className="field-legend">{t('title', { number })}</legend>
@@ -83,6 +87,7 @@ function LimitRow({ id, limit, number, onChange, onRemove }: LimitRowProps): Rea
         <Field
           label={t('label')}
           hint={t('labelHint')}
+          error={textOf(slips.label)}
           data-focus={`limit-${number}`}
           value={limit.label}
           autoComplete="off"
@@ -101,6 +106,7 @@ function LimitRow({ id, limit, number, onChange, onRemove }: LimitRowProps): Rea
           <NumberField
             key={bound}
             label={t(bound)}
+            error={textOf(slips[bound])}
             value={limit[bound] ?? null}
             min={0}
             max={MAX_SEATS}

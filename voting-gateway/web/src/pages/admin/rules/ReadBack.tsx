@@ -6,7 +6,10 @@ import { Notice } from '../../../ui/Notice';
 import { ProblemNotice } from '../../../ui/problems';
 import type { QuestionDraft } from '../model';
 import { fileOf } from './file';
+import { plainReason } from './reason';
+import { slipsOf } from './slips';
 import { contestFor, type LiveReading, useReading } from './useReading';
+import { useSlipText } from './useSlipText';
 
 /** The statuses with which the gateway refuses what it was sent. */
 const REFUSALS = [400, 422];
@@ -18,7 +21,7 @@ function Flaw({ reason }: { reason: string }): ReactNode {
   const t = useTranslations('ownRules');
   return (
     <Notice tone="warning" title={t('flaw')}>
-      <p lang="en">{reason}</p>
+      <p lang="en">{plainReason(reason)}</p>
     </Notice>
   );
 }
@@ -60,6 +63,21 @@ export function Sentences({ reading, isCurrent, error, retry }: LiveReading): Re
   );
 }
 
+/** Names the slips in a question's controls, in the reader's language. Without any, it reads the rules back. */
+export function SentencesOrSlips({ question, live }: { question: QuestionDraft; live: LiveReading }): ReactNode {
+  const t = useTranslations('ownRules');
+  const textOf = useSlipText();
+  const lines = slipsOf(question).map(({ name, number, slip }) => t('slips.at', { control: t(name, { number }), slip: textOf(slip) ?? '' }));
+  if (lines.length === 0) return <Sentences {...live} />;
+  return (
+    <Notice tone="warning" title={t('flaw')}>
+      {[...new Set(lines)].map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </Notice>
+  );
+}
+
 export default function ReadBack({ question }: { question: QuestionDraft }): ReactNode {
-  return <Sentences {...useReadingOf(question)} />;
+  return <SentencesOrSlips question={question} live={useReadingOf(question)} />;
 }

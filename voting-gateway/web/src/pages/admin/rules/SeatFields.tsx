@@ -7,22 +7,23 @@ import { asMethod } from '../draft';
 import { CheckField, NumberField, SelectField } from '../fields';
 import { MAX_SEATS } from '../methods';
 import type { QuestionDraft } from '../model';
-import { givesSeatsToLists, LAST_STEPS, type LastStep, withLastStep } from './controls';
+import { givesSeatsToLists, LAST_STEPS, type LastStep, withCondition, withLastStep } from './controls';
+import { isMoreYesThanNo, MORE_YES_THAN_NO } from './document';
 import type { ControlProps } from './parts';
+import { MAX_POINTS, pointsSlip, seatsSlip, USUAL_POINTS } from './slips';
+import { useSlipText } from './useSlipText';
 
 const BALLOTS = ['usual', 'yes-no', 'yes-no-by-share', 'points'] as const;
 type Ballot = (typeof BALLOTS)[number];
-
-const USUAL_POINTS = 5;
-/** The rules hold the total in 16 bits. */
-const MAX_POINTS = 65_535;
 
 function asBallot(question: QuestionDraft, ballot: Ballot): QuestionDraft {
   const { ballot: _, total_points: _total, ...rules } = question.rules;
   if (ballot === 'usual') return { ...question, rules };
   const method = ballot === 'points' ? 'score' : 'approval';
   const next = { ...asMethod({ ...question, rules }, method), ...(method !== question.method && { min: null, max: null }) };
-  const own = ballot === 'points' ? { total_points: question.maxScore ?? USUAL_POINTS } : { ballot };
+  // Few statutes elect somebody whom most voters have rejected.
+  const usualBar = !isYesNo(question.rules) && withCondition(next.rules, isMoreYesThanNo, MORE_YES_THAN_NO);
+  const own = ballot === 'points' ? { total_points: question.maxScore ?? USUAL_POINTS } : { ballot, ...usualBar };
   return { ...next, rules: { ...next.rules, ...own } };
 }
 
@@ -33,6 +34,7 @@ export function BallotFields({
   onChange,
 }: ControlProps & { onChange: (question: QuestionDraft) => void }): ReactNode {
   const t = useTranslations('ownRules');
+  const textOf = useSlipText();
   const { method, rules } = question;
   if (isPartyList(method)) {
     return (
@@ -57,11 +59,20 @@ export function BallotFields({
           onChange={(ballot) => onChange(asBallot(question, ballot))}
         />
       )}
+      {isYesNo(rules) && method === 'approval' && (
+        <CheckField
+          label={t('ballot.moreYes')}
+          hint={t('ballot.moreYesHint')}
+          checked={rules.conditions?.some(isMoreYesThanNo) ?? false}
+          onChange={(isOn) => onRules(withCondition(rules, isMoreYesThanNo, isOn ? MORE_YES_THAN_NO : null))}
+        />
+      )}
       {hasTotal && (
         <NumberField
           id={`${id}.total_points`}
           label={t('ballot.total')}
           hint={t('ballot.totalHint')}
+          error={textOf(pointsSlip(question))}
           value={rules.total_points || null}
           max={MAX_POINTS}
           onChange={(total) => onRules({ total_points: total ?? 0 })}
@@ -73,6 +84,7 @@ export function BallotFields({
 
 export function SeatFields({ id, question, onRules }: ControlProps): ReactNode {
   const t = useTranslations('ownRules');
+  const textOf = useSlipText();
   const { substitutes, one_office: isOneOffice = false } = question.rules;
   return (
     <>
@@ -80,6 +92,7 @@ export function SeatFields({ id, question, onRules }: ControlProps): ReactNode {
         id={`${id}.substitutes`}
         label={t('substitutes.label')}
         hint={t(givesSeatsToLists(question) ? 'substitutes.listsHint' : 'substitutes.hint')}
+        error={textOf(seatsSlip(substitutes))}
         value={substitutes ?? null}
         min={0}
         max={MAX_SEATS}

@@ -16,6 +16,11 @@ export const transfersVotes = (method: Method): boolean => factsOf(method).form 
 /** Whether the options are lists, and each of them has people. */
 export const hasPeople = ({ method, rules }: Ruled): boolean => isPartyList(method) && rules.lists !== undefined;
 
+export const MORE_YES_THAN_NO: Condition = { measure: 'votes', needs: 'more than 1/2', of: 'for-and-against' };
+
+export const isMoreYesThanNo = ({ measure, needs, of, among, by, only, except }: Condition): boolean =>
+  measure === 'votes' && of === 'for-and-against' && /^more than (1\/2|50\/100|50%)$/.test(needs) && !(among ?? by ?? only ?? except);
+
 export const listLabel = ({ lists }: RulesDraft): string => lists?.label ?? 'list';
 
 /** Returns the names of the groups that conditions mention, in the order in which the API lists them. */
@@ -113,8 +118,10 @@ function applicable({ method, rules }: Ruled): RulesDraft {
     ?.map((limit) => ({ ...limit, label: limit.label.trim(), value: limit.value?.trim() || undefined }))
     .filter(({ label, value, at_least: least, at_most: most }) => label || value || least || most !== undefined);
   const transfers = transfersVotes(method);
+  const hasNoVotes = isYesNo(rules) && method === 'approval';
   return {
     ...rules,
+    conditions: rules.conditions?.filter((condition) => hasNoVotes || !isMoreYesThanNo(condition)),
     limits,
     stv_limits: transfers && limits?.length ? rules.stv_limits : undefined,
     ties: rules.ties?.filter((step) => transfers || !isStages(step)),

@@ -6,14 +6,14 @@ import { hasRules } from '../draft';
 import { contestField } from '../fieldPath';
 import { Fold } from '../fields';
 import type { OptionDraft, QuestionDraft } from '../model';
-import type { QuestionFieldsProps, QuestionUpdate } from '../steps/questionFields';
 import { hasPeople, labelNames } from './document';
+import type { EditorProps } from './parts';
 
 const Editor = lazy(() => withTexts('ownRules', () => import('./Editor')));
 const Labels = lazy(() => withTexts('ownRules', () => import('./Labels')));
 const ReadBack = lazy(() => withTexts('ownRules', () => import('./ReadBack')));
 
-export function OwnRules(props: QuestionFieldsProps & { onUpdate: QuestionUpdate }): ReactNode {
+export function OwnRules(props: EditorProps): ReactNode {
   const t = useTranslations('admin.statutes');
   return (
     <Fold id={contestField(props.place, 'rules')} title={t('ownRules')} isUsed={hasRules(props.question)}>
@@ -30,9 +30,13 @@ export type OptionFields = (option: OptionDraft, name: string, onChange: (change
 export function labelFields(question: QuestionDraft): OptionFields | undefined {
   const [labels, isList] = [labelNames(question), hasPeople(question)];
   if (labels.length === 0 && !isList) return undefined;
+  // A cap on every value misses whoever has none. That looks like a slip once somebody else has one.
+  const capped = (question.rules.limits ?? [])
+    .flatMap(({ label, value, at_most: most }) => (most !== undefined && !value?.trim() ? label.trim() : []))
+    .filter((label) => question.options.some((one) => Object.entries(one.labels ?? {}).some(([key, value]) => key === label && value.trim())));
   return (option, name, onChange) => (
     <Suspense>
-      <Labels option={option} name={name} labels={labels} isList={isList} onChange={onChange} />
+      <Labels option={option} name={name} labels={labels} expected={option.name.trim() && !option.isReopen ? capped : []} isList={isList} onChange={onChange} />
     </Suspense>
   );
 }

@@ -19,9 +19,14 @@ interface MoreFieldsProps extends UploadingProps {
   /** Leads to the step where the audience is chosen. */
   onAudience?: () => void;
   onDuplicate?: () => void;
+  /** Says whether the editor for the question's own rules is there. */
+  onEditor: (isShown: boolean) => void;
 }
 
-export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsProps) {
+/** Returns the key of the fold's title. */
+export const moreTitle = (isMotion: boolean, hasAudience: boolean) => (!hasAudience ? 'moreSettings' : isMotion ? 'moreOfMotion' : 'more');
+
+export function MoreFields({ onAudience, onDuplicate, onEditor, ...fields }: MoreFieldsProps) {
   const t = useTranslations('admin.statutes');
   const { question, place, onChange } = fields;
   const { kind, options, text, attachments, audience, isByHead } = question;
@@ -31,7 +36,7 @@ export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsPro
   const mayReopen = hasReopen || (supportedRules(question.method, question.rules).reopen && kind !== 'motion' && kind !== 'date');
   return (
     <Fold
-      title={t(!onAudience ? 'moreSettings' : isMotion ? 'moreOfMotion' : 'more')}
+      title={t(moreTitle(isMotion, onAudience !== undefined))}
       isUsed={isRestricted(audience) || isByHead || hasRules(question) || (hasOwn && !isMotion)}
     >
       {onAudience ? (
@@ -59,7 +64,7 @@ export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsPro
           <TextFields {...fields} />
         </>
       )}
-      <OwnRules {...fields} />
+      <OwnRules {...fields} onShown={onEditor} />
       {onDuplicate && (
         <div>
           <Button onClick={onDuplicate}>{t('duplicate')}</Button>

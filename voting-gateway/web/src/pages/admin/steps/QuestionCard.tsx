@@ -1,5 +1,5 @@
 /** The fields of the unfolded question. */
-import { lazy, type ReactNode, Suspense, useId } from 'react';
+import { lazy, type ReactNode, Suspense, useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { METHODS, TITLES } from 'voting-sdk/api/counting';
 import type { Method } from 'voting-sdk/api/types';
@@ -18,7 +18,7 @@ import { labelFields } from '../rules';
 import { countedBy, FURTHER_METHODS, type Further } from '../rules/counting';
 import { useAsKind } from '../useAsKind';
 import { useMethodHint } from '../useMethodHint';
-import { MoreFields, TextFields } from './MoreFields';
+import { MoreFields, moreTitle, TextFields } from './MoreFields';
 import { NominatedField } from './NominatedField';
 import { OptionsEditor } from './OptionsEditor';
 import type { QuestionFieldsProps, QuestionUpdate } from './questionFields';
@@ -57,6 +57,7 @@ export function QuestionCard({
 }: QuestionCardProps) {
   const t = useTranslations('admin');
   const id = useId();
+  const [hasEditor, setHasEditor] = useState(false);
   const number = place + 1;
   const errorOf = useErrorOf(issues, number);
   const onChange = (changes: Partial<QuestionDraft>): void => onUpdate(() => changes);
@@ -119,9 +120,9 @@ export function QuestionCard({
         </OptionsEditor>
       )}
       <NominatedField {...fields} />
-      <RuleFields {...fields} />
+      <RuleFields {...fields} hasEditor={hasEditor} editorFold={t(`statutes.${moreTitle(isMotion, onAudience !== undefined)}`)} />
       {children}
-      <MoreFields {...fields} onUpdate={onUpdate} onAudience={onAudience} onDuplicate={onDuplicate} />
+      <MoreFields {...fields} onUpdate={onUpdate} onAudience={onAudience} onDuplicate={onDuplicate} onEditor={setHasEditor} />
     </section>
   );
 }

@@ -1,5 +1,5 @@
 /** How voters answer a question, and who wins. What few organisers change is folded. */
-import { useContext } from 'react';
+import { useContext, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { OPTION_ORDERS, QUORUM_BASES, TIE_RULES } from 'voting-sdk/api/enums';
 import { factsOf, formOf } from 'voting-sdk/ballot/form';
@@ -12,7 +12,14 @@ import { SettingFields } from '../SettingFields';
 import { MajorityFields } from './MajorityFields';
 import { HasCastingVote, InMeeting, type QuestionFieldsProps } from './questionFields';
 
-export function RuleFields(fields: QuestionFieldsProps) {
+interface RuleFieldsProps extends QuestionFieldsProps {
+  /** Whether the editor for the question's own rules is there, with its field for a quorum. */
+  hasEditor: boolean;
+  /** The title of the fold that holds that editor. */
+  editorFold: string;
+}
+
+export function RuleFields({ hasEditor, editorFold: fold, ...fields }: RuleFieldsProps) {
   const t = useTranslations('admin.questions');
   const { question, place, errorOf } = fields;
   const isInMeeting = useContext(InMeeting);
@@ -20,6 +27,9 @@ export function RuleFields(fields: QuestionFieldsProps) {
   const takes = supportedRules(question.method, question.rules);
   // Whoever picks a count method has come for its settings.
   const isWanted = question.kind === null || errorOf('limits', 'quorum', 'secretScored') !== undefined;
+  // The field must not vanish while the user replaces its figure.
+  const [isTyping, setIsTyping] = useState(false);
+  const asksQuorum = isTyping || Boolean(question.quorum) || !(isInMeeting || hasEditor);
   return (
     <div id={contestField(place, 'counting')} className="stack">
       {takes.thresholds && <MajorityFields {...fields} />}
@@ -27,8 +37,15 @@ export function RuleFields(fields: QuestionFieldsProps) {
         <Fold title={t('moreRules')} isUsed={isWanted} isEager>
           <div className="stack">
             {!isMotion && <LimitFields {...fields} />}
-            {(!isInMeeting || question.quorum !== null) && <QuorumFields {...fields} />}
+            {asksQuorum ? (
+              <div className="stack" onFocus={() => setIsTyping(true)} onBlur={() => setIsTyping(false)}>
+                <QuorumFields {...fields} />
+              </div>
+            ) : (
+              hasEditor && <p className="muted">{t('ownQuorumAt', { fold })}</p>
+            )}
             {!isMotion && <TieFields {...fields} />}
+            {!hasEditor && <p className="muted">{t('ownRulesAt', { fold })}</p>}
           </div>
         </Fold>
       )}

@@ -2,17 +2,20 @@
 import { useQuery } from '@tanstack/react-query';
 import { lazy, type ReactNode, Suspense, useEffect, useId, useRef } from 'react';
 import { useTranslations } from 'use-intl';
+import type { Election } from 'voting-sdk/api/types';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Skeleton } from '../../../ui/Skeleton';
 import { CancelReason } from '../../cancelled';
-import { Remarks } from '../../elections/Extras';
+import { Remarks, Ruled } from '../../elections/Extras';
 import type { Meeting, MeetingVote } from '../api';
 import { itemOfVote } from '../business';
 import { correctionsOf } from '../corrections';
 import { HeldResult } from '../HeldResult';
 import { MarkedText } from '../MarkedText';
+import { OwnQuorum } from '../OwnQuorum';
 import { SecrecyNotice } from '../SecrecyNotice';
 import { Ballots } from './Ballots';
 import { LostBallots } from './LossNotices';
@@ -25,6 +28,9 @@ import { Receipts } from './Receipts';
 import { keyOf, RETRY_MS, type Seat } from './seat';
 
 const VoteResult = lazy(loadVoteResult);
+
+/** Every phone in the hall asks, so it asks less often than the projector. */
+const TIE_POLL_MS = 10_000;
 
 export interface VoteContext {
   seat: Seat;
@@ -61,12 +67,14 @@ export function VoteCard({ children, ...props }: VoteProps & { children?: ReactN
 export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: VoteProps) {
   const t = useTranslations('phone.vote');
   const isOpen = vote.phase === 'open';
+  const mayTie = (known: Election | undefined): boolean =>
+    vote.phase === 'closed' && (known?.contests.some((contest) => rulesOf(contest).ties?.includes('person')) ?? false);
   const query = useQuery({
     queryKey: [...keyOf(seat), 'vote', vote.id],
     queryFn: () => seat.member.election(vote.id),
-    enabled: isOpen,
+    enabled: ({ state }) => isOpen || mayTie(state.data),
     gcTime: 0,
-    refetchInterval: ({ state }) => (state.data ? false : RETRY_MS),
+    refetchInterval: ({ state }) => (state.data ? mayTie(state.data) && TIE_POLL_MS : RETRY_MS),
   });
   const election = isOpen ? query.data : undefined;
   const mandates = isOpen ? mandatesIn(standing, vote.id) : [];
@@ -109,8 +117,10 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
         </Loaded>
       )}
       <CancelReason of={vote.cancel_reason}>{(reason) => t('reason', { reason })}</CancelReason>
+      {mayTie(query.data) && query.data?.awaits && <Ruled part="awaited" decision={query.data.awaits} />}
       {vote.phase === 'published' && <VoteResult vote={vote.id} meeting={meeting} />}
       {vote.held && <HeldResult vote={vote} meeting={meeting} />}
+      {isOpen && <OwnQuorum vote={vote} />}
       {/* The ballot warns of weights, as in any election. */}
       {mandates.length > 0 && <SecrecyNotice warning={vote.warning && { ...vote.warning, weights: false }} />}
       <Ballots seat={seat} standing={standing} vote={vote.id} election={election} mandates={mandates} losses={losses} isByName />

@@ -23,6 +23,7 @@ import { hasQuorumRule, isWeighted, useCounts } from '../useCounts';
 import { useMeeting } from '../useMeeting';
 import { Fitted } from './Fitted';
 import { Stage } from './Stage';
+import { useMissesOwnQuorum } from './useMissesOwnQuorum';
 import { useWakeLock } from './useWakeLock';
 
 export default function Screen() {
@@ -101,12 +102,13 @@ function ToMinutes({ id }: { id: string }) {
   );
 }
 
-function Attendance({ meeting }: { meeting: Meeting }) {
+export function Attendance({ meeting }: { meeting: Meeting }) {
   const t = useTranslations('proceedings');
   const { conditions } = useCounts(meeting);
   const region = useRegion();
   const { plural } = useVotes(Scale.of(meeting));
   const { proxies, quorum } = meeting;
+  const missesOwn = useMissesOwnQuorum(meeting);
   const figures = proxies ? (['present', 'represented', 'roll'] as const) : (['present', 'roll'] as const);
   return (
     <div className="screen-foot">
@@ -119,7 +121,12 @@ function Attendance({ meeting }: { meeting: Meeting }) {
           </div>
         ))}
       </dl>
-      {hasQuorumRule(quorum) && (
+      {missesOwn && quorum.met && (
+        <p className="screen-quorum is-missed">
+          <strong>{t('quorum.missedByVote')}</strong>
+        </p>
+      )}
+      {hasQuorumRule(quorum) && !(missesOwn && quorum.met) && (
         <p className={quorum.met ? 'screen-quorum' : 'screen-quorum is-missed'}>
           <strong>{t(quorum.met ? 'quorum.met' : 'quorum.missed')}</strong> <span>{conditions(quorum).join('\n')}</span>
         </p>

@@ -16,6 +16,7 @@ import type { Meeting, MeetingVote } from '../api';
 import { type Amendment, adjournmentOf, itemOfVote } from '../business';
 import { SetAside } from '../Declared';
 import { HeldResult } from '../HeldResult';
+import { OwnQuorum } from '../OwnQuorum';
 import { isOutstanding, latestOutcome, listedItems } from '../scene';
 import { needsSubtitles } from '../titles';
 import { VoteResult } from '../VoteResult';
@@ -126,6 +127,7 @@ function Progress({ meeting, vote }: VoteProps) {
       return (
         <>
           <Questions vote={vote} amendment={meeting.floor?.amendment} />
+          <OwnQuorum vote={vote} />
           <Turnout vote={vote} />
         </>
       );

@@ -5,7 +5,7 @@ import { Button } from '../../../../ui/Button';
 import { Field } from '../../../../ui/Field';
 import { Icon } from '../../../../ui/Icon';
 import type { Meeting } from '../../../meeting/api';
-import type { AgendaItem } from '../../../meeting/business';
+import { type AgendaItem, decisionOn } from '../../../meeting/business';
 import { listedItems } from '../../../meeting/scene';
 import { addTopic } from '../agendaService';
 import { useCreation } from '../useCreation';
@@ -13,7 +13,14 @@ import { Confirm } from './Confirm';
 
 /** A phone has room for this many rows below the card. More go into two columns. */
 const MOST_IN_COLUMN = 3;
-const ICONS = { waiting: null, debating: 'person', voting: 'info', done: 'check', dropped: 'close', tied: 'warning' } as const;
+const ICONS = { waiting: null, debating: 'person', voting: 'info', done: 'check', dropped: 'close', tied: 'warning', undecided: 'info' } as const;
+
+/** An item counts as done once its vote has closed, but the count may still wait, as it does at a tie. */
+function statusOf({ votes }: Meeting, item: AgendaItem): keyof typeof ICONS {
+  if (item.ties.length > 0) return 'tied';
+  const isUncounted = votes.some(({ id, phase }) => phase === 'closed' && item.votes.includes(id));
+  return item.status === 'done' && isUncounted && !decisionOn(item) ? 'undecided' : item.status;
+}
 
 interface AgendaRowsProps {
   meeting: Meeting;
@@ -35,7 +42,7 @@ export function AgendaRows({ meeting, shown, onChoose, onPrepare }: AgendaRowsPr
       ) : (
         <ol className={items.length > MOST_IN_COLUMN ? 'session-rows is-long' : 'session-rows'}>
           {items.map((item, place) => {
-            const status = item.ties.length > 0 ? 'tied' : item.status;
+            const status = statusOf(meeting, item);
             const icon = ICONS[status];
             return (
               <li key={item.id}>
