@@ -81,7 +81,7 @@ export default function Receipt() {
   if (standing?.status === 'struck') {
     return (
       <Page key="struck" title={election?.title ?? t('election')} back={back} narrow>
-        <Ruled part="struck" />
+        <Ruled part="struck" election={election} />
         {receipt.data && <Stub receipt={receipt.data} election={election} />}
         {toResult}
         <WayBack />

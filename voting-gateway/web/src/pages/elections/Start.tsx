@@ -40,7 +40,7 @@ export function Start({ election, path }: StartProps) {
 
   if (status === 'struck') {
     return (
-      <Ruled part="struck">
+      <Ruled part="struck" election={election}>
         <div className="row">{links}</div>
       </Ruled>
     );

@@ -34,7 +34,7 @@ export function BallotPaper({ election, contests: indices, weight, divide }: Bal
           <Heading election={election} weight={isWeighted ? weightLine : undefined} sheet={at + 1} sheets={sheets.length} />
           {parts.map((part) => {
             const contest = contests[part.question];
-            return contest && <Question key={part.question} contest={contest} part={part} isWeighted={isWeighted} />;
+            return contest && <Question key={part.question} id={election.id} contest={contest} part={part} isWeighted={isWeighted} />;
           })}
         </div>
       ))}
@@ -42,7 +42,7 @@ export function BallotPaper({ election, contests: indices, weight, divide }: Bal
   );
 }
 
-function Question({ contest, part, isWeighted }: { contest: Contest; part: Part; isWeighted: boolean }) {
+function Question({ id, contest, part, isWeighted }: { id: string; contest: Contest; part: Part; isWeighted: boolean }) {
   const { choices, columns } = useChoices()(contest);
   const text = piecesOf(contest.text)
     .slice(...part.pieces)
@@ -54,7 +54,7 @@ function Question({ contest, part, isWeighted }: { contest: Contest; part: Part;
       {text && <Wording text={text} />}
       {shown.length > 0 && (
         <>
-          <Lead contest={contest} isByHead={isWeighted && contest.by_head === true} />
+          <Lead id={id} contest={contest} isByHead={isWeighted && contest.by_head === true} />
           <Options choices={shown} columns={columns} />
         </>
       )}

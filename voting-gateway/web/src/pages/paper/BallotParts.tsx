@@ -5,8 +5,10 @@ import type { Correction, CurrentContest } from 'voting-sdk/api/elections';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { formOf, mayShareRanks } from 'voting-sdk/ballot/form';
 import { isYesNo, rulesOf } from 'voting-sdk/bylaws/cells';
+import { HOME } from '../../basePath';
 import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
+import { Ruled } from '../elections/Extras';
 import { RuleLines } from '../elections/RuleLines';
 import { excerptsOf } from '../mistakes/words';
 import { isLimited } from '../ruled/marking';
@@ -98,8 +100,16 @@ function useOwnInstructions(contest: Contest): (string | false)[] | undefined {
   return total === undefined ? undefined : [t('total', { total }), most < total && t('mostPoints', { most }), isLimited(contest) && t('mostPeople', { max })];
 }
 
-/** Says how to answer a question, and how it is decided. */
-export function Lead({ contest, isByHead }: { contest: CurrentContest; isByHead: boolean }) {
+/** The rules that the paper itself shows in full, or that only let seats stay empty. */
+const SHOWN_RULES = ['ballot', 'total_points', 'candidates', 'allows_vacancies'];
+
+function hasFurtherRules(contest: Contest): boolean {
+  const rules = rulesOf(contest);
+  return rules.ballot === 'yes-no-by-share' || Object.keys(rules).some((key) => !SHOWN_RULES.includes(key));
+}
+
+/** Says how to answer a question, and how it is decided. `id` is the election's. */
+export function Lead({ id, contest, isByHead }: { id: string; contest: CurrentContest; isByHead: boolean }) {
   const t = useTranslations('paper.ballot');
   const rule = useRule(contest);
   const { attachments = [], method, motion, max, options, withdrawn } = contest;
@@ -123,9 +133,10 @@ export function Lead({ contest, isByHead }: { contest: CurrentContest; isByHead:
         <strong>{[...how, contest.allow_blank && !motion && t('blank'), isByHead && t('byHead')].filter(Boolean).join(' ')}</strong>
       </p>
       <RuleLines contest={contest} withMethod />
-      {contest.rules && (
+      {rulesOf(contest).limits && <Ruled part="limits" contest={contest} />}
+      {hasFurtherRules(contest) && (
         <p className="small" style={WIDE}>
-          {rulesOf(contest).ballot === 'people' && t('own.alsoForList')} {t('own.apply')}
+          {rulesOf(contest).ballot === 'people' && t('own.alsoForList')} {t('own.apply', { address: `${HOME}/app/elections/${id}` })}
         </p>
       )}
     </div>
@@ -145,7 +156,12 @@ export function Options({ choices, columns }: { choices: Choice[]; columns: numb
     <ul style={grid}>
       {choices.map(({ name, description, mark }) => (
         <Option key={`${mark} ${name}`} mark={mark}>
-          {name} {description && <span className="small">{description}</span>}
+          {name}{' '}
+          {description && (
+            <span className="small" style={{ display: 'block' }}>
+              {description}
+            </span>
+          )}
         </Option>
       ))}
     </ul>
@@ -156,23 +172,27 @@ const Box = ({ isRound }: { isRound: boolean }) => (
   <span style={{ width: isRound ? '7mm' : '11mm', height: '7mm', border: '2px solid', borderRadius: isRound ? '50%' : 0 }} />
 );
 
-/** An option, after a circle for a cross or a box for a number. A name that can be struck out has neither, and is indented. */
+/** An option, after a circle for a cross or a box for a number. A name that can be struck out has neither. Yes and no follow the name. */
 function Option({ mark, children }: { mark: Choice['mark']; children: ReactNode }) {
   const t = useTranslations('paper.ballot.own');
-  return (
-    <li style={{ display: 'grid', gridTemplateColumns: 'auto minmax(0, 1fr)', gap: '3mm', alignItems: 'center', padding: '1mm 0' }}>
-      {mark === 'yes-no' ? (
-        <span style={{ display: 'flex', alignItems: 'center', gap: '2mm', paddingRight: '4mm' }}>
+  const row = { display: 'grid', gap: '3mm', alignItems: 'center', padding: '1mm 0' };
+  if (mark === 'yes-no') {
+    // The line leads the eye from the name to its circles.
+    return (
+      <li style={{ ...row, gridTemplateColumns: 'minmax(0, 1fr) auto', borderBottom: '1px dotted' }}>
+        <span>{children}</span>
+        <span style={{ display: 'flex', alignItems: 'center', gap: '2mm' }}>
           <Box isRound />
-          <span style={{ paddingRight: '6mm' }}>{t('yes')}</span>
+          <span style={{ paddingRight: '8mm' }}>{t('yes')}</span>
           <Box isRound />
           {t('no')}
         </span>
-      ) : mark === 'strike' ? (
-        <span style={{ width: '14mm' }} />
-      ) : (
-        <Box isRound={mark === 'cross'} />
-      )}
+      </li>
+    );
+  }
+  return (
+    <li style={{ ...row, gridTemplateColumns: 'auto minmax(0, 1fr)' }}>
+      {mark === 'strike' ? <span style={{ width: '14mm' }} /> : <Box isRound={mark === 'cross'} />}
       <span>{children}</span>
     </li>
   );

@@ -17,6 +17,7 @@ import { PaperProblem } from './PaperProblem';
 import { Rankings } from './Rankings';
 import { enterFigures, type Figures, type PaperCount, useRefresh } from './service';
 import { useCells } from './useCells';
+import { useImpossible } from './useImpossible';
 
 interface FiguresFormProps {
   id: string;
@@ -43,6 +44,7 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
   const [typed, setTyped] = useState<Typed>(mine ? typedOf(mine, write) : {});
   const [rankings, setRankings] = useState(mine?.rankings ?? []);
   const [isReviewing, setIsReviewing] = useState(false);
+  const [isChecked, setIsChecked] = useState(false);
   const entering = useMutation({
     mutationFn: (figures: Figures) => enterFigures(id, index, figures).finally(refresh),
     onSuccess: onDone,
@@ -63,13 +65,16 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
   const sums = { total: inVotes(total), weight: inVotes(weight) };
   // The gateway refuses both. Figures that leave out most of the votes are almost always heads counted instead of shares.
   const refusal = total > weight ? 'tooMany' : total < weight - total ? 'tooFew' : null;
+  const impossible = useImpossible(contest, figures);
+  // Figures that are half typed are bound to disagree.
+  const objections = isChecked ? impossible : [];
 
   const field = (key: string | number, label: string, hint?: string) => (
     <Field
       key={key}
       label={label}
       hint={hint}
-      error={parsed(key) === null ? t('wrong', { decimals: scale.decimals }) : undefined}
+      error={parsed(key) === null ? t('wrong', { decimals: scale.decimals }) : objections.find((one) => one.field === key)?.text}
       // A field of the type `number` would take the decimal mark of the browser, and not that of the page.
       {...(scale.decimals > 0 ? { inputMode: 'decimal' } : { type: 'number', inputMode: 'numeric', min: 0, step: 1 })}
       value={typed[key] ?? ''}
@@ -83,7 +88,8 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
   const review = (event: FormEvent): void => {
     event.preventDefault();
     entering.reset();
-    setIsReviewing(Object.keys(typed).every((key) => parsed(key) !== null));
+    setIsChecked(true);
+    setIsReviewing(impossible.length === 0 && Object.keys(typed).every((key) => parsed(key) !== null));
   };
   return (
     <>
@@ -100,6 +106,11 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
           {field('invalid', t('invalid'), contest.allow_blank ? undefined : t('invalidHint'))}
         </div>
         <p>{t('total', sums)}</p>
+        {objections[0] && (
+          <Notice tone="danger" urgent>
+            {objections[0].text}
+          </Notice>
+        )}
         <div>
           <Button type="submit" variant="primary">
             {t('review')}

@@ -1,13 +1,14 @@
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { Scale } from 'voting-sdk/api/scale';
-import type { ContestResult } from 'voting-sdk/api/types';
+import type { Contest, ContestResult, Election } from 'voting-sdk/api/types';
 import { formOf } from 'voting-sdk/ballot/form';
 import { formatDecimal, formatNumber, formatShare } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { ScaleContext, useVotes } from '../../ui/votes';
 import { type Account, decidingOf, hasTotals, nameIn, type OptionAccount, scaleOf } from './account';
+import { Ruled } from '../elections/Extras';
 import { answerIn } from '../elections/useTranslated';
 import { DecisionFigures, DecisionNotice } from './Decision';
 import { lengthsOf } from './lengths';
@@ -22,13 +23,15 @@ import { useStanding } from './useStanding';
 import { useTerms } from './useTerms';
 
 interface ContestViewProps {
+  /** The election, if this server can put its rules into words. */
+  election?: Pick<Election, 'id' | 'contests'>;
   account: Account;
   /** The working of the count. */
   working: Pick<ContestResult, 'rounds' | 'pairs'> | undefined;
 }
 
 /** One question's rule, and its figures unless they are withheld. */
-export function ContestView({ account, working }: ContestViewProps) {
+export function ContestView({ election, account, working }: ContestViewProps) {
   const t = useTranslations();
   const { rule, remarks } = useTerms()(account);
   const id = useId();
@@ -48,6 +51,7 @@ export function ContestView({ account, working }: ContestViewProps) {
             ))}
           </ul>
         )}
+        {election && account.rules && <Ruled part="rules" id={election.id} place={account.contest} />}
       </div>
       <Unopened account={account} />
       {verdict === 'withheld' && !unopened && (
@@ -59,7 +63,7 @@ export function ContestView({ account, working }: ContestViewProps) {
         <ScaleContext.Provider value={scaleOf(account)}>
           <DecisionNotice account={account} />
           <ListsView account={account} />
-          <Figures account={account} id={id} />
+          <Figures account={account} contest={election?.contests[account.contest]} id={id} />
           <ShareNote account={account} />
           {isByShare(account) && <p className="muted small">{t('result.own.shareOfYes')}</p>}
           <DecisionFigures account={account} />
@@ -73,7 +77,7 @@ export function ContestView({ account, working }: ContestViewProps) {
 const SUMS = { marks: 'votes', scores: 'points', ranking: 'firstPreferences' } as const;
 
 /** The table, with a bar below each name. `id` is that of the heading. */
-function Figures({ account, id }: { account: Account; id: string }) {
+function Figures({ account, contest, id }: { account: Account; contest: Contest | undefined; id: string }) {
   const t = useTranslations('result');
   const answers = useTranslations('vote');
   const locale = useRegion();
@@ -131,6 +135,7 @@ function Figures({ account, id }: { account: Account; id: string }) {
                   <th scope="row">
                     {isMotion ? answerIn(answers, option.name) : option.name}
                     {option.list !== undefined && <span className="small muted"> ({option.list})</span>}
+                    {contest?.rules && <Ruled part="resultLabels" contest={contest} option={option.option} />}
                     <span className="bar-track" aria-hidden="true">
                       <span style={{ width: `${(lengths[place] ?? 0) * 100}%` }} />
                     </span>
@@ -192,7 +197,8 @@ function Working({ account, working: { rounds, pairs } = { rounds: [] } }: Conte
   const scale = account.kind === 'lists' ? new Scale() : scaleOf(account);
   return (
     <>
-      <TiesView account={account} hasSteps={rounds.length > 1} />
+      {/* Under a question's own rules, the explanations tell of the ties. */}
+      {!account.explanations?.length && <TiesView account={account} hasSteps={rounds.length > 1} />}
       {(rounds.length > 1 || pairs) && isChangedByLimits(account) && <p className="muted small">{t('beforeLimits')}</p>}
       {rounds.length > 1 && <RoundsView scale={scale} rounds={rounds} nameOf={nameOf} options={account.options.length} />}
       {pairs && <PairsView pairs={pairs} nameOf={nameOf} />}

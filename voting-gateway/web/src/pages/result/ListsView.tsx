@@ -6,20 +6,20 @@ import { type Account, nameIn } from './account';
 import { Wide } from './More';
 import { findingsOf, seatedName } from './ownRules';
 
-/** Each list with its seats and the people who take them, if lists have people. */
+/** Each list with its votes, its seats and the people who take them, if lists have people. */
 export function ListsView({ account }: { account: Account }) {
   const t = useTranslations('result');
   const { votes: write } = useVotes();
   const { lists = [], seated = [], substitutes = [] } = findingsOf(account) ?? {};
-  if (!rulesOf(account).lists || seated.length === 0) return null;
+  if (!rulesOf(account).lists || lists.length === 0) return null;
   const title = t('own.listsOf', { title: account.title });
   const names = (people: Seated[], list: string): string =>
     people
       .filter((one) => one.list === list)
       .map((one) => seatedName(account, one))
       .join(', ') || '–';
-  // Where lists are the options, the other table has their votes. Where averages decide, the explanations have those.
-  const showsVotes = account.kind !== 'lists' && lists.every(({ average }) => average === null);
+  // Where lists are the options, the other table has their votes.
+  const showsVotes = account.kind !== 'lists';
   return (
     <Wide title={title}>
       <table className="table" aria-label={title}>
@@ -50,6 +50,7 @@ export function ListsView({ account }: { account: Account }) {
           ))}
         </tbody>
       </table>
+      {lists.some(({ average }) => average !== null) && <p className="muted small">{t('own.byAverage')}</p>}
     </Wide>
   );
 }

@@ -219,7 +219,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
         />
       </div>
       {accounts.map((account) => (
-        <ContestView key={account.contest} account={account} working={result.contests[account.contest]} />
+        <ContestView key={account.contest} election={election} account={account} working={result.contests[account.contest]} />
       ))}
       <div className="small muted stack-tight">
         <p>

@@ -1,6 +1,7 @@
-import { screen } from '@testing-library/dom';
+import { fireEvent, screen } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
 import { show } from '../ruled/testing';
+import { contestOf } from '../vote/testing';
 import type { Account } from './account';
 import { ContestView } from './ContestView';
 import { Sentences } from './Sentences';
@@ -9,7 +10,7 @@ import { accountOf } from './testing';
 vi.mock('../../services/ownRules', () => ({
   sentencesQuery: (id: string, language: string) => ({
     queryKey: [id, language],
-    queryFn: () => ({ contests: [{ contest: 0, rules: [], explanations: [`Explained in ${language}.`] }] }),
+    queryFn: () => ({ contests: [{ contest: 0, rules: ['A rule.'], explanations: [`Explained in ${language}.`] }] }),
   }),
 }));
 
@@ -25,7 +26,7 @@ it('explains a result in the reader’s language, under its winners', async () =
   expect(explanation.parentElement?.previousElementSibling?.textContent).toContain('Ada (Vorsitz)');
 });
 
-it('names the true method, marks who was ruled out, and says what the rounds show', async () => {
+it('names the true method, marks who was passed over, and says what the rounds show', async () => {
   const account = under(
     accountOf([ADA, { name: 'Bob', votes: 5, passed_over: true, substitute: 1 }], { method: 'wigm-stv', figure: 'first-preferences' }),
     { method: 'ers97' },
@@ -34,7 +35,7 @@ it('names the true method, marks who was ruled out, and says what the rounds sho
   const round = { step: 'first', options: [], votes: ['7', '5'], exhausted: '0', elected: [0, 1] };
   await show(<ContestView account={account} working={{ rounds: [round, round] } as never} />, ['result']);
   await screen.findByText(/ERS97/);
-  screen.getByText('Ruled out · Substitute 1');
+  screen.getByText('Passed over · Substitute 1');
   screen.getByText(/before the limits on seats/);
 });
 
@@ -60,4 +61,22 @@ it.each([
 ] as const)('gives the true reason for %s', async (verdict, reason) => {
   await show(<ContestView account={under(accountOf([{ name: 'Ada' }], { verdict }), {})} working={undefined} />, ['result']);
   await screen.findByText(reason);
+});
+
+it('shows the rules and the labels, and leaves the ties to the explanations', async () => {
+  const rules = { candidates: [{ name: 'Ada', employer: 'Acme' }] };
+  const ties = [{ round: 0, between: [0, 1], picked: [0], stake: 'election', ended_by: 'person' }] as never;
+  const election = { id: 'e', contests: [{ ...contestOf('Ada Bob'), rules }] } as never;
+  await show(<ContestView election={election} account={under(accountOf([ADA, { name: 'Bob' }], { ties }), rules)} working={undefined} />, ['result']);
+  await screen.findByText('(employer: Acme)');
+  fireEvent.click(await screen.findByText('The rules for this question'));
+  await screen.findByText('A rule.');
+  expect(document.body.textContent).not.toContain('were tied');
+});
+
+it('shows each list’s votes and seats where averages decide', async () => {
+  const lists = [{ who: { name: 'Union', option: null }, votes: 5, average: '4', seats: 2 }];
+  await show(<ContestView account={under(accountOf([ADA]), { ballot: 'strike-outs', lists: {} }, { lists })} working={undefined} />, ['result']);
+  expect(await rowOf('Union')).toMatch(/^Union52/);
+  screen.getByText(/by each list’s average/);
 });

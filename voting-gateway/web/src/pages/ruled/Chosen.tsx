@@ -14,6 +14,7 @@ interface ChosenProps {
 /** Names every mark, even one that the rules forbid: the check of a seal must show what a dishonest device put in. */
 function useLines({ contest, draft }: ChosenProps): string[] {
   const t = useTranslations('ruled');
+  const base = useTranslations('vote');
   const rules = rulesOf(contest);
   const { marks } = draft;
   const places = placesOf(contest);
@@ -22,10 +23,11 @@ function useLines({ contest, draft }: ChosenProps): string[] {
     const list = listIn(contest, option);
     return list === undefined ? name(option) : `${name(option)} (${list})`;
   };
+  const withdrawn = (option: number): string => t('line', { name: name(option), choice: base('withdrawn') });
   if (isYesNo(rules)) {
     return places.flatMap((option) => {
       const given = (['yes', 'no'] as const).filter((_, at) => marks.includes(at * contest.options.length + option));
-      if (given.length === 0 && contest.withdrawn.includes(option)) return [];
+      if (given.length === 0 && contest.withdrawn.includes(option)) return withdrawn(option);
       return t('line', { name: name(option), choice: given.map((one) => t(`yesNo.${one}`)).join(', ') || t('yesNo.abstain') });
     });
   }
@@ -33,7 +35,8 @@ function useLines({ contest, draft }: ChosenProps): string[] {
     return listsIn(contest).flatMap((list) => {
       if (!marks.includes(list.cell)) return list.options.filter((option) => marks.includes(option)).map(withList);
       const struck = struckOn(contest, draft, list).map((option) => t('line', { name: name(option), choice: t('lists.struck') }));
-      return [list.name, ...(struck.length > 0 ? struck : [t('lists.nobodyStruck')])];
+      const gone = list.options.filter((option) => contest.withdrawn.includes(option) && !marks.includes(option)).map(withdrawn);
+      return [list.name, ...(struck.length > 0 ? struck : [t('lists.nobodyStruck')]), ...gone];
     });
   }
   const scored = places.filter((option) => draft.scores.some(([one]) => one === option));

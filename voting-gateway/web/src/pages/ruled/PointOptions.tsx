@@ -15,11 +15,12 @@ export function PointOptions({ contest, draft, onChange, isHidden }: OptionsProp
   const id = useId();
   const [refused, setRefused] = useState<{ option: number; why: string; draft: unknown } | null>(null);
 
-  const change = (option: number, wanted: number): void => {
+  const change = (option: number, wanted: number, isTyped = false): void => {
     const next = give(contest, draft, option, wanted);
     const [points, left] = [pointsOf(next, option), pointsLeft(contest, next)];
     const limit = points === contest.max_score ? t('most', { max: points }) : left === 0 ? t('none') : t('mostPeople', { max: contest.max });
-    const why = points < Math.trunc(wanted) ? limit : undefined;
+    const reason = isTyped ? `${t('changed', { wanted, points })} ${limit}` : limit;
+    const why = points < Math.trunc(wanted) ? reason : undefined;
     setRefused(why ? { option, why, draft: next } : null);
     announce(why ?? t('said', { name: contest.options[option]?.name ?? '', points, left }));
     onChange(next);
@@ -50,7 +51,7 @@ export function PointOptions({ contest, draft, onChange, isHidden }: OptionsProp
                   max={contest.max_score}
                   placeholder="0"
                   value={points || ''}
-                  onChange={({ target }) => change(place, target.valueAsNumber || 0)}
+                  onChange={({ target }) => change(place, target.valueAsNumber || 0, true)}
                 />
                 <Button aria-label={t('more', { name })} onClick={() => change(place, points + 1)}>
                   +

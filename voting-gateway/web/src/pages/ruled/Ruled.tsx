@@ -2,6 +2,7 @@
 import type { ComponentProps, ComponentType, ReactNode } from 'react';
 import type { Contest } from 'voting-sdk/api/types';
 import { Chosen } from './Chosen';
+import { Limits, OverLimit } from './Limits';
 import { ClosedList } from './Lists';
 import { Instruction, OwnOptions } from './OwnBallot';
 import { labelsIn, listIn } from './people';
@@ -14,13 +15,22 @@ function Labels({ contest, option }: { contest: Contest; option: number }): Reac
   return text && <span className="option-note">{text}</span>;
 }
 
+/** The labels after a name in the table of a result, which names the list itself. */
+function ResultLabels({ contest, option }: { contest: Contest; option: number }): ReactNode {
+  const text = labelsIn(contest, option);
+  return text && <span className="small muted"> ({text})</span>;
+}
+
 const PARTS = {
   awaited: Awaited,
   chosen: Chosen,
   instruction: Instruction,
   labels: Labels,
+  limits: Limits,
   list: ClosedList,
   options: OwnOptions,
+  overLimit: OverLimit,
+  resultLabels: ResultLabels,
   rules: FoldedRules,
   strikes: Strikes,
   struck: StruckVoter,

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { isCancelled } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
+import { useOrganisation } from '../../app/organisation';
 import { Notice } from '../../ui/Notice';
 import { TimeText } from '../../ui/TimeText';
 
@@ -20,7 +21,7 @@ export function Strikes({ election: { struck, phase } }: { election: Pick<Electi
       )}
       {struck.strikes.map(({ voters, reason, at }, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: strikes are only ever added at the end.
-        <p key={place} className="muted">
+        <p key={place}>
           <TimeText iso={at} /> · {t('reason', { count: voters, reason })}
         </p>
       ))}
@@ -29,18 +30,28 @@ export function Strikes({ election: { struck, phase } }: { election: Pick<Electi
 }
 
 /** Tells a voter that they have been struck. The reasons are not linked to voters, so it cannot say which is theirs. */
-export function StruckVoter({ children }: { children?: ReactNode }): ReactNode {
+export function StruckVoter({ election, children }: { election?: Pick<Election, 'struck' | 'created_by'>; children?: ReactNode }): ReactNode {
   const t = useTranslations('ruled.struck');
+  const { contact, email, phone } = useOrganisation();
+  const whom = [contact, email, phone].filter(Boolean).join(', ') || election?.created_by;
+  const reasons = [...new Set(election?.struck?.strikes.map(({ reason }) => reason))];
   return (
     <Notice tone="warning" title={t('title')}>
       <p>{t('body')}</p>
-      <p>{t('mistake')}</p>
+      {reasons.length > 0 && <p>{t('reasons', { count: reasons.length })}</p>}
+      {reasons.map((reason) => (
+        <p key={reason}>
+          <strong>{reason}</strong>
+        </p>
+      ))}
+      <p>{whom ? t('mistakeAsk', { whom }) : t('mistake')}</p>
       {children}
     </Notice>
   );
 }
 
-export function Awaited({ decision }: { decision: NonNullable<Election['awaits']> }): ReactNode {
+/** `possible-tie` is for those who may not see the result yet: a tie is hidden with it. */
+export function Awaited({ decision }: { decision: NonNullable<Election['awaits']> | 'possible-tie' }): ReactNode {
   const t = useTranslations('ruled.awaited');
   return (
     <Notice title={t('title')}>

@@ -69,7 +69,7 @@ it('gives no more points than are left', async () => {
   await review('Ada: 3 points');
   screen.getByText('Points left: 2 of 5');
   fireEvent.change(screen.getByLabelText('Bob'), { target: { value: '3' } });
-  await screen.findByText(/no points left/);
+  await screen.findByText(/You typed 3, which has been changed to 2. You have no points left/);
   fireEvent.click(screen.getByRole('button', { name: 'One point less for Ada' }));
   await review('Ada: 2 points', 'Bob: 2 points');
   screen.getByText('1 point is unused.');

@@ -1,7 +1,7 @@
 /** The labels and lists of a question's candidates, for a question that may be translated. */
 import type { Contest } from 'voting-sdk/api/types';
-import { labelsOf, listIndexes, listNames, listOf, rulesOf } from 'voting-sdk/bylaws/cells';
-import type { Labelled } from 'voting-sdk/bylaws/types';
+import { labelOf, labelsOf, listIndexes, listNames, listOf, rulesOf } from 'voting-sdk/bylaws/cells';
+import type { Bylaws, Labelled } from 'voting-sdk/bylaws/types';
 
 /** `useTranslated` keeps the `listed` options, because the rules know them by those names. `shown` is a voter's drawn order. */
 export type ShownContest = Contest & { listed?: Contest['options']; shown?: number[] | null };
@@ -10,16 +10,26 @@ const asListed = (contest: ShownContest): Contest => ({ ...contest, options: con
 
 const listedName = (contest: ShownContest, option: number): string => asListed(contest).options[option]?.name ?? '';
 
-/** Writes out a candidate's labels, but for the one that names their list. */
+/** Returns the labels that do nothing but break ties, such as a date of birth. They are no help in choosing. */
+function onlyForTies({ ties = [], limits = [], conditions = [] }: Bylaws): string[] {
+  const selectors = conditions.flatMap(({ only = [], except = [] }) => [...only, ...except]);
+  const isUsed = (label: string): boolean => limits.some((limit) => limit.label === label) || selectors.some((one) => one.startsWith(`${label}=`));
+  return ties.flatMap((step) => (typeof step === 'string' || isUsed(step.lowest) ? [] : step.lowest));
+}
+
+/** Writes out a candidate's labels, but for the one that names their list and those that only break ties. */
 function describe(contest: Contest, candidate: Labelled | undefined): string {
   const { lists } = rulesOf(contest);
-  const skipped = ['name', lists && (lists.label ?? 'list')];
+  const skipped = ['name', lists && (lists.label ?? 'list'), ...onlyForTies(rulesOf(contest))];
   const labels = Object.entries(candidate ?? {}).filter(([label]) => !skipped.includes(label));
   return labels.map(([label, value]) => `${label}: ${value}`).join(' · ');
 }
 
 export const labelsIn = (contest: ShownContest, option: number): string =>
   describe(contest, labelsOf(rulesOf(contest), listedName(contest, option)));
+
+export const valueIn = (contest: ShownContest, option: number, label: string): string | undefined =>
+  labelOf(labelsOf(rulesOf(contest), listedName(contest, option)), label);
 
 /** Returns the name of an option's list, if the options are people on lists. */
 export const listIn = (contest: ShownContest, option: number): string | undefined =>

@@ -1,7 +1,9 @@
 import { useTranslations } from 'use-intl';
 import { partnerOf } from 'voting-sdk/api/partner';
 import type { Election, Sealing } from 'voting-sdk/api/types';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { Notice } from '../../ui/Notice';
+import { Ruled } from '../elections/Extras';
 import { PartnerNote } from '../partner';
 import { hasTooFew, hasTrustees, namesOf } from './sealing';
 
@@ -24,6 +26,8 @@ export function ResultNote({ election, sealing, final }: ResultNoteProps) {
   if (hasTooFew(election)) return <Notice tone="warning" title={t('counting.title')}>{t('counting.tooFew', { voted, min: sealing.min_ballots })}</Notice>;
   if (phase === 'closed' && partner && !isDecrypted) return <PartnerNote election={election} parts={['count']} />;
   if (phase === 'closed') {
+    const mayTie = election.contests.some((contest) => rulesOf(contest).ties?.includes('person'));
+    if (mayTie && (isDecrypted || !hasTrustees(election))) return <Ruled part="awaited" decision="possible-tie" />;
     return (
       <Notice title={t('counting.title')}>
         <p role="status">{isDecrypted || !hasTrustees(election) ? t('counting.enough') : t('counting.body', { given, threshold: sealing.threshold })}</p>

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/receipt.css';
 import '../../styles/vote.css';
+import { currentContests } from 'voting-sdk/api/elections';
 import { type Problem, problemFrom } from 'voting-sdk/api/problem';
 import type { CheckedSeal } from 'voting-sdk/vote/sealed/check';
 import { CHECK_PAGE, MAX_TEST_BYTES } from 'voting-sdk/vote/sealed/sealTest';
@@ -10,6 +11,7 @@ import { BallotCode } from '../../ui/BallotCode';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
+import { useTranslated } from '../elections/useTranslated';
 import { FileField } from '../trustee/FileField';
 import { SealContents } from './SealContents';
 
@@ -62,10 +64,16 @@ function Outcome({ link, check, ifUnknown }: SealCheckProps & { link: string }) 
   }, [link, outcome, check]);
   if (!outcome) return <Notice title={t('vote.opening')} />;
   if ('problem' in outcome) return <Failed problem={outcome.problem} ifUnknown={ifUnknown} onRetry={() => setOutcome(null)} />;
-  const { election, code, held } = outcome.checked;
+  return <Found {...outcome.checked} />;
+}
+
+/** The questions are translated and brought up to date as on the first device. */
+function Found({ election: listed, code, held }: CheckedSeal) {
+  const t = useTranslations('sealed');
+  const election = useTranslated(listed);
   return (
     <>
-      <SealContents title={election.title} contests={election.contests} held={held} />
+      <SealContents title={election.title} contests={currentContests(election)} held={held} />
       <div className="code-box">
         <p className="code-label">{t('vote.testedCode')}</p>
         <BallotCode code={code} />

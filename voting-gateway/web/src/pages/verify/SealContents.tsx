@@ -1,7 +1,6 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import type { Selection } from 'voting-sdk/ballot';
-import { cells } from 'voting-sdk/bylaws/cells';
 import { Notice } from '../../ui/Notice';
 import { Held } from '../vote/sealed/Held';
 
@@ -14,11 +13,6 @@ interface SealContentsProps {
 /** What this device has found in a ballot that another one opened. */
 export function SealContents({ title, contests, held }: SealContentsProps) {
   const t = useTranslations('sealed');
-  // Each mark is named by itself, so that a ballot with yes and no, or with strike-outs, shows exactly what it held.
-  const marked = contests.map((contest) => {
-    const named = cells(contest, [t('check.yes'), t('check.no')]);
-    return named === contest ? contest : { ...named, rules: undefined };
-  });
   return (
     <>
       <Notice tone="success" title={t('check.holds')} urgent>
@@ -29,7 +23,7 @@ export function SealContents({ title, contests, held }: SealContentsProps) {
           {t('vote.testedBody')}
         </h2>
         <p className="muted">{title}</p>
-        <Held contests={marked} held={held} />
+        <Held contests={contests} held={held} />
       </section>
     </>
   );

@@ -45,6 +45,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
           {!isOwn && contest.max > 1 && form !== 'scores' && <strong className="nowrap">{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: contest.max })}</strong>}
         </p>
         <RuleLines contest={contest} withMethod brief />
+        {contest.rules && <Ruled part="limits" contest={contest} />}
       </div>
       {issue && <FieldError id={`${id}-issue`} text={t(`issues.${issue}`, { min: contest.min, max: contest.max, count })} />}
       {'shown' in contest && <p className="muted">{t('drawn')}</p>}
@@ -59,6 +60,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
         />
       )}
       {isOwn ? <Ruled part="options" {...props} /> : <Options {...props} />}
+      {contest.rules && <Ruled part="overLimit" contest={contest} draft={draft} />}
       {wanted !== '' && contest.options.every((_, option) => isHidden(option)) && <p role="status">{t('nothingFound')}</p>}
       {contest.allow_blank && !contest.motion && (
         <label className={`${optionClass(draft.blank)} option-blank`}>

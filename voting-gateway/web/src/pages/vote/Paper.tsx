@@ -55,6 +55,7 @@ export function Choice({ contest, draft, onChange, children }: ChoiceProps) {
         <Notice tone="warning" title={t('noAnswer')} />
       )}
       {hasRoom && <p className="small muted">{t('undervote', { count, max: contest.max })}</p>}
+      {onChange && contest.rules && <Ruled part="overLimit" contest={contest} draft={draft} />}
       {children}
       {onChange && (
         <button type="button" className="link-button" aria-label={t('changeOf', { title: contest.title })} onClick={onChange}>

@@ -3,6 +3,7 @@ import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { Election } from 'voting-sdk/api/types';
 import type { Castings, FilledBallot } from 'voting-sdk/meeting/castings';
 import type { CastRun } from 'voting-sdk/vote/run';
+import { useTranslated } from '../../elections/useTranslated';
 import { ChallengeOffer, SealTest } from '../../vote/sealed/SealedReview';
 
 /** A ranking changes with every tap, and only the last one is worth sealing. */
@@ -34,7 +35,8 @@ export default function SealCheck(props: SealCheckProps) {
   return run && <Offer election={election} run={run} />;
 }
 
-function Offer({ election, run }: { election: Election; run: CastRun }) {
+function Offer({ election: original, run }: { election: Election; run: CastRun }) {
+  const election = useTranslated(original);
   const cast = useSyncExternalStore(run.subscribe, run.current);
   const test = (): void => run.dispatch({ type: 'test' });
   if (cast.at === 'prepared') return <ChallengeOffer ballot={cast.ballot} certified={null} onTest={test} />;
