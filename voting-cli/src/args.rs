@@ -92,6 +92,7 @@ pub(crate) struct Global {
 
 /// The commands. Each also needs its place in the table of [`help`], which lists them by reader.
 #[derive(Debug, Subcommand)]
+#[allow(clippy::large_enum_variant, reason = "a process has only one")]
 pub(crate) enum Command {
     Dev(dev::Args),
     Serve(serve::Args),

@@ -225,6 +225,23 @@ fn yes_and_no_order_by_yes_votes_or_by_their_share() {
 }
 
 #[test]
+fn several_winners_can_each_have_more_yes_than_no_although_a_ballot_has_one_yes() {
+    let contest =
+        voting_count::Contest { seats: 2, max: 1, ..voting_count::Contest::new("Auditors", CountMethodId::Approval, NAMES) };
+    let conditions = json!([{"measure": "votes", "needs": "more than 1/2", "of": "for-and-against"}]);
+    assert_eq!(bylaws(json!({"ballot": "yes-no", "conditions": conditions})).check(&contest), Ok(()));
+}
+
+#[test]
+fn a_ranking_fills_at_most_200_seats() {
+    let contest = |seats| voting_count::Contest { seats, ..voting_count::Contest::new("Council", CountMethodId::MeekStv, NAMES) };
+    assert_eq!(
+        [200, 201].map(|seats| bylaws(json!({"allows_vacancies": true})).check_applicable(&contest(seats)).is_ok()),
+        [true, false]
+    );
+}
+
+#[test]
 fn a_ballot_with_too_many_points_is_invalid() {
     let mut ballots = rankings(2, &[]);
     ballots.add_scores(1, [("Ada", 3)]).unwrap();

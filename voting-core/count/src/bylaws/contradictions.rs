@@ -115,7 +115,9 @@ impl Bylaws {
         let has_one_vote =
             contest.method.form() == BallotForm::Ranking || (contest.method.form() == BallotForm::Marks && contest.max == 1);
         let is_for_all = condition.measure == Measure::Votes && condition.only.is_empty() && condition.except.is_empty();
-        if is_for_all && has_one_vote && !may_exceed(condition) && !self.apportions(contest) {
+        // Each option has its own base of those for and against it.
+        let shares_the_votes = condition.base() != Some(Base::ForAndAgainst);
+        if is_for_all && has_one_vote && shares_the_votes && !may_exceed(condition) && !self.apportions(contest) {
             // Any base that the denominator divides will do, if it is so large that one vote more hardly matters.
             let base = whole << 32;
             let reason = format!("a ballot has one vote, so {} winners cannot each have {bar} of them", contest.seats);

@@ -36,7 +36,7 @@ fn an_election_has_its_rules_no_votes_seats_and_explanations() {
     let both = (election(vec![board]), particulars(own));
     let text = pdf_text("own-rules", &both, Language::ENGLISH);
     assert_has(&text, &[RULE, "Elected: Ada (long term)", "Option Yes No Share Outcome", EXPLANATION, "Seed for drawing lots"]);
-    assert_has(&text, &["Ada 500 11 50.0% Elected: long term", "Bob 300 22 30.0% Ruled out", "Cyd 200 33 20.0% Substitute 1"]);
+    assert_has(&text, &["Ada 500 11 50.0% Elected: long term", "Bob 300 22 30.0% Passed over", "Cyd 200 33 20.0% Substitute 1"]);
     assert_has(&docx_text(&both.0.to_docx(Language::ENGLISH, &both.1).unwrap()), &[RULE, EXPLANATION, "Substitute 1"]);
 }
 

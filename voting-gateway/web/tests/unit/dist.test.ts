@@ -24,7 +24,7 @@ const KEEPER_JS = 68 * KB;
 /** The WebAssembly counter. */
 const COUNTER_WASM = 1_000 * KB;
 /** The WebAssembly mixer. */
-const MIXER_WASM = 700 * KB;
+const MIXER_WASM = 830 * KB;
 /** The Ed25519 chunk. */
 const CURVE_JS = 20 * KB;
 /** The entry script. */

@@ -25,4 +25,4 @@ mail-figures-more-rules = Mehr zu den Regeln dieser Frage steht im Protokoll.
 minutes-table-person = Name
 minutes-table-list = Liste
 minutes-mark-substitute = Ersatzmitglied { $number }
-minutes-mark-passed-over = Nicht berücksichtigt
+minutes-mark-passed-over = Übergangen

@@ -25,4 +25,4 @@ mail-figures-more-rules = The minutes have more on the rules for this question.
 minutes-table-person = Name
 minutes-table-list = List
 minutes-mark-substitute = Substitute { $number }
-minutes-mark-passed-over = Ruled out
+minutes-mark-passed-over = Passed over

@@ -25,4 +25,4 @@ mail-figures-more-rules = El acta da más detalles sobre las reglas de esta preg
 minutes-table-person = Nombre
 minutes-table-list = Lista
 minutes-mark-substitute = Suplente { $number }
-minutes-mark-passed-over = Descartado/a
+minutes-mark-passed-over = Sin puesto según las reglas

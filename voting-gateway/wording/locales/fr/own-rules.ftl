@@ -25,4 +25,4 @@ mail-figures-more-rules = Le procès-verbal en dit plus sur les règles de cette
 minutes-table-person = Nom
 minutes-table-list = Liste
 minutes-mark-substitute = Suppléant(e) { $number }
-minutes-mark-passed-over = Non retenu(e)
+minutes-mark-passed-over = Sans siège selon les règles
