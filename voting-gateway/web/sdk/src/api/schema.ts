@@ -6053,6 +6053,16 @@ export interface components {
             struck?: boolean;
         };
         /**
+         * BarredCandidate
+         * @description A candidate who may not stand in a run-off.
+         */
+        BarredCandidate: {
+            /** @description The name. */
+            name: string;
+            /** @description The reason. */
+            reason: components["schemas"]["RunOffBar"];
+        };
+        /**
          * BlockModel
          * @description A final block.
          */
@@ -7669,6 +7679,8 @@ export interface components {
         ElectionRules: {
             /** @description One item for each question that has rules of its own. */
             contests: components["schemas"]["ContestRules"][];
+            /** @description Present if a draft cannot be announced because one person might pass for two under `one_office`. It says why, in English. */
+            problem?: string;
         };
         /**
          * ElectionVisibility
@@ -10238,6 +10250,11 @@ export interface components {
             nominations: components["schemas"]["MemberNomination"][];
             /** @description Their entries on the rolls of elections and meetings. */
             rolls: components["schemas"]["RollEntry"][];
+            /**
+             * @description The ids of those elections in `rolls` that have struck them from the roll. Omitted if there are none.
+             * @default []
+             */
+            struck_from: string[];
         };
         /**
          * MemberGroup
@@ -11937,6 +11954,13 @@ export interface components {
             /** @description Whether it is a motion. */
             motion: boolean;
             /**
+             * @description Its own rules in sentences, for each language of the server, such as `en`. Omitted if it has none.
+             * @default {}
+             */
+            rules: {
+                [key: string]: string[];
+            };
+            /**
              * Format: uint16
              * @description The number of seats.
              */
@@ -12037,6 +12061,8 @@ export interface components {
             places: number;
             /** @description What they are picked for. */
             purpose: components["schemas"]["PickedFor"];
+            /** @description What the decision settles, as a sentence in the language that was asked for. */
+            stake?: string;
             /** @description The contest's title. */
             title: string;
         };
@@ -13778,6 +13804,11 @@ export interface components {
          * @description Rules as the gateway understands them.
          */
         RulesReading: {
+            /**
+             * @description What is allowed but probably not meant, in sentences. Omitted if there is nothing.
+             * @default []
+             */
+            cautions: string[];
             /** @description The fields of the question that they decide. */
             contest: components["schemas"]["DecidedByRules"];
             /** @description The rules, for the `rules` of a new question. */
@@ -13817,6 +13848,11 @@ export interface components {
             document: components["schemas"]["RulesDocument"];
         };
         /**
+         * @description What keeps a candidate out of a run-off.
+         * @enum {string}
+         */
+        RunOffBar: "other-office" | "maximum";
+        /**
          * RunOffChoice
          * @description One way to hold a run-off.
          */
@@ -13836,6 +13872,11 @@ export interface components {
          * @description The run-offs that can follow one contest.
          */
         RunOffOffer: {
+            /**
+             * @description Those whom the question's own rules keep out of every choice. Omitted if there are none.
+             * @default []
+             */
+            barred: components["schemas"]["BarredCandidate"][];
             /** @description `all`, followed by the choices that leave somebody out. */
             choices: components["schemas"]["RunOffChoice"][];
             /**
@@ -14765,7 +14806,7 @@ export interface components {
              * @description The index by which a decision picks it.
              */
             index: number;
-            /** @description Its name. */
+            /** @description Its name, after any corrections. */
             name: string;
         };
         /**
@@ -21876,7 +21917,10 @@ export interface operations {
     };
     getTie: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The language of `stake`, such as `de`. English stands in for one that the server lacks, and is the default. */
+                language?: string;
+            };
             header?: never;
             path: {
                 id: string;
