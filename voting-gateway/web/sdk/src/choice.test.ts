@@ -9,7 +9,17 @@ const candidates = options.map(({ name }) => ({ name, list: name === 'Bob' ? 'Bl
 const STRIKE_OUTS: Bylaws = { ballot: 'strike-outs', method: 'dhondt', lists: {}, candidates };
 
 function choose(rules: Bylaws, choice: Choice, change: object = {}) {
-  const contest = { title: 'Board', method: 'approval', options, min: 1, max: 2, allow_blank: true, withdrawn: [], rules, ...change };
+  const contest = {
+    title: 'Board',
+    method: 'approval',
+    options,
+    min: 1,
+    max: 2,
+    allow_blank: true,
+    withdrawn: [],
+    rules,
+    ...change,
+  };
   try {
     return selectionsOf({ contests: [contest], withdrawals: [] } as unknown as Election, [choice])[0];
   } catch (error) {
@@ -27,12 +37,27 @@ it('answers yes or no by name', () => {
 it('chooses a list, without those who are struck out or withdrawn', () => {
   expect(choose(STRIKE_OUTS, Choice.list('Green', ['Ada']))).toEqual({ marks: [2, 3] });
   expect(choose(STRIKE_OUTS, Choice.list('Green'), { withdrawn: [2] })).toEqual({ marks: [0, 3] });
-  expect([Choice.list('Red'), Choice.list('Green', ['Bob'])].map((one) => choose(STRIKE_OUTS, one))).toEqual(['unknown_option', 'unknown_option']);
+  expect([Choice.list('Red'), Choice.list('Green', ['Bob'])].map((one) => choose(STRIKE_OUTS, one))).toEqual([
+    'unknown_option',
+    'unknown_option',
+  ]);
   expect(choose(STRIKE_OUTS, Choice.one('Ada'))).toBe('overvote');
-  expect([[], ['Ada']].map((struck) => choose({}, Choice.list('Bob', struck), { method: 'dhondt' }))).toEqual([{ marks: [1] }, 'wrong_form']);
+  expect([[], ['Ada']].map((struck) => choose({}, Choice.list('Bob', struck), { method: 'dhondt' }))).toEqual([
+    { marks: [1] },
+    'wrong_form',
+  ]);
 });
 
 it('keeps to the total of points', () => {
-  const give = (Ada: number) => choose({ total_points: 4 }, Choice.scores({ Ada, Bob: 2 }), { method: 'score', max: 3, max_score: 3 });
-  expect([give(2), give(3)]).toEqual([{ scores: [[0, 2], [1, 2]] }, 'overvote']);
+  const give = (Ada: number) =>
+    choose({ total_points: 4 }, Choice.scores({ Ada, Bob: 2 }), { method: 'score', max: 3, max_score: 3 });
+  expect([give(2), give(3)]).toEqual([
+    {
+      scores: [
+        [0, 2],
+        [1, 2],
+      ],
+    },
+    'overvote',
+  ]);
 });

@@ -92,12 +92,18 @@ function selectionOf(contest: Contest, choice: Choice): Selection {
     const hasStrikeOuts = rulesOf(contest).ballot === 'strike-outs';
     if (!hasStrikeOuts && (choice.struck.length > 0 || !isPartyList(contest.method)))
       throw refusal('wrong_form', `"${title}" has no lists${choice.struck.length > 0 ? ' with strike-outs' : ' to choose from'}`);
-    const [list, lists, struck] = [listNames(contest).indexOf(choice.list.normalize()), listIndexes(contest), indicesOf(choice.struck)];
+    const [list, lists, struck] = [
+      listNames(contest).indexOf(choice.list.normalize()),
+      listIndexes(contest),
+      indicesOf(choice.struck),
+    ];
     if (list < 0) throw refusal('unknown_option', `"${title}" has no list "${choice.list}"`);
     if (!hasStrikeOuts) return { marks: [list] };
     const stranger = struck.find((option) => lists[option] !== list);
     if (stranger !== undefined) throw refusal('unknown_option', `"${options[stranger]?.name}" is not on the list "${choice.list}"`);
-    const kept = [...options.keys()].filter((option) => lists[option] === list && !struck.includes(option) && !withdrawn.includes(option));
+    const kept = [...options.keys()].filter(
+      (option) => lists[option] === list && !struck.includes(option) && !withdrawn.includes(option),
+    );
     return { marks: [...kept, options.length + list] };
   }
   if ('marks' in choice) return { marks: indicesOf(choice.marks) };

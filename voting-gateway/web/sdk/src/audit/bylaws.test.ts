@@ -14,11 +14,20 @@ import { reportDigest } from './report.js';
 import { definitionOf, pseudonymOf, World } from './testing.js';
 
 const [PLAIN] = definitionOf().contests as [DefinedContest];
-const BOARD: DefinedContest = { ...PLAIN, title: 'Board', method: 'approval', max: 2, options: ['Ada', 'Bob', 'Cyd'].map((name) => ({ name })) };
+const BOARD: DefinedContest = {
+  ...PLAIN,
+  title: 'Board',
+  method: 'approval',
+  max: 2,
+  options: ['Ada', 'Bob', 'Cyd'].map((name) => ({ name })),
+};
 const OPEN = { secrecy: 'open', sealing: undefined } as const;
 const YOUNG = 1n << 32n;
 const marks = (...cells: number[]): Selection => ({ marks: cells });
-const strike = (voter: number, entitlement = 1n): Determination => ({ voters: [{ pseudonym: pseudonymOf(voter), entitlement }], reason: 'Left the club' });
+const strike = (voter: number, entitlement = 1n): Determination => ({
+  voters: [{ pseudonym: pseudonymOf(voter), entitlement }],
+  reason: 'Left the club',
+});
 
 /** Seven members who weigh 1, of whom six have a key. If there is a group, the first three are in it. */
 class Club extends World {
@@ -36,7 +45,13 @@ class Club extends World {
 
   vote(voter: number, ...selections: Selection[]): Entry {
     if (this.replay.seal) return this.castEntry(voter, selections);
-    return this.ballotEntry(voter, { election: this.definition.id, context: this.replay.ballotContext, voter: '', sequence: 1, selections });
+    return this.ballotEntry(voter, {
+      election: this.definition.id,
+      context: this.replay.ballotContext,
+      voter: '',
+      sequence: 1,
+      selections,
+    });
   }
 
   /** Voter n gives the n-th selection in every contest. */
@@ -63,7 +78,8 @@ class Club extends World {
   }
 }
 
-const electedIn = (ledger: Awaited<ReturnType<Club['verified']>>) => ledger?.rules?.map(({ recount }) => recount?.elected?.map(({ who }) => who.name));
+const electedIn = (ledger: Awaited<ReturnType<Club['verified']>>) =>
+  ledger?.rules?.map(({ recount }) => recount?.elected?.map(({ who }) => who.name));
 
 describe('a question with rules of its own', () => {
   const AMONG_THE_YOUNG = {
@@ -74,7 +90,8 @@ describe('a question with rules of its own', () => {
 
   it('binds ballots to the rules and to striking, as the API shows them', async () => {
     const club = await new Club({ ...AMONG_THE_YOUNG, striking: true }).open();
-    const shown = (rules: unknown, striking = true) => contextOf({ ...club.definition, striking, contests: [{ ...BOARD, rules }] }, club.chain);
+    const shown = (rules: unknown, striking = true) =>
+      contextOf({ ...club.definition, striking, contests: [{ ...BOARD, rules }] }, club.chain);
     const [rules] = AMONG_THE_YOUNG.bylaws;
     expect(await shown(rules)).toBe(club.replay.ballotContext);
     expect(await shown(rules, false)).not.toBe(club.replay.ballotContext);
@@ -105,7 +122,10 @@ describe('a question with rules of its own', () => {
     const honest = seal(sealing, voter, 1, [marks(0, 4)]);
     expect(open(sealing, honest.ballot, honest.challenge()?.opening ?? [])).toEqual([marks(0, 4)]);
     // These bounds take as many branches, and let one candidate have both yes and no.
-    const contests = sealing.contests.map((rules) => ({ ...rules, bounds: rules.bounds?.map((bound) => ({ ...bound, plus: bound.plus.slice(0, 1) })) }));
+    const contests = sealing.contests.map((rules) => ({
+      ...rules,
+      bounds: rules.bounds?.map((bound) => ({ ...bound, plus: bound.plus.slice(0, 1) })),
+    }));
     const forged = seal({ ...sealing, contests }, voter, 1, [marks(0, 3)]).ballot;
     expect(() => verify(sealing, forged)).toThrow('sealed_limit');
     expect(verifyBatch(sealing, [honest.ballot, forged]).map(Array.isArray)).toEqual([true, false]);
@@ -118,13 +138,21 @@ describe('a question with rules of its own', () => {
 
     const [report, { contests }] = [club.report ?? expect.unreachable(), club.definition];
     const forged = await new Club(club.terms, { ...OPEN, contests }).closedWith(marks(0, 1), marks(0));
-    forged.report = { ...report, contests: contests.map(({ title }) => ({ ...(report.contests[0] ?? expect.unreachable()), title })) };
+    forged.report = {
+      ...report,
+      contests: contests.map(({ title }) => ({ ...(report.contests[0] ?? expect.unreachable()), title })),
+    };
     await forged.act({ do: 'tally', report: reportDigest(forged.report) });
     await expect(forged.verified()).rejects.toThrow('other_winner');
   });
 
   it('is refused if no count can apply the rules', async () => {
-    const flawed: Bylaws[] = [{}, { ballot: 'strike-outs' }, { ties: ['more-votes'] }, { conditions: [{ measure: 'turnout', needs: 'at least 1', among: 'Nobody' }] }];
+    const flawed: Bylaws[] = [
+      {},
+      { ballot: 'strike-outs' },
+      { ties: ['more-votes'] },
+      { conditions: [{ measure: 'turnout', needs: 'at least 1', among: 'Nobody' }] },
+    ];
     for (const rules of flawed) await expect(new Club({ bylaws: [rules] }).define()).rejects.toThrow('invalid_definition');
   });
 });
@@ -135,13 +163,18 @@ describe('a tie that a person decides', () => {
     await club.append();
     return club;
   };
-  const decision = (among: number[]): Determination => ({ contest: 0, decision: { purpose: 'election', among, picked: [2], by: 'The chair' } });
+  const decision = (among: number[]): Determination => ({
+    contest: 0,
+    decision: { purpose: 'election', among, picked: [2], by: 'The chair' },
+  });
 
   it('is named, and decides the count', async () => {
     const club = await tied();
     await club.determine(decision([0, 2]));
     const ledger = await club.counted();
-    expect(ledger?.incidents).toMatchObject([{ kind: 'tie', title: 'Board', among: ['Ada', 'Cyd'], picked: ['Cyd'], by: 'The chair' }]);
+    expect(ledger?.incidents).toMatchObject([
+      { kind: 'tie', title: 'Board', among: ['Ada', 'Cyd'], picked: ['Cyd'], by: 'The chair' },
+    ]);
     expect(electedIn(ledger)).toEqual([['Cyd']]);
   });
 
@@ -158,7 +191,9 @@ describe('striking', () => {
     const contests = [{ ...BOARD, thresholds: { ...BOARD.thresholds, quorum_percent: 60 } }];
     const club = await new Club({ striking: true }, { contests }).closedWith(marks(0), marks(1), marks(1), marks(0));
     for (const voter of [1, 7]) await club.determine(strike(voter));
-    await expect(club.append(club.trusteeEntry(1, { part: { aggregate: '00'.repeat(64), trustee: 1, contests: [] } }))).rejects.toThrow('roll_not_final');
+    await expect(
+      club.append(club.trusteeEntry(1, { part: { aggregate: '00'.repeat(64), trustee: 1, contests: [] } })),
+    ).rejects.toThrow('roll_not_final');
     await club.determine('final roll');
     await expect(club.determine(strike(2))).rejects.toThrow('roll_final');
     expect(await club.counted()).toMatchObject({

@@ -34,7 +34,12 @@ interface Case {
   decisions: TieOrder[];
   seed: string;
   report: string;
-  contests: { rules: Bylaws; bytes: string; lines: [option: number, votes: number, total: string, seats: number][]; findings: Findings | null }[];
+  contests: {
+    rules: Bylaws;
+    bytes: string;
+    lines: [option: number, votes: number, total: string, seats: number][];
+    findings: Findings | null;
+  }[];
 }
 
 /** An election of bylaws.json, which has no signatures. */
@@ -59,7 +64,13 @@ class Unsigned extends ElectionReplay {
     for (const [number, { selections, struck }] of voters.entries()) {
       const [pseudonym, entitlement] = [hex(new Uint8Array(32).fill(number)), roll[number] ?? 0n];
       this.enrol(pseudonym, { pseudonym, entitlement, replaceable: 0, counted: null });
-      const content = { election: this.id, context: this.ballotContext, voter: pseudonym, sequence: 1, selections } as BallotContent;
+      const content = {
+        election: this.id,
+        context: this.ballotContext,
+        voter: pseudonym,
+        sequence: 1,
+        selections,
+      } as BallotContent;
       if (selections) this.apply({ kind: 'cast', content, signature: '' }, pseudonym);
       if (struck) this.perform({ do: 'determine', determination: { voters: [{ pseudonym, entitlement }], reason: 'Struck' } });
     }
@@ -86,7 +97,8 @@ describe('bylaws.json', () => {
     for (const [at, { rules, bytes, lines, findings }] of stated.contests.entries()) {
       expect([replay.terms.bylaws?.[at] ?? {}, hex(encode(bylawsCodec, rules))]).toEqual([rules, bytes]);
       expect(lines.map(([option]) => Number(tally[at]?.options[option]))).toEqual(lines.map(([, votes]) => votes));
-      if (formOf(replay.defined.contests[at]?.method ?? '') !== 'ranking') expect(decisions[at]?.findings ?? null).toEqual(findings);
+      if (formOf(replay.defined.contests[at]?.method ?? '') !== 'ranking')
+        expect(decisions[at]?.findings ?? null).toEqual(findings);
     }
     const report = reportOf(replay, tally);
     if (report) expect(reportDigest(report)).toBe(stated.report);
@@ -107,7 +119,10 @@ async function judge({ opening: { genesis, election }, blocks }: Bundle, chain: 
   try {
     for (const [at, own] of [...honest, entries.map((entry) => Buffer.from(entry, 'base64'))].entries()) {
       const header = blocks[at]?.header;
-      replay.begin({ height: BigInt(at), time: header?.timestamp ?? 0n, epoch: genesis.epoch }, header?.parent.hash ?? '00'.repeat(32));
+      replay.begin(
+        { height: BigInt(at), time: header?.timestamp ?? 0n, epoch: genesis.epoch },
+        header?.parent.hash ?? '00'.repeat(32),
+      );
       for (const bytes of own) replay.apply(decodeEntry(bytes), digestOfParts('voting/entry/v1', bytes));
     }
     const { tally } = await counted(replay, replay.defined, quiet);

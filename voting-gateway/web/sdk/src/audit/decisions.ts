@@ -23,7 +23,11 @@ export interface Circumstances {
 }
 
 /** Returns the decision of each contest, or null where it needs more than sums, or the winners of a contest that does. */
-export function decisionsOf(replay: ElectionReplay, tally: readonly Sums[], { report, isFormer, beforeTie }: Circumstances = {}): (Decision | null)[] {
+export function decisionsOf(
+  replay: ElectionReplay,
+  tally: readonly Sums[],
+  { report, isFormer, beforeTie }: Circumstances = {},
+): (Decision | null)[] {
   const { ties } = replay.determinations;
   const { contests } = ties[beforeTie ?? -1]?.rules ?? replay.rules ?? replay.defined;
   const seed = replay.seed ?? '';
@@ -32,12 +36,15 @@ export function decisionsOf(replay: ElectionReplay, tally: readonly Sums[], { re
 
   const decideOne = (contest: AskedContest, sums: Sums | undefined, at: number): Decision | null => {
     if (!sums || sums.isWithheld) return UNDECIDED;
-    if (!hasRules(contest)) return isDecidedBySums(contest.method) ? decide(contest, sums, replay.rollOf(at), seed, at, isFormer) : null;
+    if (!hasRules(contest))
+      return isDecidedBySums(contest.method) ? decide(contest, sums, replay.rollOf(at), seed, at, isFormer) : null;
     if (formOf(contest.method) === 'ranking' || (contest.rules.one_office && !holders)) return null;
     const count = countUnderRules({
       contest,
       figures: figuresOf(replay, at, contest, sums, { voters: sums.ballots, weight: sums.weight }),
-      views: furtherOf(replay.tallied, at).map((index, view) => figuresOf(replay, index, contest, sums.further?.[view], turnoutWithPaper(replay, index))),
+      views: furtherOf(replay.tallied, at).map((index, view) =>
+        figuresOf(replay, index, contest, sums.further?.[view], turnoutWithPaper(replay, index)),
+      ),
       holders: holders ?? [],
       decisions: ties.slice(0, beforeTie).flatMap((tie) => (tie.contest === at ? tie.decision : [])),
       lot: (contender) => lotOf(seed, at, contender),
@@ -50,14 +57,23 @@ export function decisionsOf(replay: ElectionReplay, tally: readonly Sums[], { re
     const decision = decideOne(contest, tally[at], at);
     // The report is of the end, when an earlier tie may have had other winners.
     const certified = beforeTie === undefined ? report?.contests[at] : undefined;
-    const names = peopleElected(contest, decision, certified?.options.flatMap(({ option, seats }) => (seats > 0 ? option : [])));
-    holders = holders && names && [...holders, ...names.map((name) => ({ person: personOf(contest.rules, name), question: contest.title }))];
+    const names = peopleElected(
+      contest,
+      decision,
+      certified?.options.flatMap(({ option, seats }) => (seats > 0 ? option : [])),
+    );
+    holders = holders &&
+      names && [...holders, ...names.map((name) => ({ person: personOf(contest.rules, name), question: contest.title }))];
     return decision;
   });
 }
 
 /** Returns null if they are unknown. A motion, a list and re-opening nominations are no people. */
-function peopleElected({ motion, method, reopen, options, rules }: AskedContest, decision: Decision | null, certified?: number[]): string[] | null {
+function peopleElected(
+  { motion, method, reopen, options, rules }: AskedContest,
+  decision: Decision | null,
+  certified?: number[],
+): string[] | null {
   if (motion || (isPartyList(method) && !rules.lists)) return [];
   if (decision?.findings) return decision.findings.seated.map(({ who }) => who.name);
   const elected = decision ? [...decision.elected] : isPartyList(method) ? undefined : certified;
@@ -65,11 +81,20 @@ function peopleElected({ motion, method, reopen, options, rules }: AskedContest,
 }
 
 function turnoutWithPaper(replay: ElectionReplay, index: number): Headcount {
-  return headcountIn(replay.sumAt(index), [...replay.voted.map(({ entitlement }) => entitlement), ...(replay.paper?.counted ?? [])]);
+  return headcountIn(replay.sumAt(index), [
+    ...replay.voted.map(({ entitlement }) => entitlement),
+    ...(replay.paper?.counted ?? []),
+  ]);
 }
 
 /** `tally` is missing for a sum that only counts who voted. */
-function figuresOf(replay: ElectionReplay, index: number, contest: AskedContest, tally: Sums | undefined, turnout: Headcount): Figures {
+function figuresOf(
+  replay: ElectionReplay,
+  index: number,
+  contest: AskedContest,
+  tally: Sums | undefined,
+  turnout: Headcount,
+): Figures {
   const [present, entitled] = [replay.entitledIn(index), replay.membersIn(index)];
   // Without a stated weight, assume weight 1 per voter, unless the ballots contradict that.
   const weightOf = (roll: Roll): bigint | null => roll.weight ?? (turnout.weight === turnout.voters ? roll.voters : null);
@@ -94,5 +119,6 @@ export function checkDecidedTies(replay: ElectionReplay, tally: readonly Sums[],
     const open = own?.findings?.open_tie;
     require(isFirst && (own === null || (!!open && isDecidedBy(open, decision))), 'result', 'no_such_tie');
   }
-  require(replay.report === null || !decisionsOf(replay, tally, { report }).some((one) => one?.findings?.open_tie), 'result', 'tie_open');
+  require(replay.report === null ||
+    !decisionsOf(replay, tally, { report }).some((one) => one?.findings?.open_tie), 'result', 'tie_open');
 }

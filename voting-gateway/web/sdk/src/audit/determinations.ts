@@ -24,7 +24,12 @@ export const determinationCodec: Codec<Determination> = enumeration<Determinatio
     constant('final roll'),
     struct<TieOrder>({
       contest: u16,
-      decision: struct<TieDecision>({ purpose: names('election', 'exclusion', 'surplus', 'order'), among: vec(u16), picked: vec(u16), by: text }),
+      decision: struct<TieDecision>({
+        purpose: names('election', 'exclusion', 'surplus', 'order'),
+        among: vec(u16),
+        picked: vec(u16),
+        by: text,
+      }),
     }),
   ],
   (value) => (value === 'final roll' ? 1 : 'voters' in value ? 0 : 2),

@@ -28,7 +28,10 @@ export interface Recount {
 }
 
 /** `counted` is null unless the count is certified. */
-export function ruleOutcomes(replay: ElectionReplay, counted: { tally: readonly { isWithheld?: boolean }[]; decisions: readonly (Decision | null)[] } | null): RuleOutcome[] {
+export function ruleOutcomes(
+  replay: ElectionReplay,
+  counted: { tally: readonly { isWithheld?: boolean }[]; decisions: readonly (Decision | null)[] } | null,
+): RuleOutcome[] {
   return replay.defined.contests.flatMap((defined, at) => {
     const [contest, findings] = [asked(defined, replay.terms, at), counted?.decisions[at]?.findings];
     const { title, method, rules } = contest;

@@ -8,7 +8,10 @@ const MAX_DENOMINATOR = 10_000;
 /** A contest's thresholds can express these, and no rule has two encodings. */
 const IN_THRESHOLDS = ['more-than 1/2 cast', 'at-least 2/3 cast', 'more-than 1/2 entitled'];
 
-export function areAcceptable({ audiences, questions, quorum, vote, bylaws = [] }: Statutes, contests: readonly DefinedContest[]): boolean {
+export function areAcceptable(
+  { audiences, questions, quorum, vote, bylaws = [] }: Statutes,
+  contests: readonly DefinedContest[],
+): boolean {
   if (audiences.length + questions.length === 0) return true;
   const named = new Set(questions.flatMap(({ audience }) => audience ?? []));
   const groups = bylaws.flatMap((rules) => groupsOf(rules));

@@ -5,7 +5,16 @@ import { isApplicable } from '../bylaws/applicable.js';
 import { asked, hasRules } from '../bylaws/asked.js';
 import { baseOf, viewOf } from '../bylaws/views.js';
 import { Ceremony, CeremonyRefusal } from '../sealing/ceremony/index.js';
-import { type Charter, encodeCharter, formatOf, hasCeremony, hasKeyTerms, hasMeetingTerms, isMixed, MAX_CHARTER_BYTES } from '../sealing/charter.js';
+import {
+  type Charter,
+  encodeCharter,
+  formatOf,
+  hasCeremony,
+  hasKeyTerms,
+  hasMeetingTerms,
+  isMixed,
+  MAX_CHARTER_BYTES,
+} from '../sealing/charter.js';
 import { MAX_HELD } from './attendance.js';
 import { require } from './fault.js';
 import { areAcceptable, isQuorum } from './questions.js';
@@ -80,12 +89,19 @@ function areBylawsAcceptable({ definition: { contests, sealing }, terms }: Chart
         // Neither a pile of paper nor mixed rankings can be added up a second time.
         !(viewOf(condition, isByHead)?.hasSums && (terms.paper || (sealing && formOf(method) === 'ranking'))),
     );
-  return terms.bylaws.length === contests.length && ruled.length > 0 && !terms.quorum && ruled.every((one) => isApplicable(one) && fitsElection(one));
+  return (
+    terms.bylaws.length === contests.length &&
+    ruled.length > 0 &&
+    !terms.quorum &&
+    ruled.every((one) => isApplicable(one) && fitsElection(one))
+  );
 }
 
 /** Whether a condition is a share of the roll, so that the roll must be weighed. */
 export const needsRollWeight = ({ terms: { bylaws = [] } }: Charter): boolean =>
-  bylaws.flatMap(({ conditions = [] }) => conditions.map(baseOf)).some((base) => base === 'entitled' || base === 'root-of-entitled');
+  bylaws
+    .flatMap(({ conditions = [] }) => conditions.map(baseOf))
+    .some((base) => base === 'entitled' || base === 'root-of-entitled');
 
 /** Whether everyone must weigh 1. A mix would lose the voters' weights, which only a question by head can do without. */
 export const needsEqualWeights = ({ definition: { sealing, contests }, terms }: Charter): boolean =>

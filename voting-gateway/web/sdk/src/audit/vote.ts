@@ -76,7 +76,9 @@ export class VoteReplay extends ElectionReplay {
 
   override rollOf(contest: number): Roll {
     const [defined, question] = [this.defined.contests[contest], questionOf(this.terms, contest)];
-    return defined && majorityOf({ ...defined, ...question })?.base === 'entitled' ? this.membersIn(contest) : super.rollOf(contest);
+    return defined && majorityOf({ ...defined, ...question })?.base === 'entitled'
+      ? this.membersIn(contest)
+      : super.rollOf(contest);
   }
 
   override membersIn(index: number): Roll {
@@ -172,9 +174,7 @@ export class VoteReplay extends ElectionReplay {
     require(voters >= least, 'life', 'roll_below_min_ballots');
     require(!sealing || weight <= this.maxTotalWeight(), 'life', 'sealed_weight');
     requireMixable(this.charter, voters, weight === voters);
-    const areLargeEnough = this.tallied.every(
-      ({ audience }) => audience === null || (audiences[audience]?.voters ?? 0n) >= least,
-    );
+    const areLargeEnough = this.tallied.every(({ audience }) => audience === null || (audiences[audience]?.voters ?? 0n) >= least);
     require(areLargeEnough, 'life', 'audience_too_small');
     [this.rollSize, this.rollWeight, this.audiences.sizes] = [voters, weight, audiences];
   }

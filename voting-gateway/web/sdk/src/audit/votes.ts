@@ -99,11 +99,26 @@ export function voteSummary(vote: VoteReplay, tally: readonly Sums[] | null): Vo
     byProxy: countByProxy(vote),
     ...(paper && { paper }),
     ...incidentsOf(vote, tally && { contests: decisions.map((decision) => decision ?? UNDECIDED) }),
-    result: tally?.map((sums, at) => outcomeOf(vote, sums, at, decisions[at] ?? null, ruled.find(({ contest }) => contest === at))) ?? null,
+    result:
+      tally?.map((sums, at) =>
+        outcomeOf(
+          vote,
+          sums,
+          at,
+          decisions[at] ?? null,
+          ruled.find(({ contest }) => contest === at),
+        ),
+      ) ?? null,
   };
 }
 
-function outcomeOf(vote: VoteReplay, sums: Sums, at: number, decision: Decision | null, rules: RuleOutcome | undefined): ContestOutcome {
+function outcomeOf(
+  vote: VoteReplay,
+  sums: Sums,
+  at: number,
+  decision: Decision | null,
+  rules: RuleOutcome | undefined,
+): ContestOutcome {
   const { title = '', options = [] } = vote.defined.contests[at] ?? {};
   const hasNoVotes = isYesNo(vote.terms.bylaws?.[at] ?? {});
   // No other decision can stand on a vote that was counted.

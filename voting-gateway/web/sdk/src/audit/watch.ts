@@ -136,7 +136,13 @@ export class Watch {
     const contest = asked(defined.contests[at] as DefinedContest, terms, at);
     const names = apportions(contest) ? listNames(contest) : contest.options.map(({ name }) => name);
     const named = (some: number[]): string[] => some.map((one) => names[one] ?? '');
-    this.incidents.push({ kind: 'tie', title: contest.title, ...decision, among: named(decision.among), picked: named(decision.picked) });
+    this.incidents.push({
+      kind: 'tie',
+      title: contest.title,
+      ...decision,
+      among: named(decision.among),
+      picked: named(decision.picked),
+    });
   }
 
   private inWithdrawal(at: number, option: number, reason: string): Found | null {

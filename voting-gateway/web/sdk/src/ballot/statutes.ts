@@ -123,7 +123,18 @@ export const isPlain = (question: Question): boolean =>
   Object.values(question).every((field) => field === null || field === false || field.length === 0);
 
 /** Whether each of the terms from `02` on is present. */
-const presence = ({ audiences, questions, paper, proxies, quorum, vote, languages, nominations, bylaws, striking }: Statutes): boolean[] =>
+const presence = ({
+  audiences,
+  questions,
+  paper,
+  proxies,
+  quorum,
+  vote,
+  languages,
+  nominations,
+  bylaws,
+  striking,
+}: Statutes): boolean[] =>
   [audiences.length + questions.length, paper, proxies, quorum, vote, languages, nominations, bylaws, striking].map(Boolean);
 
 export const hasStatutes = (statutes: Statutes): boolean => presence(statutes).includes(true);

@@ -1,7 +1,7 @@
 /** What a ledger demands of a contest's own rules (docs/SPEC.md, section 30), except for the limits on texts, which do not affect the count. */
 import { formOf, isPartyList } from '../ballot/form.js';
-import { termsOfBar } from './bar.js';
 import { type AskedContest, majorityOf } from './asked.js';
+import { termsOfBar } from './bar.js';
 import { apportions, isForPeopleOnLists, isYesNo, labelsOf, listNames, listOf } from './cells.js';
 import type { Bar, Condition, TieStep } from './types.js';
 import { baseOf, isPerOption, needsBallots } from './views.js';
@@ -94,7 +94,8 @@ function fitsCondition(condition: Condition, contest: AskedContest): boolean {
 function fitLimits(contest: AskedContest): boolean {
   const { limits = [], stv_limits: forTransfers, lists } = contest.rules;
   const areSound = limits.every(
-    ({ at_least: least = 0, at_most: most }) => least <= Math.min(most ?? MAX_OPTIONS, MAX_OPTIONS) && (least > 0 || most !== undefined),
+    ({ at_least: least = 0, at_most: most }) =>
+      least <= Math.min(most ?? MAX_OPTIONS, MAX_OPTIONS) && (least > 0 || most !== undefined),
   );
   if (!areSound || (forTransfers !== undefined) !== (transfersVotes(contest.method) && limits.length > 0)) return false;
   if (apportions(contest)) {

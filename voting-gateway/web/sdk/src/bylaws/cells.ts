@@ -37,7 +37,8 @@ export const isForPeopleOnLists = ({ ballot }: Bylaws): boolean => ballot === 'p
 /** Whether seats go to lists. */
 export const apportions = (contest: RuledContest): boolean => isPartyList(contest.method) || isForPeopleOnLists(rulesOf(contest));
 
-export const labelsOf = ({ candidates }: Bylaws, name: string): Labelled | undefined => candidates?.find((one) => one.name === name);
+export const labelsOf = ({ candidates }: Bylaws, name: string): Labelled | undefined =>
+  candidates?.find((one) => one.name === name);
 
 /** Returns the value of a label. The name is no label, and nor is what every object inherits. */
 export function labelOf(candidate: Labelled | undefined, label: string): string | undefined {

@@ -70,7 +70,18 @@ const limit = sparse<Limit>({
 });
 
 /** The step that names a label has null here. */
-const STEPS = ['earlier-stages', 'first-stages', 'more-votes', 'beats-more', null, 'listed', 'lot', 'fail', 'person', 'drawn-order'] as const;
+const STEPS = [
+  'earlier-stages',
+  'first-stages',
+  'more-votes',
+  'beats-more',
+  null,
+  'listed',
+  'lot',
+  'fail',
+  'person',
+  'drawn-order',
+] as const;
 const tieStep = enumeration<TieStep>(
   STEPS.map((step) => (step ? constant(step) : struct({ lowest: text }))),
   (step) => STEPS.indexOf(typeof step === 'string' ? step : null),

@@ -30,7 +30,12 @@ function withVoters(selection: Selection, voters: VoterItem[], isSelected: boole
 }
 
 /** A voter's name with a check box. */
-export function SelectVoter({ voter, isDisabled, selection, onChange }: SelectionProps & { voter: VoterItem; isDisabled: boolean }): ReactElement {
+export function SelectVoter({
+  voter,
+  isDisabled,
+  selection,
+  onChange,
+}: SelectionProps & { voter: VoterItem; isDisabled: boolean }): ReactElement {
   return (
     <label className="check">
       <input

@@ -55,5 +55,11 @@ export function Candidate(props: CandidateProps): ReactNode {
   const hasMore = contest.presentations?.some((one) => one.option === option) || mayHaveLinks(contest.options[option]?.description);
   const shown = hasMore ? <Extra part="candidate" {...props} /> : children;
   const { lists, ballot } = rulesOf(contest);
-  return lists && !ballot ? <Ruled part="list" {...props}>{shown}</Ruled> : shown;
+  return lists && !ballot ? (
+    <Ruled part="list" {...props}>
+      {shown}
+    </Ruled>
+  ) : (
+    shown
+  );
 }

@@ -34,7 +34,9 @@ export function BallotPaper({ election, contests: indices, weight, divide }: Bal
           <Heading election={election} weight={isWeighted ? weightLine : undefined} sheet={at + 1} sheets={sheets.length} />
           {parts.map((part) => {
             const contest = contests[part.question];
-            return contest && <Question key={part.question} id={election.id} contest={contest} part={part} isWeighted={isWeighted} />;
+            return (
+              contest && <Question key={part.question} id={election.id} contest={contest} part={part} isWeighted={isWeighted} />
+            );
           })}
         </div>
       ))}

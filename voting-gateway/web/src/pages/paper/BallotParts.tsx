@@ -41,7 +41,9 @@ export function useChoices(): (contest: Contest) => { choices: Choice[]; columns
   return (contest) => {
     const choices = choicesOf(contest);
     if (contest.motion) choices.push({ name: t('abstain'), mark: 'cross' });
-    const isNarrow = choices.every(({ name, description = '', mark }) => mark !== 'yes-no' && name.length + description.length <= MAX_NARROW_OPTION);
+    const isNarrow = choices.every(
+      ({ name, description = '', mark }) => mark !== 'yes-no' && name.length + description.length <= MAX_NARROW_OPTION,
+    );
     return { choices, columns: isNarrow && choices.length > MAX_IN_ONE_COLUMN ? 2 : 1 };
   };
 }
@@ -97,7 +99,9 @@ function useOwnInstructions(contest: Contest): (string | false)[] | undefined {
   const total = rules.total_points;
   if (rules.ballot === 'strike-outs') return [t('strikeOuts')];
   if (isYesNo(rules)) return [t('yesNo'), isLimited(contest) && t('mostYes', { max }), min > 1 && t('leastAnswers', { min })];
-  return total === undefined ? undefined : [t('total', { total }), most < total && t('mostPoints', { most }), isLimited(contest) && t('mostPeople', { max })];
+  return total === undefined
+    ? undefined
+    : [t('total', { total }), most < total && t('mostPoints', { most }), isLimited(contest) && t('mostPeople', { max })];
 }
 
 /** The rules that the paper itself shows in full, or that only let seats stay empty. */
@@ -136,7 +140,8 @@ export function Lead({ id, contest, isByHead }: { id: string; contest: CurrentCo
       {rulesOf(contest).limits && <Ruled part="limits" contest={contest} />}
       {hasFurtherRules(contest) && (
         <p className="small" style={WIDE}>
-          {rulesOf(contest).ballot === 'people' && t('own.alsoForList')} {t('own.apply', { address: `${HOME}/app/elections/${id}` })}
+          {rulesOf(contest).ballot === 'people' && t('own.alsoForList')}{' '}
+          {t('own.apply', { address: `${HOME}/app/elections/${id}` })}
         </p>
       )}
     </div>

@@ -28,7 +28,8 @@ export function useImpossible(contest: Contest, { votes = [], valid }: Figures):
       // Otherwise the list itself has too many, which the sum of the lists reports.
       return own > sum ? [{ field: person, text: t('aboveList', { ...names, own: write(own), sum: figures.sum }) }] : [];
     }
-    if (isYesNo(rules) && second === count + first) return [{ field: first, text: t('answers', { ...figures, name: nameOf(first) }) }];
+    if (isYesNo(rules) && second === count + first)
+      return [{ field: first, text: t('answers', { ...figures, name: nameOf(first) }) }];
     return [{ field: 'valid', text: t(isYesNo(rules) ? 'yes' : first >= count ? 'lists' : 'points', figures) }];
   });
 }

@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
-import type { Seated } from 'voting-sdk/bylaws/types';
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
+import type { Seated } from 'voting-sdk/bylaws/types';
 import { useVotes } from '../../ui/votes';
 import { type Account, nameIn } from './account';
 import { Wide } from './More';

@@ -28,7 +28,10 @@ it('explains a result in the reader’s language, under its winners', async () =
 
 it('names the true method, marks who was passed over, and says what the rounds show', async () => {
   const account = under(
-    accountOf([ADA, { name: 'Bob', votes: 5, passed_over: true, substitute: 1 }], { method: 'wigm-stv', figure: 'first-preferences' }),
+    accountOf([ADA, { name: 'Bob', votes: 5, passed_over: true, substitute: 1 }], {
+      method: 'wigm-stv',
+      figure: 'first-preferences',
+    }),
     { method: 'ers97' },
     { passed_over: [{ reason: { kind: 'maximum' } }] },
   );
@@ -49,8 +52,15 @@ it('shows no votes and the share of yes', async () => {
 it('names the people on lists', async () => {
   const person = (name: string) => ({ who: { name, option: null }, seat: null, list: 'Red' });
   const lists = [{ who: { name: 'Red', option: 0 }, votes: 7, average: null, seats: 1 }];
-  const account = under(accountOf([{ ...ADA, name: 'Red' }], { kind: 'lists', method: 'dhondt' }), { lists: {} }, { lists, seated: [person('Ada')], substitutes: [person('Bob')] });
-  await show([<Sentences key="sentences" accounts={[account]} />, <ContestView key="figures" account={account} working={undefined} />], ['result']);
+  const account = under(
+    accountOf([{ ...ADA, name: 'Red' }], { kind: 'lists', method: 'dhondt' }),
+    { lists: {} },
+    { lists, seated: [person('Ada')], substitutes: [person('Bob')] },
+  );
+  await show(
+    [<Sentences key="sentences" accounts={[account]} />, <ContestView key="figures" account={account} working={undefined} />],
+    ['result'],
+  );
   await screen.findByText('Red: 1 seat. Ada is elected.');
   expect(screen.getByRole('table', { name: /Lists and their people/ }).textContent).toContain('Red1AdaBob');
 });
@@ -67,7 +77,10 @@ it('shows the rules and the labels, and leaves the ties to the explanations', as
   const rules = { candidates: [{ name: 'Ada', employer: 'Acme' }] };
   const ties = [{ round: 0, between: [0, 1], picked: [0], stake: 'election', ended_by: 'person' }] as never;
   const election = { id: 'e', contests: [{ ...contestOf('Ada Bob'), rules }] } as never;
-  await show(<ContestView election={election} account={under(accountOf([ADA, { name: 'Bob' }], { ties }), rules)} working={undefined} />, ['result']);
+  await show(
+    <ContestView election={election} account={under(accountOf([ADA, { name: 'Bob' }], { ties }), rules)} working={undefined} />,
+    ['result'],
+  );
   await screen.findByText('(employer: Acme)');
   fireEvent.click(await screen.findByText('The rules for this question'));
   await screen.findByText('A rule.');
@@ -76,7 +89,10 @@ it('shows the rules and the labels, and leaves the ties to the explanations', as
 
 it('shows each list’s votes and seats where averages decide', async () => {
   const lists = [{ who: { name: 'Union', option: null }, votes: 5, average: '4', seats: 2 }];
-  await show(<ContestView account={under(accountOf([ADA]), { ballot: 'strike-outs', lists: {} }, { lists })} working={undefined} />, ['result']);
+  await show(
+    <ContestView account={under(accountOf([ADA]), { ballot: 'strike-outs', lists: {} }, { lists })} working={undefined} />,
+    ['result'],
+  );
   expect(await rowOf('Union')).toMatch(/^Union52/);
   screen.getByText(/by each list’s average/);
 });

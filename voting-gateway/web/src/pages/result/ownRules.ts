@@ -1,6 +1,7 @@
 /** Reads what an account says of a count under the question's own rules. */
-import type { Findings, Seated } from 'voting-sdk/bylaws/types';
+
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
+import type { Findings, Seated } from 'voting-sdk/bylaws/types';
 import { type Account, nameIn } from './account';
 
 export const findingsOf = ({ findings }: Account): Findings | undefined => findings as unknown as Findings | undefined;
@@ -11,7 +12,8 @@ export const hasNoVotes = ({ options }: Pick<Account, 'options'>): boolean => op
 export const isByShare = (account: Pick<Account, 'rules'>): boolean => rulesOf(account).ballot === 'yes-no-by-share';
 
 /** Whether the quorum that was missed is about something other than the turnout, such as attendance or one group. */
-export const missesOtherQuorum = ({ verdict, rules, quorum }: Account): boolean => verdict === 'no-quorum' && rules !== undefined && !quorum;
+export const missesOtherQuorum = ({ verdict, rules, quorum }: Account): boolean =>
+  verdict === 'no-quorum' && rules !== undefined && !quorum;
 
 /** Names a winner or a substitute, with their seat if it has a name. The people on a closed list are no options. */
 export function seatedName(account: Account, { who, seat }: Seated): string {
@@ -22,11 +24,16 @@ export function seatedName(account: Account, { who, seat }: Seated): string {
 /** Whether a limit gave a seat to somebody other than the method did, or to nobody. The rounds do not show that. */
 export function isChangedByLimits(account: Account): boolean {
   const { passed_over: passed = [], shortfalls = [] } = findingsOf(account) ?? {};
-  return passed.some(({ reason: { kind } }) => kind === 'maximum' || kind === 'minimum') || shortfalls.some((one) => one.leaves_vacant);
+  return (
+    passed.some(({ reason: { kind } }) => kind === 'maximum' || kind === 'minimum') || shortfalls.some((one) => one.leaves_vacant)
+  );
 }
 
 /** Whether a question is withheld because the sums of its groups would have been those of too few, however many voted overall. */
 export function isWithheldForGroup(account: Account): boolean {
   const { conditions = [] } = rulesOf(account);
-  return account.verdict === 'withheld' && conditions.some(({ among, measure }) => among && measure !== 'turnout' && measure !== 'attendance');
+  return (
+    account.verdict === 'withheld' &&
+    conditions.some(({ among, measure }) => among && measure !== 'turnout' && measure !== 'attendance')
+  );
 }

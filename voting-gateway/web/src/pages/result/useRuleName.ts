@@ -13,7 +13,8 @@ export function useRuleName(): (contest: Rule) => string {
     const share = majorityWords(contest);
     const needs = share ? t('needs', { share }) : contest.motion && t('needsMoreFor');
     const { method = contest.method, ballot, total_points: total } = rulesOf(contest);
-    const ofBallot = ballot === 'yes-no' || ballot === 'yes-no-by-share' ? t(`own.${ballot}`) : total !== undefined && t('own.total', { total });
+    const ofBallot =
+      ballot === 'yes-no' || ballot === 'yes-no-by-share' ? t(`own.${ballot}`) : total !== undefined && t('own.total', { total });
     return [hasTrueTitle(contest) && titleOf(method), ofBallot, needs, contest.rules && t('own.apply')].filter(Boolean).join(' · ');
   };
 }

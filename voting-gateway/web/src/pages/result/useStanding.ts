@@ -5,5 +5,7 @@ import type { OptionAccount } from './account';
 export function useStanding(): (option: OptionAccount) => string {
   const t = useTranslations('result.own');
   return ({ seat, substitute, passed_over: isPassedOver }) =>
-    [seat, isPassedOver && t('passedOver'), substitute !== undefined && t('substitute', { number: substitute })].filter(Boolean).join(' · ');
+    [seat, isPassedOver && t('passedOver'), substitute !== undefined && t('substitute', { number: substitute })]
+      .filter(Boolean)
+      .join(' · ');
 }

@@ -42,7 +42,9 @@ function useLines({ contest, draft }: ChosenProps): string[] {
   const scored = places.filter((option) => draft.scores.some(([one]) => one === option));
   return [
     ...places.filter((option) => marks.includes(option)).map(withList),
-    ...scored.map((option) => t('line', { name: withList(option), choice: t('points.count', { points: pointsOf(draft, option) }) })),
+    ...scored.map((option) =>
+      t('line', { name: withList(option), choice: t('points.count', { points: pointsOf(draft, option) }) }),
+    ),
   ];
 }
 

@@ -24,12 +24,15 @@ export function OverLimit({ contest, draft }: { contest: Contest; draft: Draft }
   const region = useRegion();
   const { limits = [], ballot } = rulesOf(contest);
   if (limits.length === 0 || ballot === 'strike-outs') return null;
-  const isChosen = (option: number): boolean => draft.marks.includes(option) || draft.scores.some(([one, score]) => one === option && score > 0);
+  const isChosen = (option: number): boolean =>
+    draft.marks.includes(option) || draft.scores.some(([one, score]) => one === option && score > 0);
   const chosen = [...contest.options.keys()].filter(isChosen);
   const hints = limits.flatMap(({ label, value: only, at_most: most, held = {} }) =>
     [...new Set(chosen.map((option) => valueIn(contest, option, label)))].flatMap((value) => {
       if (most === undefined || value === undefined || value !== (only ?? value)) return [];
-      const names = chosen.filter((option) => valueIn(contest, option, label) === value).map((option) => contest.options[option]?.name ?? '');
+      const names = chosen
+        .filter((option) => valueIn(contest, option, label) === value)
+        .map((option) => contest.options[option]?.name ?? '');
       const room = Math.max(0, most - (new Map(Object.entries(held)).get(value) ?? 0));
       return names.length > room ? t('over', { names: formatList(names, region), label, value, room }) : [];
     }),

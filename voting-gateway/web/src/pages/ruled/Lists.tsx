@@ -4,10 +4,10 @@ import { useTranslations } from 'use-intl';
 import { rulesOf } from 'voting-sdk/bylaws/cells';
 import { optionClass } from '../../ui/option';
 import { Candidate, type CandidateProps } from '../elections/Extras';
-import type { OptionsProps } from '../vote/optionsProps';
 import { OptionWords } from '../vote/OptionWords';
+import type { OptionsProps } from '../vote/optionsProps';
 import { chooseList, pointsOf, toggleStrike } from './marking';
-import { labelsIn, type List, listsIn, peopleOn, type Person } from './people';
+import { type List, labelsIn, listsIn, type Person, peopleOn } from './people';
 
 /** With more people than this in all, every list starts folded, so that a phone shows the choice of lists first. */
 const MAX_UNFOLDED = 20;
@@ -74,7 +74,11 @@ export function StrikeOptions(props: OptionsProps) {
           <input type="radio" name={name} checked={isChosen} onChange={() => onChange(chooseList(contest, list))} />
           <span className="option-words option-name">{list.name}</span>
         </label>
-        {isChosen ? <Strikes {...props} list={list} /> : <People list={list.name} people={standing.map(personOf)} isOpen={isOpen} />}
+        {isChosen ? (
+          <Strikes {...props} list={list} />
+        ) : (
+          <People list={list.name} people={standing.map(personOf)} isOpen={isOpen} />
+        )}
       </div>
     );
   });
@@ -92,7 +96,12 @@ function Strikes({ contest, draft, onChange, isHidden, list }: OptionsProps & { 
         return (
           <Candidate key={option} contest={contest} option={option} hidden={isHidden(option)}>
             <label className={optionClass(false, isWithdrawn)} hidden={isHidden(option)}>
-              <input type="checkbox" checked={isStruck} disabled={isWithdrawn} onChange={() => onChange(toggleStrike(draft, option))} />
+              <input
+                type="checkbox"
+                checked={isStruck}
+                disabled={isWithdrawn}
+                onChange={() => onChange(toggleStrike(draft, option))}
+              />
               <span className="visually-hidden">{t('strike')} </span>
               <span className="option-words" style={isStruck ? { textDecoration: 'line-through' } : undefined}>
                 <OptionWords contest={contest} option={option} />

@@ -24,7 +24,11 @@ export function Instruction({ contest, usual }: { contest: Contest; usual: strin
     ? [t('yesNo.how'), isLimited(contest) && t('yesNo.most', { max }), min > 1 && t('yesNo.least', { min })]
     : total === undefined
       ? [usual]
-      : [t('points.how', { total }), most < total && t('points.most', { max: most }), isLimited(contest) && t('points.mostPeople', { max })];
+      : [
+          t('points.how', { total }),
+          most < total && t('points.most', { max: most }),
+          isLimited(contest) && t('points.mostPeople', { max }),
+        ];
   return [...sentences, rules.ballot === 'people' && t('lists.alsoForList')].filter(Boolean).join(' ');
 }
 
@@ -40,7 +44,16 @@ function Remainder({ contest, draft }: { contest: Contest; draft: Draft }): Reac
   const text = total === undefined ? yes || marks : t('points.left', { left: pointsLeft(contest, draft), total });
   return (
     text && (
-      <p style={{ position: 'sticky', top: 0, zIndex: 2, maxWidth: 'none', padding: 'var(--s8) var(--s16)', background: 'var(--sunken)' }}>
+      <p
+        style={{
+          position: 'sticky',
+          top: 0,
+          zIndex: 2,
+          maxWidth: 'none',
+          padding: 'var(--s8) var(--s16)',
+          background: 'var(--sunken)',
+        }}
+      >
         <strong>{text}</strong>
       </p>
     )

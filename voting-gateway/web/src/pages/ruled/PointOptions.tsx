@@ -4,8 +4,8 @@ import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { optionClass } from '../../ui/option';
 import { Candidate } from '../elections/Extras';
-import type { OptionsProps } from '../vote/optionsProps';
 import { OptionWords } from '../vote/OptionWords';
+import type { OptionsProps } from '../vote/optionsProps';
 import { placesOf } from '../vote/selection';
 import { give, pointsLeft, pointsOf } from './marking';
 
@@ -18,7 +18,8 @@ export function PointOptions({ contest, draft, onChange, isHidden }: OptionsProp
   const change = (option: number, wanted: number, isTyped = false): void => {
     const next = give(contest, draft, option, wanted);
     const [points, left] = [pointsOf(next, option), pointsLeft(contest, next)];
-    const limit = points === contest.max_score ? t('most', { max: points }) : left === 0 ? t('none') : t('mostPeople', { max: contest.max });
+    const limit =
+      points === contest.max_score ? t('most', { max: points }) : left === 0 ? t('none') : t('mostPeople', { max: contest.max });
     const reason = isTyped ? `${t('changed', { wanted, points })} ${limit}` : limit;
     const why = points < Math.trunc(wanted) ? reason : undefined;
     setRefused(why ? { option, why, draft: next } : null);

@@ -30,7 +30,13 @@ export function Strikes({ election: { struck, phase } }: { election: Pick<Electi
 }
 
 /** Tells a voter that they have been struck. The reasons are not linked to voters, so it cannot say which is theirs. */
-export function StruckVoter({ election, children }: { election?: Pick<Election, 'struck' | 'created_by'>; children?: ReactNode }): ReactNode {
+export function StruckVoter({
+  election,
+  children,
+}: {
+  election?: Pick<Election, 'struck' | 'created_by'>;
+  children?: ReactNode;
+}): ReactNode {
   const t = useTranslations('ruled.struck');
   const { contact, email, phone } = useOrganisation();
   const whom = [contact, email, phone].filter(Boolean).join(', ') || election?.created_by;

@@ -2,8 +2,8 @@ import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { announce } from '../../ui/announcer';
 import { Candidate } from '../elections/Extras';
-import type { OptionsProps } from '../vote/optionsProps';
 import { OptionWords } from '../vote/OptionWords';
+import type { OptionsProps } from '../vote/optionsProps';
 import { placesOf } from '../vote/selection';
 import { ANSWERS, type Answer, answer, answerOf, yesVotes } from './marking';
 
@@ -29,7 +29,12 @@ export function YesNoOptions({ contest, draft, onChange, isHidden }: OptionsProp
         const chosen = answerOf(contest, draft, place);
         return (
           <Candidate key={place} contest={contest} option={place} hidden={isHidden(place)}>
-            <fieldset className="option option-score" aria-labelledby={`${id}-${place}`} disabled={isWithdrawn} hidden={isHidden(place)}>
+            <fieldset
+              className="option option-score"
+              aria-labelledby={`${id}-${place}`}
+              disabled={isWithdrawn}
+              hidden={isHidden(place)}
+            >
               <div id={`${id}-${place}`} className="option-words">
                 <OptionWords contest={contest} option={place} />
               </div>

@@ -13,7 +13,8 @@ import { contestOf } from '../vote/testing';
 import { listsIn } from './people';
 import { show } from './testing';
 
-const ruled = (names: string, rules: Bylaws, fields: Partial<Contest> = {}): Contest => ({ ...contestOf(names, fields), rules }) as Contest;
+const ruled = (names: string, rules: Bylaws, fields: Partial<Contest> = {}): Contest =>
+  ({ ...contestOf(names, fields), rules }) as Contest;
 
 const candidates: Labelled[] = [
   { name: 'Bob', list: 'Red' },
@@ -47,7 +48,8 @@ function expectCastable(contest: Contest, selection: object): void {
 
 it('takes yes, no or abstain for each candidate, and refuses a yes above the limit', async () => {
   await show(<Ballot contest={YES_NO} />);
-  const answer = async (name: string, given: string) => fireEvent.click(within(await screen.findByRole('group', { name })).getByLabelText(given));
+  const answer = async (name: string, given: string) =>
+    fireEvent.click(within(await screen.findByRole('group', { name })).getByLabelText(given));
   await answer('Ada', 'Yes');
   await review('Ada: Yes', 'Bob: Abstain', 'Cyd: Abstain');
   await answer('Bob', 'Yes');
@@ -115,7 +117,15 @@ it('finds the lists of translated names', () => {
 });
 
 it('prints each list above its people, and names the tellers’ figure for each cell', async () => {
-  expect(choicesOf(STRIKE_OUTS).map(({ name, mark }) => `${name} ${mark}`).join()).toBe('Red cross,Bob strike,Ada strike,Blue cross,Cyd strike');
-  await show(<FiguresTable contest={STRIKE_OUTS} figures={{ valid: 9, blank: 0, invalid: 0, votes: [5, 4, 2, 6, 3] }} />, ['paper']);
-  expect((await screen.findByRole('table')).textContent).toContain('List “Red”6Bob: not struck out4Ada: not struck out5List “Blue”3');
+  expect(
+    choicesOf(STRIKE_OUTS)
+      .map(({ name, mark }) => `${name} ${mark}`)
+      .join(),
+  ).toBe('Red cross,Bob strike,Ada strike,Blue cross,Cyd strike');
+  await show(<FiguresTable contest={STRIKE_OUTS} figures={{ valid: 9, blank: 0, invalid: 0, votes: [5, 4, 2, 6, 3] }} />, [
+    'paper',
+  ]);
+  expect((await screen.findByRole('table')).textContent).toContain(
+    'List “Red”6Bob: not struck out4Ada: not struck out5List “Blue”3',
+  );
 });

@@ -13,7 +13,8 @@ const listedName = (contest: ShownContest, option: number): string => asListed(c
 /** Returns the labels that do nothing but break ties, such as a date of birth. They are no help in choosing. */
 function onlyForTies({ ties = [], limits = [], conditions = [] }: Bylaws): string[] {
   const selectors = conditions.flatMap(({ only = [], except = [] }) => [...only, ...except]);
-  const isUsed = (label: string): boolean => limits.some((limit) => limit.label === label) || selectors.some((one) => one.startsWith(`${label}=`));
+  const isUsed = (label: string): boolean =>
+    limits.some((limit) => limit.label === label) || selectors.some((one) => one.startsWith(`${label}=`));
   return ties.flatMap((step) => (typeof step === 'string' || isUsed(step.lowest) ? [] : step.lowest));
 }
 

@@ -19,7 +19,8 @@ import { show } from './testing';
 
 vi.mock('../../app/organisation', () => ({ useOrganisation: () => ({ email: 'office@example.org' }) }));
 
-const ruled = (rules: Bylaws, fields: Partial<Contest> = {}): Contest => ({ ...contestOf('Ada Bob Cyd', fields), rules }) as Contest;
+const ruled = (rules: Bylaws, fields: Partial<Contest> = {}): Contest =>
+  ({ ...contestOf('Ada Bob Cyd', fields), rules }) as Contest;
 const candidates: Labelled[] = [
   { name: 'Ada', list: 'Red', employer: 'Acme', born: '1971-03-14' },
   { name: 'Bob', list: 'Red', employer: 'Acme' },
@@ -33,8 +34,14 @@ it('names a tested ballot’s choices alike on both devices, whatever order was 
   const contests = [STRIKE_OUTS, { ...YES_NO, withdrawn: [1] }];
   const held = [{ marks: [1, 3] }, { marks: [0] }];
   const drawn = contests.map((contest) => ({ ...contest, shown: [2, 1, 0] }));
-  await show([<Held key="first" contests={drawn} held={held} />, <SealContents key="second" title="" contests={contests} held={held} />], ['sealed']);
-  const lines = () => [...document.querySelectorAll('.paper')].map((paper) => [...paper.querySelectorAll('li')].map((line) => line.textContent).join());
+  await show(
+    [<Held key="first" contests={drawn} held={held} />, <SealContents key="second" title="" contests={contests} held={held} />],
+    ['sealed'],
+  );
+  const lines = () =>
+    [...document.querySelectorAll('.paper')].map((paper) =>
+      [...paper.querySelectorAll('li')].map((line) => line.textContent).join(),
+    );
   await waitFor(() => expect(lines()[0]).toMatch(/^Red,Ada: Struck out,Ada: Yes,Bob: .*ithdrawn,Cyd: Abstain$/));
   await waitFor(() => expect(lines()[1]).toBe(lines()[0]));
 });
@@ -53,7 +60,10 @@ it('counts sitting members towards a cap', async () => {
 });
 
 it('prints a cap and the address of the rules, but not for plain yes and no', async () => {
-  await show([CAPPED, YES_NO].map((contest) => <Lead key={JSON.stringify(contest)} id="e1" contest={contest} isByHead={false} />), ['paper']);
+  await show(
+    [CAPPED, YES_NO].map((contest) => <Lead key={JSON.stringify(contest)} id="e1" contest={contest} isByHead={false} />),
+    ['paper'],
+  );
   await screen.findByText(/At most 1 seat/);
   expect(screen.getByText(/Special rules/).textContent).toMatch(/http.*\/app\/elections\/e1$/);
 });
@@ -74,8 +84,11 @@ it.each([
   [YES_NO, { 'Ada: yes': 1, 'Bob: yes': 1, 'Cyd: yes': 1 }, /yes votes add up to 3.*only 2/],
   [ruled({ total_points: 3 }, { method: 'score', max: 3, max_score: 3 }), { Ada: 2, Bob: 2 }, /points add up to 4.*only 3/],
 ])('names a teller’s impossible figure in the form: %#', async (contest, typed, text) => {
-  await show(<FiguresForm id="e1" contest={contest} count={{ contest: 0, weight: 1 } as PaperCount} onDone={() => {}} />, ['paper']);
-  for (const [label, value] of Object.entries({ ...typed, 'Valid ballots': 1 })) fireEvent.change(await screen.findByLabelText(label), { target: { value } });
+  await show(<FiguresForm id="e1" contest={contest} count={{ contest: 0, weight: 1 } as PaperCount} onDone={() => {}} />, [
+    'paper',
+  ]);
+  for (const [label, value] of Object.entries({ ...typed, 'Valid ballots': 1 }))
+    fireEvent.change(await screen.findByLabelText(label), { target: { value } });
   fireEvent.submit(document.querySelector('form') as HTMLFormElement);
   await screen.findAllByText(text);
   expect(screen.queryByRole('dialog')).toBeNull();

@@ -38,10 +38,19 @@ it('names the true method, the people elected from lists, the struck and a tie t
   };
   const html = renderToStaticMarkup(
     <IntlProvider locale="de" messages={{ ...base, verify } as never} timeZone="UTC">
-      <Findings election={{ contests } as never} verified={{ ledger } as never} seconds={1} copy={{ home: 'Chess Club' } as never} />
+      <Findings
+        election={{ contests } as never}
+        verified={{ ledger } as never}
+        seconds={1}
+        copy={{ home: 'Chess Club' } as never}
+      />
     </IntlProvider>,
   );
-  expect(html).toMatch(/2 Personen wurden .* gestrichen, und 1 Stimmzettel .*Ausgetreten.*Cem und Dan .*Los im Saal.*Ausgeschieden: Dan/);
-  expect(html).toMatch(/größte Reste.*nachgezählt.*Grün: 1 Sitz.*Gewählt: Ada \(Grün\).*ERS97.*nur die Summen geprüft.*Bob: Ja.*Bob: Nein/);
+  expect(html).toMatch(
+    /2 Personen wurden .* gestrichen, und 1 Stimmzettel .*Ausgetreten.*Cem und Dan .*Los im Saal.*Ausgeschieden: Dan/,
+  );
+  expect(html).toMatch(
+    /größte Reste.*nachgezählt.*Grün: 1 Sitz.*Gewählt: Ada \(Grün\).*ERS97.*nur die Summen geprüft.*Bob: Ja.*Bob: Nein/,
+  );
   expect(html).not.toMatch(/Hondt|Gregory|ersetzt/);
 });

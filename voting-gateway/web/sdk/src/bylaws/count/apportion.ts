@@ -30,7 +30,10 @@ export function apportion(input: CountInput, chain: Chain, findings: Findings, i
     return { seats, order: sortedBy(byVotes(input), (list) => -(seats[list] ?? 0)) };
   }
   const winners = findings.seated.flatMap(({ who }) => who.option ?? []);
-  return { seats: contest.options.map((_, option) => Number(winners.includes(option))), order: [...new Set([...winners, ...byVotes(input)])] };
+  return {
+    seats: contest.options.map((_, option) => Number(winners.includes(option))),
+    order: [...new Set([...winners, ...byVotes(input)])],
+  };
 }
 
 function quotaOf({ seats: count, rules }: AskedContest, slates: readonly Slate[]): Fraction | null {
@@ -104,8 +107,14 @@ class Allocation {
     findings.seated = this.seats.flatMap(({ slate, holder }) => (holder ? line(slate, holder) : []));
     for (const slate of this.slates) {
       const seats = this.seats.filter((seat) => seat.slate === slate).length;
-      findings.lists.push({ who: slate.who, votes: Number(slate.votes), average: lists?.average ? cutOff(slate.strength) : null, seats });
-      if (seats > 0) findings.substitutes.push(...slate.waiting.slice(0, substitutes || undefined).map((person) => line(slate, person)));
+      findings.lists.push({
+        who: slate.who,
+        votes: Number(slate.votes),
+        average: lists?.average ? cutOff(slate.strength) : null,
+        seats,
+      });
+      if (seats > 0)
+        findings.substitutes.push(...slate.waiting.slice(0, substitutes || undefined).map((person) => line(slate, person)));
     }
   }
 

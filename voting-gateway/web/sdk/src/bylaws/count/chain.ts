@@ -20,7 +20,9 @@ interface Narrowing {
 /** Whether a decision is about this tie, and picks as many different ones of the tied as it must. */
 export function isDecidedBy({ purpose, among, places }: OpenTie, decision: TieDecision): boolean {
   const found = among.filter((tied) => decision.picked.includes(tied)).length;
-  return decision.purpose === purpose && decision.among.join() === among.join() && found === decision.picked.length && found === places;
+  return (
+    decision.purpose === purpose && decision.among.join() === among.join() && found === decision.picked.length && found === places
+  );
 }
 
 export class Chain {
@@ -76,7 +78,11 @@ export class Chain {
   }
 }
 
-const openTie = ({ picked, left, places }: Narrowing): OpenTie => ({ purpose: 'election', among: left, places: places - picked.length });
+const openTie = ({ picked, left, places }: Narrowing): OpenTie => ({
+  purpose: 'election',
+  among: left,
+  places: places - picked.length,
+});
 
 /** Picks those whose keys are clearly among the lowest, and keeps those at the dividing line. */
 function narrow(tie: Narrowing, key: (contender: number) => bigint | number | string): void {

@@ -49,7 +49,11 @@ function ownConditions(contest: AskedContest): Condition[] {
   const [{ quorum_percent: percent, quorum_of: of }, majority] = [contest.thresholds, majorityOf(contest)];
   const conditions: Condition[] = [];
   if (percent > 0) {
-    conditions.push({ measure: 'turnout', needs: `at least ${percent}/100`, ...(of === 'weight' && !contest.by_head && { by: 'weight' }) });
+    conditions.push({
+      measure: 'turnout',
+      needs: `at least ${percent}/100`,
+      ...(of === 'weight' && !contest.by_head && { by: 'weight' }),
+    });
   }
   if (majority) {
     const { comparison, numerator, denominator, base } = majority;
@@ -85,9 +89,16 @@ function check({ contest, figures: own, views }: CountInput, condition: Conditio
 
   if (!isPerOption(condition)) {
     const { measure } = condition;
-    return [judge({ who: null, figure: measure === 'turnout' ? crowd.voted : measure === 'attendance' ? (crowd.present ?? 0n) : figures.valid })];
+    return [
+      judge({
+        who: null,
+        figure: measure === 'turnout' ? crowd.voted : measure === 'attendance' ? (crowd.present ?? 0n) : figures.valid,
+      }),
+    ];
   }
-  const supports = apportions(contest) ? votesOfLists(contest, figures) : votesOfOptions(contest, figures, figures.valid * perBallot);
+  const supports = apportions(contest)
+    ? votesOfLists(contest, figures)
+    : votesOfOptions(contest, figures, figures.valid * perBallot);
   return supports.filter(({ who }) => appliesTo(condition, who, rules)).map(judge);
 }
 
@@ -103,7 +114,9 @@ function votesOfOptions(contest: AskedContest, figures: Figures, cast: bigint) {
 function votesOfLists(contest: AskedContest, figures: Figures) {
   const lists = listVotes(contest, figures);
   const cast = total(lists);
-  return lists.filter(({ who }) => !contest.withdrawn.includes(who.option ?? -1)).map(({ who, votes }) => ({ who, figure: votes, cast }));
+  return lists
+    .filter(({ who }) => !contest.withdrawn.includes(who.option ?? -1))
+    .map(({ who, votes }) => ({ who, figure: votes, cast }));
 }
 
 function appliesTo({ only, except = [] }: Condition, { name, option }: Who, rules: Bylaws): boolean {

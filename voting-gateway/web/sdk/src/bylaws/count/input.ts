@@ -64,7 +64,8 @@ export const compare = <K extends bigint | number | string>(one: K, other: K): n
 export const sortedBy = <T>(items: readonly T[], key: (item: T) => bigint | number | string): T[] =>
   [...items].sort((one, other) => compare(key(one), key(other)));
 
-export const byVotes = ({ contest, figures }: CountInput): number[] => sortedBy(standingIn(contest), (option) => -sumOf(figures, option));
+export const byVotes = ({ contest, figures }: CountInput): number[] =>
+  sortedBy(standingIn(contest), (option) => -sumOf(figures, option));
 
 /** Returns the note on somebody who is left out because of another office. */
 export function otherOffice({ contest: { rules, reopen }, holders }: CountInput, who: Who): Findings['passed_over'][number] | null {

@@ -50,7 +50,9 @@ export function countUnderRules(input: CountInput): Count {
   findings.vacant = contest.seats - (isPartyList(contest.method) && !rules.lists ? won : findings.seated.length);
 
   // A tie between lists whose people are the options has no place among ties between options.
-  const lots = isForPeopleOnLists(rules) ? [] : chain.ties.flatMap(({ ended_by: step, between }) => (step === 'lot' ? between : []));
+  const lots = isForPeopleOnLists(rules)
+    ? []
+    : chain.ties.flatMap(({ ended_by: step, between }) => (step === 'lot' ? between : []));
   const isBarred = findings.passed_over.length > 0 && !chain.hasStopped && won === 0;
   const barred = isBarred ? { needed: null, quorum: 0n, ballots: 0n } : null;
   const verdict = missed ? { needed: 0n, quorum: missed.needed ?? UNREACHABLE, ballots: missed.figure } : barred;

@@ -32,7 +32,10 @@ export class Room {
     const all = limits.flatMap((rule, limit) => {
       const { label } = rule;
       const values = rule.value === undefined ? new Set(candidates.flatMap((one) => labelOf(one, label) ?? [])) : [rule.value];
-      return [...values].map((value) => ({ rule, share: { limit, label, value, least: 0, most: besideHeld(rule, value, rule.at_most ?? Infinity) } }));
+      return [...values].map((value) => ({
+        rule,
+        share: { limit, label, value, least: 0, most: besideHeld(rule, value, rule.at_most ?? Infinity) },
+      }));
     });
     this.shares = all.map(({ share }) => share);
     return all.flatMap(({ rule, share }) => {
@@ -54,7 +57,9 @@ export class Room {
   seat(option: number): void {
     const less = (number: number): number => Math.max(number - 1, 0);
     this.seats = less(this.seats);
-    this.shares = this.shares.map((share) => (this.has(option, share) ? { ...share, least: less(share.least), most: less(share.most) } : share));
+    this.shares = this.shares.map((share) =>
+      this.has(option, share) ? { ...share, least: less(share.least), most: less(share.most) } : share,
+    );
   }
 
   /** Returns why these options cannot all have a seat, if the others in `pool` are all that is left for the minimums. */
@@ -88,7 +93,11 @@ export class Room {
     const values = new Map<string, Share & { node: FlowNode }>();
     for (const share of this.shares) {
       const known = values.get(keyOf(share.label, share.value)) ?? { ...share, node: newNode() };
-      values.set(keyOf(share.label, share.value), { ...known, least: Math.max(known.least, share.least), most: Math.min(known.most, share.most) });
+      values.set(keyOf(share.label, share.value), {
+        ...known,
+        least: Math.max(known.least, share.least),
+        most: Math.min(known.most, share.most),
+      });
     }
     const [source, sink] = [newNode(), newNode()];
     connect(sink, source, 0, this.seats);

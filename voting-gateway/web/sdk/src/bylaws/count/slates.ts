@@ -32,7 +32,8 @@ export const total = (voted: readonly { votes: bigint }[]): bigint => voted.redu
 export const listVotes = (contest: AskedContest, figures: Figures): Pick<Slate, 'who' | 'votes'>[] =>
   listNames(contest).map((name, list) => {
     if (!isForPeopleOnLists(contest.rules)) return { who: { name, option: list }, votes: sumOf(figures, list) };
-    const votes = contest.rules.ballot === 'people' ? total(peopleOn(name, contest, figures)) : sumOf(figures, contest.options.length + list);
+    const votes =
+      contest.rules.ballot === 'people' ? total(peopleOn(name, contest, figures)) : sumOf(figures, contest.options.length + list);
     return { who: { name, option: null }, votes };
   });
 

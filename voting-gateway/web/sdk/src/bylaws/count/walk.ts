@@ -45,7 +45,9 @@ function levelsOf({ contest, figures }: CountInput): Level[] {
   const no = (option: number): bigint => sumOf(figures, contest.options.length + option);
   // y/(y + n) > y'/(y' + n') exactly if y·n' > y'·n.
   const rank = (one: number, other: number): number =>
-    contest.rules.ballot === 'yes-no-by-share' ? compare(yes(other) * no(one), yes(one) * no(other)) : compare(yes(other), yes(one));
+    contest.rules.ballot === 'yes-no-by-share'
+      ? compare(yes(other) * no(one), yes(one) * no(other))
+      : compare(yes(other), yes(one));
   const levels: Level[] = [];
   const supported = standingIn(contest).filter((option) => yes(option) > 0n);
   for (const option of supported.sort(rank)) {

@@ -67,7 +67,17 @@ function Tie({ election: { id }, onDone, ...dialog }: AskProps): ReactNode {
     else onDone();
   };
   // The key drops what was picked if somebody else has moved the count on to another tie.
-  if (data?.tie) return <TieDialog key={JSON.stringify(data.tie)} id={id} tie={data.tie} isFurther={decided !== undefined} onDone={() => void goOn()} {...dialog} />;
+  if (data?.tie)
+    return (
+      <TieDialog
+        key={JSON.stringify(data.tie)}
+        id={id}
+        tie={data.tie}
+        isFurther={decided !== undefined}
+        onDone={() => void goOn()}
+        {...dialog}
+      />
+    );
   if (decided === 'just now' || (!data && !error)) return null;
   const leave = (): void => {
     dialog.onFailed();

@@ -14,7 +14,8 @@ export default function StrikeRequests({ id }: { id: string }): ReactNode {
 }
 
 /** Names may repeat on a roll, so the label comes too. */
-const namesOf = (voters: StrikeRequest['voters']): string => voters.map(({ name, label }) => (name ? `${name} (${label})` : label)).join(', ');
+const namesOf = (voters: StrikeRequest['voters']): string =>
+  voters.map(({ name, label }) => (name ? `${name} (${label})` : label)).join(', ');
 
 /** It names everyone, because whoever approves must know whom they strike. */
 function Request({ id, request }: { id: string; request: StrikeRequest }): ReactNode {

@@ -17,7 +17,12 @@ interface TieDialogProps {
 }
 
 /** Records whom a person picked among the tied, and who that was. Picks count in the order in which they are made. */
-export function TieDialog({ id, tie: { contest, title, purpose, places, among, stake }, isFurther, ...dialog }: TieDialogProps): ReactNode {
+export function TieDialog({
+  id,
+  tie: { contest, title, purpose, places, among, stake },
+  isFurther,
+  ...dialog
+}: TieDialogProps): ReactNode {
   const t = useTranslations('decisions.tie');
   const name = useId();
   const group = useRef<HTMLFieldSetElement>(null);
@@ -48,7 +53,12 @@ export function TieDialog({ id, tie: { contest, title, purpose, places, among, s
         </legend>
         {among.map(({ index, name: tied }) => (
           <label key={index} className="check">
-            <input type={places === 1 ? 'radio' : 'checkbox'} name={name} checked={picked.includes(index)} onChange={() => press(index)} />
+            <input
+              type={places === 1 ? 'radio' : 'checkbox'}
+              name={name}
+              checked={picked.includes(index)}
+              onChange={() => press(index)}
+            />
             {tied}
             {places > 1 && picked.includes(index) && ` (${picked.indexOf(index) + 1})`}
           </label>

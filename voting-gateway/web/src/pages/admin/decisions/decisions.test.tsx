@@ -10,9 +10,23 @@ import { TieDialog } from './TieDialog';
 const ties = vi.hoisted((): object[] => []);
 vi.mock('./service', () => {
   const voters = [{ label: '17', name: 'Ann', by_mail: false }];
-  const request = { number: 1, state: 'asked', reason: 'Left', voters, asked_by: 'Olga', may_agree: true, too_few: { ballots: 2, needed: 3 } };
+  const request = {
+    number: 1,
+    state: 'asked',
+    reason: 'Left',
+    voters,
+    asked_by: 'Olga',
+    may_agree: true,
+    too_few: { ballots: 2, needed: 3 },
+  };
   const tieQuery = () => ({ queryKey: ['tie'], queryFn: () => ({ tie: ties.shift() }) });
-  return { tieQuery, answerStrike: vi.fn(), decideTie: vi.fn(), requestStrike: vi.fn(), openStrikesQuery: () => ({ queryKey: ['strikes'], queryFn: () => [request] }) };
+  return {
+    tieQuery,
+    answerStrike: vi.fn(),
+    decideTie: vi.fn(),
+    requestStrike: vi.fn(),
+    openStrikesQuery: () => ({ queryKey: ['strikes'], queryFn: () => [request] }),
+  };
 });
 
 const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
@@ -28,11 +42,19 @@ it('records a tie only with all its picks, in their order, and with who decided'
   fireEvent.click(screen.getByLabelText('Ada'));
   type('Who decided, and how?', ' The chair ');
   await press('Record the decision');
-  await waitFor(() => expect(vi.mocked(decideTie).mock.calls).toEqual([['e', { contest: 1, picked: [2, 0], by: 'The chair', among: [0, 1, 2] }]]));
+  await waitFor(() =>
+    expect(vi.mocked(decideTie).mock.calls).toEqual([['e', { contest: 1, picked: [2, 0], by: 'The chair', among: [0, 1, 2] }]]),
+  );
 });
 
 it('says that the count has reached a further tie, and closes after the last', async () => {
-  const tieOf = (...names: string[]) => ({ contest: 0, title: 'Board', purpose: 'election', places: 1, among: names.map((name, index) => ({ index, name })) });
+  const tieOf = (...names: string[]) => ({
+    contest: 0,
+    title: 'Board',
+    purpose: 'election',
+    places: 1,
+    among: names.map((name, index) => ({ index, name })),
+  });
   ties.push(tieOf('Ada', 'Bob'), tieOf('Cyd', 'Dan'));
   vi.mocked(decideTie).mockResolvedValue({} as never);
   const leave = vi.fn();

@@ -26,7 +26,9 @@ export const openStrikesQuery = (id: string) =>
 export function answerStrike(id: string, number: number, agrees: boolean): Promise<StrikeRequest> {
   const about = { params: { path: { id, number } } };
   return responseBody(
-    agrees ? api.POST('/elections/{id}/strikes/{number}/agree', about) : api.POST('/elections/{id}/strikes/{number}/decline', about),
+    agrees
+      ? api.POST('/elections/{id}/strikes/{number}/agree', about)
+      : api.POST('/elections/{id}/strikes/{number}/decline', about),
   );
 }
 

@@ -56,7 +56,12 @@ function Voters({ election }: { election: Election }): ReactNode {
         {takesLate && <LateVoters id={id} />}
         <RollFreeze election={election} />
         {isOver(phase) && !isCancelled(phase) && <WhoVoted election={election} />}
-        <Roll id={id} withVotes={!isDraft(phase) && !isCancelled(phase)} isChangeable={isChangeable} mayStrike={mayStrike(election)} />
+        <Roll
+          id={id}
+          withVotes={!isDraft(phase) && !isCancelled(phase)}
+          isChangeable={isChangeable}
+          mayStrike={mayStrike(election)}
+        />
       </section>
     </div>
   );

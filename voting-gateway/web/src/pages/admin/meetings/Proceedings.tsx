@@ -54,7 +54,9 @@ export function CloseMeeting({ meeting, children }: MeetingProps & { children: R
   const held = meeting.votes.filter((vote) => vote.held && !vote.verdicts).length;
   const locale = useLocale();
   const uncounted = isAsking ? meeting.votes.filter(({ phase }) => phase === 'closed') : [];
-  const stopped = useQueries({ queries: uncounted.map((vote) => tieQuery(vote.id, locale)) }).filter(({ data }) => data?.tie).length;
+  const stopped = useQueries({ queries: uncounted.map((vote) => tieQuery(vote.id, locale)) }).filter(
+    ({ data }) => data?.tie,
+  ).length;
   const isBusy = isVoting(meeting);
   return (
     <div className="row">

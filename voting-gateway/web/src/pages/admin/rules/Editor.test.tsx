@@ -168,7 +168,8 @@ it('names every slip at its field, in the organiser’s language', async () => {
   await show({ rules: { limits: [{ label: 'employer', at_most: 1, at_least: 2 }] } }, 'de');
   await set('Quorum', '4/3');
   await screen.findByText('Das verlangt mehr als 100% und ist nie zu erreichen.');
-  for (const label of ['Quorum', 'Mindestzahl an Sitzen']) expect(screen.getByLabelText(label).getAttribute('aria-invalid')).toBe('true');
+  for (const label of ['Quorum', 'Mindestzahl an Sitzen'])
+    expect(screen.getByLabelText(label).getAttribute('aria-invalid')).toBe('true');
   await set('Quorum', 'ein Drittel');
   await screen.findByText('Quorum: Verwenden Sie Ziffern, etwa 1/3, 25% oder 40.');
 });

@@ -24,7 +24,13 @@ export default function Labels({ option, name, labels, expected, isList, onChang
   return isList ? (
     <People list={name} people={option.people ?? []} labels={labels} onChange={(people) => onChange({ people })} />
   ) : (
-    <Values name={name} labels={labels} expected={expected} values={option.labels} onChange={(values) => onChange({ labels: values })} />
+    <Values
+      name={name}
+      labels={labels}
+      expected={expected}
+      values={option.labels}
+      onChange={(values) => onChange({ labels: values })}
+    />
   );
 }
 

@@ -67,7 +67,9 @@ export function Sentences({ reading, isCurrent, error, retry }: LiveReading): Re
 export function SentencesOrSlips({ question, live }: { question: QuestionDraft; live: LiveReading }): ReactNode {
   const t = useTranslations('ownRules');
   const textOf = useSlipText();
-  const lines = slipsOf(question).map(({ name, number, slip }) => t('slips.at', { control: t(name, { number }), slip: textOf(slip) ?? '' }));
+  const lines = slipsOf(question).map(({ name, number, slip }) =>
+    t('slips.at', { control: t(name, { number }), slip: textOf(slip) ?? '' }),
+  );
   if (lines.length === 0) return <Sentences {...live} />;
   return (
     <Notice tone="warning" title={t('flaw')}>

@@ -154,7 +154,9 @@ describe('a file', () => {
   });
 
   it('takes the highest score from the gateway’s reading', () => {
-    const scores = [{ max_score: 9 }, { max_score: 3 }].map((more) => loaded({ total_points: 9 }, { method: 'score', ...more }).maxScore);
+    const scores = [{ max_score: 9 }, { max_score: 3 }].map(
+      (more) => loaded({ total_points: 9 }, { method: 'score', ...more }).maxScore,
+    );
     expect(scores).toEqual([9, 3]);
   });
 

@@ -19,7 +19,10 @@ export const hasPeople = ({ method, rules }: Ruled): boolean => isPartyList(meth
 export const MORE_YES_THAN_NO: Condition = { measure: 'votes', needs: 'more than 1/2', of: 'for-and-against' };
 
 export const isMoreYesThanNo = ({ measure, needs, of, among, by, only, except }: Condition): boolean =>
-  measure === 'votes' && of === 'for-and-against' && /^more than (1\/2|50\/100|50%)$/.test(needs) && !(among ?? by ?? only ?? except);
+  measure === 'votes' &&
+  of === 'for-and-against' &&
+  /^more than (1\/2|50\/100|50%)$/.test(needs) &&
+  !(among ?? by ?? only ?? except);
 
 export const listLabel = ({ lists }: RulesDraft): string => lists?.label ?? 'list';
 

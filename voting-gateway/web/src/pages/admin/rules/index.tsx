@@ -33,10 +33,19 @@ export function labelFields(question: QuestionDraft): OptionFields | undefined {
   // A cap on every value misses whoever has none. That looks like a slip once somebody else has one.
   const capped = (question.rules.limits ?? [])
     .flatMap(({ label, value, at_most: most }) => (most !== undefined && !value?.trim() ? label.trim() : []))
-    .filter((label) => question.options.some((one) => Object.entries(one.labels ?? {}).some(([key, value]) => key === label && value.trim())));
+    .filter((label) =>
+      question.options.some((one) => Object.entries(one.labels ?? {}).some(([key, value]) => key === label && value.trim())),
+    );
   return (option, name, onChange) => (
     <Suspense>
-      <Labels option={option} name={name} labels={labels} expected={option.name.trim() && !option.isReopen ? capped : []} isList={isList} onChange={onChange} />
+      <Labels
+        option={option}
+        name={name}
+        labels={labels}
+        expected={option.name.trim() && !option.isReopen ? capped : []}
+        isList={isList}
+        onChange={onChange}
+      />
     </Suspense>
   );
 }

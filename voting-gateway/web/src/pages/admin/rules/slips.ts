@@ -36,7 +36,11 @@ export function barSlip(bar: Bar | undefined): Slip | undefined {
 
 export const seatsSlip = (seats = 0): Slip | undefined => (isWhole(seats, 0, MAX_SEATS) ? undefined : 'seats');
 
-export function limitSlips({ label, value, at_least: least = 0, at_most: most }: Limit): { label?: Slip; at_most?: Slip; at_least?: Slip } {
+export function limitSlips({ label, value, at_least: least = 0, at_most: most }: Limit): {
+  label?: Slip;
+  at_most?: Slip;
+  at_least?: Slip;
+} {
   const [hasLabel, hasBound] = [label.trim() !== '', least !== 0 || most !== undefined];
   return {
     label: !hasLabel && (hasBound || value?.trim()) ? 'label' : undefined,

@@ -24,7 +24,8 @@ interface MoreFieldsProps extends UploadingProps {
 }
 
 /** Returns the key of the fold's title. */
-export const moreTitle = (isMotion: boolean, hasAudience: boolean) => (!hasAudience ? 'moreSettings' : isMotion ? 'moreOfMotion' : 'more');
+export const moreTitle = (isMotion: boolean, hasAudience: boolean) =>
+  !hasAudience ? 'moreSettings' : isMotion ? 'moreOfMotion' : 'more';
 
 export function MoreFields({ onAudience, onDuplicate, onEditor, ...fields }: MoreFieldsProps) {
   const t = useTranslations('admin.statutes');

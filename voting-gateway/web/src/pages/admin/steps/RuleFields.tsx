@@ -38,6 +38,7 @@ export function RuleFields({ hasEditor, editorFold: fold, ...fields }: RuleField
           <div className="stack">
             {!isMotion && <LimitFields {...fields} />}
             {asksQuorum ? (
+              // biome-ignore lint/a11y/noStaticElementInteractions: it only notices the focus of the fields inside
               <div className="stack" onFocus={() => setIsTyping(true)} onBlur={() => setIsTyping(false)}>
                 <QuorumFields {...fields} />
               </div>

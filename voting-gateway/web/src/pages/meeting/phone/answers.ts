@@ -3,7 +3,16 @@ import type { Contest } from 'voting-sdk/api/types';
 import { absent } from 'voting-sdk/ballot/absent';
 import type { FilledBallot } from 'voting-sdk/meeting/castings';
 import type { Mandate } from 'voting-sdk/meeting/standing';
-import { type Draft, EMPTY, type Issue, issueOf, numChosen, selectionOf, withdrawnIn, withoutWithdrawn } from '../../vote/selection';
+import {
+  type Draft,
+  EMPTY,
+  type Issue,
+  issueOf,
+  numChosen,
+  selectionOf,
+  withdrawnIn,
+  withoutWithdrawn,
+} from '../../vote/selection';
 
 /** One form on the page, and the ballots that it fills in. */
 export interface Sheet {

@@ -151,7 +151,8 @@ function Progress({ meeting, vote }: VoteProps) {
 }
 
 /** Whether the count may wait for a person, which only the vote itself tells. It has been fetched while it was open. */
-const mayTie = (vote: Election | undefined): boolean => vote?.contests.some((contest) => rulesOf(contest).ties?.includes('person')) ?? false;
+const mayTie = (vote: Election | undefined): boolean =>
+  vote?.contests.some((contest) => rulesOf(contest).ties?.includes('person')) ?? false;
 
 /** Says what a closed vote is waiting for. The gateway calls a partner a trustee, which the hall would not understand. */
 function Counting({ meeting, vote: { id, waiting_for: wait } }: VoteProps) {

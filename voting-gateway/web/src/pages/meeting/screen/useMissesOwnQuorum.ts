@@ -13,5 +13,7 @@ export function useMissesOwnQuorum(meeting: Meeting): boolean {
   if (vote?.phase === 'open' && vote.missed_quorum && calledShort !== vote.id) setCalledShort(vote.id);
   const { data } = useQuery({ ...outcomeQuery(vote?.id ?? ''), enabled: vote?.phase === 'published' });
   if (vote === undefined || vote.phase === 'cancelled') return false;
-  return Boolean(vote.missed_quorum || calledShort === vote.id || data?.result.accounts?.some(({ verdict }) => verdict === 'no-quorum'));
+  return Boolean(
+    vote.missed_quorum || calledShort === vote.id || data?.result.accounts?.some(({ verdict }) => verdict === 'no-quorum'),
+  );
 }

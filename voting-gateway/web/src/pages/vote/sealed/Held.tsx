@@ -18,7 +18,9 @@ export function Held({ contests, held }: { contests: readonly Contest[]; held: r
         {contests.map((contest, place) => {
           const selection = held[place] ?? 'blank';
           return (
-            !isAbsent(selection) && <Choice key={contest.title + place.toString()} contest={inListedOrder(contest)} draft={draftOf(selection)} />
+            !isAbsent(selection) && (
+              <Choice key={contest.title + place.toString()} contest={inListedOrder(contest)} draft={draftOf(selection)} />
+            )
           );
         })}
       </Suspense>

@@ -13,7 +13,15 @@ import { Confirm } from './Confirm';
 
 /** A phone has room for this many rows below the card. More go into two columns. */
 const MOST_IN_COLUMN = 3;
-const ICONS = { waiting: null, debating: 'person', voting: 'info', done: 'check', dropped: 'close', tied: 'warning', undecided: 'info' } as const;
+const ICONS = {
+  waiting: null,
+  debating: 'person',
+  voting: 'info',
+  done: 'check',
+  dropped: 'close',
+  tied: 'warning',
+  undecided: 'info',
+} as const;
 
 /** An item counts as done once its vote has closed, but the count may still wait, as it does at a tie. */
 function statusOf({ votes }: Meeting, item: AgendaItem): keyof typeof ICONS {
