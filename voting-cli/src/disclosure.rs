@@ -123,7 +123,7 @@ mod tests {
 
     #[test]
     fn few_voters_beside_paper_are_not_called_the_only_ones() {
-        assert!(too_few(1, true).contains("Only 1 person voted online"));
+        assert!(too_few(1, true).contains("Only 1 person used one of the two ways to vote"));
         assert!(too_few(1, false).contains("Only 1 person voted:"));
     }
 }

@@ -20,8 +20,8 @@ fn a_file_is_read_back_and_checked_without_a_server() {
     person.run(&["rules", "check", &rules, "--labels", &labels, "--method", "meek-stv"]).exits(2).says("`stv_limits`");
     person.run(&["rules", "check", &person.write("wrong.toml", "seats = 2\nlimit = 1")]).exits(2).says("line 2");
     let six = person.write("six.toml", "seats = 5\nlimits = [{ label = 'gender', value = 'woman', at_least = 6 }]");
-    person.run(&["rules", "check", &six]).exits(2).says("at least 6");
-    person.run(&["rules", "save", "Six", &six]).exits(2).says("at least 6");
+    person.run(&["rules", "check", &six]).exits(2).says("add up to 6 seats");
+    person.run(&["rules", "save", "Six", &six]).exits(2).says("add up to 6 seats");
     person
         .run(&["rules", "check", &six, "--seats", "9", "--at-most", "gender:woman=1"])
         .exits(2)
@@ -143,6 +143,7 @@ fn an_export_has_no_command_if_its_file_cannot_give_the_result() {
     let id = draft(&office, &format!("--title Fee --open --by-head --rules {}", admin.write("houses.toml", houses)));
     office.open(&id);
     booth(&office, &id)(1, "--choice For").exits(0);
+    office.close(&id);
     let exported = admin.json(&["export", &id, "--format", "csv", "-o", &admin.path("fee.csv").display().to_string()]);
     assert!(exported["command"].is_null() && exported["no_command"].as_str().unwrap().contains("which group"), "{exported}");
 }

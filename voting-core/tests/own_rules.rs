@@ -297,6 +297,14 @@ fn the_count_waits_for_a_person_and_the_decision_reaches_the_next_office() {
 }
 
 #[test]
+fn a_ledger_refuses_bylaws_that_no_count_can_apply() {
+    let charter = charter(false, vec![(Contest::new("Chair", CountMethodId::Plurality, PEOPLE), json!({"ties": ["more-votes"]}))]);
+    let mut election = SealedChain { chain: TestChain::new(1), id: charter.definition.id, dealers: Vec::new() };
+    let refusal = election.act(charter.into_act()).unwrap_err().to_string();
+    assert!(refusal.contains("contests[0].rules.ties: the last step for ties must settle them all"), "{refusal}");
+}
+
+#[test]
 fn more_seats_than_candidates_leave_vacancies() {
     let contests = vec![(Contest { seats: 5, ..Contest::new("Board", CountMethodId::MeekStv, ["Ada", "Bob"]) }, json!({}))];
     let election = hold(

@@ -468,10 +468,11 @@ fn cases() -> Vec<Case> {
 }
 
 /// Variants that have a test of their own below, with the reason why they are not in the table.
-const APART: [&str; 18] = [
-    "Correction", // tests/corrections.rs
-    "Meeting",    // tests/meetings.rs and tests/proceedings.rs
-    "Audience",   // questions and paper: tests/statutes.rs
+const APART: [&str; 19] = [
+    "Determination", // tests/own_rules.rs
+    "Correction",    // tests/corrections.rs
+    "Meeting",       // tests/meetings.rs and tests/proceedings.rs
+    "Audience",      // questions and paper: tests/statutes.rs
     "Paper",
     "Mix", // secret rankings: tests/mix_ledger.rs
     "MixRoll",
@@ -539,7 +540,9 @@ fn no_refusal_is_forgotten() {
     let name = |debug: &str| debug.split(' ').next().map(str::to_owned);
     let names: BTreeSet<_> = rules.iter().filter_map(|(debug, _)| name(debug)).collect();
     let names: BTreeSet<_> = names.iter().map(String::as_str).collect();
-    assert_eq!(names, variants(include_str!("../src/ballot/selection.rs"), "SelectionError"));
+    // These need bylaws, and are kinds of overvote: see own_rules.rs.
+    let all = names.iter().copied().chain(["Bound", "OffTheList"]).collect::<BTreeSet<_>>();
+    assert_eq!(all, variants(include_str!("../src/ballot/selection.rs"), "SelectionError"));
     assert_eq!(rules.iter().map(|(_, code)| code).collect::<BTreeSet<_>>().len(), names.len(), "a code for each rule");
 }
 
@@ -744,6 +747,7 @@ fn every_rule_of_a_definition_is_named_when_broken() {
     check("TooLong", ElectionDefinition { contests: vec![wordy.contests[0].clone(); 5], description, ..wordy });
     let mut seen: BTreeSet<&str> = seen.iter().map(String::as_str).collect();
     seen.insert("Question"); // needs terms: see statutes.rs
+    seen.insert("Bylaws"); // likewise: see own_rules.rs
     seen.insert("Unreachable"); // refused before it reaches a ledger: see motions.rs
     assert_eq!(seen, variants(include_str!("../src/election.rs"), "DefinitionError"));
     // Times that RFC 3339 cannot represent.
