@@ -1,1 +1,0 @@
-import{a as e,f as t,kt as n}from"./ballot-c9CIUfaK.js";import{_n as r}from"./application-coCFavOy.js";var i=r();function a({contests:r,held:a}){return(0,i.jsx)(`div`,{className:`paper`,children:r.map((r,o)=>{let s=a[o]??`blank`;return!n(s)&&(0,i.jsx)(e,{contest:r,draft:t(s)},r.title+o.toString())})})}export{a as t};

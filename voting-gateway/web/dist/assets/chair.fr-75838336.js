@@ -1,0 +1,1 @@
+export{default}from"./chair.en-75838336.js"

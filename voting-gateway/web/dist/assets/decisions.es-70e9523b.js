@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-70e9523b.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-75838336.js"

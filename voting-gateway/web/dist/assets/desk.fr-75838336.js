@@ -1,0 +1,1 @@
+export{default}from"./desk.en-75838336.js"

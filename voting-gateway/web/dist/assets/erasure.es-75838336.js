@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-75838336.js"

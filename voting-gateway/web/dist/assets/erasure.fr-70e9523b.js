@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-70e9523b.js"

@@ -1,1 +1,0 @@
-import{Gt as e,en as t,jt as n}from"./ballot-c9CIUfaK.js";import{n as r,r as i}from"./strict-Bmx2ey2u.js";async function a(a,o){let s=r(o),c=i(o,t(await n(`voting/key-proof/v1`,t(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

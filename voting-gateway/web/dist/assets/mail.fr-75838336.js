@@ -1,0 +1,1 @@
+export{default}from"./mail.en-75838336.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-75838336.js"

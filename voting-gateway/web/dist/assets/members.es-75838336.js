@@ -1,0 +1,1 @@
+export{default}from"./members.en-75838336.js"

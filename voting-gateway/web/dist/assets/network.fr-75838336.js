@@ -1,0 +1,1 @@
+export{default}from"./network.en-75838336.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-75838336.js"

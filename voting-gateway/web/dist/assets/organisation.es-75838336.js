@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-75838336.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-75838336.js"

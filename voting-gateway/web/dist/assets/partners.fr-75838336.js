@@ -1,0 +1,1 @@
+export{default}from"./partners.en-75838336.js"

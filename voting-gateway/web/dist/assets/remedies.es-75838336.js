@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-75838336.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-75838336.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-75838336.js"

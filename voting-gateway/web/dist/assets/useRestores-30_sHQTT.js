@@ -1,1 +1,0 @@
-import{an as e}from"./application-coCFavOy.js";import{u as t}from"./index-C2mLAZ-w.js";var n=5e3,r=r=>e({queryKey:[`restores`,r],queryFn:async()=>(await t(r)).restores??[],staleTime:1/0,refetchInterval:({state:e})=>e.error?n:!1}).data??[];export{r as t};

@@ -1,1 +1,0 @@
-import{Q as e}from"./index-C2mLAZ-w.js";import{t}from"./receipts-C55wgWim.js";import{x as n}from"./ballot-c9CIUfaK.js";import{Bt as r}from"./application-coCFavOy.js";async function i(e){let i=await t(n,e);return{receipt:e,check:i,knownNetwork:r(i.genesis)}}var a=t=>e({queryKey:[`verified`,t.ballot_hash,t.proof.length],queryFn:()=>i(t),staleTime:1/0});export{i as n,a as t};

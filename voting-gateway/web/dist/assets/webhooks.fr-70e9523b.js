@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-70e9523b.js"

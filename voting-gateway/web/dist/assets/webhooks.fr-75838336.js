@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-75838336.js"
