@@ -36,7 +36,7 @@ test(
 
     const { page, faults } = await openWindow(browser, app.url);
     await startSession(page, PEOPLE.admin, `/app/admin/${id}/edit?step=questions`);
-    await page.getByText('More: groups, documents').click();
+    await page.getByText('More: groups, documents', { exact: true }).click();
     await page.getByText('Your own rules', { exact: true }).click();
     await page.getByLabel('Saved rules').selectOption('Board');
     await button(page, 'Use these rules').click();

@@ -135,7 +135,7 @@ async function judge({ opening: { genesis, election }, blocks }: Bundle, chain: 
 }
 
 describe.each([
-  ['open', ['Ada', undefined, 'Eve Gil Hal']],
+  ['open', ['Ada', undefined, 'Eve Fay Gil']],
   ['bounds', []],
   ['sealed', ['Ada', 'Bob', 'Ada', '', 'For', undefined]],
   ['strikes', ['Bob', 'Ada', 'Bob']],
