@@ -98,5 +98,8 @@ fn blot(text: &str) -> String {
     let is_random = |word: &str| {
         word.len() > 15 || is_tellers_tag(word) || (word.contains(':') && word.contains(|letter: char| letter.is_ascii_digit()))
     };
+    // A voting period that happens to cross midnight names a second day.
+    let period = text.find("Voting period").and_then(|start| Some(start..start + text[start..].find("Entitled to vote")?));
+    let text = period.map_or_else(|| text.to_owned(), |period| [&text[..period.start], &text[period.end..]].concat());
     text.split(' ').map(|word| if is_random(word) { "…" } else { word }).collect::<Vec<_>>().join(" ")
 }

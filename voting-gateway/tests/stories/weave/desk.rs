@@ -73,9 +73,7 @@ impl Clerk {
         let has_amendments = story.agenda[item..].iter().take(2).any(|rules| rules.is_amendment);
         // A later ballot inherits a correction, and the model knows only one name for a candidate and one text for a meeting's motion.
         let takes_back = !is_motion && (is_copied || (is_redone && !story.is_meeting()));
-        // A name that two offices share cannot be corrected in one of them.
-        let shares_names = story.agenda[item].questions.iter().any(|question| question.own.has_one_office);
-        let is_possible = !(has_amendments || shares_names || (is_motion && is_copied));
+        let is_possible = !(has_amendments || (is_motion && is_copied));
         let corrects_item = self.dice.chance(0.75) && is_possible;
         if corrects_item {
             self.story.steps.insert(time.end, Step::Correct { item, takes_back });

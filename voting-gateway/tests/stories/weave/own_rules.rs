@@ -18,6 +18,10 @@ pub(super) fn weave(mut story: Story, seed: u64) -> Story {
     }
     for (place, item) in story.agenda.iter_mut().enumerate().filter(|(_, item)| has_rules && !item.is_amendment) {
         give_rules(item, place, &mut dice);
+        // A name that two offices share cannot be changed in one of them.
+        if story.steps.iter().any(|step| matches!(step, Step::Correct { item, .. } if *item == place)) {
+            item.questions.iter_mut().for_each(|question| question.own.has_one_office = false);
+        }
     }
     if strikes {
         strike(&mut story, &mut dice);

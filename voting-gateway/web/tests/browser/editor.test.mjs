@@ -78,7 +78,7 @@ async function writeSeat(seat) {
   await seat.getByLabel('Candidate 1', { exact: true }).fill('Ann');
   await seat.getByLabel('Candidate 2', { exact: true }).fill('Ben');
   assert.equal(await seat.getByText(/Re-open|Attach|Who may answer/).count(), 0, 'nobody meets these unasked');
-  await seat.getByText('More: groups').click();
+  await seat.getByText(/^More: groups/).click();
   await seat.getByLabel('Offer “Re-open nominations”').check();
   for (const number of [1, 2]) await press(`Details of candidate ${number}`, seat);
   const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 200, height: 200 } });
