@@ -1,6 +1,7 @@
 // The spreadsheet of every result in `voting-gateway/tests/stories` states what the API does. Those stories check the other records.
 // The expectations use none of the page's helpers or texts, so that a fault in them cannot cancel out.
 import { existsSync, readFileSync } from 'node:fs';
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { IntlProvider } from 'use-intl';
@@ -29,6 +30,7 @@ vi.mock('../../src/ui/saveFile', () => ({ saveFile: (content: Blob) => downloads
 const page = document.createElement('div');
 const root = createRoot(page);
 const messages = { ...base, result };
+const queries = new QueryClient();
 
 function fail(error: Error): never {
   throw error;
@@ -38,7 +40,9 @@ function download({ election, accounts }: Round): Promise<string> {
   flushSync(() =>
     root.render(
       <IntlProvider locale="en" messages={messages} timeZone="UTC" onError={fail}>
-        <SheetButton election={election} accounts={accounts} />
+        <QueryClientProvider client={queries}>
+          <SheetButton election={election} accounts={accounts} />
+        </QueryClientProvider>
       </IntlProvider>,
     ),
   );
