@@ -5,11 +5,12 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_api::full::Election;
+use voting_api::full::{RunOffOffer, RunOffOffers};
 use voting_core::election::MAX_TITLE_BYTES;
 use voting_core::entry::Wording;
 
 use super::elections::{ElectionsApi, refuse_in_meetings};
-use super::models::{BarredCandidate, NewRunOff, RunOffChoice, RunOffOffer, RunOffOffers};
+use super::models::{BarredCandidate, NewRunOff, RunOffChoice};
 use crate::agenda::casting_votes;
 use crate::audit::note_about;
 use crate::elections::run_off::{Offer, offers};
@@ -36,11 +37,16 @@ impl RunOffApi {
                 |(keep, options): (_, Vec<u16>)| RunOffChoice { keep, options: options.into_iter().filter_map(name).collect() };
             let run_off = self.0.elections.run_off_of(election.id(), contest).map(|run_off| run_off.id().to_string());
             let barred = offer.barred.iter().filter_map(|(option, bar)| Some(BarredCandidate::new(name(*option)?, *bar))).collect();
-            RunOffOffer { contest, seats: offer.seats, choices: offer.choices().map(choice).collect(), run_off, barred }
+            let mut model = RunOffOffer::default();
+            (model.contest, model.seats, model.choices) = (contest, offer.seats, offer.choices().map(choice).collect());
+            (model.run_off, model.barred) = (run_off, barred);
+            model
         };
         let decided = casting_votes(&self.0.ledgers.meeting_of(&election), &election);
         let is_open = |(contest, _): &(u16, Offer)| decided.iter().all(|decision| decision.contest != Some(*contest));
-        Ok(Json(RunOffOffers { contests: offers(&election).filter(is_open).map(model).collect() }))
+        let mut all = RunOffOffers::default();
+        all.contests = offers(&election).filter(is_open).map(model).collect();
+        Ok(Json(all))
     }
 
     /// Set up a run-off

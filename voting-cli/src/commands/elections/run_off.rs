@@ -2,7 +2,8 @@
 
 use voting_client::office::Election;
 use voting_core::election::{Contest, Phase};
-use voting_gateway::api::{NewRunOff, ParsedElection, RunOffBar, RunOffKeep, RunOffOffer};
+use voting_gateway::api::full::RunOffOffer;
+use voting_gateway::api::{NewRunOff, ParsedElection, RunOffBar, RunOffKeep};
 
 use super::ElectionArg;
 use super::show::describe;
@@ -43,7 +44,7 @@ pub(super) struct Args {
 
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
     let handle = managed(client, &args.which.election).await?;
-    let (earlier, offers) = (handle.show().await?.election, handle.run_offs().await?);
+    let (earlier, offers) = (handle.show().await?.election, handle.full_run_offs().await?);
     let Some(keep) = args.keep else {
         return context.out.result(&offers, || match earlier.phase {
             Phase::Published if offers.is_empty() => "No question needs a run-off.".to_owned(),

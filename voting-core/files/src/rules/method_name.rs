@@ -11,6 +11,8 @@ use voting_count::bylaws::FurtherMethod;
 use crate::syntax::words::{choices, cut};
 
 /// A count method. One that both kinds have, such as D'Hondt, is [`MethodName::Usual`].
+///
+/// This type is final: new methods are further ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MethodName {
     /// One that a contest names itself.

@@ -53,10 +53,6 @@ pub struct RunOffOffer {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     pub run_off: Option<String>,
-    /// Those whom the question's own rules keep out of every choice. Omitted if there are none.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    pub barred: Vec<BarredCandidate>,
 }
 
 /// A candidate who may not stand in a run-off.

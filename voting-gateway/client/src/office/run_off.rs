@@ -1,7 +1,7 @@
 //! Further rounds for the seats that an election has left unfilled.
 
 use http::Method;
-use voting_api::{NewRunOff, RunOffOffer, RunOffOffers};
+use voting_api::{NewRunOff, RunOffOffer, RunOffOffers, full};
 
 use super::Election;
 use crate::election::ShownElection;
@@ -12,6 +12,11 @@ impl Election {
     /// result is published.
     pub async fn run_offs(&self) -> Result<Vec<RunOffOffer>> {
         Ok(self.client().get_private::<RunOffOffers>(self.path("/run-off")).await?.contests)
+    }
+
+    /// Like [`Election::run_offs`], and says whom a question's own rules keep from standing again.
+    pub async fn full_run_offs(&self) -> Result<Vec<full::RunOffOffer>> {
+        Ok(self.client().get_private::<full::RunOffOffers>(self.path("/run-off")).await?.contests)
     }
 
     /// Sets up a run-off as a draft, with the same roll, audience, rules and level of secrecy. Safe to repeat.

@@ -31,6 +31,7 @@ mod privacy;
 mod requests;
 mod results;
 mod roll;
+mod run_off;
 mod server;
 #[cfg(test)]
 mod tests;
@@ -49,4 +50,5 @@ pub use privacy::*;
 pub use requests::*;
 pub use results::*;
 pub use roll::*;
+pub use run_off::*;
 pub use server::*;
