@@ -101,5 +101,13 @@ fn blot(text: &str) -> String {
     // A voting period that happens to cross midnight names a second day.
     let period = text.find("Voting period").and_then(|start| Some(start..start + text[start..].find("Entitled to vote")?));
     let text = period.map_or_else(|| text.to_owned(), |period| [&text[..period.start], &text[period.end..]].concat());
-    text.split(' ').map(|word| if is_random(word) { "…" } else { word }).collect::<Vec<_>>().join(" ")
+    let mut words: Vec<&str> = text.split(' ').map(|word| if is_random(word) { "…" } else { word }).collect();
+    // Twins may also pass midnight at different steps, so the date goes with its time: `1 January 2027, …`.
+    for at in 3..words.len() {
+        if words[at] == "…" && words[at - 1].strip_suffix(',').is_some_and(|year| year.len() == 4 && year.parse::<u16>().is_ok())
+        {
+            words[at - 3..at].fill("…");
+        }
+    }
+    words.join(" ")
 }

@@ -248,7 +248,12 @@ impl Contest<'_> {
             seats: Some(question.seats),
             withdrawn: self.withdrawn.iter().map(ToString::to_string).collect(),
             thresholds: reopen.map_or_else(Thresholds::default, |option| Thresholds::default().with_reopen(option as u16)),
-            ties: Some(if question.ties_fail || question.is_motion() { Ties::Fail } else { Ties::Lot }),
+            // Asked for a lot, a file's count would not let more votes decide between lists first.
+            ties: (!question.method.is_list_method()).then_some(if question.ties_fail || question.is_motion() {
+                Ties::Fail
+            } else {
+                Ties::Lot
+            }),
             max_score: question.is_scored().then_some(TOP_SCORE),
             seed: Seed::Given(self.lot.unwrap_or(Digest::ZERO)),
             ..Rules::of(method)
