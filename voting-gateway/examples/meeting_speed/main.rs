@@ -10,7 +10,10 @@
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
 mod delay;
+mod disk;
+mod kind;
 mod partner;
+mod served;
 
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
@@ -47,6 +50,7 @@ async fn main() {
             println!();
             partner::measure().await;
         }
+        [part] if part == "disk" => disk::measure().await,
         [part] if part == "partner" => partner::measure().await,
         sizes => measure_halls(sizes.iter().map(|size| size.parse().expect("MEMBERS is a number")).collect()).await,
     }

@@ -12,11 +12,12 @@ use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 use voting_client::office::Meeting;
-use voting_client::{Choice, MeetingDraft, Question, Voter};
+use voting_client::{MeetingDraft, Voter};
 use voting_cluster::deploy::CopySettings;
 use voting_gateway::Server;
 use voting_gateway::backup::copy::{CopyPlan, RecoveryKey, open_place};
 
+use crate::kind::Kind;
 use crate::{AT_ONCE, SETTLING_TIME, assemble, delay, median, time_closing};
 
 const MEMBERS: usize = 500;
@@ -28,29 +29,6 @@ const ROUND_TRIP: Duration = Duration::from_millis(50);
 const AIM: u32 = 6;
 /// Far more than two servers need to get in touch, and the partner to make its first copy.
 const PAIRING_TIMEOUT: Duration = Duration::from_secs(60);
-const CANDIDATES: [&str; 5] = ["Ada", "Bob", "Cyd", "Dan", "Eve"];
-
-#[derive(Clone, Copy)]
-enum Kind {
-    Motion,
-    Ranking,
-}
-
-impl Kind {
-    fn question(self) -> Question {
-        match self {
-            Self::Motion => Question::motion("Buy a boat"),
-            Self::Ranking => Question::ranking("Chair", CANDIDATES),
-        }
-    }
-
-    fn choice(self, member: usize) -> Choice {
-        match self {
-            Self::Motion => Choice::one(if member.is_multiple_of(3) { "Against" } else { "For" }),
-            Self::Ranking => Choice::ranked(CANDIDATES.into_iter().cycle().skip(member % 7).take(CANDIDATES.len())),
-        }
-    }
-}
 
 pub(crate) async fn measure() {
     let folder = tempfile::tempdir().unwrap();
