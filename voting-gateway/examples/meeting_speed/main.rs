@@ -6,6 +6,7 @@
 //! address. The baseline is the time to finality of one ballot in the same vote.
 //!
 //! Without arguments, it then measures what a [partner] adds. With the argument `partner`, it measures only that.
+//! The argument `disk` measures what a meeting writes to [disk], and `small` holds a whole meeting on a [small] server.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
@@ -14,6 +15,7 @@ mod disk;
 mod kind;
 mod partner;
 mod served;
+mod small;
 
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
@@ -51,6 +53,7 @@ async fn main() {
             partner::measure().await;
         }
         [part] if part == "disk" => disk::measure().await,
+        [part] if part == "small" => small::measure().await,
         [part] if part == "partner" => partner::measure().await,
         sizes => measure_halls(sizes.iter().map(|size| size.parse().expect("MEMBERS is a number")).collect()).await,
     }
