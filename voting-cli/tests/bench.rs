@@ -20,3 +20,19 @@ fn whole_voters_are_measured_in_both_forms_and_at_three_loads() {
         assert!(parts[6][figure].as_f64().unwrap() > 0.0, "{}", parts[6]);
     }
 }
+
+#[test]
+fn chosen_rows_are_repeated_and_their_memory_is_compared() {
+    let ended = Person::at(&nobody()).line("bench --voters 1 --rows burst,large-burst --runs 2").exits(0);
+    assert_eq!(ended.stderr.matches("voters in a burst").count(), 4, "{ended:?}");
+    assert_eq!(ended.stdout.matches(", burst").count(), 2, "{ended:?}");
+    assert!(!ended.stdout.contains("ranked"), "{ended:?}");
+    assert!(ended.stdout.contains("MB for 10 voters, "), "{ended:?}");
+}
+
+#[test]
+fn votes_over_http_are_measured_alone() {
+    let figures = Person::at(&nobody()).line("bench --http --votes 1000 --http-in-flight 64 --output json").exits(0).json();
+    let names: Vec<_> = figures.as_array().unwrap().iter().map(|part| part["name"].as_str().unwrap()).collect();
+    assert_eq!(names, ["over HTTP, full load"]);
+}

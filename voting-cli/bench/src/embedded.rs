@@ -13,6 +13,7 @@ use voting_gateway::{Backend, GatewayState, Server};
 
 use crate::bench::Bench;
 use crate::error::{BenchError, Result, failed};
+use crate::etcd;
 use crate::figures::Measurement;
 use crate::gateways::{cast_over_http, local_config};
 use crate::machine::Machine;
@@ -20,6 +21,7 @@ use crate::testbed::{BallotKind, LIGHT_VOTES, Testbed, prepare, summarize};
 
 /// The name of the part that signatures limit most.
 const IN_PROCESS: &str = "in process, full load";
+const OVER_HTTP: &str = "over HTTP, full load";
 /// Limits the sealed votes, because sealing them takes longer than casting them.
 const SEALED_VOTES: usize = 5_000;
 
@@ -47,17 +49,46 @@ impl Bench {
         let verification_share_in_process = votes_per_second / capacity;
         Ok(EmbeddedFigures { machine, authorities: self.authorities, parts, verification_share_in_process })
     }
+
+    /// Like [`Self::embedded`], but measures only the full load over HTTP, on a network that has done nothing else.
+    pub async fn http(&self) -> Result<Vec<Measurement>> {
+        if self.etcd {
+            etcd::require()?;
+        }
+        self.repeat(async |folder| {
+            let network = start_network(self, folder).await?;
+            let (server, gateways) = start_gateway(&network).await?;
+            self.step(&format!("over HTTP: {} votes …", self.votes));
+            let full =
+                cast_over_http(&Testbed::of(&network), OVER_HTTP, &gateways, 3, self.votes, self.http_in_flight, None).await?;
+            server.shutdown().await.map_err(failed)?;
+            network.shutdown().await.map_err(failed)?;
+            Ok(vec![full])
+        })
+        .await
+    }
 }
 
-async fn measure(bench: &Bench, folder: &Path) -> Result<Vec<Measurement>> {
+async fn start_network(bench: &Bench, folder: &Path) -> Result<Embedded> {
     let config = EmbeddedConfig {
         data: Some(folder.join("network")),
         authorities: Some(bench.authorities),
         leader: bench.leader,
         ..EmbeddedConfig::default()
     };
-    let network = Embedded::start(config).await.map_err(|error| BenchError::Authorities(Box::new(error)))?;
+    Embedded::start(config).await.map_err(|error| BenchError::Authorities(Box::new(error)))
+}
 
+/// Returns a gateway of the network, and its address.
+async fn start_gateway(network: &Embedded) -> Result<(Server, [String; 1])> {
+    let listener = TcpListener::bind(("127.0.0.1", 0)).await.map_err(failed)?;
+    let address = listener.local_addr().map_err(failed)?;
+    let server = Server::run(GatewayState::new(Backend::of(network), local_config()), Some(listener));
+    Ok((server, [format!("http://{address}")]))
+}
+
+async fn measure(bench: &Bench, folder: &Path) -> Result<Vec<Measurement>> {
+    let network = start_network(bench, folder).await?;
     let votes = bench.votes;
     bench.step(&format!("light load: {LIGHT_VOTES} votes, one after the other …"));
     let light = in_process(&network, "in process, light load", 1, LIGHT_VOTES, 1, BallotKind::Open).await?;
@@ -105,11 +136,8 @@ async fn in_process(
 /// Measures full load, and then half that rate.
 async fn over_http(network: &Embedded, votes: usize, in_flight: usize) -> Result<[Measurement; 2]> {
     let testbed = Testbed::of(network);
-    let listener = TcpListener::bind(("127.0.0.1", 0)).await.map_err(failed)?;
-    let address = listener.local_addr().map_err(failed)?;
-    let server = Server::run(GatewayState::new(Backend::of(network), local_config()), Some(listener));
-    let gateways = [format!("http://{address}")];
-    let full = cast_over_http(&testbed, "over HTTP, full load", &gateways, 3, votes, in_flight, None).await?;
+    let (server, gateways) = start_gateway(network).await?;
+    let full = cast_over_http(&testbed, OVER_HTTP, &gateways, 3, votes, in_flight, None).await?;
     let pace = Duration::from_secs_f64(2.0 / full.votes_per_second);
     let half = cast_over_http(&testbed, "over HTTP, half load", &gateways, 5, votes / 2, in_flight, Some(pace)).await?;
     server.shutdown().await.map_err(failed)?;

@@ -48,20 +48,22 @@ impl Measurement {
 /// Returns the median of every figure. All runs have the same parts in the same order.
 pub(crate) fn medians(runs: &[Vec<Measurement>]) -> Vec<Measurement> {
     let parts = runs.first().into_iter().flatten().enumerate().map(|(index, first)| {
-        let median = |figure: fn(&Measurement) -> f64| {
-            let mut figures: Vec<_> = runs.iter().map(|run| figure(&run[index])).collect();
-            figures.sort_by(f64::total_cmp);
-            f64::midpoint(figures[(figures.len() - 1) / 2], figures[figures.len() / 2])
-        };
+        let of = |figure: fn(&Measurement) -> f64| median(runs.iter().map(|run| figure(&run[index])).collect());
         Measurement {
-            votes_per_second: median(|part| part.votes_per_second),
-            finality_ms_p50: median(|part| part.finality_ms_p50),
-            finality_ms_p99: median(|part| part.finality_ms_p99),
-            blocks: median(|part| part.blocks as f64) as u64,
+            votes_per_second: of(|part| part.votes_per_second),
+            finality_ms_p50: of(|part| part.finality_ms_p50),
+            finality_ms_p99: of(|part| part.finality_ms_p99),
+            blocks: of(|part| part.blocks as f64) as u64,
             ..first.clone()
         }
     });
     parts.collect()
+}
+
+/// Returns the median of at least one figure.
+pub(crate) fn median(mut figures: Vec<f64>) -> f64 {
+    figures.sort_by(f64::total_cmp);
+    f64::midpoint(figures[(figures.len() - 1) / 2], figures[figures.len() / 2])
 }
 
 #[cfg(test)]

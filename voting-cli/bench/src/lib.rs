@@ -17,6 +17,7 @@ mod network;
 mod site;
 mod testbed;
 mod usage;
+mod voter_part;
 mod voters;
 
 pub use bench::Bench;
@@ -29,4 +30,5 @@ pub use figures::Measurement;
 pub use live::LiveFigures;
 pub use machine::{BATCH, Machine};
 pub use site::Layout;
-pub use voters::{Form, VoterFigures};
+pub use voter_part::{Form, VoterPart};
+pub use voters::VoterFigures;

@@ -17,6 +17,8 @@ pub(crate) struct Usage {
     pub(crate) server_time: Duration,
     /// Their resident bytes.
     pub(crate) server_memory: u64,
+    /// The sum of their highest resident bytes, on Linux.
+    pub(crate) server_peak_memory: Option<u64>,
     /// The bytes that the files in the server's folder occupy.
     pub(crate) disk: u64,
 }
@@ -35,10 +37,19 @@ impl Usage {
             } else if std::iter::successors(process.parent(), |pid| system.process(*pid)?.parent()).any(|pid| pid == own) {
                 usage.server_time += time;
                 usage.server_memory += process.memory();
+                if let Some(peak) = peak_memory(*pid) {
+                    *usage.server_peak_memory.get_or_insert(0) += peak;
+                }
             }
         }
         Ok(usage)
     }
+}
+
+fn peak_memory(pid: Pid) -> Option<u64> {
+    let status = std::fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
+    let kibibytes = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"))?;
+    Some(kibibytes.trim().parse::<u64>().ok()? * 1024)
 }
 
 /// Counts blocks instead of lengths, because a database lengthens its file ahead of use.

@@ -11,36 +11,23 @@ use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until};
 use voting_client::office::Invitation;
-use voting_client::{Choice, Client, Draft, Question};
+use voting_client::{Client, Draft};
 use voting_core::Canonical as _;
 use voting_core::ballot::SignedBallot;
-use voting_core::election::{Charter, CountMethodId};
+use voting_core::election::Charter;
 use voting_core::ids::Digest;
 use voting_core::sealed::SealVerifier;
 
 use crate::bench::{Bench, temporary_folder};
 use crate::error::{Result, failed};
-use crate::figures::Measurement;
+use crate::figures::{Measurement, median, medians};
 use crate::gateways::wait_until_open;
 use crate::site::{Layout, Site};
 use crate::usage::Usage;
+use crate::voter_part::{Form, VoterPart};
 
-const OPTIONS: [&str; 5] = ["Ada", "Bob", "Cleo", "Dan", "Eve"];
-/// Voters a second in a trickle, and at the steady rate.
-const TRICKLE_RATE: u32 = 5;
-const STEADY_RATE: u32 = 50;
 /// The yardstick is the fastest of this many verifications.
 const VERIFICATIONS: usize = 50;
-
-/// What a sealed ballot holds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Form {
-    /// One mark of five. The ballots are summed.
-    Summed,
-    /// A ranking of five. The ballots are mixed.
-    Ranked,
-}
 
 /// The cost of one voter in one part of the benchmark.
 #[derive(Debug, Clone, Serialize)]
@@ -66,6 +53,8 @@ pub struct VoterFigures {
     pub ballot_bytes: usize,
     /// The resident memory of all the server's processes at the end.
     pub server_memory_mb: f64,
+    /// The sum of their peaks since they started, if the system reports those.
+    pub server_peak_memory_mb: Option<f64>,
 }
 
 impl Bench {
@@ -74,23 +63,36 @@ impl Bench {
     /// `voters` arrive at 50 a second and in a burst, and a tenth as many in a trickle. A last burst has ten times as many. The
     /// server's time is that of all processes which this one has started, so start no others meanwhile.
     pub async fn voters(&self, program: &Path, layout: Layout, voters: usize) -> Result<Vec<VoterFigures>> {
-        let loads = [(Some(TRICKLE_RATE), voters.div_ceil(10)), (Some(STEADY_RATE), voters), (None, voters)];
-        let parts = [Form::Summed, Form::Ranked].into_iter().flat_map(|form| loads.map(|load| (form, load)));
-        let mut figures = Vec::new();
-        for (form, (rate, voters)) in parts.chain([(Form::Summed, (None, 10 * voters))]) {
-            let folder = temporary_folder()?;
-            let site = Site::start(self, program, layout, folder.path()).await?;
-            let load = rate.map_or_else(|| "in a burst".to_owned(), |rate| format!("at {rate} a second"));
-            self.step(&format!("{voters} voters {load} …"));
-            figures.push(self.measure_voters(&site, folder.path(), (layout, form), rate, voters).await?);
+        self.voter_parts(program, layout, voters, VoterPart::ALL).await
+    }
+
+    /// Like [`Self::voters`], for these parts only. The runs alternate between them, so that a busy spell affects them all.
+    pub async fn voter_parts(
+        &self,
+        program: &Path,
+        layout: Layout,
+        voters: usize,
+        parts: &[VoterPart],
+    ) -> Result<Vec<VoterFigures>> {
+        let mut measured = vec![Vec::new(); parts.len()];
+        for _ in 0..self.runs.max(1) {
+            for (part, runs) in parts.iter().zip(&mut measured) {
+                let (form, rate, voters) = part.load(voters);
+                let folder = temporary_folder()?;
+                let site = Site::start(self, program, layout, folder.path()).await?;
+                let load = rate.map_or_else(|| "in a burst".to_owned(), |rate| format!("at {rate} a second"));
+                self.step(&format!("{voters} voters {load} …"));
+                runs.push(self.measure_voters(site, folder.path(), (layout, form), rate, voters).await?);
+            }
         }
+        let mut figures: Vec<_> = measured.iter().filter_map(|runs| VoterFigures::median_of(runs)).collect();
         share_fastest_verification(&mut figures);
         Ok(figures)
     }
 
     async fn measure_voters(
         &self,
-        site: &Site,
+        site: Site,
         folder: &Path,
         (layout, form): (Layout, Form),
         rate: Option<u32>,
@@ -122,6 +124,7 @@ impl Bench {
         }
         let votes = voting.join_all().await.into_iter().collect::<Result<Vec<_>, _>>().map_err(failed)?;
         let (took, after) = (started.elapsed(), Usage::now(folder)?);
+        drop(site); // a server that is still busy would slow the yardstick down, and so flatter its own ratio
 
         let mut heights: Vec<_> = votes.iter().map(|(_, vote)| vote.recorded.height).collect();
         heights.sort_unstable();
@@ -139,24 +142,28 @@ impl Bench {
             disk_bytes: after.disk.saturating_sub(before.disk) as f64 / voters as f64,
             ballot_bytes: ballot.to_canonical().len(),
             server_memory_mb: after.server_memory as f64 / 1e6,
+            server_peak_memory_mb: after.server_peak_memory.map(|bytes| bytes as f64 / 1e6),
         })
     }
 }
 
-impl Form {
-    fn question(self) -> Question {
-        match self {
-            Self::Summed => Question::choose_one("Who?", OPTIONS),
-            Self::Ranked => Question::new("Who?", CountMethodId::InstantRunoff, OPTIONS),
-        }
-    }
-
-    fn choice(self, voter: usize) -> Choice {
-        let first = voter % OPTIONS.len();
-        match self {
-            Self::Summed => Choice::one(OPTIONS[first]),
-            Self::Ranked => Choice::ranked(OPTIONS.into_iter().cycle().skip(first).take(OPTIONS.len())),
-        }
+impl VoterFigures {
+    /// Returns the median of every figure, beside the fastest yardstick.
+    fn median_of(runs: &[Self]) -> Option<Self> {
+        let first = runs.first()?;
+        let of = |figure: fn(&Self) -> f64| median(runs.iter().map(figure).collect());
+        let voting: Vec<_> = runs.iter().map(|run| vec![run.voting.clone()]).collect();
+        let peaks: Option<Vec<_>> = runs.iter().map(|run| run.server_peak_memory_mb).collect();
+        Some(Self {
+            voting: medians(&voting).pop()?,
+            server_ms: of(|run| run.server_ms),
+            client_ms: of(|run| run.client_ms),
+            verification_ms: runs.iter().map(|run| run.verification_ms).fold(f64::INFINITY, f64::min),
+            disk_bytes: of(|run| run.disk_bytes),
+            server_memory_mb: of(|run| run.server_memory_mb),
+            server_peak_memory_mb: peaks.map(median),
+            ..first.clone()
+        })
     }
 }
 
@@ -185,8 +192,8 @@ fn time_verification(verifier: &SealVerifier, signed: &SignedBallot) -> Result<D
     })
 }
 
-/// Gives all parts with the same form one yardstick. A server that is still busy after a burst slows the verification down, which
-/// would flatter its own ratio.
+/// Gives all parts with the same form one yardstick. A busy spell of the machine slows the verification down, which would
+/// flatter that part's ratio.
 fn share_fastest_verification(figures: &mut [VoterFigures]) {
     for form in [Form::Summed, Form::Ranked] {
         let parts: Vec<_> = figures.iter_mut().filter(|part| part.form == form).collect();

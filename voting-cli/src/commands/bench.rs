@@ -4,7 +4,7 @@ use std::num::NonZeroU32;
 
 use voting_bench::{
     BATCH, Bench, BenchError, DeployedFigures, ETCD_PART, EmbeddedFigures, Form, Layout, LiveFigures, Measurement, NO_COPY_PART,
-    VoterFigures,
+    VoterFigures, VoterPart,
 };
 use voting_core::epoch::LeaderPolicy;
 
@@ -18,6 +18,7 @@ use crate::output::{fields, table};
 Examples:
   voting bench
   voting bench --voters 1000                  whole voters on `voting serve`, from the link to the verified receipt
+  voting bench --voters 1000 --rows steady    only the voters who arrive at 50 a second
   voting bench --votes 50000 --in-flight 512 --output json
   voting bench --runs 3 --etcd                medians, beside three members of etcd; needs etcd
   voting bench --deployed                     processes on a Redis Cluster; needs redis-server
@@ -29,9 +30,17 @@ The network runs in this process with its ledgers in a temporary folder. Only a 
 pub(crate) struct Args {
     /// Measure whole voters with sealed ballots instead of prepared votes: this many at 50 a second and in a burst, a tenth as many
     /// in a trickle, and ten times as many in a last burst
-    #[arg(long, value_name = "N", conflicts_with_all = ["votes", "runs", "chains", "etcd", "copy", "live"],
+    #[arg(long, value_name = "N", conflicts_with_all = ["votes", "chains", "etcd", "copy", "live"],
         value_parser = clap::value_parser!(u32).range(1..=10_000))]
     voters: Option<u32>,
+    /// Measure only these rows of --voters, separated by commas: trickle, steady, burst, ranked-trickle, ranked-steady,
+    /// ranked-burst, large-burst
+    #[arg(long, value_name = "ROWS", requires = "voters", value_delimiter = ',', value_parser = parse_row,
+        conflicts_with_all = ["votes", "http", "chains", "etcd", "copy", "live"])]
+    rows: Vec<VoterPart>,
+    /// Measure only the votes over HTTP at full load
+    #[arg(long, conflicts_with_all = ["voters", "in_flight", "deployed", "chains", "copy", "live"])]
+    http: bool,
     /// Votes to cast in each part
     #[arg(long, default_value_t = 20_000, value_name = "N", value_parser = clap::value_parser!(u32).range(1_000..=1_000_000))]
     votes: u32,
@@ -90,8 +99,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let program = || std::env::current_exe().map_err(|error| CliError::failure(error, "report this"));
     if let Some(voters) = args.voters {
         let layout = if args.deployed { Layout::Deployed } else { Layout::OneProcess };
-        let parts = bench.voters(&program()?, layout, voters as usize).await?;
+        let rows = if args.rows.is_empty() { VoterPart::ALL } else { args.rows.as_slice() };
+        let parts = bench.voter_parts(&program()?, layout, voters as usize, rows).await?;
         out.result(&parts, || describe_voters(&parts, layout))
+    } else if args.http {
+        let parts = bench.http().await?;
+        out.result(&parts, || parts_table(&parts, ETCD_PART))
     } else if args.copy {
         let parts = bench.copy().await?;
         out.result(&parts, || parts_table(&parts, NO_COPY_PART))
@@ -105,6 +118,13 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         let figures = bench.embedded().await?;
         out.result(&figures, || describe_embedded(&figures))
     }
+}
+
+fn parse_row(name: &str) -> std::result::Result<VoterPart, String> {
+    VoterPart::ALL.iter().copied().find(|part| part.name() == name).ok_or_else(|| {
+        let names: Vec<_> = VoterPart::ALL.iter().map(|part| part.name()).collect();
+        format!("the rows are {}", names.join(", "))
+    })
 }
 
 impl From<BenchError> for CliError {
@@ -147,9 +167,23 @@ fn describe_voters(parts: &[VoterFigures], layout: Layout) -> String {
     };
     let head = ["ballot", "voters", "a second", "server", "client", "p50 / p99", "disk", "memory", "voters/block"];
     format!(
-        "{}\nProcessor time and disk are per voter, with their ratios to verifying that ballot once, and to its size.\n{server}",
-        table(head, rows)
+        "{}\nProcessor time and disk are per voter, with their ratios to verifying that ballot once, and to its size.\n{server}{}",
+        table(head, rows),
+        memory_growth(parts).unwrap_or_default()
     )
+}
+
+/// Compares the memory of the largest and the smallest burst of summed ballots, if they differ in size.
+fn memory_growth(parts: &[VoterFigures]) -> Option<String> {
+    let bursts = || parts.iter().filter(|part| part.form == Form::Summed && part.arrivals_per_second.is_none());
+    let (few, many) = (bursts().min_by_key(|part| part.voting.votes)?, bursts().max_by_key(|part| part.voting.votes)?);
+    let compare = |when: &str, less: f64, more: f64| {
+        let (few, many, ratio) = (few.voting.votes, many.voting.votes, more / less);
+        format!("\nMemory {when}: {more:.0} MB for {many} voters, {ratio:.2} times the {less:.0} MB for {few}.")
+    };
+    let at_end = compare("at the end", few.server_memory_mb, many.server_memory_mb);
+    let at_peak = few.server_peak_memory_mb.zip(many.server_peak_memory_mb).map(|(less, more)| compare("at its peak", less, more));
+    (few.voting.votes < many.voting.votes).then(|| format!("{at_end}{}", at_peak.unwrap_or_default()))
 }
 
 fn describe_embedded(figures: &EmbeddedFigures) -> String {
