@@ -319,9 +319,12 @@ docs: tools ## API documentation without warnings
 
 BENCHES := target/release/examples
 BENCH_BUILD = $(CARGO) build --release --locked --workspace --exclude voting-examples --features voting-cluster/testing,voting-gateway/testing --bins
+# Each member of a meeting has a connection.
+MEETING_SPEED = ulimit -n "$$(ulimit -Hn)" && $(BENCHES)/meeting_speed
+WAY_TO_A_VOTE = cd $(WEB) && VOTING_BIN=$(CURDIR)/target/release/voting CHROMIUM="$$(command -v chromium-headless-shell)" npm run --silent way-to-a-vote
 
 .PHONY: bench
-bench: test-tools web-tools bench-voters bench-backups bench-meeting bench-members bench-mix ## Whole voters, votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
+bench: test-tools web-tools bench-voters bench-backups bench-meeting bench-disk bench-small bench-members bench-mix ## Whole voters, votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
 	$(BENCH_BUILD) --examples
 	target/release/voting bench --runs 3 --etcd
 	target/release/voting bench --runs 3 --etcd --deployed
@@ -339,14 +342,25 @@ bench: test-tools web-tools bench-voters bench-backups bench-meeting bench-membe
 	$(BENCHES)/replay_speed $(BENCH_BALLOTS)
 	$(BENCHES)/ledger_cost
 	$(BENCHES)/office_speed
-	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/release/voting CHROMIUM="$$(command -v chromium-headless-shell)" npm run --silent way-to-a-vote
+	$(WAY_TO_A_VOTE)
+
+.PHONY: bench-waiting
+bench-waiting: tools web-tools ## The parts of bench where people wait: a slow phone, a full hall, the disk, a voter's cost, HTTP, memory and the smallest server
+	$(call install,etcd:etcd-server)
+	$(BENCH_BUILD) --example meeting_speed
+	$(WAY_TO_A_VOTE)
+	$(MEETING_SPEED) 3000
+	$(MEETING_SPEED) disk
+	target/release/voting bench --runs 3 --voters 1000 --rows steady,burst,large-burst
+	target/release/voting bench --runs 3 --http --etcd
+	$(MEETING_SPEED) small
 
 .PHONY: bench-voters
 bench-voters: tools ## The part of bench that measures whole voters, from the link to the verified receipt
 	$(call install,redis-server)
 	$(BENCH_BUILD)
-	target/release/voting bench --voters 1000
-	target/release/voting bench --voters 1000 --deployed
+	target/release/voting bench --runs 3 --voters 1000
+	target/release/voting bench --runs 3 --voters 1000 --deployed
 
 .PHONY: bench-backups
 bench-backups: tools ## The part of bench that measures the continuous copy, backups and restores
@@ -357,7 +371,14 @@ bench-backups: tools ## The part of bench that measures the continuous copy, bac
 .PHONY: bench-meeting
 bench-meeting: tools ## The part of bench that measures a meeting of 300 and of 3,000 connected members, and what a partner adds (PART=partner: only that)
 	$(BENCH_BUILD) --example meeting_speed
-	ulimit -n "$$(ulimit -Hn)" && $(BENCHES)/meeting_speed $(PART)
+	$(MEETING_SPEED) $(PART)
+
+.PHONY: bench-disk bench-small
+bench-disk: ## The part of bench that measures what 60 secret ballots write to disk
+bench-small: ## The part of bench that holds a meeting of 3,000 on one core, in 512 MB
+bench-disk bench-small: bench-%: tools
+	$(BENCH_BUILD) --example meeting_speed
+	$(MEETING_SPEED) $*
 
 .PHONY: bench-members
 bench-members: tools ## The part of bench that measures importing and comparing 50,000 and 500,000 members
