@@ -13,6 +13,7 @@ mod bad_input;
 mod board;
 mod bounces;
 mod bundles;
+mod called_vote;
 mod cancelled;
 mod chains;
 mod clicks;

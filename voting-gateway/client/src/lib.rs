@@ -24,7 +24,7 @@
 //! | create and run elections | [`Client::office`] |
 //! | keep an election in a file | `draft_file::DraftFile`, with the feature `draft-files` |
 //! | run a meeting | [`Office::convene`] |
-//! | attend a meeting, or hold proxies | [`Voter::check_in`], [`Voter::next_question`], [`Voter::ballots`] |
+//! | attend a meeting, or hold proxies | [`Voter::check_in`], [`Voter::next_question`], [`Voter::question`], [`Voter::ballots`] |
 //! | make an election's key, and decrypt its sums | [`Client::trustee`] |
 //! | have another server guard elections | [`Client::partners`], [`Draft::partner`], and at that server [`Client::guarded`] |
 //! | test a seal, and check it on a second device | [`voter::Marked::open_seal`], [`Client::check_seal`] |
@@ -129,7 +129,7 @@ mod tests {
             sent((voter.cast([Choice::Blank]), trustee.step(), trustee.make_key(), witness.cosign(&client, &[])));
             sent((voter.vote([Choice::Blank]), async { client.office().convene(MeetingDraft::new("")).await }));
             sent(async { client.office().election(id).wait_for_result().await });
-            sent((voter.check_in(), voter.next_question(), voter.cast_for_all([Choice::Blank])));
+            sent((voter.check_in(), voter.next_question(), voter.question(), voter.cast_for_all([Choice::Blank])));
             sent(async { (voter.confirmation().await, client.guarded(id).notice("").await) });
             sent(board::BoardCopy::new("").update(&client, id));
             sent(async { client.sign_in_by_approval().await?.wait().await });

@@ -58,7 +58,11 @@ impl Client {
 
     pub(crate) async fn meeting_above(&self, id: &str, height: u64, changes: MeetingChanges) -> Result<Meeting> {
         let turnout = if changes == MeetingChanges::Turnout { "&turnout=true" } else { "" };
-        let path = format!("/meetings/{}?after={height}{turnout}", self.parse_id(id)?);
+        self.await_meeting(format!("/meetings/{}?after={height}{turnout}", self.parse_id(id)?)).await
+    }
+
+    /// Sends a request that waits for a meeting to change, and repeats it while the gateway is out of reach.
+    pub(crate) async fn await_meeting(&self, path: String) -> Result<Meeting> {
         let mut failed_at = None;
         loop {
             match self.request(Method::GET, path.as_str()).fetch().await {

@@ -89,6 +89,14 @@ impl Client {
         Ok(ProofVerifier { client: self.clone(), partition, epochs })
     }
 
+    /// Like [`Self::verifier`], and asks for the epochs only once a proof needs others than the wallet has.
+    pub(crate) async fn stored_verifier(&self, chain: ChainId) -> Result<ProofVerifier> {
+        let genesis = self.genesis().await?;
+        let partition = partition_of(&genesis, chain)?;
+        let epochs = Mutex::new(Arc::new(self.wallet().epochs(&genesis, partition)?));
+        Ok(ProofVerifier { client: self.clone(), partition, epochs })
+    }
+
     /// Checks that the gateway still presents the pinned genesis.
     pub(crate) async fn check_same_network(&self) -> Result<()> {
         if self.wallet().genesis()? == Some(self.served_genesis().await?) {

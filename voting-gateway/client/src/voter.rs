@@ -15,6 +15,7 @@
 
 mod attendance;
 mod booth;
+mod called;
 mod cast;
 mod choice;
 mod key;
@@ -29,9 +30,11 @@ mod seal_test;
 mod sealing;
 mod standing;
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use http::Method;
+use voting_api::full::CalledVote;
 use voting_api::proofs::proof;
 use voting_api::{AccessCodeModel, Session};
 use voting_core::ballot::SignedBallot;
@@ -40,6 +43,7 @@ use voting_core::receipt::{Receipt, VerifiedReceipt};
 use voting_core::{BallotHash, ElectionId};
 
 pub use self::booth::{Booth, NewBallot, Plan, Signed};
+pub use self::called::OpenQuestion;
 pub use self::cast::{Caster, RecordedBallot};
 pub use self::choice::{Choice, option_named};
 pub use self::marked::Marked;
@@ -66,6 +70,8 @@ pub struct Voter {
     election: ElectionId,
     /// The meeting, if the election is known to be one of its votes.
     meeting: Option<ElectionId>,
+    /// The vote as it came with the news of its call. Nothing in it is verified yet.
+    called: Option<Arc<CalledVote>>,
     /// Names the voter's folders in the wallet.
     account: String,
     /// The number of the proxy under which ballots are cast, or 0 for the voter's own.
@@ -130,7 +136,7 @@ impl Client {
 impl Voter {
     fn new(client: Client, election: ElectionId, account: &str, credential: Option<SigningKey>) -> Self {
         let (wallet, account) = (client.wallet().voter(election, account), account.to_owned());
-        Self { client, election, meeting: None, account, proxy: 0, wallet, credential, timeout: DEFAULT_TIMEOUT }
+        Self { client, election, meeting: None, called: None, account, proxy: 0, wallet, credential, timeout: DEFAULT_TIMEOUT }
     }
 
     /// The id of the election, meeting or vote.

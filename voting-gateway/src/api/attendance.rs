@@ -15,6 +15,7 @@ use voting_core::state::ElectionState;
 
 use super::models::{DoorRequest, NewProxy, NewRepresentative, SignedStep, StepChange};
 use super::voters::parse_key;
+use crate::accounts::Account;
 use crate::attendance::{sheet, without_times};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
@@ -282,16 +283,26 @@ impl AttendanceApi {
 
     /// Returns the meeting or the election with proxies, and the member or representative who calls.
     async fn participant(&self, headers: &HeaderMap, id: &str) -> Result<(Arc<ElectionState>, Participant), Problem> {
-        let mut account = self.0.access.signed_in(headers).await?.account;
+        let account = self.0.access.signed_in(headers).await?.account;
         let election = self.0.ledgers.meeting_of(&self.0.ledgers.election(id, false)?);
         if !election.terms().have_attendance() {
             return Err(Code::NoProxies.into());
         }
-        self.0.access.identify(&mut account, &election).await?;
-        let pseudonym = self.0.access.pseudonym_of(&account, election.id()).ok_or(Code::NotOnRoll)?;
-        let person = self.0.door.caller(&election, &pseudonym, account.label_in(election.id())).await?;
+        let (_, person) = participant_in(&self.0, &election, account).await?;
         Ok((election, person))
     }
+}
+
+/// Returns the member or representative behind an account, with their pseudonym.
+pub(super) async fn participant_in(
+    state: &GatewayState,
+    election: &ElectionState,
+    mut account: Account,
+) -> Result<(Pseudonym, Participant), Problem> {
+    state.access.identify(&mut account, election).await?;
+    let pseudonym = state.access.pseudonym_of(&account, election.id()).ok_or(Code::NotOnRoll)?;
+    let person = state.door.caller(election, &pseudonym, account.label_in(election.id())).await?;
+    Ok((pseudonym, person))
 }
 
 fn listed(members: Vec<MeetingMember>) -> MeetingMembers {

@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use futures_util::stream;
 use poem::http::HeaderMap;
-use poem::{IntoResponse, Request, Response};
+use poem::http::header::CONTENT_LENGTH;
+use poem::{Body, IntoResponse, Request, Response};
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Json, Payload};
 use poem_openapi::registry::{MetaSchemaRef, Registry};
-use poem_openapi::types::Type as _;
+use poem_openapi::types::{ToJSON as _, Type as _};
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{Meeting, MeetingList, NewElection, NewMeeting};
 use voting_core::election::Charter;
@@ -17,6 +19,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
+use super::called_vote;
 use super::elections::ElectionsApi;
 use super::models::{SecrecyRule, TimingRule};
 use super::own_rules::Venue;
@@ -133,28 +136,28 @@ impl MeetingsApi {
         after: Query<Option<u64>>,
         /// Whether a change of attendance or turnout also ends the wait, after a quarter of a second at the earliest.
         turnout: Query<Option<bool>>,
+        /// Whether a member or a representative also gets `question`, if a vote is being held that was called later than `after`.
+        /// It saves them all other requests before they can see and verify that vote. Without it in the response, make those.
+        question: Query<Option<bool>>,
     ) -> Result<MeetingResponse, Problem> {
-        // Most callers are phones, whose sessions need not be looked up.
-        let meeting = match self.0.ledgers.election(&id, false) {
-            Ok(public) => public,
-            Err(_) => self.0.access.election_for(self.0.access.caller(request.headers()).await?.as_ref(), &id).await?,
-        };
-        let meeting = as_meeting(meeting)?;
-        if let Some(seat) = request.extensions().get::<Seat>().filter(|_| !meeting.phase().is_finished()) {
-            seat.move_to_hall();
-        }
-        // A request that waits must not keep an old state in memory.
-        let id = meeting.id();
-        drop(meeting);
+        // A hall keeps thousands of these futures, so what comes before and after the wait is boxed.
+        let id = Box::pin(self.admit(request, &id)).await?;
         if let Some(after) = after.0 {
             let interest = if turnout.unwrap_or(false) { Interest::Turnout } else { Interest::Agenda };
             tokio::select! {
+                biased;
                 changed = self.0.meetings.feeds.changed(id, after, interest) => changed?,
                 () = tokio::time::sleep(MAX_MEETING_WAIT) => {}
                 () = self.0.live.stopping() => {}
+                // A phone that is locked and unlocked asks again, and must not leave a request behind each time.
+                () = Seat::abandoned(request.extensions().get()) => {}
             }
         }
-        self.show(id).await
+        if question.unwrap_or(false) {
+            Box::pin(self.show_with_question(request.headers(), id, after.0)).await
+        } else {
+            Box::pin(self.show(id)).await
+        }
     }
 
     /// Replace a meeting's draft
@@ -228,7 +231,32 @@ impl MeetingsApi {
     async fn json(&self, id: ElectionId) -> Result<MeetingJson, Problem> {
         let meeting = self.0.meetings.current(id)?;
         let units = self.0.rolls.units(&meeting).await;
-        Ok(MeetingJson(self.0.meetings.feeds.view(id)?.json(units, poem_openapi::types::ToJSON::to_json_string)))
+        Ok(MeetingJson { meeting: self.0.meetings.feeds.view(id)?.json(units, Meeting::to_json_string), question: None })
+    }
+
+    /// Adds the question, if its vote was called after the height `seen`.
+    async fn show_with_question(&self, headers: &HeaderMap, id: ElectionId, seen: Option<u64>) -> Result<MeetingResponse, Problem> {
+        let (view, meeting) = (self.0.meetings.feeds.view(id)?, self.0.meetings.current(id)?);
+        let units = self.0.rolls.units(&meeting).await;
+        let question = match view.called_after(seen) {
+            Some(vote) => called_vote::pieces(&self.0, headers, &meeting, vote, units).await,
+            None => None,
+        };
+        Ok(MeetingResponse::Ok(MeetingJson { meeting: view.json(units, Meeting::to_json_string), question }))
+    }
+
+    /// Lets a caller follow a meeting. It returns only the id, because a request that waits must not keep an old state in memory.
+    async fn admit(&self, request: &Request, id: &str) -> Result<ElectionId, Problem> {
+        // Only a draft needs a session.
+        let meeting = match self.0.ledgers.election(id, false) {
+            Ok(public) => public,
+            Err(_) => self.0.access.election_for(self.0.access.caller(request.headers()).await?.as_ref(), id).await?,
+        };
+        let meeting = as_meeting(meeting)?;
+        if let Some(seat) = request.extensions().get::<Seat>().filter(|_| !meeting.phase().is_finished()) {
+            seat.move_to_hall();
+        }
+        Ok(meeting.id())
     }
 
     fn charter(&self, id: ElectionId, new: &NewMeeting, before: Option<&ElectionState>) -> Result<Charter, Problem> {
@@ -261,8 +289,12 @@ pub(super) fn as_meeting(election: Arc<ElectionState>) -> Result<Arc<ElectionSta
     if election.is_meeting() { Ok(election) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
 }
 
-/// The JSON of a [`Meeting`], which all requests share.
-pub(super) struct MeetingJson(Bytes);
+/// The JSON of a [`Meeting`].
+pub(super) struct MeetingJson {
+    /// All but the question. Every request shares it.
+    meeting: Bytes,
+    question: Option<[Bytes; 2]>,
+}
 
 impl Payload for MeetingJson {
     const CONTENT_TYPE: &'static str = <Json<Meeting> as Payload>::CONTENT_TYPE;
@@ -278,6 +310,13 @@ impl Payload for MeetingJson {
 
 impl IntoResponse for MeetingJson {
     fn into_response(self) -> Response {
-        Response::builder().content_type(<Self as Payload>::CONTENT_TYPE).body(self.0)
+        let response = Response::builder().content_type(<Self as Payload>::CONTENT_TYPE);
+        let Self { mut meeting, question } = self;
+        let Some([shared, own]) = question else { return response.body(meeting) };
+        // The question goes before the closing brace. Joining the pieces would give each slow connection a copy of them all.
+        let brace = meeting.split_off(meeting.len().saturating_sub(1));
+        let pieces = [meeting, Bytes::from_static(br#","question":"#), shared, own, brace];
+        let length: usize = pieces.iter().map(Bytes::len).sum();
+        response.header(CONTENT_LENGTH, length).body(Body::from_bytes_stream(stream::iter(pieces.map(Ok::<_, std::io::Error>))))
     }
 }

@@ -10,6 +10,7 @@ mod audiences;
 mod audit;
 mod auth;
 mod calendar;
+mod called_vote;
 mod clock;
 mod copy;
 mod elections;

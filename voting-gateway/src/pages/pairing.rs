@@ -44,9 +44,6 @@ pub(crate) async fn answer(state: Data<&GatewayState>, request: &Request, body: 
 }
 
 async fn abandoned(seat: Option<&Seat>) {
-    match seat {
-        Some(seat) => seat.closed().await,
-        None => std::future::pending().await,
-    }
+    Seat::abandoned(seat).await;
     tokio::time::sleep(HANG_UP_GRACE).await;
 }

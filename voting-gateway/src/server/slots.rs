@@ -76,6 +76,14 @@ impl Seat {
         self.closed.notified().await;
     }
 
+    /// Like [`Self::closed`]. A request that came over no connection is never abandoned.
+    pub(crate) async fn abandoned(seat: Option<&Self>) {
+        match seat {
+            Some(seat) => seat.closed().await,
+            None => std::future::pending().await,
+        }
+    }
+
     /// See [`Slot::is_scarce`].
     pub(crate) fn is_scarce(&self) -> bool {
         self.slot.lock().is_scarce()

@@ -98,7 +98,7 @@ impl NewContest {
 }
 
 /// The conditions for winning a contest.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct ThresholdsModel {
     /// The majority that a winner needs.

@@ -157,7 +157,7 @@ pub struct LettersOut {
 }
 
 /// An addition to the roll after the election was published.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct RollExtensionModel {
     /// When the voters were added.

@@ -44,7 +44,7 @@ pub struct NewTrustee {
 }
 
 /// The trustees, key ceremony and key of a sealed election.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct SealingModel {
     /// Number of trustees needed to decrypt.
@@ -105,7 +105,7 @@ impl SealingModel {
 }
 
 /// A trustee of a sealed election.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct TrusteeModel {
     /// Number, from 1.

@@ -7,7 +7,7 @@ use voting_core::state::{ElectionState, Withdrawal};
 use super::fields::valid;
 
 /// An option that was withdrawn after the election was published. The count ignores it.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct WithdrawalModel {
     /// When the option was withdrawn.

@@ -330,7 +330,7 @@ impl Signed {
 
 /// Checks that the context that ballots name matches the election as it is shown: the same contests and options, in the same
 /// order.
-fn check_context(election: &ParsedElection, terms: Terms) -> Result<(), TrustError> {
+pub(super) fn check_context(election: &ParsedElection, terms: Terms) -> Result<(), TrustError> {
     let charter = election.definition.clone().map(|definition| Charter { definition, terms });
     if charter.is_none_or(|charter| charter.context(election.chain) == election.context) {
         return Ok(());

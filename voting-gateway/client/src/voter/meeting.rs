@@ -6,6 +6,7 @@
 //! let member = client.with_link(link).await?;
 //! member.check_in().await?;
 //! while let Some(voter) = member.next_question().await? {
+//!     println!("{}", voter.question().await?.election.full.title);
 //!     for ballot in voter.ballots_to_cast().await? {
 //!         let name = ballot.for_member.as_deref().unwrap_or("you");
 //!         match ballot.voter.vote([Choice::one("For")]).await? {
@@ -21,12 +22,14 @@
 //! A [`Voter`] casts one member's ballot in one election. So each vote and each proxy has a `Voter` of its own, with its own
 //! ballots and receipts in the wallet. They all sign with the meeting's key.
 
-use voting_api::full::{Standing, StandingBallot};
+use std::sync::Arc;
+
+use voting_api::full::{Meeting, Standing, StandingBallot};
 use voting_core::ElectionId;
 
 use super::{Choice, Vote, Voter};
 use crate::error::{Result, VoteError};
-use crate::meeting::{MeetingChanges, is_over};
+use crate::meeting::is_over;
 
 /// A ballot that a member may cast: their own, or that of a member whom they represent.
 #[derive(Debug, Clone)]
@@ -47,7 +50,7 @@ impl Voter {
     #[must_use]
     pub fn in_vote(&self, vote: ElectionId) -> Self {
         let meeting = Some(self.meeting.unwrap_or(self.election));
-        Self { election: vote, meeting, ..self.clone() }.by_proxy(0)
+        Self { election: vote, meeting, called: None, ..self.clone() }.by_proxy(0)
     }
 
     /// Returns the voter who casts the ballot of the proxy with this number, or one's own for 0. [`Self::ballots`] lists them.
@@ -60,26 +63,45 @@ impl Voter {
 
     /// Waits until a vote of the meeting is open in which this member has a ballot to cast. Returns them as a voter in it, or
     /// `None` when the meeting is over. It outlasts a restart of the gateway.
+    ///
+    /// The news of a call brings the vote along, so [`Self::question`] then needs no request.
     pub async fn next_question(&self) -> Result<Option<Self>> {
         let id = self.home().await?;
-        let mut meeting = self.client.meeting_full(id).await?;
+        let mut meeting: Meeting = self.client.get(&format!("/meetings/{id}?question=true")).await?;
         while !is_over(&meeting) {
-            let open = meeting.open_votes();
-            if !open.is_empty() {
-                let standing = self.standing_in(id).await?;
-                if let Some(vote) = open.iter().find(|vote| ballots_in(&standing, &vote.id).any(StandingBallot::is_due)) {
-                    return Ok(Some(Self { meeting: Some(id), ..self.in_vote(self.client.parse_id(&vote.id)?) }));
-                }
+            if let Some(voter) = self.due_in(id, &mut meeting).await? {
+                return Ok(Some(voter));
             }
-            meeting = self.client.meeting_after_full(&meeting, MeetingChanges::Votes).await?;
+            meeting = self.client.await_meeting(format!("/meetings/{id}?after={}&question=true", meeting.height)).await?;
         }
         Ok(None)
     }
 
+    /// Returns this member as a voter in the first open vote in which they have a ballot to cast.
+    async fn due_in(&self, id: ElectionId, meeting: &mut Meeting) -> Result<Option<Self>> {
+        let called = meeting.question.take();
+        let open = meeting.open_votes();
+        if open.is_empty() {
+            return Ok(None);
+        }
+        let standing = match &called {
+            Some(called) => called.standing.clone(),
+            None => self.standing_in(id).await?,
+        };
+        let due = open.iter().find(|vote| ballots_in(&standing, &vote.id).any(StandingBallot::is_due));
+        let Some(vote) = due else { return Ok(None) };
+        let called = called.filter(|called| called.election.id == vote.id).map(Arc::from);
+        Ok(Some(Self { meeting: Some(id), called, ..self.in_vote(self.client.parse_id(&vote.id)?) }))
+    }
+
     /// Lists the ballots that this member may cast, in an open vote or in an election with proxies.
     pub async fn ballots(&self) -> Result<Vec<OpenBallot>> {
-        let (standing, id) = (self.standing_full().await?, self.election.to_string());
-        Ok(ballots_in(&standing, &id).map(|ballot| self.to_open_ballot(ballot)).collect())
+        Ok(self.ballots_by(&self.standing_full().await?))
+    }
+
+    pub(super) fn ballots_by(&self, standing: &Standing) -> Vec<OpenBallot> {
+        let id = self.election.to_string();
+        ballots_in(standing, &id).map(|ballot| self.to_open_ballot(ballot)).collect()
     }
 
     fn to_open_ballot(&self, ballot: &StandingBallot) -> OpenBallot {

@@ -1,9 +1,10 @@
 //! Sealing ballots on this machine, to a key that a quorum of the authorities has certified.
 
-use voting_api::{ElectionProofModel, ParsedElection};
+use voting_api::{ElectionProofModel, InvalidField, ParsedElection};
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::crypto::{HashRng, PublicKey, SigningKey};
 use voting_core::election::{Charter, Terms};
+use voting_core::receipt::ElectionProof;
 use voting_core::sealed::{BallotOpening, PreparedBallot, Sealer};
 use voting_core::{Digest, ElectionId};
 use zeroize::Zeroizing;
@@ -30,10 +31,8 @@ impl BallotSealer {
     /// Like [`Self::fetch`], with terms that the caller has checked. They say which contests a ballot may leave absent, and which
     /// bounds it must prove.
     pub async fn fetch_under(trusted: &ProofVerifier, election: &ParsedElection, terms: Terms) -> Result<Option<Self>> {
-        let bound = election.full.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or(VoteError::NoKeyYet)).transpose()?;
-        let context = bound.map_or(election.context, |bound| bound.hash().context());
-        check_certified(trusted, election.id, context).await?;
-        let Some(bound) = bound else { return Ok(None) };
+        check_certified(trusted, election.id, ballot_context(election)?).await?;
+        let Some(bound) = election.full.sealing.as_ref().and(election.sealed.as_ref()) else { return Ok(None) };
         let definition = election.definition.clone().ok_or_else(|| untrustworthy("the server does not name the registrar"))?;
         let contests = Charter { definition, terms }.sealed_contests().map_err(untrustworthy)?;
         Ok(Some(Self { sealer: Sealer::new(election.id, bound.hash(), &bound.key, contests).map_err(untrustworthy)? }))
@@ -69,10 +68,26 @@ impl BallotSealer {
     }
 }
 
+/// Returns the context that ballots are bound to. That of a sealed election covers its key.
+pub(super) fn ballot_context(election: &ParsedElection) -> Result<Digest> {
+    let bound = election.full.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or(VoteError::NoKeyYet)).transpose()?;
+    Ok(bound.map_or(election.context, |bound| bound.hash().context()))
+}
+
 /// Checks that a quorum has certified the context that an election's ballots are bound to.
 pub(crate) async fn check_certified(trusted: &ProofVerifier, election: ElectionId, context: Digest) -> Result<()> {
     let response: ElectionProofModel = trusted.client().get(&format!("/elections/{election}/proof")).await?;
-    let proof = response.proof().map_err(|reason| untrustworthy(format!("the election's proof is malformed: {reason}")))?;
+    check_proof(trusted, response.proof(), election, context).await
+}
+
+/// Like [`check_certified`], with a proof that is at hand.
+pub(super) async fn check_proof(
+    trusted: &ProofVerifier,
+    decoded: Result<ElectionProof, InvalidField>,
+    election: ElectionId,
+    context: Digest,
+) -> Result<()> {
+    let proof = decoded.map_err(|reason| untrustworthy(format!("the election's proof is malformed: {reason}")))?;
     let certified = trusted.verify_election(&proof).await;
     let certified =
         certified.map_err(|reason| untrustworthy(format!("no quorum of the authorities has certified the election: {reason}")))?;

@@ -3,6 +3,8 @@
 //! A meeting's description is built and serialised once for each change, and shared by all requests. Of the requests that wait,
 //! only one follows the ledger; the others sleep until it has news for them. When it ends, the next takes its place. So a block of
 //! ballots wakes one request instead of thousands, and a meeting that nobody follows costs nothing.
+//!
+//! The question of a called vote is likewise serialised by one request, for all that the call wakes.
 
 use std::num::NonZeroUsize;
 use std::sync::{Arc, OnceLock};
@@ -16,7 +18,8 @@ use voting_api::RollUnits;
 use voting_api::full::Meeting;
 use voting_core::ids::{ElectionId, Height};
 
-use super::view::{agenda_height, disclosed_vote, meeting_model, vote_model, without_agenda};
+use super::latest::Latest;
+use super::view::{agenda_height, disclosed_vote, meeting_model, running_vote, vote_model, without_agenda};
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
 
@@ -41,9 +44,15 @@ pub struct View {
     pub disclosed: Meeting,
     /// Its JSON, and the units in it.
     pub json: OnceLock<(RollUnits, Bytes)>,
+    running: Option<(Height, ElectionId)>,
 }
 
 impl View {
+    /// Returns the vote that is being held, unless somebody who has seen the height `seen` knows of its call.
+    pub fn called_after(&self, seen: Option<u64>) -> Option<ElectionId> {
+        self.running.filter(|(called_at, _)| seen.is_none_or(|seen| called_at.0 > seen)).map(|(_, vote)| vote)
+    }
+
     /// Returns the meeting as `write` serialises it. All who wait for a meeting share one such text.
     pub fn json(&self, units: RollUnits, write: fn(&Meeting) -> String) -> Bytes {
         let serialise = || {
@@ -72,6 +81,7 @@ pub struct Feed {
     pub turnout: watch::Sender<u64>,
     /// Held by the request that follows the ledger.
     pub follower: tokio::sync::Mutex<()>,
+    question: Latest<(ElectionId, Height, RollUnits), Option<Bytes>>,
 }
 
 impl Feeds {
@@ -82,6 +92,19 @@ impl Feeds {
     /// Returns a meeting as it is now.
     pub fn view(&self, id: ElectionId) -> Result<Arc<View>, Problem> {
         self.refresh(id, &self.of(id))
+    }
+
+    /// Returns a vote's question as `write` serialises it, which happens at most once for each block. A failure is shared too, so
+    /// that a hall does not repeat it in turn.
+    pub async fn question<F: Future<Output = Option<Bytes>>>(
+        &self,
+        meeting: ElectionId,
+        vote: ElectionId,
+        units: RollUnits,
+        write: impl FnOnce() -> F,
+    ) -> Option<Bytes> {
+        let (feed, height) = (self.of(meeting), self.ledgers.chains().of(meeting).replica.state().height());
+        feed.question.get((vote, height, units), write).await
     }
 
     /// Returns once a meeting has changed after the height `after`, which may be never.
@@ -132,7 +155,7 @@ impl Feeds {
         // What the votes disclose changes only together with the agenda or the attendance.
         let view = unchanged.unwrap_or_else(|| {
             let disclosed = meeting_model(&state, meeting, |vote| disclosed_vote(&state, vote));
-            Arc::new(View { model, disclosed, json: OnceLock::new() })
+            Arc::new(View { model, disclosed, json: OnceLock::new(), running: running_vote(&state, meeting) })
         });
         *latest = Some((Arc::clone(&view), state.height()));
         for (sender, height) in [(&feed.agenda, agenda), (&feed.turnout, view.model.height)] {

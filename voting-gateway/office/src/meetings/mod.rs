@@ -16,6 +16,7 @@ mod feed;
 mod guards;
 mod hands;
 mod held;
+mod latest;
 mod names;
 mod notice;
 mod order;

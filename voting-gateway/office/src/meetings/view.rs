@@ -4,7 +4,7 @@ use voting_api::full::{Meeting, MeetingVote};
 use voting_api::{HeadcountModel, MeetingRules, VoteObstacle};
 use voting_core::election::{Phase, Secrecy, SecrecyLevel};
 use voting_core::entry::Proceeding;
-use voting_core::ids::Height;
+use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, VoteState};
 
 use super::held::{announced_at, is_held, verdicts};
@@ -111,6 +111,12 @@ pub(super) fn agenda_height(state: &LedgerState, meeting: &ElectionState) -> Hei
     let last_correction = |election: &ElectionState| election.corrections().last().map(|last| last.position.height);
     let corrected = state.votes_of(meeting).map(|vote| last_correction(vote)).chain([last_correction(meeting)]);
     votes.chain(verdicts).chain(withdrawals).chain(corrected).chain(own).flatten().max().unwrap_or(Height(0))
+}
+
+/// Returns the vote that the chair has called and not yet closed, with the height of that call.
+pub(super) fn running_vote(state: &LedgerState, meeting: &ElectionState) -> Option<(Height, ElectionId)> {
+    let open = state.votes_of(meeting).filter(|vote| vote.phase() == Phase::Open);
+    open.filter_map(|vote| Some((call_of(vote)?.position.height, vote.id()))).max()
 }
 
 /// Returns the height at which a draft was last changed, or at which the election entered its phase. A counted vote is published a

@@ -14,7 +14,7 @@ use crate::models::{
 };
 
 /// A question on the ballot.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[non_exhaustive]
 pub struct ContestModel {

@@ -15,7 +15,7 @@ use crate::models::{
 };
 
 /// An election with all its details.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct Election {
@@ -230,7 +230,7 @@ impl Election {
 }
 
 /// The ways in which the result of a sealed election would reveal how individuals voted.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct DisclosureModel {

@@ -1,16 +1,18 @@
 //! A meeting and its votes.
 
 use serde::{Deserialize, Serialize};
-use voting_core::election::Phase;
+use voting_core::election::{Charter, Phase};
+use voting_core::receipt::ElectionProof;
 use voting_core::time::Timestamp;
 
-use crate::models::fields::{InvalidField, invalid_as_default, parse};
+use super::{Election, Standing};
+use crate::models::fields::{InvalidField, decode, invalid_as_default, parse};
 use crate::models::{
     Adjournment, AgendaItem, AnnouncedVerdict, CorrectionModel, Floor, HeadcountModel, MeetingRules, MissedQuorum, ProxyRulesModel,
     QuorumRule, QuorumStatus, RollUnits, SecrecyWarning, VoteObstacle,
 };
 
-/// A meeting. It is the same for every caller, and shows nothing secret.
+/// A meeting. Apart from `question`, it is the same for every caller, and shows nothing secret.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
@@ -80,6 +82,9 @@ pub struct Meeting {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub corrections: Vec<CorrectionModel>,
+    /// The vote that has just been called. Present only for a member or a representative who has asked for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question: Option<Box<CalledVote>>,
     /// The ledger's height at this state. Send it as `after` to wait for the next change.
     pub height: u64,
     /// What the weights stand for. In JSON, its fields stand beside the others.
@@ -114,6 +119,37 @@ impl Meeting {
         let mut open: Vec<_> = self.votes.iter().filter(|vote| matches!(vote.phase(), Ok(Phase::Open))).collect();
         open.sort_by_key(|vote| vote.ahead);
         open
+    }
+}
+
+/// All that a member needs in order to see and verify a vote that the chair has called.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct CalledVote {
+    /// The vote, as `GET /elections/{id}` shows it to a caller without a session.
+    pub election: Election,
+    /// The proof that a quorum has certified it, as in `GET /elections/{id}/proof`.
+    pub proof: String,
+    /// Present if the vote is secret: the `definition` in `GET /elections/{id}/ceremony`, which has the term for the key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub charter: Option<String>,
+    /// The caller's attendance, proxies and ballots, as in `GET /elections/{id}/me`.
+    pub standing: Standing,
+    /// The weight of the caller's own vote. Omitted for a representative.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub my_weight: Option<u64>,
+}
+
+impl CalledVote {
+    /// Decodes the proof without verifying it.
+    pub fn proof(&self) -> Result<ElectionProof, InvalidField> {
+        decode("proof", &self.proof)
+    }
+
+    /// Decodes the charter without checking it.
+    pub fn charter(&self) -> Result<Option<Charter>, InvalidField> {
+        self.charter.as_deref().map(|charter| decode("charter", charter)).transpose()
     }
 }
 
