@@ -3,17 +3,20 @@
 //! Run `cargo build --release --bin voting`, then `cargo run --release -p voting-gateway --example meeting_speed [MEMBERS]…`.
 //!
 //! The network is a separate `voting dev` process with its ledgers on disk. Every member keeps a connection open, all from one
-//! address. The baseline is the time to finality of one ballot in the same vote.
+//! address. [`hall`] says what the figures and their baselines are.
 //!
 //! Without arguments, it then measures what a [partner] adds. With the argument `partner`, it measures only that.
 //! The argument `disk` measures what a meeting writes to [disk], and `small` holds a whole meeting on a [small] server.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
+mod broadcast;
 mod delay;
 mod disk;
+mod hall;
 mod kind;
 mod partner;
+mod probe;
 mod served;
 mod small;
 
@@ -24,17 +27,11 @@ use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt as _, stream};
 use serde_json::Value;
-use tokio::task::JoinSet;
-use voting_client::audit::Extent;
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{Meeting, MeetingVote, VoteDraft};
-use voting_client::sign_in::SignIn;
-use voting_client::voter::Plan;
-use voting_client::{Choice, Client, MeetingDraft, Office, Question, Voter};
+use voting_client::{Client, MeetingDraft, Office, Question, Voter};
 use voting_core::ElectionId;
 
-/// Votes of each kind. The median is printed.
-const RUNS: usize = 3;
 /// Members who check in or cast at the same time. Neither is measured.
 const AT_ONCE: usize = 128;
 /// The time that phones get to connect before the chair opens a vote.
@@ -48,34 +45,15 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 async fn main() {
     match std::env::args().skip(1).collect::<Vec<_>>().as_slice() {
         [] => {
-            measure_halls(vec![300, 3_000]).await;
+            hall::measure(vec![300, 3_000]).await;
             println!();
             partner::measure().await;
         }
         [part] if part == "disk" => disk::measure().await,
         [part] if part == "small" => small::measure().await,
+        [part] if part == broadcast::ARGUMENT => broadcast::serve().await,
         [part] if part == "partner" => partner::measure().await,
-        sizes => measure_halls(sizes.iter().map(|size| size.parse().expect("MEMBERS is a number")).collect()).await,
-    }
-}
-
-async fn measure_halls(sizes: Vec<usize>) {
-    println!("members  vote     one ballot  open to every phone   close to projector  opening adds");
-    for size in sizes {
-        let network = Network::start();
-        let (chair, hall) = (Client::new(&network.url).unwrap(), Client::new(&network.url).unwrap());
-        assert!(matches!(chair.sign_in("admin@example.com", "adminpass").await.unwrap(), SignIn::Done(_)));
-        let (meeting, members) = assemble(&chair.office(), &hall, MeetingDraft::new("Measured"), size).await;
-        for (kind, is_secret) in [("by name", false), ("secret", true)] {
-            let bytes = cost_of_opening(&meeting, is_secret).await;
-            let mut runs = Vec::new();
-            for _ in 0..RUNS {
-                runs.push(hold_vote(&meeting, &members, is_secret).await);
-            }
-            let [open, close, ballot] = [0, 1, 2].map(|figure| median(runs.iter().map(|run| run[figure])).as_secs_f64() * 1e3);
-            let [open, close] = [open, close].map(|time| format!("{time:.0} ms, {:.1} ×", time / ballot));
-            println!("{size:>7}  {kind:<7}  {ballot:>7.1} ms  {open:>19}  {close:>19}  {bytes:>6} bytes");
-        }
+        sizes => hall::measure(sizes.iter().map(|size| size.parse().expect("MEMBERS is a number")).collect()).await,
     }
 }
 
@@ -96,53 +74,6 @@ async fn assemble(office: &Office, hall: &Client, draft: MeetingDraft, size: usi
 fn motion(is_secret: bool) -> VoteDraft {
     let draft = VoteDraft::new(Question::motion("Buy a boat"));
     if is_secret { draft } else { draft.by_name() }
-}
-
-/// Returns how much the meeting's bundle grows when a vote is opened.
-async fn cost_of_opening(meeting: &Meeting, is_secret: bool) -> u64 {
-    let length = || async {
-        let mut download = meeting.roll().client().export(meeting.id(), Extent::NewestBlock).await.unwrap();
-        while download.chunk().await.unwrap().is_some() {}
-        download.received()
-    };
-    let before = length().await;
-    let vote = meeting.ask(motion(is_secret)).await.unwrap();
-    let after = length().await;
-    vote.cancel("It was only measured.").await.unwrap();
-    after - before
-}
-
-/// Returns the times from opening to the last phone, from closing to the projector, and to the finality of one ballot.
-async fn hold_vote(meeting: &Meeting, members: &[Voter], is_secret: bool) -> [Duration; 3] {
-    let phone = |member: Voter| async move {
-        let voter = member.next_question().await.unwrap().unwrap();
-        voter.election().await.unwrap();
-        voter
-    };
-    let phones: JoinSet<_> = members.iter().cloned().map(phone).collect();
-    tokio::time::sleep(SETTLING_TIME).await;
-    let opened = Instant::now();
-    let (vote, voters) = tokio::join!(async { meeting.ask(motion(is_secret)).await.unwrap() }, phones.join_all());
-    let to_phones = opened.elapsed();
-
-    let to_finality = time_one_ballot(&voters[0]).await;
-    let cast = |voter: &Voter| {
-        let voter = voter.clone();
-        async move { drop(voter.cast([Choice::one("Against")]).await.unwrap()) }
-    };
-    stream::iter(&voters[1..]).for_each_concurrent(AT_ONCE, cast).await;
-    let projector = Client::new(vote.election().client().address()).unwrap();
-    [to_phones, time_closing(&projector, meeting.id(), &vote).await, to_finality]
-}
-
-async fn time_one_ballot(voter: &Voter) -> Duration {
-    let booth = voter.booth().await.unwrap();
-    let selections = booth.selections(&[Choice::one("For")]).unwrap();
-    let Plan::Sign(new) = booth.plan(Some(selections)).await.unwrap() else { panic!("the member has voted already") };
-    let signed = new.mark().await.unwrap().sign().unwrap();
-    let sent = Instant::now();
-    signed.send().await.unwrap();
-    sent.elapsed()
 }
 
 async fn time_closing(projector: &Client, meeting: ElectionId, vote: &MeetingVote) -> Duration {
