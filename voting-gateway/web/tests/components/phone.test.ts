@@ -12,6 +12,7 @@ import {
   fill,
   find,
   gone,
+  intercept,
   press,
   sees,
   settled,
@@ -51,6 +52,26 @@ async function voteFor(): Promise<void> {
   await press(/^Cast /);
   await sees(/^You have voted/);
 }
+
+it('shows a called vote without another request, and asks again after the ballot', async () => {
+  const { id, path, post, motion, checkIn } = await announce();
+  await post('/open');
+  await checkIn('alice');
+  await signIn('alice');
+  await visit(path);
+  await sees('Waiting for the next vote');
+  await settled();
+  const asked: string[] = [];
+  intercept('GET', /^\/elections\//, (request, send) => {
+    asked.push(new URL(request.url).pathname);
+    return send(request);
+  });
+  await motion('Boat', 'now');
+  await find('radio', 'For');
+  expect(asked).toEqual([]);
+  await voteFor();
+  await eventually(() => expect(asked).toContain(`/elections/${id}/me`));
+});
 
 it('has one notice on the page and in the letter, and follows its changes', async () => {
   const third = { numerator: 1, denominator: 3, comparison: 'at-least' };

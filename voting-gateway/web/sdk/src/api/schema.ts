@@ -7614,6 +7614,10 @@ export interface components {
         ElectionProofModel: {
             /** @description The election. */
             election_id: string;
+            /** @description With `trust_root`: base64 of the genesis. Compare its digest with the pinned one. */
+            genesis?: string;
+            /** @description With `trust_root`: the handovers of the election's chain, as in `GET /network/epochs`. */
+            handovers?: string[];
             /** @description Base64 of the canonical bytes of the proof: docs/SPEC.md, section 16. */
             proof: string;
         };
@@ -9867,6 +9871,7 @@ export interface components {
             present: components["schemas"]["Headcount"];
             /** @description Present if proxies are allowed. */
             proxies?: components["schemas"]["ProxyRules"];
+            question?: components["schemas"]["CalledVote"];
             /** @description Whether a vote could be called now. */
             quorum: components["schemas"]["QuorumStatus"];
             /** @description The attendance that a vote needs. */
@@ -9961,6 +9966,14 @@ export interface components {
             meetings: components["schemas"]["Meeting"][];
             /** @description Pass this as `after` to get the next page. Omitted on the last page. */
             next?: string;
+        };
+        /** @description All that a member needs in order to see and verify a vote that the chair has called. */
+        CalledVote: {
+            charter?: string;
+            election: components["schemas"]["Election"];
+            my_weight?: number;
+            proof: string;
+            standing: components["schemas"]["Standing"];
         };
         /**
          * MeetingMember
@@ -20980,7 +20993,10 @@ export interface operations {
     };
     getElectionProof: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Also returns the genesis and the handovers, which verifying the proof takes. */
+                trust_root?: boolean;
+            };
             header?: never;
             path: {
                 id: string;
@@ -23792,6 +23808,8 @@ export interface operations {
                 after?: number;
                 /** @description Whether a change of attendance or turnout also ends the wait, after a quarter of a second at the earliest. */
                 turnout?: boolean;
+                /** @description Whether a member or a representative also gets `question`. */
+                question?: boolean;
             };
             header?: never;
             path: {

@@ -4,6 +4,7 @@ import type { Schemas } from 'voting-sdk/api/types';
 import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
 
+export type CalledVote = Schemas['CalledVote'];
 export type Fraction = Schemas['Fraction'];
 export type Headcount = Schemas['Headcount'];
 export type Meeting = Schemas['Meeting'];
@@ -23,8 +24,11 @@ export const meetingQuery = (id: string) =>
   });
 
 /** Returns the meeting at once if `query` is empty, or else when it has changed. */
-export const pollMeeting = ({ id }: Meeting, query: { after?: number; turnout?: boolean }, signal: AbortSignal): Promise<Meeting> =>
-  responseBody(api.GET('/meetings/{id}', { params: { path: { id }, query }, signal }));
+export const pollMeeting = (
+  { id }: Meeting,
+  query: { after?: number; turnout?: boolean; question?: boolean },
+  signal: AbortSignal,
+): Promise<Meeting> => responseBody(api.GET('/meetings/{id}', { params: { path: { id }, query }, signal }));
 
 /** Returns the vote that was called last. */
 export const currentVote = ({ current, votes }: Meeting): MeetingVote | undefined => votes.find(({ id }) => id === current);

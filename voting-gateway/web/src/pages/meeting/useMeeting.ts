@@ -1,7 +1,7 @@
 import { type UseQueryResult, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { catchUp } from '../../app/recovery';
-import { type Meeting, meetingQuery, pollMeeting } from './api';
+import { type CalledVote, type Meeting, meetingQuery, pollMeeting } from './api';
 import { type Follower, follow } from './follow';
 
 /** How often a meeting that could not be loaded is tried again. It may not be announced yet. */
@@ -15,8 +15,15 @@ export interface LiveMeeting {
   isLost: boolean;
 }
 
-/** Keeps a meeting up to date. With `turnout`, changes of attendance and turnout arrive at once too. */
-export function useMeeting(id: string, { turnout = false }: { turnout?: boolean } = {}): LiveMeeting {
+export interface Following {
+  /** Whether changes of attendance and turnout arrive at once too. */
+  turnout?: boolean;
+  /** Gets a newly called vote as the signed-in member sees it, just before the meeting shows it. It must keep its identity. */
+  onCall?: (question: CalledVote) => void;
+}
+
+/** Keeps a meeting up to date. */
+export function useMeeting(id: string, { turnout = false, onCall }: Following = {}): LiveMeeting {
   const client = useQueryClient();
   const query = useQuery({
     ...meetingQuery(id),
@@ -33,8 +40,11 @@ export function useMeeting(id: string, { turnout = false }: { turnout?: boolean 
     if (!isLoaded || first === undefined) return;
     let latest = first;
     const follower: Follower = {
-      poll: (after, signal) => pollMeeting(latest, after === undefined ? {} : { after, turnout }, signal),
-      onAnswer: (meeting) => {
+      poll: (after, signal) =>
+        pollMeeting(latest, { ...(after !== undefined && { after, turnout }), ...(onCall && { question: true }) }, signal),
+      // The question is one member's at one moment, so it stays out of the cache that other pages read.
+      onAnswer: ({ question, ...meeting }) => {
+        if (question && meeting.current !== client.getQueryData(queryKey)?.current) onCall?.(question);
         latest = meeting;
         client.setQueryData(queryKey, meeting);
         setLost(false);
@@ -59,7 +69,7 @@ export function useMeeting(id: string, { turnout = false }: { turnout?: boolean 
       document.removeEventListener('visibilitychange', restart);
       removeEventListener('online', restart);
     };
-  }, [client, id, turnout, isLoaded]);
+  }, [client, id, turnout, onCall, isLoaded]);
 
   return { query, meeting: query.data, isLost };
 }

@@ -7,16 +7,16 @@ import { Page } from '../../../ui/Page';
 import { linked, Remarks } from '../../elections/Extras';
 import { GoneElection } from '../../elections/Restores';
 import type { Meeting } from '../api';
-import { useMeeting } from '../useMeeting';
+import { type Following, useMeeting } from '../useMeeting';
 import { keptVotes } from './keptReceipts';
 import { isSitting } from './order';
 import { usePreloading } from './preloading';
 
 /** The page around a member's view. It follows the meeting that the address names. */
-export function MeetingPage({ children }: { children: (meeting: Meeting) => ReactNode }) {
+export function MeetingPage({ onCall, children }: Pick<Following, 'onCall'> & { children: (meeting: Meeting) => ReactNode }) {
   const { id = '' } = useParams();
   const t = useTranslations('phone');
-  const { query, isLost } = useMeeting(id);
+  const { query, isLost } = useMeeting(id, { onCall });
   usePreloading();
   return (
     <LoadedPage query={query} title={t('title')} ifNotFound={keptVotes(id).map((vote) => <GoneElection key={vote} id={vote} />)}>

@@ -13,24 +13,32 @@ import { WayBack } from '../../shortLink';
 import { hasMinutes, type Meeting } from '../api';
 import { MeetingNotice } from '../notice/MeetingNotice';
 import { CodeForm } from './CodeForm';
+import { Inbox } from './inbox';
 import { MeetingPage } from './MeetingPage';
 import { MemberView } from './MemberView';
 import { isAwaited } from './order';
 import { useOwnSeat } from './seat';
 
 export default function Phone() {
-  const t = useTranslations('phone');
   const account = useAccount();
   // A sign-in empties the cache of responses after this render, so the page starts afresh in the next one.
   const [shownTo, setShownTo] = useState(account?.id);
   useEffect(() => setShownTo(account?.id), [account?.id]);
   if (shownTo !== account?.id) return <Skeleton />;
+  return <Visit />;
+}
+
+/** The page for as long as the same person is signed in, or nobody. */
+function Visit() {
+  const t = useTranslations('phone');
+  const account = useAccount();
+  const [inbox] = useState(() => new Inbox());
   return (
-    <MeetingPage>
+    <MeetingPage onCall={account ? inbox.receive : undefined}>
       {(meeting) => (
         <>
           {account && (account.election_id ?? meeting.id) === meeting.id ? (
-            <Own meeting={meeting} accountId={account.id} />
+            <Own meeting={meeting} accountId={account.id} inbox={inbox} />
           ) : (
             <Entrance meeting={meeting} />
           )}
@@ -47,8 +55,8 @@ export default function Phone() {
   );
 }
 
-function Own({ meeting, accountId }: { meeting: Meeting; accountId: string }) {
-  const seat = useOwnSeat(meeting.id, accountId);
+function Own({ meeting, accountId, inbox }: { meeting: Meeting; accountId: string; inbox: Inbox }) {
+  const seat = useOwnSeat(meeting.id, accountId, inbox);
   return (
     <>
       {meeting.phase === 'scheduled' && <Calls only={meeting.id} />}

@@ -71,7 +71,7 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
     vote.phase === 'closed' && (known?.contests.some((contest) => rulesOf(contest).ties?.includes('person')) ?? false);
   const query = useQuery({
     queryKey: [...keyOf(seat), 'vote', vote.id],
-    queryFn: () => seat.member.election(vote.id),
+    queryFn: () => seat.inbox?.takeElection(vote.id) ?? seat.member.election(vote.id),
     enabled: ({ state }) => isOpen || mayTie(state.data),
     gcTime: 0,
     refetchInterval: ({ state }) => (state.data ? mayTie(state.data) && TIE_POLL_MS : RETRY_MS),

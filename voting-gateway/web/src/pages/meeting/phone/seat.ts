@@ -15,6 +15,7 @@ import { olderGateway } from '../../../services/elections';
 import { gateway } from '../../../services/gateway';
 import { isKnownNetwork } from '../../../services/network';
 import { wallet } from '../../../services/wallet';
+import type { Inbox } from './inbox';
 import { keepReceipt } from './keptReceipts';
 import { loadSealedVoting } from './preloading';
 
@@ -28,6 +29,8 @@ export interface Seat {
   castings: Castings;
   /** Whether others use this device too, so that nothing may be stored on it. */
   isShared: boolean;
+  /** Present if the page follows the meeting with this member's session. */
+  inbox?: Inbox;
 }
 
 interface Occupant {
@@ -57,9 +60,12 @@ export function createSeat(queries: QueryClient, id: string, { accountId, signed
 }
 
 /** The seat of whoever is signed in to this tab. */
-export function useOwnSeat(id: string, accountId: string): Seat {
+export function useOwnSeat(id: string, accountId: string, inbox?: Inbox): Seat {
   const queries = useQueryClient();
-  return useMemo(() => createSeat(queries, id, { accountId, signedIn: api, wallet, isShared: false }), [queries, id, accountId]);
+  return useMemo(
+    () => ({ ...createSeat(queries, id, { accountId, signedIn: api, wallet, isShared: false }), inbox }),
+    [queries, id, accountId, inbox],
+  );
 }
 
 /** The prefix of the keys of everything that is cached about a seat. */
@@ -99,7 +105,7 @@ const withDistinctions = (standing: Standing): Standing => ({
 export function useStanding(seat: Seat, moment: string): UseQueryResult<Standing> {
   const query = useQuery({
     queryKey: [...keyOf(seat), 'standing', moment],
-    queryFn: () => fetchStanding(seat).then(withDistinctions),
+    queryFn: async () => withDistinctions(seat.inbox?.takeStanding() ?? (await fetchStanding(seat))),
     placeholderData: keepPreviousData,
     staleTime: 0,
     gcTime: 0,
