@@ -83,7 +83,7 @@ impl Ballot {
 #[non_exhaustive]
 pub enum BallotError {
     /// The number of selections differs from the number of contests.
-    #[error("the ballot answers {actual} contests, but the election has {expected}")]
+    #[error("the ballot answers {actual} questions, but the election has {expected}")]
     Contests {
         /// Selections on the ballot.
         actual: usize,
@@ -91,7 +91,7 @@ pub enum BallotError {
         expected: usize,
     },
     /// A selection breaks its contest's rules.
-    #[error("contest {contest}: {reason}")]
+    #[error("question {}: {reason}", .contest + 1)]
     Selection {
         /// Which contest, from 0.
         contest: usize,

@@ -351,7 +351,7 @@ pub enum DefinitionError {
         reason: TextError,
     },
     /// No contest, or too many.
-    #[error("{actual} contests; there must be between 1 and {MAX_CONTESTS}")]
+    #[error("{actual} questions; there must be between 1 and {MAX_CONTESTS}")]
     Contests {
         /// Number given.
         actual: usize,

@@ -115,10 +115,10 @@ fn ranked(ranking: &Ranking, contest: &Contest) -> Result<Vec<u16>, SelectionErr
 #[non_exhaustive]
 pub enum SelectionError {
     /// The selection is blank, but the contest does not allow that.
-    #[error("this contest may not be left blank")]
+    #[error("this question may not be left blank")]
     Blank,
     /// The selection has the wrong form, such as marks in a ranked contest.
-    #[error("this contest asks for {expected}")]
+    #[error("this question asks for {expected}")]
     Form {
         /// The form that the contest requires.
         expected: BallotForm,
@@ -139,7 +139,7 @@ pub enum SelectionError {
     #[error("a rank is skipped")]
     SkippedRank,
     /// Two options share a rank, and the method does not allow it.
-    #[error("two options share a rank; this contest allows only one option per rank")]
+    #[error("two options share a rank; this question allows only one option per rank")]
     EqualRanks,
     /// A score exceeds the contest's maximum.
     #[error("option {option} has the score {score}, but the highest is {max}")]
@@ -158,7 +158,7 @@ pub enum SelectionError {
         option: u16,
     },
     /// No such option.
-    #[error("option {option} does not exist: the contest has {options} options, counted from 0")]
+    #[error("option {option} does not exist: the question has {options} options, counted from 0")]
     UnknownOption {
         /// The index on the ballot.
         option: u16,

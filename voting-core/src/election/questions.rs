@@ -70,7 +70,7 @@ impl Questions {
         let says_nothing = self.questions.iter().all(Question::is_plain)
             && ((!shares_audiences && groups.is_empty()) || self.audiences.is_empty());
         if self.questions.len() != contests.len() || says_nothing {
-            return wrong("the terms must have one question per contest, and say something about at least one");
+            return wrong("the terms must have one entry per question, and say something about at least one");
         }
         if self.audiences.len() > MAX_AUDIENCES {
             return wrong("an election can have at most 32 different groups of people who may answer a question");
@@ -86,7 +86,7 @@ impl Questions {
             groups.contains(&self.audiences[audience].as_str())
                 || self.questions.iter().any(|question| question.audience.map(usize::from) == Some(audience))
         };
-        if (0..self.audiences.len()).all(is_used) { Ok(()) } else { wrong("an audience has no question to answer") }
+        if (0..self.audiences.len()).all(is_used) { Ok(()) } else { wrong("a group has no question to answer") }
     }
 }
 
@@ -131,7 +131,7 @@ impl Question {
         }
         if let Some(audience) = self.audience {
             let name = audiences.get(usize::from(audience));
-            field("audience", require(name.is_some(), "there is no such audience"))?;
+            field("audience", require(name.is_some(), "there is no such group"))?;
             text("audience.name", name.map_or(Ok(()), |name| check_line(name, MAX_TITLE_BYTES)))?;
         }
         field("motion", if self.is_motion { self.check_motion(contest) } else { Ok(()) })?;
@@ -154,7 +154,7 @@ impl Question {
     fn check_presentations(&self, contest: &Contest) -> Result<(), &'static str> {
         let ascend = self.presentations.is_sorted_by(|one, next| one.option < next.option);
         let exist = self.presentations.iter().all(|shown| usize::from(shown.option) < contest.options.len());
-        require(ascend && exist, "each must belong to another option of the contest, in ascending order")?;
+        require(ascend && exist, "each must belong to another option of the question, in ascending order")?;
         let have_files = self.presentations.iter().all(|shown| shown.photo.or(shown.statement).is_some());
         require(have_files, "each needs a photo or a statement")
     }
@@ -163,8 +163,8 @@ impl Question {
 fn check_majority(majority: RequiredMajority, contest: &Contest) -> Result<(), &'static str> {
     require(majority.is_canonical(), "the fraction must be above 0, at most 1, and in its lowest terms")?;
     require(contest.method.takes_thresholds(), "only plurality, approval and score can require a majority")?;
-    require(contest.thresholds.required().is_none(), "the contest already requires another majority")?;
-    require(contest.thresholds.with_required(majority).has_clauses(), "this majority belongs in the contest's thresholds")?;
+    require(contest.thresholds.required().is_none(), "the question already requires another majority")?;
+    require(contest.thresholds.with_required(majority).has_clauses(), "this majority belongs in the question's thresholds")?;
     let scores_of_all =
         matches!(majority.base(), MajorityBase::Entitled | MajorityBase::Present) && contest.method.form() == BallotForm::Scores;
     require(!scores_of_all, "scores do not say who agrees; choose approval, or a majority of the votes cast")?;

@@ -92,7 +92,7 @@ impl Terms {
         }
         if all.len() != definition.contests.len() || all.iter().all(Bylaws::is_empty) || self.quorum().is_some() {
             return Err(DefinitionError::Terms {
-                reason: "the terms must have bylaws for each contest, and say something about at least one",
+                reason: "the terms must have bylaws for each question, and say something about at least one",
             });
         }
         let rules = self.complete(definition.clone());

@@ -60,13 +60,13 @@ pub enum UnsealableContest {
     #[error("a secret ranking has at most {MAX_MIXED_OPTIONS} options")]
     Ranking,
     /// A limit on how many options get a score cannot be proved on the sum of scores.
-    #[error("a sealed contest of scores cannot limit how many options are scored")]
+    #[error("a sealed question of scores cannot limit how many options are scored")]
     ScoredOptions,
     /// Options, values or limits out of bounds.
-    #[error("a sealed contest has 1 to {MAX_OPTIONS} options, values up to {MAX_SCORE}, and limits that can be met")]
+    #[error("a sealed question has 1 to {MAX_OPTIONS} options, values up to {MAX_SCORE}, and limits that can be met")]
     Bounds,
     /// The limit spans too many values.
-    #[error("the limit of a sealed contest spans {actual} values, at most {MAX_LIMIT_VALUES} can be proved")]
+    #[error("the limit of a sealed question spans {actual} values, at most {MAX_LIMIT_VALUES} can be proved")]
     LimitValues {
         /// Number of values that it spans.
         actual: u32,
@@ -78,7 +78,7 @@ pub enum UnsealableContest {
         actual: usize,
     },
     /// No contests, or too many.
-    #[error("a sealed ballot has 1 to {MAX_CONTESTS} contests, not {actual}")]
+    #[error("a sealed ballot has 1 to {MAX_CONTESTS} questions, not {actual}")]
     Contests {
         /// Number of contests.
         actual: usize,

@@ -32,7 +32,7 @@ pub enum BallotRefusal {
     #[error("the ballot was made for another election or another version of it")]
     Election,
     /// The number of contests is wrong.
-    #[error("the ballot answers {actual} contests, but the election has {expected}")]
+    #[error("the ballot answers {actual} questions, but the election has {expected}")]
     Contests {
         /// Contests on the ballot.
         actual: usize,

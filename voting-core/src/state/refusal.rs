@@ -122,7 +122,7 @@ pub enum Refusal {
         least: u64,
     },
     /// A contest needs the roll's total weight, which was not declared.
-    #[error("a contest has a quorum by weight: state the roll's total weight as well as its size")]
+    #[error("a question has a quorum by weight: state the roll's total weight as well as its size")]
     RollNotWeighed,
     /// Certifying these voters would exceed the size of the roll.
     #[error("the roll has {size} voters, so no more can be certified")]
@@ -200,7 +200,7 @@ pub enum Refusal {
         weight: u64,
     },
     /// The contest or the option to withdraw does not exist.
-    #[error("contest {contest} has no option {option}; both are counted from 0")]
+    #[error("question {contest} has no option {option}; both are counted from 0")]
     UnknownOption {
         /// Index of the contest.
         contest: u16,
@@ -208,7 +208,7 @@ pub enum Refusal {
         option: u16,
     },
     /// The option is already withdrawn.
-    #[error("option {option} of contest {contest} has already withdrawn")]
+    #[error("option {} of question {} has already withdrawn", u32::from(*.option) + 1, u32::from(*.contest) + 1)]
     Withdrawn {
         /// Index of the contest.
         contest: u16,
@@ -216,7 +216,7 @@ pub enum Refusal {
         option: u16,
     },
     /// The withdrawal would leave no option, or fewer than a ballot must select.
-    #[error("without this option, {standing} would stand in contest {contest}; it needs at least {needed}")]
+    #[error("without this option, {standing} would stand in question {}; it needs at least {needed}", u32::from(*.contest) + 1)]
     TooFewStand {
         /// Index of the contest.
         contest: u16,

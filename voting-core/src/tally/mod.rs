@@ -50,7 +50,7 @@ pub enum TallyError {
     #[error("the ballot to remove was never counted")]
     NotCounted,
     /// Tallies of different contests, or a selection that this contest cannot have accepted.
-    #[error("the tallies or selections are of different contests")]
+    #[error("the tallies or selections are of different questions")]
     Mismatch,
 }
 

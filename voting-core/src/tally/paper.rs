@@ -38,7 +38,7 @@ pub enum FiguresError {
         marked: u64,
     },
     /// The figures are of another kind of contest, or for another number of options.
-    #[error("a ranked contest needs its rankings, sorted and each once, and any other needs one figure per option")]
+    #[error("a ranked question needs its rankings, sorted and each once, and any other needs one figure per option")]
     Form,
     /// An option has more than the valid ballots can give it.
     #[error("`{name}` has {votes}, but the valid ballots can give at most {most}")]

@@ -77,9 +77,9 @@ impl fmt::Display for Advice {
             Self::AddUpAsScores => f.write_str("count by score, which adds them up"),
             Self::ChangeMethodOrFile => f.write_str("choose another method, or give a file with a column per candidate"),
             Self::ChooseSheet(sheets) => write!(f, "choose a sheet: {}", listed(sheets)),
-            Self::ChooseContest(contests) if contests.is_empty() => f.write_str("choose a contest"),
-            Self::ChooseContest(contests) => write!(f, "choose a contest: {}", listed(contests)),
-            Self::ChooseOtherContest => f.write_str("choose another contest"),
+            Self::ChooseContest(contests) if contests.is_empty() => f.write_str("choose a question"),
+            Self::ChooseContest(contests) => write!(f, "choose a question: {}", listed(contests)),
+            Self::ChooseOtherContest => f.write_str("choose another question"),
             Self::NameCandidates => f.write_str("list the candidates"),
             Self::NameCandidatesOrCorrect => f.write_str("list the candidates, or correct the file"),
             Self::NameCandidatesOrRearrange => {

@@ -29,13 +29,13 @@ pub enum AudienceRefusal {
         name: String,
     },
     /// The ballot answers a question of another audience.
-    #[error("contest {contest}: this voter may not answer it")]
+    #[error("question {}: this voter may not answer it", .contest + 1)]
     NotEntitled {
         /// Zero-based index of the contest.
         contest: usize,
     },
     /// The ballot leaves out one of its voter's questions.
-    #[error("contest {contest}: this voter must answer it, or leave it blank")]
+    #[error("question {}: this voter must answer it, or leave it blank", .contest + 1)]
     Unanswered {
         /// Zero-based index of the contest.
         contest: usize,

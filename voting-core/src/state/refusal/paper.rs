@@ -46,7 +46,7 @@ pub enum PaperRefusal {
     #[error("this voter has already voted on paper")]
     VotedOnPaper,
     /// The contest does not exist, has no paper ballots to count, or has been counted.
-    #[error("contest {contest} has no paper ballots left to count")]
+    #[error("question {} has no paper ballots left to count", u32::from(*.contest) + 1)]
     Contest {
         /// Zero-based index of the contest.
         contest: u16,
@@ -58,7 +58,7 @@ pub enum PaperRefusal {
     #[error("the teller's name {0}")]
     TellerName(TextError),
     /// The contest has as many tellers as it may.
-    #[error("at most {MAX_TELLERS} tellers can count one contest")]
+    #[error("at most {MAX_TELLERS} tellers can count one question")]
     TooManyTellers,
     /// The figures are impossible.
     #[error(transparent)]

@@ -319,7 +319,7 @@ impl<'a> Ballot<'a> {
                 Some(name) => name.as_deref(),
                 None if id.is_empty() => None,
                 None => {
-                    let what = format_args!("a ballot has `{id}` marked, and the contest has no such choice");
+                    let what = format_args!("a ballot has `{id}` marked, and the question has no such choice");
                     return Err(ReadError::wrong(part.line(), what));
                 }
             };

@@ -59,7 +59,7 @@ impl Contests {
             let key = name_key(wanted);
             let by_id = || self.0.iter().find(|(_, listed)| listed.ids.iter().any(|id| id == wanted.trim()));
             let found = self.0.get_key_value(&key).or_else(by_id);
-            let what = || format!("no contest is called `{wanted}`; there are {}", self.names(|_| true));
+            let what = || format!("no question is called `{wanted}`; there are {}", self.names(|_| true));
             return found.map(|(key, _)| key.clone()).ok_or_else(|| ReadError::ambiguous(Setting::Contest, what(), next));
         }
         if let (1, Some((only, _))) = (self.0.len(), self.0.first()) {
@@ -70,10 +70,10 @@ impl Contests {
         match (on_ballots.next(), on_ballots.next()) {
             (Some(only), None) => Ok(only.clone()),
             (None, _) => {
-                Err(ReadError::new(Reason::Wrong, "no ballot has any of the contests listed", "check that the export is whole"))
+                Err(ReadError::new(Reason::Wrong, "no ballot has any of the questions listed", "check that the export is whole"))
             }
             _ => {
-                let what = format!("there are several contests: {}", self.names(|key| voted.contains(key)));
+                let what = format!("there are several questions: {}", self.names(|key| voted.contains(key)));
                 Err(ReadError::ambiguous(Setting::Contest, what, next))
             }
         }

@@ -26,7 +26,7 @@ pub(super) fn detect(head: &str) -> bool {
 
 /// The error for ballots without their manifests.
 fn missing_manifests() -> ReadError {
-    let what = "the names of contests and candidates are in ContestManifest.json and CandidateManifest.json, which are missing";
+    let what = "the names of questions and candidates are in ContestManifest.json and CandidateManifest.json, which are missing";
     ReadError::new(Reason::Wrong, what, "give the whole folder of the export, or a zip archive of it")
 }
 
