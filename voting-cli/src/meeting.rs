@@ -89,7 +89,7 @@ pub(crate) const fn describe_secrecy(is_secret: bool) -> &'static str {
 /// Says where a vote stands.
 pub(crate) fn describe_stage(vote: &MeetingVote) -> &str {
     match vote.phase.as_str() {
-        "open" if vote.ahead => "open ahead",
+        "open" if vote.ahead => "open for early voting",
         "draft" => "not open yet",
         phase => phase,
     }

@@ -66,7 +66,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     admin.line("elections show Spring").exits(2).says("voting meetings show");
     let [ann, ben, cem, dan, _, fay] = Member::all(&office, &id);
 
-    admin.line("meetings ask Spring --title Dues --motion --by-name --ahead").exits(0).says("open ahead");
+    admin.line("meetings ask Spring --title Dues --motion --by-name --ahead").exits(0).says("open for early voting");
     fay.line("vote LINK --choice Against").exits(0).says("vote by name");
     dan.line("meetings proxy LINK --holder Nobody").exits(2).says("no other member");
     dan.line("meetings proxy LINK --holder ben").exits(0).says("held by Ben");
@@ -140,7 +140,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     let bundle = ann.person.path("spring.bundle").display().to_string();
     ann.line(&format!("export Spring -o {bundle}")).exits(0);
     let verified = ann.line(&format!("verify {bundle}")).exits(0).says("Every check holds.").says("follows").says("in the minutes");
-    let verified = verified.says("Vote 5: Boat (by name, from the floor)").says("met: 5 members, 3 needed").says("voted ahead");
+    let verified = verified.says("Vote 5: Boat (by name, from the floor)").says("met: 5 members, 3 needed").says("voted early");
     let verified = verified.says("12 steps recorded, 5 signed by members. 7 steps rest on the officer's word");
     assert_eq!(verified.stderr.matches("is in the bundle").count(), 12, "{verified:#?}");
     let shown = ann.person.json(&["verify", &bundle]);

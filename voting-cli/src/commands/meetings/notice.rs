@@ -175,7 +175,7 @@ fn describe_item(item: &NoticeItem) -> String {
         text.push_str(&describe_question(question));
     }
     if item.early_voting {
-        text.push_str("You can vote on this now, ahead of the meeting.\n");
+        text.push_str("You can vote on this now, before the meeting.\n");
     }
     text
 }

@@ -21,7 +21,7 @@ use crate::state;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting nominations call \"Board 2031\" --deadline \"2031-03-01 18:00\"
+  voting nominations call \"Board 2031\" --deadline +21d
   voting nominations call \"Board 2031\" --supporters 3 --differ-in Employer --candidates-may-support false
   voting nominations call \"Works council\" --supporter-share 1/20 --at-least 3 --at-most 50 --exclusive true
   voting nominations call \"Annual Meeting\" --deadline +14d --motions true --supporters 2")]

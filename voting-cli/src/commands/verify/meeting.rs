@@ -154,7 +154,7 @@ impl<'a> VotePart<'a> {
         rows.extend(earlier.map(|at| ("follows", format!("vote {}", at + 1))));
         if let Some(call) = &self.call {
             rows.extend([("called", call.called_at.to_string()), ("present", describe_members(call.present.into(), scale))]);
-            let others = [("represented", call.represented), ("voted ahead", call.ahead)];
+            let others = [("represented", call.represented), ("voted early", call.ahead)];
             rows.extend(
                 others
                     .into_iter()

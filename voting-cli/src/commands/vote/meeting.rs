@@ -31,7 +31,7 @@ pub(super) async fn in_vote(
         }
         (None, several) => {
             let titles: Vec<_> = several.iter().map(|vote| vote.title.as_str()).collect();
-            let what = format!("{} votes are open ahead of the meeting", several.len());
+            let what = format!("{} votes are open for early voting", several.len());
             return Err(CliError::usage(what, format!("choose one with --vote: {}", titles.join(", "))));
         }
     };

@@ -69,7 +69,7 @@ impl Serialize for NewCharter {
             return self.election.serialize(serializer);
         }
         if self.notes.contests.len() > self.election.contests.as_ref().map_or(0, Vec::len) {
-            return Err(S::Error::custom("there are notes on more contests than the election has"));
+            return Err(S::Error::custom("there are notes on more questions than the election has"));
         }
         merged(&self.election, &self.notes).map_err(S::Error::custom)?.serialize(serializer)
     }

@@ -387,7 +387,7 @@ impl NewVoteCharter {
 impl Serialize for NewVoteCharter {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if self.notes.contests.len() > self.vote.contests.len() {
-            return Err(S::Error::custom("there are notes on more contests than the vote has"));
+            return Err(S::Error::custom("there are notes on more questions than the vote has"));
         }
         merged(&self.vote, &self.notes).map_err(S::Error::custom)?.serialize(serializer)
     }

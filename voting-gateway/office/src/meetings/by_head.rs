@@ -32,7 +32,7 @@ impl Meetings {
                 self.redefine(meeting, vote, same_subject(meeting, vote, by_head(vote.charter())), true).await.map(|()| vote.id())
             }
             Phase::Open if call_of(vote).is_none_or(|call| call.ahead.voters > 0) => {
-                wrong_phase("this vote was opened ahead of the meeting, and members who are not here could not vote again")
+                wrong_phase("this vote was opened for early voting, and members who are not here could not vote again")
             }
             Phase::Open => self.call_again_by_head(meeting, vote).await,
             Phase::Cancelled if vote.cancel_reason() == Some(CALLED_AGAIN) => self.call_again_by_head(meeting, vote).await,

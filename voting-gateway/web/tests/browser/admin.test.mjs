@@ -106,7 +106,7 @@ test.describe('setting up', () => {
     await button(page, 'Announce the election').click();
     await inDialog(page, 'Announce the election').click();
     await heading(page, 'Spring assembly');
-    await page.locator('.chip', { hasText: 'Scheduled' }).waitFor();
+    await page.locator('.chip', { hasText: 'Announced' }).waitFor();
     await button(page, 'Open voting').click();
     await inDialog(page, 'Open voting').click();
     await page.locator('.chip', { hasText: 'Open' }).waitFor();

@@ -110,7 +110,7 @@ export class Sealer {
     const draw = (): bigint => littleEndian(random(64)) % ORDER;
     const { id, electionHash, contests } = this.election;
     if (selections.length !== contests.length)
-      throw new SealError('invalid_selection', `${selections.length} selections for ${contests.length} contests`);
+      throw new SealError('invalid_selection', `${selections.length} selections for ${contests.length} questions`);
     const hash = proofHash(electionHash, voter, sequence);
     const opening: Opening = [];
     const sealed = contests.map((rules, at) => {
