@@ -138,6 +138,12 @@ async fn a_sealed_election_runs_over_http() {
     lie.summary.context.0[0] ^= 1;
     assert!(lie.verify(&epochs).is_err(), "another key is not certified");
 
+    // On request, the proof brings along what verifying it takes.
+    let (_, rooted) = gateway.get(&format!("/elections/{id}/proof?trust_root=true"), None).await;
+    let genesis = BASE64.encode(gateway.network.identity().genesis.to_canonical());
+    assert_eq!((&rooted["genesis"], &rooted["handovers"]), (&json!(genesis), &json!([])));
+    assert!(answer.get("genesis").is_none());
+
     let voter = key_of(1);
     gateway.certify(&id, &alice, &voter).await;
     let parse = |field: &str| shown["sealing"][field].as_str().unwrap().to_owned();

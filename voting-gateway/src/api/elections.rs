@@ -9,7 +9,7 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
-use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, NewContest, NewElection};
+use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest, NewElection};
 use voting_api::{ServerReason, VotingStatus};
 use voting_core::codec::Canonical as _;
 use voting_core::count::bylaws::Bylaws;
@@ -22,8 +22,8 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::models::{
-    AwaitedDecision, AwaitedPaper, Cancel, Candidate, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel,
-    RollExtensionModel, RollPlace, StruckModel, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
+    AwaitedDecision, AwaitedPaper, Cancel, Candidate, Close, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
+    RollPlace, StruckModel, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
 };
 use super::own_rules::{Venue, add_groups, check_not_dropped, fill_in, fitted, flawed, requested_file};
 use super::paging::{Paging, chronological};
@@ -170,11 +170,28 @@ impl ElectionsApi {
     /// A quorum certifies the state, including the context that ballots are bound to and thus the key of a sealed election. A
     /// client that trusts the authorities need not trust this server for them.
     #[oai(path = "/elections/:id/proof", method = "get", operation_id = "getElectionProof")]
-    async fn proof(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ElectionProofModel>, Problem> {
+    async fn proof(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// Also returns the genesis and the handovers, which verifying the proof takes.
+        trust_root: Query<Option<bool>>,
+    ) -> Result<Json<ElectionProofModel>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.access.election_for(caller.as_ref(), &id).await?;
         let proof = self.0.ledgers.election_proof(election.id()).await?;
-        Ok(Json(ElectionProofModel { election_id: election.id().to_string(), proof: STANDARD.encode(proof.to_canonical()) }))
+        let mut shown = ElectionProofModel::default();
+        shown.election_id = election.id().to_string();
+        shown.proof = STANDARD.encode(proof.to_canonical());
+        if trust_root.0 == Some(true) {
+            // This state is no older than the proof's, so its handovers reach the authorities that signed.
+            let chain = self.0.ledgers.chains().of(election.id());
+            let state = chain.replica.state();
+            let handovers = self.0.ledgers.chains().handovers(&chain, &state).await?;
+            shown.genesis = Some(STANDARD.encode(self.0.ledgers.genesis().to_canonical()));
+            shown.handovers = Some(handovers.iter().map(|handover| STANDARD.encode(handover.to_canonical())).collect());
+        }
+        Ok(Json(shown))
     }
 
     /// Replace a draft

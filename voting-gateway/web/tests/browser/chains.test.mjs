@@ -81,7 +81,7 @@ test.describe('a network with three chains', () => {
       await page.evaluate((path) => history.pushState(null, '', path), `/app/elections/${id}/vote`);
       code = await vote(page, /^Ada$/);
     }
-    assert.deepEqual([...queries], ['', '?chain=1']);
+    assert.deepEqual([...queries], [], 'each proof has brought the handovers of its own chain');
     await page.reload();
     await page.getByText('This browser has checked').waitFor();
 

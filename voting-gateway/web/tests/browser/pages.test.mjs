@@ -181,7 +181,7 @@ test.describe('pages', () => {
     const { page } = await bobsPage();
     await page.goto(`/app/elections/${ids.mixed}/vote`);
     await page.getByLabel('Yes').check();
-    await page.route('**/elections/*/proof', (route) =>
+    await page.route('**/elections/*/proof*', (route) =>
       route.fulfill({ status: 401, contentType: 'application/problem+json', body: '{"code":"session_ended","status":401,"title":"","detail":"","type":""}' }),
     );
     await page.route('**/auth/refresh', (route) =>
@@ -194,7 +194,7 @@ test.describe('pages', () => {
     await page.keyboard.press('Escape');
     await page.waitForTimeout(200);
     assert.equal(await dialog.isVisible(), true, 'there is no leaving without a decision');
-    await page.unroute('**/elections/*/proof');
+    await page.unroute('**/elections/*/proof*');
     await dialog.getByLabel('Password').fill(PEOPLE.bob.password);
     await dialog.getByRole('button', { name: 'Sign in' }).click();
     await dialog.waitFor({ state: 'hidden' });

@@ -178,9 +178,9 @@ test.describe('voting', () => {
       ['**/elections/*', shows((_, sealing) => (sealing.threshold = 1)), 'are not the ones the authorities certified'],
       ['**/elections/*', shows((election) => (election.contests[0].options[0].name = 'Yes!')), 'are not the ones the authorities certified'],
       ['**/elections/*', shows((_, sealing) => delete sealing.key), 'has not been created yet'],
-      ['**/elections/*/proof', (route) => route.fulfill({ json: other }), 'are not the ones the authorities certified'],
-      ['**/elections/*/proof', (route) => route.fulfill({ json: { ...other, proof: broken.toString('base64') } }), 'There is no proof'],
-      ['**/elections/*/proof', (route) => route.fulfill({ json: { ...other, proof: 'AAAA' } }), 'There is no proof'],
+      ['**/elections/*/proof*', (route) => route.fulfill({ json: other }), 'are not the ones the authorities certified'],
+      ['**/elections/*/proof*', (route) => route.fulfill({ json: { ...other, proof: broken.toString('base64') } }), 'There is no proof'],
+      ['**/elections/*/proof*', (route) => route.fulfill({ json: { ...other, proof: 'AAAA' } }), 'There is no proof'],
     ];
     for (const [where, lie, said] of lies) {
       await page.route(where, lie);
@@ -367,7 +367,7 @@ test.describe('administration', () => {
     await inOrder(page, 'ceremony that is done');
     await button(page, 'Announce the election').click();
     await inDialog(page, 'Announce the election').click();
-    await page.locator('.chip', { hasText: 'Scheduled' }).waitFor();
+    await page.locator('.chip', { hasText: 'Announced' }).waitFor();
     await button(page, 'Open voting').click();
     await inDialog(page, 'Open voting').click();
     await page.locator('.chip', { hasText: 'Open' }).waitFor();
@@ -429,7 +429,7 @@ test.describe('administration', () => {
     await page.getByText('The trustees have nothing to do before the election.').waitFor();
     await button(page, 'Announce the election').click();
     await inDialog(page, 'Announce the election').click();
-    await page.locator('.chip', { hasText: 'Scheduled' }).waitFor();
+    await page.locator('.chip', { hasText: 'Announced' }).waitFor();
     await page.getByText(/steps done$/).click();
     await page.getByText('It is the key of an earlier election.').waitFor();
     const [first, second] = await Promise.all([shed, id].map(async (one) => (await api('GET', `/elections/${one}`)).body.sealing.key));

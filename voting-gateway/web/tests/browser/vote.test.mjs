@@ -402,11 +402,11 @@ test.describe('lost connections', () => {
     await startSession(page, PEOPLE.bob);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel('Ada', { exact: true }).check();
-    const proof = `**/elections/${id}/proof`;
+    const proof = `**/elections/${id}/proof*`;
     await page.route(proof, (route) => route.abort());
     await next(page).click();
     await page.getByRole('button', { name: 'Try again' }).waitFor();
-    await Promise.all([page.waitForEvent('requestfailed', (request) => request.url().endsWith('/proof')), page.evaluate(() => dispatchEvent(new Event('online')))]);
+    await Promise.all([page.waitForEvent('requestfailed', (request) => request.url().includes('/proof')), page.evaluate(() => dispatchEvent(new Event('online')))]);
     await page.unroute(proof);
     await castVote(page);
     await voted(page);

@@ -37,6 +37,9 @@ convert!(it: full::DisclosureModel => view::DisclosureModel {
 convert!(it: full::ElectionListItem => view::ElectionListItem {
     id title description start_date end_date has_voted phase eligible managed roll_size voted secrecy;
 });
+convert!(it: full::ElectionProofModel => view::ElectionProofModel {
+    election_id proof;
+});
 convert!(it: full::ElectionResult => view::ElectionResult {
     election_id candidates votes votes_next phase is_final total_votes report lot_seed withdrawals;
     contests: all(it.contests),

@@ -9,6 +9,8 @@ export interface Booth {
   gateway: Gateway;
   wallet: Wallet;
   trusted: TrustRootSource;
+  /** Fetches the election's proof, in place of `gateway`. */
+  electionProof?(): Promise<string>;
   /** Whether a genesis digest is the pinned one. */
   isKnownNetwork(genesis: string): boolean;
   /** Returns the certified key, where that is not the account's key for this election: in a meeting, or by proxy. */

@@ -49,7 +49,7 @@ export function createCasting(given: Booth, paper: Paper): Casting {
         const selections = paper.selections();
         const [{ signOpen }, proof] = await Promise.all([
           import('./open.js'),
-          gateway.electionProof(election.id),
+          given.electionProof?.() ?? gateway.electionProof(election.id),
           // Signing would load this one round trip later.
           import('../ballot/definition.js'),
         ]);

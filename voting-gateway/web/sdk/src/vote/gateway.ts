@@ -3,11 +3,15 @@ import { type Api, type Fetch, responseBody, timeout } from '../api/http.js';
 import { problemFrom, problemOf } from '../api/problem.js';
 import type { BallotStatus, Receipt } from '../api/types.js';
 import type { Selection, SignedBallot } from '../ballot/ballot.js';
+import { fromBase64 } from '../ballot/base64.js';
 import { chainNumberOf, MAIN_CHAIN } from '../ballot/chains.js';
 import type { TrustRoot } from '../ballot/finality.js';
 
 /** After this timeout the outcome is unknown, and the caller must query the status. */
 const CAST_TIMEOUT_MS = 15_000;
+
+/** No genesis is longer. */
+const MAX_GENESIS_BYTES = 65_536;
 
 /** After `pending`, query the status or resend the same bytes. */
 export type Cast = { outcome: 'recorded'; receipt: Receipt } | { outcome: 'pending' };
@@ -47,6 +51,13 @@ export class Gateway {
   /** Returns the proof that a quorum has certified an election, in base64. */
   async electionProof(id: string): Promise<string> {
     return (await responseBody(this.signedIn.GET('/elections/{id}/proof', { params: { path: { id } } }))).proof;
+  }
+
+  /** Returns that proof together with the root of trust. An older gateway sends no root. */
+  async electionProofWithRoot(id: string): Promise<{ proof: string; root?: TrustRoot }> {
+    const params = { path: { id }, query: { trust_root: true } };
+    const { proof, genesis, handovers } = await responseBody(this.signedIn.GET('/elections/{id}/proof', { params }));
+    return genesis && handovers ? { proof, root: { genesis: fromBase64(genesis, MAX_GENESIS_BYTES), handovers } } : { proof };
   }
 
   /** Returns the bytes of a sealed election's charter, in base64. */

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createApi } from '../api/http.js';
 import type { Receipt } from '../api/types.js';
+import { toBase64 } from '../ballot/base64.js';
 import { addedChain } from '../ballot/testing.js';
 import { fetchGenesis, Gateway } from './gateway.js';
 import { checkSavedReceipt } from './receipts.js';
@@ -39,4 +40,12 @@ it('checks a saved receipt on the chain that its proof names', async () => {
 it('gives no verdict if the gateway lacks the chain', async () => {
   delete lists['?chain=2'];
   await expect(checkSavedReceipt(gateway, { proof: receipts[0] } as Receipt)).rejects.toMatchObject({ code: 'unknown_chain' });
+});
+
+it('takes the root of trust from the election’s proof, unless the gateway is too old to send it', async () => {
+  const answer = (body: object) => vi.stubGlobal('fetch', async ({ url }: Request) => Response.json(url.endsWith('?trust_root=true') ? body : {}));
+  answer({ proof: 'AAAA', genesis: toBase64(genesis), handovers: [own] });
+  expect(await gateway.electionProofWithRoot(election)).toEqual({ proof: 'AAAA', root: { genesis, handovers: [own] } });
+  answer({ proof: 'AAAA' });
+  expect(await gateway.electionProofWithRoot(election)).toEqual({ proof: 'AAAA' });
 });

@@ -9,6 +9,7 @@ import type { CertifiedSealing } from 'voting-sdk/vote/sealed/certified';
 import { gateway } from '../../services/gateway';
 import { isKnownNetwork } from '../../services/network';
 import { storeReceipt } from '../../services/receipts';
+import { trustIn } from '../../services/trust';
 import { wallet } from '../../services/wallet';
 
 interface Casting {
@@ -30,11 +31,8 @@ export function useCast(accountId: string, election: Election, selections: () =>
   const [certified, setCertified] = useState<CertifiedSealing | null>(null);
 
   const { run, forget: forgetSealed } = useMemo(() => {
-    const genesis = () => queries.fetchQuery({ queryKey: ['genesis'], queryFn: gateway.genesis, staleTime: Infinity });
-    const trusted = (staleTime: number) =>
-      queries.fetchQuery({ queryKey: ['trusted', election.id], queryFn: () => gateway.trustRoot(election.id, genesis), staleTime });
     return createCasting(
-      { accountId, gateway, wallet, trusted, isKnownNetwork },
+      { accountId, gateway, wallet, isKnownNetwork, ...trustIn(queries, election.id) },
       {
         election: () => latest.election,
         selections: () => latest.selections(),

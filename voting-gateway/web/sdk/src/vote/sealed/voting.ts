@@ -27,7 +27,8 @@ export class SealedVoting {
   async seal(election: Election, selections: Selection[]): Promise<PreparedVote> {
     this.forget();
     const { gateway, trusted, isKnownNetwork } = this.booth;
-    const verified = await verifySealing(election, await gateway.electionProof(election.id), trusted, isKnownNetwork, () => gateway.charter(election.id));
+    const proof = await (this.booth.electionProof?.() ?? gateway.electionProof(election.id));
+    const verified = await verifySealing(election, proof, trusted, isKnownNetwork, () => gateway.charter(election.id));
     const key = await certifiedKey(this.booth, election);
     const sealed = await this.sealer.seal({ election: verified.sealing, voter: key.publicKey, sequence: nextSequence(election), selections });
     if (sealed.context !== verified.context || sealed.election !== election.id) throw new Problem({ code: 'seal_differs', status: 422 });
