@@ -36,7 +36,7 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/elections', access: 'public', page: lazy(preloadedOr('Elections', () => import('./pages/Elections'))) },
   { path: '/app/elections/:id', access: 'public', page: lazy(() => import('./pages/Election')) },
   { path: '/app/elections/:id/vote', access: 'member', page: lazy(preloadedOr('Vote', () => import('./pages/vote/Vote'))) },
-  { path: '/app/elections/:id/receipt', access: 'member', page: lazy(() => import('./pages/Receipt')) },
+  { path: '/app/elections/:id/receipt', access: 'member', page: lazy(preloadedOr('Receipt', () => import('./pages/Receipt'))) },
   { path: '/app/elections/:id/result', access: 'public', page: lazy(() => withTexts('result', () => import('./pages/result/Result'))) },
   { path: '/app/elections/:id/minutes', access: 'public', page: lazy(() => withTexts('minutes', () => withTexts('result', () => import('./pages/result/Minutes')))) },
   { path: '/app/elections/:id/board', access: 'public', page: lazy(() => withTexts('board', () => import('./pages/Board'))) },

@@ -9,6 +9,9 @@ const MAX_EARLIER = 20;
 const keyOf = (accountId: string, electionId: string): string => `${PREFIX}${accountId}.${electionId}`;
 const earlierKeyOf = (accountId: string, electionId: string): string => `voting.earlier-receipts.${accountId}.${electionId}`;
 
+/** The key of the query that verifies a receipt. */
+export const verifiedKey = ({ ballot_hash, proof }: Receipt) => ['verified', ballot_hash, proof.length];
+
 /** Stores a receipt, and keeps the one before it: if the server has lost that ballot, its receipt is the only evidence. */
 export function storeReceipt(accountId: string, receipt: Receipt): void {
   const { election_id: id } = receipt;

@@ -5,6 +5,7 @@ import type { ReceiptCheck } from 'voting-sdk/ballot';
 import { checkSavedReceipt } from 'voting-sdk/vote/receipts';
 import { gateway } from './gateway';
 import { isKnownNetwork } from './network';
+import { verifiedKey } from './receipts';
 
 export interface CheckedReceipt {
   receipt: Receipt;
@@ -19,4 +20,4 @@ export async function verifyReceipt(receipt: Receipt): Promise<CheckedReceipt> {
 }
 
 export const verifiedQuery = (receipt: Receipt) =>
-  queryOptions({ queryKey: ['verified', receipt.ballot_hash, receipt.proof.length], queryFn: () => verifyReceipt(receipt), staleTime: Infinity });
+  queryOptions({ queryKey: verifiedKey(receipt), queryFn: () => verifyReceipt(receipt), staleTime: Infinity });

@@ -5,6 +5,7 @@ import { networkQuery } from '../../services/network';
 /** Says how much the authorities’ signatures are worth. It belongs wherever a page counts them. */
 export function Operators() {
   const t = useTranslations('receipt');
-  const { data: network } = useQuery(networkQuery);
+  const { data: network, isPending } = useQuery(networkQuery);
+  if (isPending) return null;
   return <p>{t(network?.single_server ? 'oneOperator' : 'someOperators')}</p>;
 }

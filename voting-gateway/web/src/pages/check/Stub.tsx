@@ -1,6 +1,6 @@
 /** The printable receipt, styled like the stub of a ballot paper. */
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, Receipt } from 'voting-sdk/api/types';
 import { Link } from 'wouter';
@@ -28,6 +28,7 @@ interface StubProps {
 export function Stub({ receipt, election, confirmation }: StubProps) {
   const t = useTranslations('receipt');
   const verified = useQuery(verifiedQuery(receipt));
+  const [isOpened, setOpened] = useState(false);
   const check = verified.data?.check;
   const holds = check?.verdict === 'recorded';
   const address = `${HOME}/app/check?ballot=${receipt.code}`;
@@ -71,7 +72,7 @@ export function Stub({ receipt, election, confirmation }: StubProps) {
         )}
       </div>
       <div className="no-print">
-        <Details>
+        <Details onOpen={() => setOpened(true)}>
           <dl className="facts">
             <dt>{t('recordedAt')}</dt>
             <dd>
@@ -88,7 +89,7 @@ export function Stub({ receipt, election, confirmation }: StubProps) {
               </>
             )}
           </dl>
-          {check && <Operators />}
+          {check && isOpened && <Operators />}
           <p>
             <Link href={`/app/check?ballot=${receipt.ballot_hash}`}>{t('checkNow')}</Link>
           </p>

@@ -18,6 +18,13 @@ interface OwnMissing {
   isReplaced: (ballot: MissingBallot) => boolean;
 }
 
+/** The key of the query that looks for these receipts' ballots. */
+export const missingKey = (receipts: Receipt[], election: Election | undefined) => [
+  'missing',
+  receipts.map(({ ballot_hash: hash, recorded_at: at }) => hash + at),
+  election?.restores?.length,
+];
+
 /** Checks this browser's receipts in an election, unless the election already shows that the user's only ballot is there. */
 export function useOwnMissing(election: Election | undefined): OwnMissing {
   const account = useAccount();
@@ -25,7 +32,7 @@ export function useOwnMissing(election: Election | undefined): OwnMissing {
     election !== undefined && (!election.hasVoted || election.restores !== undefined || election.revote === 'last-counts');
   const receipts = account && isInDoubt ? allReceipts(account.id, election.id) : [];
   const { data: found = [], isLoading } = useQuery({
-    queryKey: ['missing', receipts.map(({ ballot_hash: hash, recorded_at: at }) => hash + at), election?.restores?.length],
+    queryKey: missingKey(receipts, election),
     queryFn: async () => {
       const { findMissing } = await import('../../services/missingBallots');
       return (await Promise.all(receipts.map(findMissing))).flatMap((found) => found ?? []);

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import type { Election } from 'voting-sdk/api/types';
@@ -29,7 +29,9 @@ interface CastProgressProps {
 
 function ProgressView({ cast, channel }: { cast: CastState; channel: BallotChannelState | null | undefined }) {
   const t = useTranslations('cast');
-  const { data: network } = useQuery(networkQuery);
+  // The channel reports the network's size too, and only the details state it.
+  const [isOpened, setOpened] = useState(false);
+  const { data: network } = useQuery({ ...networkQuery, enabled: isOpened });
   const usual = { all: network?.authorities.length ?? 4, quorum: network?.quorum ?? 3 };
   const { stages, agreed, all, quorum } = progressOf(cast, channel, usual);
   const names = [t('signed'), t('received'), t('agree', { agreed, all, quorum }), t('recorded')];
@@ -43,7 +45,7 @@ function ProgressView({ cast, channel }: { cast: CastState; channel: BallotChann
         ) : null}
       </Ring>
       <p>{t('wait')}</p>
-      <Details>
+      <Details onOpen={() => setOpened(true)}>
         <ol className="stages stack">
           {stages.map((stage, index) => (
             <li key={index} className={`stage stage-${stage}`} aria-current={stage === 'now' ? 'step' : undefined}>

@@ -7,6 +7,7 @@ import '../../styles/vote.css';
 import type { Account, Contest, Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
 import { useRefetchOnNewWording } from '../../app/electionUpdates';
+import { preload } from '../../app/preload';
 import { withTexts } from '../../i18n/sections';
 import { currentContests } from 'voting-sdk/api/elections';
 import { canVote, electionQuery } from '../../services/elections';
@@ -27,6 +28,7 @@ import { Secrecy } from '../elections/Secrecy';
 import { useTranslated } from '../elections/useTranslated';
 import { CastProgress } from './CastProgress';
 import { Choose } from './Choose';
+import { noteRecorded } from './recorded';
 import { Review } from './Review';
 import { issueOf, selectionOf, withdrawnIn, withoutWithdrawn } from './selection';
 import { useCast } from './useCast';
@@ -97,11 +99,17 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
     if (!decided) run.dispatch({ type: reviewing ? 'review' : 'edit' });
   }, [decided, reviewing, run]);
 
+  // The receipt's page is in the chunk that verifies the election, so it costs no request, and appears without a stand-in.
+  const isSigned = cast.at === 'sending';
+  useEffect(() => {
+    if (isSigned) preload('Receipt', import('../Receipt')).catch(() => undefined);
+  }, [isSigned]);
+
   useEffect(() => {
     // A ballot that came too late is told when voting closed.
     if (cast.at === 'refused') void queries.invalidateQueries({ queryKey: ['election', election.id] });
     if (cast.at !== 'recorded') return;
-    void queries.invalidateQueries();
+    noteRecorded(queries, election, cast);
     navigate(`/app/elections/${election.id}/receipt`, { replace: true });
   }, [cast.at, election.id, navigate, queries]);
 
