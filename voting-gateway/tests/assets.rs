@@ -109,6 +109,27 @@ async fn the_application_is_served_below_a_path_whether_its_proxy_passes_that_on
     gateway.stop().await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_page_of_a_voting_link_names_the_ballots_script_and_holds_the_readers_texts() {
+    let post = Post::new(Some("https://example.org/voting".to_owned()), None, 0);
+    let gateway = Gateway::with_post(roomy(), post, |_| {}).await;
+    let get = |path: &str, languages: &str| gateway.http.get(gateway.url(path)).header("accept-language", languages).send();
+    for (languages, language) in [("de-CH,de;q=0.9,en;q=0.8", "de"), ("xx, FR;q=0.5", "fr"), ("../index", "en"), ("*", "en")] {
+        let built = std::fs::read_to_string(web().join(format!("dist/vote.{language}.html"))).unwrap();
+        assert!(built.contains("/assets/ballot-") && built.contains(&format!("id=\"texts-{language}\"")));
+        // It is the built file, whichever election the path names.
+        for path in ["/vote/01", "/voting/vote/02"] {
+            let answer = get(path, languages).await.unwrap();
+            assert_eq!(answer.headers()["vary"], "accept-encoding, accept-language");
+            assert_eq!(answer.text().await.unwrap(), built.replace("\"./assets/", "\"/voting/assets/"), "{languages}");
+        }
+    }
+    for path in ["/vote", "/vote/01/nominations", "/app/elections"] {
+        assert!(!get(path, "de").await.unwrap().text().await.unwrap().contains("/assets/ballot-"), "{path}");
+    }
+    gateway.stop().await;
+}
+
 /// Returns the quoted URLs in `text` that start with `prefix`.
 fn references<'a>(text: &'a str, prefix: &str) -> Vec<&'a str> {
     text.match_indices(prefix).map(|(at, _)| text[at..].split(['"', '\'', '`', ')']).next().unwrap()).collect()

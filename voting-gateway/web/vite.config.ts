@@ -4,6 +4,8 @@ import react from '@vitejs/plugin-react';
 import logical from 'postcss-logical';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { firstPages } from './src/build/firstPages.ts';
+import { helpersInEntry } from './src/build/helpersInEntry.ts';
 import { texts } from './src/i18n/plugin.ts';
 
 /** The gateway behind the development server. */
@@ -11,6 +13,10 @@ const gateway = process.env.VOTING_URL ?? 'http://localhost:8100';
 
 /** The name of the chunk that renders pages. */
 const APPLICATION = 'application';
+/** The name of the chunk that takes a voter from a link to the ballot. */
+const BALLOT = 'ballot';
+
+const LOCALES = fileURLToPath(new URL('src/locales', import.meta.url));
 
 const ALWAYS_LOADED = new RegExp(`/(${APPLICATION}|index|rolldown-runtime)-[\\w-]{8}\\.js$`);
 
@@ -21,19 +27,6 @@ const oldest = JSON.parse(readFileSync(new URL('src/compat/browsers.json', impor
 
 /** The path prefixes that the development server forwards to the gateway. */
 const API = ['/board', '/genesis', '/manual', '/style.css', '/openapi.json', '/version', ...Object.keys(openapi.paths).map((path) => `/${path.split('/')[1]}`)];
-
-/** Preloads the application chunk and its imports from index.html. The entry script would request them one round trip later. */
-const preloadApplication: Plugin = {
-  name: 'preload-application',
-  transformIndexHtml: {
-    order: 'post',
-    handler: (_, { bundle = {}, chunk }) =>
-      Object.values(bundle)
-        .flatMap((file) => (file.type === 'chunk' && file.name === APPLICATION ? [file.fileName, ...file.imports] : []))
-        .filter((fileName) => fileName !== chunk?.fileName)
-        .map((fileName) => ({ tag: 'link', attrs: { rel: 'modulepreload', crossorigin: true, href: `./${fileName}` }, injectTo: 'head' })),
-  },
-};
 
 /** Firefox before 114 and Safari before 15 run no modules as workers. Only the development server needs them. */
 const classicWorkers: Plugin = {
@@ -73,11 +66,29 @@ const tablesOfForms: Plugin = {
   },
 };
 
+/**
+ * The chunk `casting` gets its own copy of small modules that organisers' pages use too. Those pages would otherwise load all of it.
+ * Only a module without state may be listed.
+ */
+const copiesForCasting: Plugin = {
+  name: 'copies-for-casting',
+  apply: 'build',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /(^uqr|\/(bar|enums|question|text)\.js|^\.\/(cancelled|partner)|\/(Operators|QrCode|saveReceipt))$/ },
+    async handler(id, importer = '') {
+      if (!/\/src\/(ballot\/(definition|genesis|statutes)\.|bylaws\/codec\.|pages\/(Receipt\.|check\/Stub\.|meeting\/phone\/(Attendance|Receipts)\.))|\?casting$/.test(importer)) return null;
+      const found = await this.resolve(id, importer);
+      return found && `${found.id}?casting`;
+    },
+  },
+};
+
 /** Plain assignments are shorter than the helpers that would imitate class fields exactly. */
 const transform = { assumptions: { setPublicClassFields: true } };
 
 export default defineConfig({
-  plugins: [react(), texts(fileURLToPath(new URL('src/locales', import.meta.url))), preloadApplication, classicWorkers, tablesOfForms],
+  plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesForCasting],
   // Safari 14.0 lacks logical shorthands, and Vite cannot rewrite those that hold a variable. Every language here runs left to right.
   css: { postcss: { plugins: [logical()] } },
   // Relative URLs work below any base path. The gateway rewrites those in index.html.
@@ -98,15 +109,17 @@ export default defineConfig({
     reportCompressedSize: false,
     rolldownOptions: {
       transform,
+      // The SDK imports the curve on demand, for its users' sake. Here it shares a chunk with its importers on purpose.
+      checks: { ineffectiveDynamicImport: false },
       output: {
         // Browsers fetch six files at a time, and each batch costs a round trip, so group the code into few chunks.
         codeSplitting: {
           groups: [
             { name: 'begin', tags: ['$initial'], priority: 3 },
             { name: APPLICATION, test: /\/src\/(app\/start|api\/(dates|elections)|ui\/(?!Bars|Steps|Table)|services\/(elections|live|network|receipts)|pages\/elections\/(Grouped|PhaseChip|Turnout))|\/useQuery\.js/, priority: 2 },
-            { name: 'ballot', test: /\/src\/(app\/electionUpdates|pages\/elections\/(?!Start|Facts|FrozenRoll|RollExtensions|WithdrawnOptions)|ballot\/(key(?!Proof)|chains|code|hash|pending)|pages\/vote\/(ContestField|Paper|Review|words)|services\/(gateway|wallet)|vote\/(casting|wallet))/, priority: 1 },
-            // A meeting's pages sign in too. That must not cost a voting link another request.
-            { name: 'Enter', test: /\/src\/(pages\/Enter|vote\/enter)\./ },
+            { name: BALLOT, test: /\/src\/(app\/electionUpdates|pages\/elections\/(?!Start|Facts|FrozenRoll|RollExtensions|WithdrawnOptions)|ballot\/(key(?!Proof)|chains|code|hash|pending)|pages\/(Enter|vote\/Vote)\.|services\/(gateway|wallet)|vote\/(casting|wallet))/, priority: 1 },
+            // Everything from verifying the election to showing the receipt. It loads beside the election's proof.
+            { name: 'casting', test: /\/src\/(ballot\/(definition|receipt|strict)|vote\/open|pages\/Receipt)\./ },
             // Each chunk costs every visitor a line in the table of routes, and these are tiny and mostly needed together.
             { name: 'facts', test: /\/src\/pages\/(elections\/(FrozenRoll|RollExtensions|WithdrawnOptions)|paper\/index|sealed\/(index|sealing\.ts))|\/src\/services\/(results|secrecy)\.ts/ },
             { name: 'lists', test: /\/src\/pages\/admin\/(PagedTable|list\/upload)|\/src\/api\/repeatable\.ts/ },

@@ -7,14 +7,15 @@
 mod asset;
 mod banner;
 mod index;
+mod link;
 mod manual;
 mod markdown;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use poem::http::header::CONTENT_SECURITY_POLICY;
-use poem::http::{HeaderMap, HeaderValue};
+use poem::http::header::{CONTENT_SECURITY_POLICY, VARY};
+use poem::http::{HeaderMap, HeaderValue, Uri};
 use poem::web::{Data, Path};
 use poem::{Response, handler};
 use rust_embed::RustEmbed;
@@ -37,17 +38,27 @@ const IMMUTABLE: &str = "assets/";
 const WASM_WORKERS: [&str; 2] = ["assets/counter-", "assets/mixer-"];
 const WASM_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 
-/// The application's index page, adjusted to the gateway's path prefix and its organisation.
+/// The application's index pages, adjusted to the gateway's path prefix and its organisation.
 #[derive(Clone)]
-pub(crate) struct Index(Arc<IndexPage>);
+pub(crate) struct Index {
+    general: Arc<IndexPage>,
+    /// Those for voting links, by language.
+    for_links: Arc<BTreeMap<String, IndexPage>>,
+}
 
 impl Index {
     pub(crate) fn of(state: &GatewayState) -> Self {
-        let built = Files::get(index::PATH).map(|found| found.data).unwrap_or_default();
-        let built = String::from_utf8_lossy(&built).into_owned();
-        let built = if state.practice.is_some() { banner::added_to(&built, &state.path) } else { built };
-        Self(Arc::new(IndexPage::new(&built, &state.path, Arc::clone(&state.organisation))))
+        let for_links = Files::iter().filter_map(|name| Some((link::language_of(&name)?.to_owned(), adjusted(&name, state))));
+        Self { general: Arc::new(adjusted(index::PATH, state)), for_links: Arc::new(for_links.collect()) }
     }
+}
+
+/// Adjusts the built page of this name to a gateway.
+fn adjusted(name: &str, state: &GatewayState) -> IndexPage {
+    let built = Files::get(name).map(|found| found.data).unwrap_or_default();
+    let built = String::from_utf8_lossy(&built).into_owned();
+    let built = if state.practice.is_some() { banner::added_to(&built, &state.path) } else { built };
+    IndexPage::new(&built, &state.path, Arc::clone(&state.organisation))
 }
 
 /// Returns all embedded files by path.
@@ -62,10 +73,14 @@ fn assets() -> &'static BTreeMap<String, Asset> {
     })
 }
 
-/// Serves the index page.
+/// Serves an index page.
 #[handler]
-pub(crate) async fn page(index: Data<&Index>, headers: &HeaderMap) -> Response {
-    index.0.0.response(headers).await
+pub(crate) async fn page(index: Data<&Index>, uri: &Uri, headers: &HeaderMap) -> Response {
+    let for_link = link::preferred(&index.0.for_links, headers).filter(|_| link::is_link(uri.path()));
+    let Some(for_link) = for_link else { return index.0.general.response(headers).await };
+    let mut response = for_link.response(headers).await;
+    response.headers_mut().insert(VARY, HeaderValue::from_static("accept-encoding, accept-language"));
+    response
 }
 
 /// Serves an asset. A missing file gives 404, not the index page.

@@ -1,6 +1,6 @@
 /**
- * The entry point. Round trips dominate on slow connections. So `index.html` names all common files, at most the six that browsers
- * fetch in parallel, and this file is small: it prefetches the first page's code, texts and data while the application is loading.
+ * The entry point. Round trips dominate on slow connections. So the page names all the files that it can, at most the six that browsers
+ * fetch in parallel, and this file is small: it fetches the first page's data, and whatever else is missing, while the application is loading.
  */
 import './compat/pagePolyfills';
 import './styles/fonts.css';
@@ -10,12 +10,16 @@ import './styles/shell.css';
 import './styles/controls.css';
 import './styles/elections.css';
 import './styles/vote.css';
+import './styles/receipt.css';
 import { repairLink } from 'voting-sdk/vote/link';
 import { prefetch } from './app/prefetch';
 import { reloadWhenOnline } from './app/reload';
 import { applyColours, served } from './appearance';
 import { BASE } from './basePath';
+import { chosenLocale, chosenTheme } from './preferences';
 
+document.documentElement.dataset.theme = chosenTheme();
+document.documentElement.lang = chosenLocale();
 applyColours(served);
 
 // A gateway below a base path also serves its root. Add the base path for visitors who bypass the proxy.

@@ -4,8 +4,9 @@
  */
 import { catalogueOf } from '../i18n/catalogues';
 import { chosenLocale } from '../preferences';
-import { electionQuery, electionsQuery } from '../services/elections';
+import { electionQuery, electionsQuery, getElectionByCode, getElectionDetails } from '../services/elections';
 import { session } from '../session/instance';
+import { isShort } from 'voting-sdk/ballot/input';
 import { codeOfLink } from 'voting-sdk/vote/link';
 import { reloadWhenOnline } from './reload';
 import { queries } from './queries';
@@ -22,8 +23,12 @@ async function restoreSession(): Promise<void> {
 
 async function prefetchBallot(electionId: string, code: string): Promise<void> {
   try {
-    await session.enterAhead({ electionId, code });
-    await queries.prefetchQuery(electionQuery(electionId));
+    const entered = session.enterAhead({ electionId, code });
+    // Only signing in gives a short link its token.
+    const early = isShort(code) ? [] : [getElectionByCode(electionId, code)];
+    await entered;
+    // The early response serves once. Any later fetch must ask the gateway.
+    await queries.prefetchQuery({ ...electionQuery(electionId), queryFn: async () => (await early.pop()) ?? getElectionDetails(electionId) });
   } catch {
     // The `Enter` page shows the error.
     await restoreSession();
@@ -39,8 +44,8 @@ async function prefetchList(): Promise<void> {
 function prefetchRoute(path: string, hash: string): Promise<void>[] {
   const [, electionId] = /^\/vote\/([0-9a-f]+)$/.exec(path) ?? [];
   const code = codeOfLink(hash);
-  if (electionId !== undefined && code !== null) {
-    void prefetchBallot(electionId, code);
+  if (electionId !== undefined) {
+    void (code === null ? restoreSession() : prefetchBallot(electionId, code));
     return [preload('Enter', import('../pages/Enter')), preload('Vote', import('../pages/vote/Vote'))];
   }
   if (/^\/(app(\/elections)?)?$/.test(path)) {

@@ -33,11 +33,21 @@ interface Catalogues {
   files: string[];
 }
 
+const tagsIn = (folder: string): string[] => [ENGLISH, ...readdirSync(folder).filter((tag) => tag !== ENGLISH && existsSync(join(folder, tag, 'base.json')))];
+
+const readTexts = (file: string): Texts => JSON.parse(readFileSync(file, 'utf8'));
+
+/** Returns each language's tag, and the texts that every page has. */
+export function baseCatalogues(folder: string): [string, Texts][] {
+  const read = (tag: string): Texts => readTexts(join(folder, tag, 'base.json'));
+  return tagsIn(folder).map((tag) => [tag, completed(read(ENGLISH), read(tag))]);
+}
+
 export function readCatalogues(folder: string): Catalogues {
-  const tags = [ENGLISH, ...readdirSync(folder).filter((tag) => tag !== ENGLISH && existsSync(join(folder, tag, 'base.json')))];
+  const tags = tagsIn(folder);
   const sections = readdirSync(join(folder, ENGLISH)).map((file) => basename(file, '.json'));
   const fileOf = (section: string, tag: string): string => join(folder, tag, `${section}.json`);
-  const read = (section: string, tag: string): Texts => JSON.parse(readFileSync(fileOf(section, tag), 'utf8'));
+  const read = (section: string, tag: string): Texts => readTexts(fileOf(section, tag));
   const pairs = tags.flatMap((tag) => sections.map((section): [string, string] => [section, tag]));
   const codeOf = (section: string, tag: string, pathOf: (name: string) => string): string =>
     existsSync(fileOf(section, tag))

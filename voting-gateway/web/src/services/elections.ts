@@ -1,7 +1,7 @@
 /** Lists, fetches and creates elections. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../api/client';
-import { responseBody } from '../api/http';
+import { publicApi, responseBody } from '../api/http';
 import { isOver } from 'voting-sdk/api/phases';
 import type { Election, ElectionListItem, NewElection, VoterStanding } from 'voting-sdk/api/types';
 
@@ -18,10 +18,23 @@ const getElections = (): Promise<ElectionListItem[]> =>
 export const getEligibleElections = async (): Promise<ElectionListItem[]> =>
   (await getElections()).filter((election) => election.eligible);
 
-/** Returns an election with the caller's standing. Only a meeting has none. */
+/** Only a meeting has no standing, unless the gateway is older. */
+const isComplete = ({ id, meeting, standing }: Election): boolean => Boolean(standing) || meeting === id;
+
+/** Returns an election with the caller's standing. */
 export const getElectionDetails = (id: string): Promise<Election> =>
   responseBody(api.GET('/elections/{id}', { params: { path: { id } } })).then((election) =>
-    election.standing || election.meeting === id ? election : olderGateway().then((older) => older.completeElection(election)),
+    isComplete(election) ? election : olderGateway().then((older) => older.completeElection(election)),
+  );
+
+/**
+ * Returns an election as the holder of an access code sees it, without waiting for their session: its token holds just these two.
+ * Returns null if that fails, or if the response needs completing.
+ */
+export const getElectionByCode = (id: string, code: string): Promise<Election | null> =>
+  responseBody(publicApi.GET('/elections/{id}', { params: { path: { id } }, headers: { authorization: `Bearer link.${id}.${code}` } })).then(
+    (election) => (isComplete(election) ? election : null),
+    () => null,
   );
 
 /** Creates a draft. The same key and content return the same draft. */

@@ -3,7 +3,7 @@
 //   VOTING_BIN  the `voting` program (default: ../../target/debug/voting)
 //   CHROMIUM    the browser (default: /usr/bin/chromium-headless-shell, which is lighter than /usr/bin/chromium)
 //   WEB_DIST    a built application to serve instead of the one in the program
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import net from 'node:net';
 import { dirname, extname, join, normalize } from 'node:path';
@@ -99,17 +99,23 @@ async function sendFile(response, path, adapt = (content) => content) {
   response.end(content ? adapt(content) : 'not found');
 }
 
-async function sendIndex(response, target, base) {
+/** Returns the name of the built index page that the gateway would serve. */
+function indexFor(path, { headers }) {
+  const languages = /^\/vote\/[^/]*$/.test(path) ? [...(headers['accept-language']?.match(/(?<=^|,)[a-z]+/g) ?? []), 'en'] : [];
+  return languages.map((language) => `vote.${language}.html`).find((name) => existsSync(join(DIST, name))) ?? 'index.html';
+}
+
+async function sendIndex(response, name, target, base) {
   const own = await indexAt(target + base);
   if (base && !own) return void response.writeHead(303, { location: '/app/practice#ended' }).end();
-  await sendFile(response, join(DIST, 'index.html'), (built) => adapted(String(built), own, base));
+  await sendFile(response, join(DIST, name), (built) => adapted(String(built), own, base));
 }
 
 /** Serves a fresh build, and proxies all other requests to a gateway. */
 const startFront = (target) =>
   startProxy([{ target }], (request, response) => {
     const [, base = '', path] = /^(\/practice\/\w{32})?(.*)$/.exec(new URL(request.url, 'http://x').pathname);
-    if (request.method === 'GET' && isApp(path)) void sendIndex(response, target, base);
+    if (request.method === 'GET' && isApp(path)) void sendIndex(response, indexFor(path, request), target, base);
     else if (path.startsWith('/assets/')) void sendFile(response, join(DIST, normalize(path)));
     else return false;
     return true;

@@ -91,8 +91,8 @@ test.describe('loading', () => {
     const id = await openElection(app.url, admin, { title, candidates: ['Ada', 'Bob'] });
     const [{ code }] = await linksOf(app.url, admin, id);
     const first = [
-      { path: '/app/elections', answer: '/elections', most: 9, shown: (page) => page.getByRole('link', { name: title }).first() },
-      { path: `/vote/${id}#${code}`, answer: `/elections/${id}`, most: 12, shown: (page) => page.getByLabel('Ada', { exact: true }) },
+      { path: '/app/elections', answer: '/elections', most: 7, shown: (page) => page.getByRole('link', { name: title }).first() },
+      { path: `/vote/${id}#${code}`, answer: `/elections/${id}`, most: 7, shown: (page) => page.getByLabel('Ada', { exact: true }) },
     ];
     for (const { path, answer, most, shown } of first) {
       const { context, page, faults } = await openWindow(browser, app.url);
@@ -141,9 +141,9 @@ test.describe('loading', () => {
     await signIn(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel('Ada', { exact: true }).check();
-    assert.equal(scripts.has('strict'), false, 'not with the ballot');
+    assert.equal(scripts.has('casting'), false, 'not with the ballot');
     await toLastPage(page);
-    assert.equal(scripts.has('strict'), true, 'the election is verified before anything is signed');
+    assert.equal(scripts.has('casting'), true, 'the election is verified before anything is signed');
     await castVote(page);
     await page.waitForURL('**/receipt');
     await context.close();
@@ -159,9 +159,9 @@ test.describe('loading', () => {
     await signIn(page, PEOPLE.bob);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel('Bob', { exact: true }).check();
-    assert.equal(scripts.has('strict'), false, 'not with the ballot');
+    assert.equal(scripts.has('casting'), false, 'not with the ballot');
     await toLastPage(page);
-    assert.equal(scripts.has('strict'), true);
+    assert.equal(scripts.has('casting'), true);
     await castVote(page);
     await page.waitForURL('**/receipt');
     await page.getByText('This browser has checked the proof').waitFor();

@@ -9,36 +9,40 @@ import { sourceHash } from '../../scripts/source-hash.mjs';
 
 const committed = join(dirname(fileURLToPath(import.meta.url)), '../../dist');
 const dist = process.env.WEB_DIST || committed;
+const LOCALES = readdirSync(join(committed, '../src/locales'));
 const KB = 1_000;
-const FIRST_LOAD_JS = 129.7 * KB;
+const FIRST_LOAD_JS = 128.9 * KB;
 /** The styles of all pages together. */
 const ALL_CSS = 17.2 * KB;
-/** The ballot route, beyond the election list. */
-const BALLOT_JS = 21.5 * KB;
+/** The way from a link to the ballot, beyond the election list. */
+const BALLOT_JS = 22 * KB;
 /** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
 /** The verifying worker, which replays every rule and loads only on request. */
-const VERIFIER_JS = 75 * KB;
+const VERIFIER_JS = 73.8 * KB;
 /** The trustee's worker, which verifies too, and also deals and decrypts. */
-const KEEPER_JS = 68 * KB;
+const KEEPER_JS = 66.8 * KB;
 /** The WebAssembly counter. */
 const COUNTER_WASM = 1_000 * KB;
 /** The WebAssembly mixer. */
 const MIXER_WASM = 830 * KB;
-/** The Ed25519 chunk. */
-const CURVE_JS = 20 * KB;
+/** Verifying the election, signing, and the receipt's page. It has the curve. */
+const CASTING_JS = 30.5 * KB;
 /** The entry script. */
-const BEGINNING_JS = 20 * KB;
+const BEGINNING_JS = 19 * KB;
 /** Browsers fetch this many files from a host in parallel. */
 const AT_A_TIME = 6;
 
 const html = readFileSync(join(dist, 'index.html'), 'utf8');
+/** The index pages for voting links, by language. */
+const linkPages = LOCALES.map((language) => ({ language, page: readFileSync(join(dist, `vote.${language}.html`), 'utf8') }));
 const assets = readdirSync(join(dist, 'assets'));
 const textOf = (name: string): string => readFileSync(join(dist, 'assets', name), 'utf8');
 const gzipped = (name: string): number => gzipSync(readFileSync(join(dist, 'assets', name)), { level: 9 }).length;
 const total = (names: Iterable<string>): number => [...names].reduce((sum, name) => sum + gzipped(name), 0);
 const isCss = (name: string): boolean => name.endsWith('.css');
-const inHtml = [...html.matchAll(/\/assets\/([\w.-]+\.(?:js|css))/g)].map(([, name]) => name ?? '');
+const namedIn = (page: string): string[] => [...page.matchAll(/\/assets\/([\w.-]+\.(?:js|css))/g)].map(([, name]) => name ?? '');
+const inHtml = namedIn(html);
 const programOf = (name: string): string => inHtml.find((file) => file.startsWith(`${name}-`) && file.endsWith('.js')) ?? '';
 const [entry, application] = [programOf('index'), programOf('application')];
 
@@ -82,31 +86,29 @@ describe('dist', () => {
     const catalogue = Math.max(...assets.filter((name) => /^(de|en)-.*\.js$/.test(name)).map(gzipped));
     const list = loads.get('/app/elections') ?? [];
     const ballot = (loads.get('/app/elections/:id/vote') ?? []).filter((name) => !list.includes(name));
-    const curve = assets.find((name) => /^strict-.*\.js$/.test(name)) ?? '';
+    const casting = (loads.get('/app/elections/:id/receipt') ?? []).filter((name) => !ballot.includes(name));
     const js = (names: string[]): number => total(names.filter((name) => !isCss(name)));
     const css = (names: string[]): number => total(names.filter(isCss));
 
     const firstJs = js(always) + catalogue + js(list);
     const allCss = css(assets);
-    const curveJs = total([...withImports(curve)].filter((name) => !always.includes(name) && !ballot.includes(name)));
     const lines = [...loads].map(([path, names]) => `  ${path}: ${kb(js(names))} of scripts, ${kb(css(names))} of styles`);
     console.info(
       [
         `first load: ${kb(firstJs)} of scripts, ${kb(css(always) + css(list))} of styles`,
         `all styles: ${kb(allCss)}`,
-        `ballot route: ${kb(js(ballot))}; curve: ${kb(curveJs)}`,
+        `ballot route: ${kb(js(ballot))}; casting: ${kb(js(casting))}`,
         'pages, beside what every page loads:',
         ...lines,
       ].join('\n'),
     );
 
     expect([...loads.keys()]).toEqual(expect.arrayContaining(['/app/keyboard', 'count', 'trustee']));
-    expect(list.length * ballot.length * curve.length).toBeGreaterThan(0);
+    expect(list.length * ballot.length * casting.length).toBeGreaterThan(0);
     expect(firstJs).toBeLessThanOrEqual(FIRST_LOAD_JS);
     expect(allCss).toBeLessThanOrEqual(ALL_CSS);
     expect(js(ballot)).toBeLessThanOrEqual(BALLOT_JS);
-    expect(ballot).not.toContain(curve);
-    expect(curveJs).toBeLessThanOrEqual(CURVE_JS);
+    expect(js(casting)).toBeLessThanOrEqual(CASTING_JS);
   });
 
   it('has no file wait for another one, and few files for the first pages', () => {
@@ -115,9 +117,23 @@ describe('dist', () => {
     expect(inHtml.length).toBeLessThanOrEqual(AT_A_TIME);
     expect(gzipped(entry)).toBeLessThanOrEqual(BEGINNING_JS);
     const loads = pages();
-    // Leave two connections for the texts and the API request.
     expect(loads.get('/app/elections')).toHaveLength(1);
-    expect(new Set([...(loads.get('/vote/:id') ?? []), ...(loads.get('/app/elections/:id/vote') ?? [])]).size).toBeLessThanOrEqual(AT_A_TIME - 2);
+  });
+
+  it.each(linkPages)('gives a voting link a page that names all files of the ballot, and holds its texts: $language', ({ language, page }) => {
+    const loads = pages();
+    const needed = new Set([...always, ...(loads.get('/vote/:id') ?? []), ...(loads.get('/app/elections/:id/vote') ?? [])]);
+    expect(new Set(namedIn(page))).toEqual(needed);
+    // Leave two connections for the API's requests.
+    expect(needed.size).toBeLessThanOrEqual(AT_A_TIME - 2);
+    const [, held = ''] = new RegExp(`id="texts-${language}">([^<]*)</script>`).exec(page) ?? [];
+    const file = assets.find((name) => name.startsWith(`${language}-`)) ?? '';
+    expect(`export default ${JSON.stringify(JSON.parse(held))}`).toBe(textOf(file));
+  });
+
+  it('keeps the chunk for casting from organisers who edit an election', () => {
+    const wizard = withImports(assets.find((name) => name.startsWith('Wizard-')) ?? '');
+    expect([...wizard].filter((name) => name.startsWith('casting-'))).toEqual([]);
   });
 
   it('seals in a worker of its own, which no page loads by itself', () => {
@@ -169,7 +185,9 @@ describe('dist', () => {
   });
 
   it('keeps to the content security policy', () => {
-    expect(html).not.toMatch(/<style|<script(?![^>]*src=)|\sstyle=|\son\w+=/);
+    for (const page of [html, ...linkPages.map((link) => link.page)]) {
+      expect(page).not.toMatch(/<style|<script(?![^>]*src=| type="application\/json")|\sstyle=|\son\w+=/);
+    }
     for (const name of assets.filter(isCss)) expect(textOf(name)).not.toMatch(/url\(["']?data:|@import/);
     for (const name of assets.filter((asset) => asset.endsWith('.js'))) expect(textOf(name)).not.toMatch(/\beval\(|new Function\(/);
   });

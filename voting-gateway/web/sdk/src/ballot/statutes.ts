@@ -5,48 +5,14 @@
 import { bylawsCodec } from '../bylaws/codec.js';
 import type { Bylaws } from '../bylaws/types.js';
 import { bool, type Codec, constant, enumeration, fixed, Malformed, names, opt, struct, text, u8, u16, u32, vec } from './codec.js';
+import { type Attachment, BASES, COMPARISONS, type Presentation, type Question, type RequiredMajority } from './question.js';
 
-const COMPARISONS = ['more-than', 'at-least'] as const;
-const BASES = ['cast', 'with-abstentions', 'entitled', 'present'] as const;
+export { type Attachment, PLAIN_QUESTION, type Question, questionOf, type RequiredMajority } from './question.js';
+
 const PRECEDENCES = ['paper-wins', 'online-wins', 'first-wins'] as const;
 
 /** Which ballot counts when somebody votes both on paper and online. */
 export type Precedence = (typeof PRECEDENCES)[number];
-
-export interface RequiredMajority {
-  numerator: number;
-  denominator: number;
-  comparison: (typeof COMPARISONS)[number];
-  base: (typeof BASES)[number];
-}
-
-export interface Attachment {
-  name: string;
-  sha256: string;
-  bytes: number;
-}
-
-/** The SHA-256 hashes of a candidate's photo and statement. */
-interface Presentation {
-  option: number;
-  photo: string | null;
-  statement: string | null;
-}
-
-/** What the terms add to a contest. */
-export interface Question {
-  motion: boolean;
-  text: string;
-  attachments: Attachment[];
-  /** A majority that the contest's thresholds cannot express. */
-  required_majority: RequiredMajority | null;
-  /** The option that means re-open nominations. */
-  reopen: number | null;
-  /** An index into the audiences. Without one, everyone may answer. */
-  audience: number | null;
-  by_head: boolean;
-  presentations: Presentation[];
-}
 
 /** How many proxies one member may hold. */
 export interface ProxyRules {
@@ -104,19 +70,6 @@ export interface Statutes {
 }
 
 export const NO_STATUTES: Statutes = { audiences: [], questions: [], paper: null };
-
-export const PLAIN_QUESTION: Question = {
-  motion: false,
-  text: '',
-  attachments: [],
-  required_majority: null,
-  reopen: null,
-  audience: null,
-  by_head: false,
-  presentations: [],
-};
-
-export const questionOf = ({ questions }: Statutes, contest: number): Question => questions[contest] ?? PLAIN_QUESTION;
 
 /** Whether a question adds nothing to its contest. */
 export const isPlain = (question: Question): boolean =>

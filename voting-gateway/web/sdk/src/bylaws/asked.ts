@@ -1,6 +1,7 @@
 /** A contest together with all that the terms say about it. */
 import type { DefinedContest } from '../ballot/definition.js';
-import { type Question, questionOf, type RequiredMajority, type Statutes } from '../ballot/statutes.js';
+import { type Question, questionOf, type RequiredMajority } from '../ballot/question.js';
+import type { Statutes } from '../ballot/statutes.js';
 import type { Bylaws } from './types.js';
 
 export type AskedContest = DefinedContest & Question & { rules: Bylaws };

@@ -1,8 +1,6 @@
-import { use } from 'react';
 import type { Election } from 'voting-sdk/api/types';
+import { withOptionOrder } from './optionOrder';
 
-let drawing: Promise<typeof import('./optionOrder')> | undefined;
-
-/** Returns the election with this voter's option orders. Loads the shuffling code only if a contest needs it. */
+/** Returns the election with this voter's option orders. */
 export const useOptionOrder = (accountId: string, election: Election): Election =>
-  election.contests.some(({ order }) => order === 'drawn') ? use((drawing ??= import('./optionOrder'))).withOptionOrder(accountId, election) : election;
+  election.contests.some(({ order }) => order === 'drawn') ? withOptionOrder(accountId, election) : election;

@@ -13,7 +13,7 @@ export interface Handled {
 }
 
 const PAGES = /^(?!(counter|keeper|mixer|verifier|worker)-)/;
-const CURVE = /^(ed25519|keeper|sha2|strict|verifier|worker)-/;
+const CURVE = /^(casting|keeper|verifier|worker)-/;
 
 export const HANDLED: readonly Handled[] = [
   { feature: /Array\.(at|findLastIndex)|Object\.hasOwn|setBigUint64/, where: /^(?!(counter|mixer)-)/, why: 'polyfills.ts' },
@@ -34,7 +34,7 @@ export const HANDLED: readonly Handled[] = [
   { feature: /ArrayBuffer\.resize/, where: /^qrReader-/, why: 'the library has a function of this name' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
   { feature: /Navigator\.wakeLock/, where: /^useWakeLock-/, why: 'asked for first' },
-  { feature: /Navigator\.share/, where: /^Receipt-/, why: 'asked for first' },
+  { feature: /Navigator\.share/, where: /^casting-/, why: 'asked for first' },
   { feature: /isConditionalMediationAvailable_static/, where: /^LoginForm-/, why: 'only offers passkeys, and may fail' },
   {
     feature: /reportError|startViewTransition|Navigator\.connection|Window\.(navigation|setImmediate)/,
