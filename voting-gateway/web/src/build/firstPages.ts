@@ -11,12 +11,20 @@ import { baseCatalogues } from '../i18n/plugin.ts';
 const ENTRY = '<script type="module"';
 
 /** Adds tags to the end of a page's head. */
-const withTags = (page: string, ...tags: string[]): string => page.replace('</head>', (end) => `  ${tags.join('\n    ')}\n  ${end}`);
+const withTags = (page: string, ...tags: string[]): string =>
+  page.replace('</head>', (end) => `  ${tags.join('\n    ')}\n  ${end}`);
 
 /** Adds a chunk and its imports to a page, as far as it does not name them yet. */
 function withChunk(page: string, bundle: Rolldown.OutputBundle, name: string): string {
-  const files = Object.values(bundle).flatMap((file) => (file.type === 'chunk' && file.name === name ? [file.fileName, ...file.imports] : []));
-  return withTags(page, ...files.filter((file) => file in bundle && !page.includes(file)).map((file) => `<link rel="modulepreload" crossorigin href="./${file}">`));
+  const files = Object.values(bundle).flatMap((file) =>
+    file.type === 'chunk' && file.name === name ? [file.fileName, ...file.imports] : [],
+  );
+  return withTags(
+    page,
+    ...files
+      .filter((file) => file in bundle && !page.includes(file))
+      .map((file) => `<link rel="modulepreload" crossorigin href="./${file}">`),
+  );
 }
 
 /** No text can end the element, because none keeps its `<`. */

@@ -19,9 +19,13 @@ export const helpersInEntry: Plugin = {
     entry.code += `export const{${names}}=(()=>{${body}return{${exported.replace(/(\w+) as (\w+)/g, `${PREFIX}$2:$1`)}}})();`;
 
     const [from, to] = [helpers, entry].map(({ fileName }) => `"${fileName.replace('assets', '.')}"`);
-    const renamed = (list: string): string => list.replace(/([\w$]+)( as [\w$]+)?/g, (_, name, alias) => PREFIX + name + (alias ?? ` as ${name}`));
+    const renamed = (list: string): string =>
+      list.replace(/([\w$]+)( as [\w$]+)?/g, (_, name, alias) => PREFIX + name + (alias ?? ` as ${name}`));
     for (const chunk of chunks) {
-      chunk.code = chunk.code.replace(new RegExp(`import\\{([^}]*)\\}from${from}`), (_, list) => `import{${renamed(list)}}from${to}`);
+      chunk.code = chunk.code.replace(
+        new RegExp(`import\\{([^}]*)\\}from${from}`),
+        (_, list) => `import{${renamed(list)}}from${to}`,
+      );
       if (chunk.code.includes(`${from}`)) return this.error(`${chunk.fileName} still names the helpers' file`);
     }
     delete bundle[helpers.fileName];

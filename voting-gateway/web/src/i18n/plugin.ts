@@ -33,7 +33,10 @@ interface Catalogues {
   files: string[];
 }
 
-const tagsIn = (folder: string): string[] => [ENGLISH, ...readdirSync(folder).filter((tag) => tag !== ENGLISH && existsSync(join(folder, tag, 'base.json')))];
+const tagsIn = (folder: string): string[] => [
+  ENGLISH,
+  ...readdirSync(folder).filter((tag) => tag !== ENGLISH && existsSync(join(folder, tag, 'base.json'))),
+];
 
 const readTexts = (file: string): Texts => JSON.parse(readFileSync(file, 'utf8'));
 

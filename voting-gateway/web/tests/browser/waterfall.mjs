@@ -26,6 +26,8 @@ export const bytesOf = (requests) => requests.reduce((sum, { bytes }) => sum + b
 
 export function printWaterfall(requests) {
   for (const { start, end, bytes, name } of requests) {
-    console.log(`${start.toFixed(2).padStart(7)} to${(end?.toFixed(2) ?? '?').padStart(6)} s${(bytes / 1_000).toFixed(1).padStart(7)} kB  ${name}`);
+    console.log(
+      `${start.toFixed(2).padStart(7)} to${(end?.toFixed(2) ?? '?').padStart(6)} s${(bytes / 1_000).toFixed(1).padStart(7)} kB  ${name}`,
+    );
   }
 }

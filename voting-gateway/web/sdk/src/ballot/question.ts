@@ -48,4 +48,5 @@ export const PLAIN_QUESTION: Question = {
   presentations: [],
 };
 
-export const questionOf = ({ questions }: { questions: readonly Question[] }, contest: number): Question => questions[contest] ?? PLAIN_QUESTION;
+export const questionOf = ({ questions }: { questions: readonly Question[] }, contest: number): Question =>
+  questions[contest] ?? PLAIN_QUESTION;

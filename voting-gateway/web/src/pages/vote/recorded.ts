@@ -7,7 +7,11 @@ import { verifiedKey } from '../../services/receipts';
 import type { CheckedReceipt } from '../../services/verifyReceipt';
 import { missingKey } from '../elections/Restores';
 
-export function noteRecorded(queries: QueryClient, election: Election, { receipt, check }: Extract<CastState, { at: 'recorded' }>): void {
+export function noteRecorded(
+  queries: QueryClient,
+  election: Election,
+  { receipt, check }: Extract<CastState, { at: 'recorded' }>,
+): void {
   void queries.invalidateQueries();
   queries.setQueryData<CheckedReceipt>(verifiedKey(receipt), { receipt, check, knownNetwork: isKnownNetwork(check.genesis) });
   // This holds only for now, and only if the browser has no earlier receipt. Every other case has its own key, or goes stale.
