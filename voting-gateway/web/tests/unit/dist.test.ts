@@ -13,7 +13,7 @@ const LOCALES = readdirSync(join(committed, '../src/locales'));
 const KB = 1_000;
 const FIRST_LOAD_JS = 128.9 * KB;
 /** The styles of all pages together. */
-const ALL_CSS = 17.2 * KB;
+const ALL_CSS = 17 * KB;
 /** The way from a link to the ballot, beyond the election list. */
 const BALLOT_JS = 22 * KB;
 /** The sealing worker, with its own copy of the curve. */
