@@ -2,6 +2,7 @@
 //! never a panic.
 
 use std::fs;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -18,11 +19,13 @@ use voting_core::{Height, Timestamp};
 
 const AUTHORITY: &str = "a0";
 
-/// The two files of a ledger, as bytes.
+/// The files of a ledger, as bytes.
 #[derive(Clone)]
 struct Image {
     database: Vec<u8>,
     identity: Vec<u8>,
+    /// Only a crash leaves one.
+    log: Option<Vec<u8>>,
 }
 
 /// A folder with a ledger whose content is known.
@@ -45,13 +48,17 @@ impl Fixture {
         self.folder.path().join("ledger.redb.identity")
     }
 
+    fn log(&self) -> PathBuf {
+        self.folder.path().join("ledger.redb.log")
+    }
+
     fn open(&self) -> Result<RedbLedger, LedgerError> {
         RedbLedger::open(self.database(), CHAIN, AUTHORITY)
     }
 
     /// Writes each block in its own batch, and a journal that is then partly pruned.
-    async fn fill(&mut self, ledger: &RedbLedger) {
-        for (n, block) in (0u64..).zip(&self.blocks) {
+    async fn fill(&mut self, ledger: &RedbLedger, blocks: Range<usize>) {
+        for (n, block) in (blocks.start as u64..).zip(&self.blocks[blocks]) {
             let record = JournalRecord { view: View(n), bytes: vec![n as u8; 40 * n as usize] };
             self.journal.push(record.clone());
             let prune_below = (n % 4 == 3).then(|| View(n - 2));
@@ -63,12 +70,16 @@ impl Fixture {
 
     fn image(&self) -> Image {
         let read = |path: &Path| fs::read(path).expect("the file is there");
-        Image { database: read(&self.database()), identity: read(&self.identity()) }
+        Image { database: read(&self.database()), identity: read(&self.identity()), log: fs::read(self.log()).ok() }
     }
 
     fn put(&self, image: &Image) {
         fs::write(self.database(), &image.database).expect("the folder can be written");
         fs::write(self.identity(), &image.identity).expect("the folder can be written");
+        match &image.log {
+            Some(log) => fs::write(self.log(), log).expect("the folder can be written"),
+            None => drop(fs::remove_file(self.log())),
+        }
     }
 
     /// Returns `true` if the ledger has all its data, and `false` if it reports an error. Panics on wrong data.
@@ -98,17 +109,20 @@ impl Fixture {
 async fn closed() -> (Fixture, Image) {
     let mut fixture = Fixture::new();
     let ledger = fixture.open().expect("a fresh ledger");
-    fixture.fill(&ledger).await;
+    fixture.fill(&ledger, 0..12).await;
     drop(ledger);
     let image = fixture.image();
     (fixture, image)
 }
 
-/// A filled ledger and its files as they were just after the last write, as a crash leaves them.
+/// A filled ledger and its files as they were just after the last write, as a crash leaves them. The log has the last three writes.
 async fn crashed() -> (Fixture, Image) {
     let mut fixture = Fixture::new();
     let ledger = fixture.open().expect("a fresh ledger");
-    fixture.fill(&ledger).await;
+    fixture.fill(&ledger, 0..9).await;
+    drop(ledger);
+    let ledger = fixture.open().expect("a closed ledger");
+    fixture.fill(&ledger, 9..12).await;
     let image = fixture.image();
     drop(ledger);
     (fixture, image)
@@ -149,6 +163,61 @@ async fn flipped_bits_in_a_crashed_ledger_are_noticed_or_harmless() {
     assert!(fixture.is_intact("just crashed").await, "a crash loses nothing that was written");
     let (_, refused) = flip_everywhere(&fixture, &image).await;
     assert!(refused > 100, "only {refused} of the flips were noticed");
+}
+
+#[tokio::test]
+async fn a_closed_ledger_has_no_log() {
+    assert_eq!(closed().await.1.log, None);
+}
+
+#[tokio::test]
+async fn a_log_that_lacks_a_write_is_refused_and_kept() {
+    let (fixture, image) = crashed().await;
+    let log = image.log.clone().expect("a crash leaves the log");
+    let flipped = |page: usize| {
+        let mut log = log.clone();
+        log[page * 4_096 + 20] ^= 1;
+        Some(log)
+    };
+    for log in [None, Some(Vec::new()), Some(log[..4_096].to_vec()), flipped(0), flipped(1), flipped(2)] {
+        fixture.put(&Image { log: log.clone(), ..image.clone() });
+        assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
+        assert!(fixture.image().log == log, "a refusal changes no log");
+    }
+}
+
+#[tokio::test]
+async fn a_gap_in_the_log_is_noticed_even_if_the_identity_file_is_behind() {
+    let (fixture, mut image) = crashed().await;
+    image.identity[1_024..].fill(0);
+    fixture.put(&image);
+    assert!(fixture.is_intact("without the numbers of commits").await);
+    image.log.as_mut().unwrap()[4_096 + 20] ^= 1;
+    fixture.put(&image);
+    assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
+}
+
+#[tokio::test]
+async fn a_new_ledger_ignores_the_log_of_one_that_was_moved_away() {
+    let mut fixture = Fixture::new();
+    let ledger = fixture.open().unwrap();
+    fixture.fill(&ledger, 0..3).await;
+    let log = fixture.image().log.unwrap();
+    drop(ledger);
+    [fixture.database(), fixture.identity()].iter().try_for_each(fs::remove_file).unwrap();
+    fs::write(fixture.log(), log).unwrap();
+    let ledger = fixture.open().unwrap();
+    assert_eq!((ledger.head().await.unwrap(), ledger.journal().await.unwrap()), (None, Vec::new()));
+}
+
+#[tokio::test]
+async fn a_small_write_leaves_the_database_alone() {
+    let mut fixture = Fixture::new();
+    let ledger = fixture.open().unwrap();
+    let before = fixture.image().database;
+    fixture.fill(&ledger, 0..12).await;
+    assert!(fixture.image().database == before);
+    assert_eq!(ledger.blocks(Height(1), usize::MAX).await.unwrap(), fixture.blocks);
 }
 
 #[tokio::test]
@@ -208,7 +277,7 @@ async fn an_older_copy_of_the_database_is_refused() {
     let ledger = fixture.open().unwrap();
     let all = fixture.blocks.clone();
     fixture.blocks.truncate(11);
-    fixture.fill(&ledger).await;
+    fixture.fill(&ledger, 0..11).await;
     drop(ledger);
     let older = fixture.image();
     assert!(fixture.is_intact("not yet replaced").await);
@@ -217,10 +286,10 @@ async fn an_older_copy_of_the_database_is_refused() {
     fixture.blocks = all;
     drop(ledger);
     let newer = fixture.image();
-    fixture.put(&Image { database: older.database.clone(), identity: newer.identity.clone() });
+    fixture.put(&Image { database: older.database.clone(), identity: newer.identity.clone(), log: None });
     assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
     // After a power loss, the identity file may be older than the database, but never newer.
-    fixture.put(&Image { database: newer.database, identity: older.identity });
+    fixture.put(&Image { database: newer.database, identity: older.identity, log: None });
     assert!(fixture.is_intact("the identity file is one commit behind").await);
 }
 

@@ -17,6 +17,7 @@ mod healing;
 mod locks;
 mod network;
 mod power;
+mod power_log;
 mod private;
 mod purge;
 mod redis_conformance;

@@ -38,7 +38,7 @@ const CUTS: [u64; 6] = [90, 90, 400, 30, 400, 60];
 /// More writes than fit between all the cuts.
 const MAX_WRITES: u64 = 100;
 
-fn seeds() -> Range<u64> {
+pub(crate) fn seeds() -> Range<u64> {
     let Ok(seeds) = std::env::var("VOTING_POWER_SEEDS") else { return SEEDS };
     let (first, end) = seeds.split_once("..").expect("VOTING_POWER_SEEDS is FIRST..END");
     first.parse().unwrap()..end.parse().unwrap()

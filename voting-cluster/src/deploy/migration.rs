@@ -14,8 +14,8 @@ use super::plan::{NetworkFiles, NetworkKeys, Plan};
 use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER};
 use crate::ledger::{RedbLedger, file_name};
 
-/// The suffixes of the files that make up a ledger.
-const LEDGER_SUFFIXES: [&str; 2] = ["", ".identity"];
+/// The suffixes of the files that make up a ledger, and whether each must exist. Only a crash leaves a log.
+const LEDGER_SUFFIXES: [(&str, bool); 3] = [("", true), (".identity", true), (".log", false)];
 
 impl Plan {
     /// Migrates the embedded network in `data` into the empty folder `dir`, with its genesis, keys and ledgers.
@@ -65,8 +65,11 @@ impl Migration {
     fn copy_ledgers(&self, authority: &str, to: &Path) -> Result<(), PlanError> {
         let file_of = |partition| file_name(authority, partition);
         for partition in (0..MAX_CHAINS).map(PartitionId).filter(|partition| self.data.join(file_of(*partition)).exists()) {
-            for suffix in LEDGER_SUFFIXES {
+            for (suffix, must_exist) in LEDGER_SUFFIXES {
                 let from = self.data.join(file_of(partition) + suffix);
+                if !must_exist && !from.exists() {
+                    continue;
+                }
                 crate::private::tighten(&from); // the copy gets its mode
                 let copied = fs::copy(&from, to.join(ledger_file(partition) + suffix));
                 copied.map_err(|source| PlanError::File { path: from, source })?;

@@ -28,7 +28,7 @@ use crate::node::begin_journal;
 use crate::private;
 
 /// What belongs to a ledger, in the order of moving. Its archives go too, because a bad one can make a replay fail.
-const SUFFIXES: [&str; 3] = ["", ".archives", ".identity"];
+const SUFFIXES: [&str; 4] = ["", ".log", ".archives", ".identity"];
 
 /// One authority's ledger, as it was found.
 enum Found {
@@ -181,9 +181,9 @@ impl ChainLedgers {
     fn set_aside(&self, index: usize, partition: PartitionId) -> Result<Option<PathBuf>, EmbeddedError> {
         let Some(folder) = &self.folder else { return Ok(None) };
         let names = SUFFIXES.map(|suffix| file_name(self.name(index), partition) + suffix);
-        let [database, archives, identity] = names.each_ref().map(|name| fs::metadata(folder.join(name)).ok());
+        let [database, log, archives, identity] = names.each_ref().map(|name| fs::metadata(folder.join(name)).ok());
         // An interrupted creation leaves an empty identity file.
-        if database.is_none() && archives.is_none() && identity.is_none_or(|file| file.len() == 0) {
+        if database.is_none() && log.is_none() && archives.is_none() && identity.is_none_or(|file| file.len() == 0) {
             return Ok(None);
         }
         let is_free = |aside: &PathBuf| !names.iter().any(|name| aside.join(name).exists());

@@ -7,7 +7,8 @@
 
 use redb::{ReadOnlyTable, ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
 
-use super::file::{TransactionError, append_checksum, strip_checksum};
+use super::checksum::{append_checksum, strip_checksum};
+use super::error::TransactionError;
 
 /// The end of each block, by height.
 const ENDS: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("blocks");

@@ -3,14 +3,18 @@
 use std::fmt::Debug;
 use std::fs::{self, File};
 use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
-use std::path::Path;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
 
 use redb::{Builder, Database, DatabaseError};
 
 use crate::{durable, private};
 
+/// The unit in which Linux writes files to the disk.
+pub(super) const PAGE_BYTES: usize = 4_096;
+
 /// A file system. Contents survive a power cut once their file is flushed, and names once their folder is.
-pub(crate) trait Disk {
+pub(crate) trait Disk: Debug + Send + Sync {
     fn exists(&self, path: &Path) -> io::Result<bool>;
 
     /// Creates a database. An earlier file of that name is lost.
@@ -24,7 +28,10 @@ pub(crate) trait Disk {
 
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()>;
 
-    fn flush_folder(&self, folder: &Path) -> io::Result<()>;
+    fn remove(&self, path: &Path) -> io::Result<()>;
+
+    /// Flushes the folder of `path`, so that this name survives a power cut.
+    fn flush_name(&self, path: &Path) -> io::Result<()>;
 }
 
 /// A small file, locked until it is dropped.
@@ -34,10 +41,14 @@ pub(crate) trait LockedFile: Debug + Send {
 
     fn write_at(&mut self, start: u64, bytes: &[u8]) -> io::Result<()>;
 
+    /// Fills whole pages, which are to be overwritten one at a time.
+    fn write_zeros(&mut self, range: Range<u64>) -> io::Result<()>;
+
     fn flush_to_disk(&mut self) -> io::Result<()>;
 }
 
 /// The machine's file system. Every file that it opens is [private].
+#[derive(Debug)]
 pub(crate) struct RealDisk;
 
 impl Disk for RealDisk {
@@ -66,8 +77,12 @@ impl Disk for RealDisk {
         fs::rename(from, to)
     }
 
-    fn flush_folder(&self, folder: &Path) -> io::Result<()> {
-        durable::flush_folder(folder)
+    fn remove(&self, path: &Path) -> io::Result<()> {
+        fs::remove_file(path)
+    }
+
+    fn flush_name(&self, path: &Path) -> io::Result<()> {
+        durable::flush_folder(path.parent().unwrap_or(Path::new(".")))
     }
 }
 
@@ -84,7 +99,20 @@ impl LockedFile for File {
         self.write_all(bytes)
     }
 
-    fn flush_to_disk(&mut self) -> io::Result<()> {
-        self.sync_all()
+    fn write_zeros(&mut self, range: Range<u64>) -> io::Result<()> {
+        self.seek(SeekFrom::Start(range.start))?;
+        // Linux would cache one large write as a unit, and mark all of it as changed whenever one of its pages is.
+        range.step_by(PAGE_BYTES).try_for_each(|_| self.write_all(&[0; PAGE_BYTES]))
     }
+
+    fn flush_to_disk(&mut self) -> io::Result<()> {
+        self.sync_data()
+    }
+}
+
+pub(super) fn with_suffix(path: &Path, ending: &str) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(".");
+    name.push(ending);
+    name.into()
 }

@@ -1,12 +1,18 @@
 //! Backends of [`voting_core::seams::Ledger`].
 
 mod blocks;
+pub(crate) mod checksum;
 mod copy;
 pub(crate) mod disk;
+pub(crate) mod error;
 pub(crate) mod file;
+mod identity;
+pub(crate) mod log;
 mod memory;
 mod redb;
 mod rules;
+mod tables;
+mod writer;
 
 pub(crate) use self::copy::copy_missing_blocks;
 pub use self::redb::RedbLedger;

@@ -18,14 +18,18 @@ use voting_core::seams::{Clock, KeyClass, Op, Store, StoreError, StoreKey, Versi
 
 use super::rows::Rows;
 use super::rules::{Decision, check_batch, decide_all, read_only};
+use crate::ledger::checksum::{append_checksum, strip_checksum};
 use crate::ledger::disk::{Disk, RealDisk};
-use crate::ledger::file::{DatabaseFile, FileError, TransactionError, append_checksum, strip_checksum};
+use crate::ledger::error::{FileError, TransactionError};
+use crate::ledger::file::DatabaseFile;
 
 /// Expired accounts removed per write. This is more than one write can add, so they never accumulate.
 const SWEPT_PER_WRITE: usize = 2 * voting_core::seams::store::MAX_BATCH_OPS;
 /// A read of up to this many bytes stays on the calling thread. It takes microseconds from the page cache, and never waits for a
 /// write; handing it to another thread would cost several times as much.
 const MAX_QUICK_BYTES: usize = 16 * 1024;
+/// The size of redb's page cache. Rolls and member lists are read in no particular order.
+const CACHE_BYTES: usize = 64 * 1024 * 1024;
 /// Identifies the file as a store.
 const IDENTITY: &str = "a store of accounts";
 
@@ -112,11 +116,11 @@ impl RedbStore {
     /// [`StoreError::Damaged`] if the file is corrupt or not a store,
     /// [`StoreError::Unavailable`] if it is open elsewhere or the disk fails.
     pub fn open(path: impl AsRef<Path>, clock: Arc<dyn Clock>) -> Result<Self, StoreError> {
-        Self::open_on(&RealDisk, path.as_ref(), clock)
+        Self::open_on(Arc::new(RealDisk), path.as_ref(), clock)
     }
 
-    pub(crate) fn open_on(disk: &dyn Disk, path: &Path, clock: Arc<dyn Clock>) -> Result<Self, StoreError> {
-        let file = DatabaseFile::open(disk, path, IDENTITY, |tx| {
+    pub(crate) fn open_on(disk: Arc<dyn Disk>, path: &Path, clock: Arc<dyn Clock>) -> Result<Self, StoreError> {
+        let (file, _) = DatabaseFile::open(disk, path, (IDENTITY, CACHE_BYTES), |tx| {
             tx.open_table(ACCOUNTS)?;
             tx.open_table(ENDS)?;
             Ok(())

@@ -1,8 +1,8 @@
 //! A disk in memory whose power fails at a seeded moment, beneath the real ledger and the real store.
 //!
 //! ```text
-//!  write, resize, create, rename ─▶ pending ──flush──▶ safe
-//!                                      └──power cut──▶ kept, dropped or torn, each by itself
+//!  write, resize, create, rename, remove ─▶ pending ──flush──▶ safe
+//!                                              └──power cut──▶ kept, dropped or torn, each by itself
 //! ```
 //!
 //! It assumes what redb assumes: a flush is honest, and a torn write changes no byte outside its range. It also assumes that a
@@ -11,6 +11,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::io;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -37,6 +38,8 @@ pub enum Flush {
     Identity,
     /// Of the names in the folder.
     Folder,
+    /// Of a ledger's log.
+    Log,
 }
 
 /// A disk with one folder. Clones are the same disk.
@@ -103,7 +106,7 @@ impl SimulatedDisk {
     /// # Errors
     /// As that function.
     pub fn open_ledger(&self, chain: ChainId, authority: &str) -> Result<RedbLedger, LedgerError> {
-        RedbLedger::open_on(self, Path::new(&format!("{authority}.redb")), chain, authority)
+        RedbLedger::open_on(Arc::new(self.clone()), Path::new(&format!("{authority}.redb")), chain, authority)
     }
 
     /// Like [`RedbStore::open`].
@@ -111,7 +114,7 @@ impl SimulatedDisk {
     /// # Errors
     /// As that function.
     pub fn open_store(&self, clock: Arc<dyn Clock>) -> Result<RedbStore, StoreError> {
-        RedbStore::open_on(self, Path::new("store.redb"), clock)
+        RedbStore::open_on(Arc::new(self.clone()), Path::new("store.redb"), clock)
     }
 
     fn powered(&self) -> io::Result<MutexGuard<'_, State>> {
@@ -134,7 +137,7 @@ impl SimulatedDisk {
         let number = state.names.seen.get(path).copied().unwrap_or(state.files.len());
         if number == state.files.len() {
             state.files.push(Cached::new(Vec::new()));
-            state.names.change(Naming { from: None, to: path.to_owned(), file: number });
+            state.names.change(Naming { from: None, to: Some(path.to_owned()), file: number });
         }
         Ok(OpenFile { disk: self.clone(), number, kind })
     }
@@ -166,17 +169,25 @@ impl Disk for SimulatedDisk {
     }
 
     fn lock(&self, path: &Path) -> io::Result<Box<dyn LockedFile>> {
-        Ok(Box::new(self.file(path, Flush::Identity)?))
+        let is_log = path.extension().is_some_and(|extension| extension == "log");
+        Ok(Box::new(self.file(path, if is_log { Flush::Log } else { Flush::Identity })?))
     }
 
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()> {
         let mut state = self.step()?;
         let file = *state.names.seen.get(from).ok_or(io::ErrorKind::NotFound)?;
-        state.names.change(Naming { from: Some(from.to_owned()), to: to.to_owned(), file });
+        state.names.change(Naming { from: Some(from.to_owned()), to: Some(to.to_owned()), file });
         Ok(())
     }
 
-    fn flush_folder(&self, _folder: &Path) -> io::Result<()> {
+    fn remove(&self, path: &Path) -> io::Result<()> {
+        let mut state = self.step()?;
+        let file = *state.names.seen.get(path).ok_or(io::ErrorKind::NotFound)?;
+        state.names.change(Naming { from: Some(path.to_owned()), to: None, file });
+        Ok(())
+    }
+
+    fn flush_name(&self, _path: &Path) -> io::Result<()> {
         let mut state = self.step()?;
         if state.ignored != Some(Flush::Folder) {
             state.names.flush();
@@ -237,6 +248,10 @@ impl LockedFile for OpenFile {
         self.write(start, bytes)
     }
 
+    fn write_zeros(&mut self, range: Range<u64>) -> io::Result<()> {
+        self.write(range.start, &vec![0; (range.end - range.start) as usize])
+    }
+
     fn flush_to_disk(&mut self) -> io::Result<()> {
         self.sync_data()
     }
@@ -274,10 +289,10 @@ impl<T: Content> Cached<T> {
 /// The number of each name's file.
 type Names = BTreeMap<PathBuf, usize>;
 
-/// A file's creation or renaming.
+/// A file's creation, renaming or removal.
 struct Naming {
     from: Option<PathBuf>,
-    to: PathBuf,
+    to: Option<PathBuf>,
     file: usize,
 }
 
@@ -286,7 +301,7 @@ impl Content for Names {
 
     fn apply(&mut self, Naming { from, to, file }: &Naming) {
         self.retain(|name, _| Some(name) != from.as_ref());
-        self.insert(to.clone(), *file);
+        self.extend(to.clone().map(|name| (name, *file)));
     }
 }
 

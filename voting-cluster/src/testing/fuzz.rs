@@ -16,15 +16,33 @@ use voting_core::testing::fuzz::{Seed, Target, check_canonical, fixture};
 use crate::clock::{ClockAnswer, ClockMessage, ClockState, ClockSummary, SignedClockAnswer};
 use crate::follow::{Blocks, Follow, RefusedEntries, RefusedEntry};
 use crate::inquiry::{Answer, Inquiry, Question, Response};
+use crate::ledger::log;
 use crate::membership::{Heartbeat, Load, SignedHeartbeat};
 use crate::node::{SharedEntries, ShortMessage};
 use crate::transport::Frame;
 
-/// Every target of this crate.
+/// The first targets of this crate. Their number is part of a released type, so later ones are in [`MORE_TARGETS`].
 pub const TARGETS: [Target; 2] = [
     Target { name: "cluster_frames", run: frames, variants: 2_000 },
     Target { name: "cluster_messages", run: messages, variants: 1_000 },
 ];
+
+/// The targets that follow [`TARGETS`].
+pub const MORE_TARGETS: &[Target] = &[Target { name: "cluster_log", run: ledger_log, variants: 500 }];
+
+const LOG_OWNER: &str = "authority a0";
+
+/// Reads a ledger's log, and checks that it holds no record beyond the seed's.
+pub fn ledger_log(data: &[u8]) {
+    for record in log::records_in(data, LOG_OWNER) {
+        assert_eq!(record.payload, log_payload(record.commit), "a record is forged");
+    }
+}
+
+/// The second one takes two pages.
+fn log_payload(commit: u64) -> Vec<u8> {
+    vec![commit as u8; if commit == 2 { 5_000 } else { 40 }]
+}
 
 /// Reads link frames up to the first invalid one, and checks that each encodes back to the same bytes.
 pub fn frames(data: &[u8]) {
@@ -161,7 +179,8 @@ pub fn seeds() -> Vec<Seed> {
         ("clock-question", 7, ClockMessage::Question(11).to_canonical()),
         ("clock-answer", 7, ClockMessage::Answer(SignedClockAnswer::sign(clock_answer(), &authority_key(2))).to_canonical()),
     ];
-    let mut seeds: Vec<Seed> = Vec::new();
+    let records: Vec<u8> = (1..=2).flat_map(|commit| log::pages_of(commit, &log_payload(commit), LOG_OWNER)).collect();
+    let mut seeds = vec![Seed::new("cluster_log", "records", records)];
     let mut all = BytesMut::new();
     for (at, (name, kind, bytes)) in messages.iter().enumerate() {
         seeds.push(Seed::new("cluster_messages", *name, [&[*kind], bytes.as_slice()].concat()));
