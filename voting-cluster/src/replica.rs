@@ -45,6 +45,10 @@ pub struct Committed {
 
 /// The number of recent blocks cached for building receipts.
 const RECENT_BLOCKS: usize = 64;
+/// The encoded size of their entries, which take up to four times as much in memory. The ledger has the blocks that do not fit.
+const RECENT_BYTES: usize = 2 * 1024 * 1024;
+/// So many of the newest blocks stay whatever their size, because their voters are still being answered.
+const MIN_RECENT_BLOCKS: usize = 3;
 
 /// The status of a submitted entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,7 +76,8 @@ pub struct Replica {
     height: watch::Sender<Height>,
     epoch: watch::Sender<Arc<Epoch>>,
     blocks: broadcast::Sender<Arc<Committed>>,
-    recent: Mutex<VecDeque<Arc<Committed>>>,
+    /// Each with the encoded size of its entries.
+    recent: Mutex<VecDeque<(Arc<Committed>, usize)>>,
     /// A standard mutex, because its guard is part of the public API.
     boards: std::sync::Mutex<Boards>,
     entries: Mutex<EntryTracker>,
@@ -238,13 +243,7 @@ impl Replica {
         if !is_new {
             return;
         }
-        {
-            let mut recent = self.recent.lock();
-            recent.push_back(Arc::clone(&committed));
-            if recent.len() > RECENT_BLOCKS {
-                recent.pop_front();
-            }
-        }
+        self.keep_recent(&committed);
         self.boards().extend(head.height, committed.entries.iter().map(AsRef::as_ref));
         let epoch = committed.state.epoch();
         self.epoch.send_if_modified(|known| {
@@ -264,11 +263,27 @@ impl Replica {
         self.height.send_replace(head.height);
     }
 
+    fn keep_recent(&self, committed: &Arc<Committed>) {
+        let size = committed.block.block.entries.iter().map(|entry| entry.as_slice().len()).sum();
+        let mut recent = self.recent.lock();
+        recent.push_back((Arc::clone(committed), size));
+        let (mut bytes, mut too_old) = (recent.iter().map(|(_, size)| size).sum::<usize>(), Vec::new());
+        while (recent.len() > RECENT_BLOCKS || (bytes > RECENT_BYTES && recent.len() > MIN_RECENT_BLOCKS))
+            && let Some((oldest, size)) = recent.pop_front()
+        {
+            bytes -= size;
+            too_old.push(oldest);
+        }
+        drop(recent);
+        // By now, the copies that other authorities have shared have arrived too.
+        too_old.iter().for_each(|old| self.verifier.forget(&old.entries));
+    }
+
     /// Returns a recent block from memory.
     #[must_use]
     pub fn recent(&self, height: voting_core::Height) -> Option<Arc<Committed>> {
         let recent = self.recent.lock();
-        recent.iter().rev().find(|committed| committed.block.block.header.height == height).cloned()
+        recent.iter().rev().map(|(committed, _)| committed).find(|committed| committed.block.block.header.height == height).cloned()
     }
 
     /// Marks an entry as pending, unless it is already final.
@@ -399,7 +414,7 @@ impl Replica {
     pub(crate) fn read_from(&self, archive: &Arc<Archive>) {
         // Older states hold their own copies of the election's records.
         let finished = *archive.heights().end();
-        self.recent.lock().retain(|committed| committed.state.height() >= finished);
+        self.recent.lock().retain(|(committed, _)| committed.state.height() >= finished);
         self.boards().read_from(Arc::clone(archive));
         archive.take_over(&self.state());
     }

@@ -143,6 +143,12 @@ impl Verifier {
         verdicts.into_iter().flatten().collect()
     }
 
+    /// Frees the memory of entries that are not expected again.
+    pub(crate) fn forget(&self, entries: &[Arc<VerifiedEntry>]) {
+        let mut known = self.known.lock();
+        entries.iter().for_each(|entry| known.valid.remove(&entry.hash()));
+    }
+
     /// Spares the usual case within one process, in which the gateway has verified every entry, the bookkeeping of a claim.
     fn all_known(&self, hashes: &[EntryHash]) -> Option<Vec<Verdict>> {
         let known = self.known.lock();

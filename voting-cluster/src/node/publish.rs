@@ -26,6 +26,7 @@ pub(super) async fn publish(shared: &Shared, finalized: Arc<FinalizedBlock>, can
         tree.finalize(candidate);
         shared.revalidate_mempool(&candidate.entries, tree.finalized())
     };
+    shared.short.lock().forget(&finalized.block.entries);
     let committed = Arc::new(Committed {
         block: finalized,
         entries: Arc::clone(&candidate.entries),

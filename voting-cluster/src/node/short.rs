@@ -132,6 +132,11 @@ impl ShortProposals {
         missing.iter().map_while(|index| sent.entries.get(*index as usize).cloned()).collect()
     }
 
+    /// Frees the memory of entries that are final, and so will not be proposed again.
+    pub(super) fn forget(&mut self, entries: &[EntryBytes]) {
+        entries.iter().for_each(|entry| self.shared.remove(&entry.hash()));
+    }
+
     /// Remembers shared entries, and returns the proposals that they complete, with their senders.
     pub(super) fn receive_entries(&mut self, entries: &[EntryBytes]) -> Vec<(NodeName, Box<Proposal>)> {
         for entry in entries {

@@ -27,6 +27,10 @@ impl<E> EntryCache<E> {
         self.entries.peek(hash).map(|(entry, _)| entry)
     }
 
+    pub(crate) fn remove(&mut self, hash: &EntryHash) {
+        self.bytes -= self.entries.pop(hash).map_or(0, |(_, bytes)| bytes);
+    }
+
     /// Adds an entry whose encoding has `bytes` bytes. A repeat does not postpone its eviction.
     pub(crate) fn insert(&mut self, hash: EntryHash, entry: E, bytes: usize) {
         if let Some((cached, _)) = self.entries.peek_mut(&hash) {
