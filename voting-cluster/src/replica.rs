@@ -438,6 +438,25 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn large_blocks_leave_the_memory_together_with_their_verdicts() {
+        let mut chain = TestChain::new(4);
+        let replica = Replica::new(chain.state.clone(), None, Boards::new(chain.chain()));
+        let mut first = None;
+        for number in 1..=MIN_RECENT_BLOCKS + 1 {
+            let election = definition(number as u8, &["A", "B"]);
+            let define = chain.act(election.id, voting_core::entry::Act::Define(election));
+            let verdict = replica.verifier().verify_all(vec![define.to_bytes()], &chain.state).await.remove(0).unwrap();
+            first.get_or_insert_with(|| Arc::downgrade(&verdict));
+            chain.append(&[define]).unwrap();
+            let mut large = Committed::clone(&committed(&chain, number - 1));
+            Arc::make_mut(&mut large.block).block.entries.push(EntryBytes::new(vec![0; RECENT_BYTES]));
+            replica.publish(Arc::new(large));
+            let (has_block, has_verdict) = (replica.recent(Height(1)).is_some(), first.as_ref().unwrap().strong_count() > 0);
+            assert_eq!([has_block, has_verdict], [number <= MIN_RECENT_BLOCKS; 2], "after block {number}");
+        }
+    }
+
+    #[tokio::test]
     async fn waiters_learn_of_finality_and_refusal() {
         let mut chain = TestChain::new(4);
         let replica = Replica::new(chain.state.clone(), None, Boards::new(chain.chain()));

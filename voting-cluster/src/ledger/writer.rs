@@ -193,3 +193,18 @@ impl Writer {
         self.file.close();
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Later releases must read the log that a crash has left. The fuzz target's seed pins the pages around a payload.
+    #[test]
+    fn a_payload_keeps_its_layout() {
+        let block = voting_core::testing::conformance::ledger::blocks(ChainId([1; 32]), 1).remove(0);
+        let journal = JournalChanges { prune_below: View(7), records: vec![(View(9), vec![0xab, 0xcd])] };
+        let (view, count) = (u64::to_le_bytes, u32::to_le_bytes);
+        let expected = [&view(7)[..], &count(1), &view(9), &count(2), &[0xab, 0xcd], &count(1), &borsh::to_vec(&block).unwrap()];
+        assert_eq!(borsh::to_vec(&Changes { journal, blocks: vec![block] }).unwrap(), expected.concat());
+    }
+}
