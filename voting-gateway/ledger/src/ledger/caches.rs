@@ -1,7 +1,7 @@
-//! In-memory caches of ledger data: submitted ballots and receipts.
+//! In-memory caches of ledger data: submitted ballots, receipts and vacant keys.
 
 use std::num::NonZeroUsize;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use lru::LruCache;
@@ -10,7 +10,8 @@ use tokio::time::Instant;
 use voting_cluster::EntryStatus;
 use voting_cluster::embedded::QUEUE_CAPACITY;
 use voting_cluster::replica::REMEMBERED_ENTRIES;
-use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height, PartitionId};
+use voting_core::crypto::PublicKey;
+use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height, PartitionId, Pseudonym};
 use voting_core::receipt::BlockReceipts;
 
 use super::confirm::Submission;
@@ -24,6 +25,8 @@ const MAX_UNRECORDED_BALLOTS: NonZeroUsize = NonZeroUsize::new(QUEUE_CAPACITY).e
 const UNDECIDED_FOR: Duration = Duration::from_secs(60);
 /// Voters ask for receipts right after their block is final, so a few blocks for each busy chain are enough.
 const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(64).expect("not zero");
+/// Several full halls, in about 2 MB.
+const MAX_VACANT_KEYS: NonZeroUsize = NonZeroUsize::new(16_384).expect("not zero");
 
 /// Where to look for the outcome of a ballot.
 #[derive(Clone, Copy)]
@@ -118,6 +121,18 @@ impl ReceiptCache {
     pub(super) fn get(&self, chain: PartitionId, height: Height) -> Option<Arc<BlockReceipts>> {
         self.0.lock().peek(&(chain, height)).cloned()
     }
+}
+
+/// Like [`PublicKey::vacant`], whose search for a curve point would be a tenth of what it costs to tell a member of a call.
+pub(super) fn vacant_key(meeting: ElectionId, member: &Pseudonym) -> PublicKey {
+    type Keys = LruCache<(ElectionId, Pseudonym), PublicKey>;
+    static KEYS: LazyLock<Mutex<Keys>> = LazyLock::new(|| Mutex::new(LruCache::sparse(MAX_VACANT_KEYS)));
+    let known = KEYS.lock().get(&(meeting, *member)).copied();
+    known.unwrap_or_else(|| {
+        let key = PublicKey::vacant(meeting, member);
+        KEYS.lock().put((meeting, *member), key);
+        key
+    })
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use voting_core::entry::Proceeding;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::{CountedBallot, ElectionState};
 
+use super::caches::vacant_key;
 use super::service::Ledgers;
 
 impl Ledgers {
@@ -29,7 +30,7 @@ pub fn own_ballot(election: &ElectionState, voter: &Pseudonym) -> Option<Counted
 /// Returns a voter's or a representative's current key, unless it is a vacant one. `meeting` comes from [`Ledgers::meeting_of`].
 pub fn own_key(meeting: &ElectionState, voter: &Pseudonym) -> Option<PublicKey> {
     let key = meeting.voter(voter).map(|record| record.key).or_else(|| meeting.proceedings().representative(voter))?;
-    (!meeting.terms().have_attendance() || key != PublicKey::vacant(meeting.id(), voter)).then_some(key)
+    (!meeting.terms().have_attendance() || key != vacant_key(meeting.id(), voter)).then_some(key)
 }
 
 /// Returns the voter or the representative who has, or had, this key. `meeting` comes from [`Ledgers::meeting_of`].
