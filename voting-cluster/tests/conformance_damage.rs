@@ -49,7 +49,7 @@ impl Fixture {
     }
 
     fn log(&self) -> PathBuf {
-        self.folder.path().join("ledger.redb.log")
+        self.folder.path().join("ledger.redb.wal")
     }
 
     fn open(&self) -> Result<RedbLedger, LedgerError> {

@@ -15,7 +15,7 @@ use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER};
 use crate::ledger::{RedbLedger, file_name};
 
 /// The suffixes of the files that make up a ledger, and whether each must exist. Only a crash leaves a log.
-const LEDGER_SUFFIXES: [(&str, bool); 3] = [("", true), (".identity", true), (".log", false)];
+const LEDGER_SUFFIXES: [(&str, bool); 3] = [("", true), (".identity", true), (".wal", false)];
 
 impl Plan {
     /// Migrates the embedded network in `data` into the empty folder `dir`, with its genesis, keys and ledgers.

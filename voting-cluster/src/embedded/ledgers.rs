@@ -28,7 +28,7 @@ use crate::node::begin_journal;
 use crate::private;
 
 /// What belongs to a ledger, in the order of moving. Its archives go too, because a bad one can make a replay fail.
-const SUFFIXES: [&str; 4] = ["", ".log", ".archives", ".identity"];
+const SUFFIXES: [&str; 4] = ["", ".wal", ".archives", ".identity"];
 
 /// One authority's ledger, as it was found.
 enum Found {

@@ -3,7 +3,7 @@
 //! ```text
 //!  PATH            the database
 //!  PATH.identity   its owner and its last commit number; locked while open
-//!  PATH.log        the newest commits of a ledger, until the database has them
+//!  PATH.wal        the newest commits of a ledger, until the database has them
 //! ```
 //!
 //! * The identity file is flushed when the database is created, before the first commit. If it exists and the database is
@@ -37,6 +37,17 @@ const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta");
 const IDENTITY: &str = "identity";
 const COMMITS: &str = "commits";
 
+/// What a database is for.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Purpose<'a> {
+    /// Whom it belongs to.
+    pub(crate) identity: &'a str,
+    /// How much of it redb keeps in memory.
+    pub(crate) cache_bytes: usize,
+    /// Whether its owner uses [`DatabaseFile::append`].
+    pub(crate) has_log: bool,
+}
+
 /// A database, locked for this process until it is closed or dropped.
 #[derive(Debug)]
 pub(crate) struct DatabaseFile {
@@ -68,14 +79,14 @@ struct Logged {
 pub(crate) type Unsaved = Vec<Vec<u8>>;
 
 impl DatabaseFile {
-    /// Opens the database at `path` that belongs to `identity`, or creates it with `create`. redb keeps `cache_bytes` of it in memory.
+    /// Opens the database at `path`, or creates it with `create`.
     pub(crate) fn open(
         shared_disk: Arc<dyn Disk>,
         path: &Path,
-        (identity, cache_bytes): (&str, usize),
+        Purpose { identity, cache_bytes, has_log }: Purpose<'_>,
         create: impl FnOnce(&WriteTransaction) -> Result<(), TransactionError>,
     ) -> Result<(Self, Unsaved), FileError> {
-        let mut log = Log::at(Arc::clone(&shared_disk), with_suffix(path, "log"), identity);
+        let mut log = Log::at(Arc::clone(&shared_disk), with_suffix(path, "wal"), identity);
         let disk = shared_disk.as_ref();
         let mut marker = IdentityFile::open(disk, path)?;
         let exists = disk.exists(path).map_err(|error| io_error(path, &error))?;
@@ -110,12 +121,12 @@ impl DatabaseFile {
         if owner != identity {
             return Err(FileError::Foreign(owner));
         }
-        let unsaved = file.read_log(saved)?;
+        let unsaved = if has_log { file.read_log(saved)? } else { Unsaved::new() };
         let commits = saved + unsaved.len() as u64;
         if commits < last_commit {
-            return Err(
-                file.damaged(format!("it is at commit {commits}, but was at {last_commit} before: it lost what came after"))
-            );
+            let hint = if has_log { ". After a crash, its newest commits are in the file that ends in .wal" } else { "" };
+            let lost = format!("it is at commit {commits}, but was at {last_commit} before: it lost what came after{hint}");
+            return Err(file.damaged(lost));
         }
         if named.is_none() {
             // Only a creation that was interrupted leaves a database without its identity file.

@@ -21,7 +21,7 @@ use voting_core::seams::{Archives, JournalRecord, Ledger, LedgerBatch, LedgerErr
 
 use super::disk::{Disk, RealDisk, with_suffix};
 use super::error::FileError;
-use super::file::DatabaseFile;
+use super::file::{DatabaseFile, Purpose};
 use super::tables::{Tables, stored_blocks};
 use super::writer::{Newest, Writer};
 use crate::archive::ArchiveFolder;
@@ -42,7 +42,7 @@ impl From<FileError> for LedgerError {
     }
 }
 
-/// The durable ledger of one authority in one chain. Until it is closed, its newest writes are in the file `PATH.log`. Its archives are in the folder `PATH.archives`, and its
+/// The durable ledger of one authority in one chain. Until it is closed, its newest writes are in the file `PATH.wal`. Its archives are in the folder `PATH.archives`, and its
 /// [scratch files](ScratchFile) are beside it.
 #[derive(Debug)]
 pub struct RedbLedger {
@@ -75,7 +75,8 @@ impl RedbLedger {
     /// Opens or creates a ledger without archives and scratch files.
     pub(crate) fn open_on(disk: Arc<dyn Disk>, path: &Path, chain: ChainId, authority: &str) -> Result<Self, LedgerError> {
         let identity = format!("authority {authority} in chain {chain}");
-        let (file, unsaved) = DatabaseFile::open(disk, path, (&identity, CACHE_BYTES), Tables::create)?;
+        let purpose = Purpose { identity: &identity, cache_bytes: CACHE_BYTES, has_log: true };
+        let (file, unsaved) = DatabaseFile::open(disk, path, purpose, Tables::create)?;
         let file = Arc::new(file);
         let writer = Writer::recover(chain, Arc::clone(&file), &unsaved)?;
         let (newest, writer) = (writer.newest(), Arc::new(Mutex::new(writer)));

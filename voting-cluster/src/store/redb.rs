@@ -21,7 +21,7 @@ use super::rules::{Decision, check_batch, decide_all, read_only};
 use crate::ledger::checksum::{append_checksum, strip_checksum};
 use crate::ledger::disk::{Disk, RealDisk};
 use crate::ledger::error::{FileError, TransactionError};
-use crate::ledger::file::DatabaseFile;
+use crate::ledger::file::{DatabaseFile, Purpose};
 
 /// Expired accounts removed per write. This is more than one write can add, so they never accumulate.
 const SWEPT_PER_WRITE: usize = 2 * voting_core::seams::store::MAX_BATCH_OPS;
@@ -120,7 +120,8 @@ impl RedbStore {
     }
 
     pub(crate) fn open_on(disk: Arc<dyn Disk>, path: &Path, clock: Arc<dyn Clock>) -> Result<Self, StoreError> {
-        let (file, _) = DatabaseFile::open(disk, path, (IDENTITY, CACHE_BYTES), |tx| {
+        let purpose = Purpose { identity: IDENTITY, cache_bytes: CACHE_BYTES, has_log: false };
+        let (file, _) = DatabaseFile::open(disk, path, purpose, |tx| {
             tx.open_table(ACCOUNTS)?;
             tx.open_table(ENDS)?;
             Ok(())

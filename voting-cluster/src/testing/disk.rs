@@ -169,7 +169,7 @@ impl Disk for SimulatedDisk {
     }
 
     fn lock(&self, path: &Path) -> io::Result<Box<dyn LockedFile>> {
-        let is_log = path.extension().is_some_and(|extension| extension == "log");
+        let is_log = path.extension().is_some_and(|extension| extension == "wal");
         Ok(Box::new(self.file(path, if is_log { Flush::Log } else { Flush::Identity })?))
     }
 
