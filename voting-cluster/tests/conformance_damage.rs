@@ -181,7 +181,8 @@ async fn a_log_that_lacks_a_write_is_refused_and_kept() {
     };
     for log in [None, Some(Vec::new()), Some(log[..4_096].to_vec()), flipped(0), flipped(1), flipped(2)] {
         fixture.put(&Image { log: log.clone(), ..image.clone() });
-        assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
+        let Some(LedgerError::Damaged(what)) = fixture.open().err() else { panic!("it is not refused as damaged") };
+        assert_eq!(what.contains("ledger.redb.wal, which is missing"), log.is_none(), "{what}");
         assert!(fixture.image().log == log, "a refusal changes no log");
     }
 }
@@ -208,6 +209,19 @@ async fn a_new_ledger_ignores_the_log_of_one_that_was_moved_away() {
     fs::write(fixture.log(), log).unwrap();
     let ledger = fixture.open().unwrap();
     assert_eq!((ledger.head().await.unwrap(), ledger.journal().await.unwrap()), (None, Vec::new()));
+}
+
+#[tokio::test]
+async fn the_next_write_saves_a_log_that_was_deleted_while_the_ledger_is_open() {
+    let mut fixture = Fixture::new();
+    let ledger = fixture.open().unwrap();
+    fixture.fill(&ledger, 0..6).await;
+    fs::remove_file(fixture.log()).unwrap();
+    fixture.fill(&ledger, 6..12).await;
+    let crashed = fixture.image();
+    drop(ledger);
+    fixture.put(&crashed);
+    assert!(fixture.is_intact("after a crash").await);
 }
 
 #[tokio::test]

@@ -9,4 +9,4 @@ use voting_core::testing::fuzz::Target;
 static ALL: LazyLock<[Target; TARGETS.len() + MORE_TARGETS.len()]> =
     LazyLock::new(|| [&TARGETS[..], MORE_TARGETS].concat().try_into().unwrap());
 
-voting_core::corpus_tests!("cluster_", *ALL, seeds(); cluster_frames cluster_log cluster_messages);
+voting_core::corpus_tests!("cluster_", *ALL, seeds(); cluster_frames cluster_messages cluster_log);

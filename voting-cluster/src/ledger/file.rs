@@ -124,8 +124,14 @@ impl DatabaseFile {
         let unsaved = if has_log { file.read_log(saved)? } else { Unsaved::new() };
         let commits = saved + unsaved.len() as u64;
         if commits < last_commit {
-            let hint = if has_log { ". After a crash, its newest commits are in the file that ends in .wal" } else { "" };
-            let lost = format!("it is at commit {commits}, but was at {last_commit} before: it lost what came after{hint}");
+            let mut lost = format!("it is at commit {commits}, but was at {last_commit} before: it lost what came after");
+            let log = with_suffix(path, "wal");
+            if has_log && disk.exists(&log).is_ok_and(|exists| !exists) {
+                lost += &format!(
+                    ". A crash leaves the newest commits in {}, which is missing: if it was moved, put it back",
+                    log.display()
+                );
+            }
             return Err(file.damaged(lost));
         }
         if named.is_none() {
@@ -252,7 +258,7 @@ impl DatabaseFile {
         })
     }
 
-    /// Commits `payload` to the log with one flush, or returns `false` if the log is full. Blocks on the disk, and fails like
+    /// Commits `payload` to the log with one flush, or returns `false` if the log cannot take it. Blocks on the disk, and fails like
     /// [`Self::write`]. A file with a log must have only one writer.
     pub(crate) fn append(&self, payload: &[u8]) -> Result<bool, FileError> {
         self.commit(|open| {

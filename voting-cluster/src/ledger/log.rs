@@ -70,8 +70,11 @@ impl Log {
         Ok(records_in(&self.disk.lock(&self.path)?.read_start(MAX_LOG_BYTES)?, &self.owner))
     }
 
-    /// Appends a record and flushes it. Returns `false`, and writes nothing, if there is no room.
+    /// Appends a record and flushes it. Returns `false`, and writes nothing, if there is no room or somebody has deleted the file.
     pub(super) fn append(&mut self, commit: u64, payload: &[u8]) -> io::Result<bool> {
+        if self.file.is_some() && !self.disk.exists(&self.path)? {
+            return self.remove().map(|_| false);
+        }
         let pages = pages_of(commit, payload, &self.owner);
         let end = self.end + pages.len() as u64;
         if end > MAX_LOG_BYTES {

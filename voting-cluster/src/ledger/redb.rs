@@ -10,11 +10,13 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use parking_lot::{Mutex, RwLock};
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 use voting_core::block::FinalizedBlock;
 use voting_core::ids::{ChainId, Height};
 use voting_core::seams::{Archives, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, Scratch};
@@ -29,6 +31,8 @@ use crate::scratch::ScratchFile;
 
 /// The capacity of the writer's queue. Callers wait when it is full.
 const MAX_WAITING_BATCHES: usize = 64;
+/// The database has every write after this long, so that a crash of a quiet server leaves nothing in the log alone.
+const MAX_LOG_AGE: Duration = Duration::from_secs(60);
 /// The size of redb's page cache: enough for the inner pages of its trees. Blocks are read in order, and the system caches them too.
 const CACHE_BYTES: usize = 2 * 1024 * 1024;
 
@@ -51,13 +55,19 @@ pub struct RedbLedger {
     writer: Arc<Mutex<Writer>>,
     archives: Option<Arc<dyn Archives>>,
     scratch: Option<Arc<dyn Scratch>>,
+    /// One permit for each place in the writer's queue.
+    places: Arc<Semaphore>,
     // Both are `Some` until the ledger is dropped.
     jobs: Option<mpsc::Sender<Job>>,
     thread: Option<JoinHandle<()>>,
 }
 
-/// A batch, and the caller who waits for it.
-type Job = (LedgerBatch, oneshot::Sender<Result<(), LedgerError>>);
+#[derive(Debug)]
+struct Job {
+    batch: LedgerBatch,
+    done: oneshot::Sender<Result<(), LedgerError>>,
+    place: OwnedSemaphorePermit,
+}
 
 impl RedbLedger {
     /// Opens or creates an authority's ledger. This verifies the whole file, at about one second per gigabyte.
@@ -80,10 +90,12 @@ impl RedbLedger {
         let file = Arc::new(file);
         let writer = Writer::recover(chain, Arc::clone(&file), &unsaved)?;
         let (newest, writer) = (writer.newest(), Arc::new(Mutex::new(writer)));
-        let ((jobs, waiting), writing) = (mpsc::channel(MAX_WAITING_BATCHES), Arc::clone(&writer));
+        let ((jobs, waiting), writing) = (mpsc::channel(), Arc::clone(&writer));
         let thread = std::thread::Builder::new().name(format!("ledger-{authority}"));
-        let thread = thread.spawn(move || write_all(&writing, waiting)).map_err(|error| LedgerError::Io(error.to_string()))?;
-        Ok(Self { file, newest, writer, archives: None, scratch: None, jobs: Some(jobs), thread: Some(thread) })
+        let thread = thread.spawn(move || write_all(&writing, &waiting, MAX_LOG_AGE));
+        let (thread, places) =
+            (thread.map_err(|error| LedgerError::Io(error.to_string()))?, Arc::new(Semaphore::new(MAX_WAITING_BATCHES)));
+        Ok(Self { file, newest, writer, archives: None, scratch: None, places, jobs: Some(jobs), thread: Some(thread) })
     }
 
     /// Replaces the archive backend. With `None`, finished elections stay in memory.
@@ -101,14 +113,28 @@ impl RedbLedger {
     }
 }
 
-fn write_all(writer: &Mutex<Writer>, mut waiting: mpsc::Receiver<Job>) {
-    let mut jobs = Vec::with_capacity(MAX_WAITING_BATCHES);
-    while waiting.blocking_recv_many(&mut jobs, MAX_WAITING_BATCHES) > 0 {
-        let (batches, callers): (Vec<_>, Vec<_>) = jobs.drain(..).unzip();
+/// Runs until the ledger is dropped.
+fn write_all(writer: &Mutex<Writer>, waiting: &mpsc::Receiver<Job>, max_log_age: Duration) {
+    let mut due = None::<Instant>;
+    loop {
+        if due.take_if(|due| *due <= Instant::now()).is_some() {
+            writer.lock().empty_log();
+        }
+        let next = match due {
+            Some(due) => waiting.recv_timeout(due.saturating_duration_since(Instant::now())),
+            None => waiting.recv().map_err(RecvTimeoutError::from),
+        };
+        let jobs = match next {
+            Ok(first) => std::iter::once(first).chain(waiting.try_iter()),
+            Err(RecvTimeoutError::Timeout) => continue,
+            Err(RecvTimeoutError::Disconnected) => return,
+        };
+        let (batches, callers): (Vec<_>, Vec<_>) = jobs.map(|job| (job.batch, (job.done, job.place))).unzip();
         let outcomes = writer.lock().commit(batches);
-        for (caller, outcome) in callers.into_iter().zip(outcomes) {
+        for ((caller, _place), outcome) in callers.into_iter().zip(outcomes) {
             let _ = caller.send(outcome); // the caller may have stopped waiting
         }
+        due.get_or_insert_with(|| Instant::now() + max_log_age);
     }
 }
 
@@ -126,7 +152,8 @@ impl Ledger for RedbLedger {
         let stopped = || LedgerError::Io("the writer has stopped".to_owned());
         let (done, outcome) = oneshot::channel();
         let jobs = self.jobs.as_ref().ok_or_else(stopped)?;
-        jobs.send((batch, done)).await.map_err(|_| stopped())?;
+        let place = Arc::clone(&self.places).acquire_owned().await.map_err(|_| stopped())?;
+        jobs.send(Job { batch, done, place }).map_err(|_| stopped())?;
         outcome.await.map_err(|_| stopped())?
     }
 
@@ -186,6 +213,21 @@ impl Drop for RedbLedger {
 mod tests {
     use super::super::blocks::{BlockReader, Layout};
     use super::*;
+
+    #[test]
+    fn the_database_gets_a_small_write_once_it_is_old_enough() {
+        let (folder, chain) = (tempfile::tempdir().unwrap(), ChainId([1; 32]));
+        let ledger = RedbLedger::open(folder.path().join("ledger.redb"), chain, "a0").unwrap();
+        let blocks = voting_core::testing::conformance::ledger::blocks(chain, 2);
+        for (block, (max_log_age, stored)) in blocks.into_iter().zip([(MAX_LOG_AGE, 0), (Duration::ZERO, 2)]) {
+            let ((jobs, waiting), place) = (mpsc::channel(), Arc::clone(&ledger.places).try_acquire_owned().unwrap());
+            let batch = LedgerBatch { blocks: vec![block], ..LedgerBatch::default() };
+            jobs.send(Job { batch, done: oneshot::channel().0, place }).unwrap();
+            drop(jobs);
+            write_all(&ledger.writer, &waiting, max_log_age);
+            assert_eq!(ledger.file.read(|tx| stored_blocks(tx, 1, 9)).unwrap().len(), stored);
+        }
+    }
 
     #[test]
     fn a_new_ledger_stores_its_blocks_in_pieces() {

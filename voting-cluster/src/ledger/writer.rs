@@ -1,7 +1,7 @@
 //! Checks a ledger's batches, and decides where they go.
 //!
 //! A small one goes to the [log](super::log), and stays in memory. The database takes all of those in one commit, together with the
-//! first batch that is too large or finds the log full. By then, most journal records have been pruned, and are never written again.
+//! first batch that is too large or finds the log full, or after a while. By then, most journal records have been pruned, and are never written again.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -182,14 +182,18 @@ impl Writer {
         Ok(records)
     }
 
-    /// Empties the log into the database, and closes the file.
-    pub(super) fn close(&mut self) {
+    /// Gives the database all that the log holds. If that fails, so does the next write.
+    pub(super) fn empty_log(&mut self) {
         if self.unsaved.is_some()
             && self.file.check_writable().is_ok()
             && let Err(error) = self.save(Changes::default())
         {
             warn!(%error, "the ledger's newest writes stay in its log until the next start");
         }
+    }
+
+    pub(super) fn close(&mut self) {
+        self.empty_log();
         self.file.close();
     }
 }

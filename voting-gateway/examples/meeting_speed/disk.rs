@@ -18,6 +18,8 @@ use crate::{SETTLING_TIME, assemble, motion, time_closing};
 const MEMBERS: usize = 12;
 const VOTES: usize = 5;
 const IDLE_TIME: Duration = Duration::from_secs(10);
+/// Longer than the ledgers keep a write in their logs alone.
+const EMPTYING_TIME: Duration = Duration::from_secs(65);
 /// The most that is meant to be written, as a multiple of the bundle.
 const AIM: u32 = 100;
 
@@ -28,17 +30,16 @@ pub(crate) async fn measure() {
     sleep(SETTLING_TIME).await;
     let idle = written_during(&server, sleep(IDLE_TIME)).await;
     let voting = written_during(&server, hold_votes(&server.chair, &meeting, &members)).await;
-    // This shows the writes that were only put off.
-    let afterwards = written_during(&server, sleep(IDLE_TIME)).await;
+    let afterwards = written_during(&server, sleep(EMPTYING_TIME)).await;
     let bundle = bundle_bytes(&server.chair, &meeting).await;
 
     let (ballots, seconds) = (MEMBERS * VOTES, IDLE_TIME.as_secs());
     println!("written to disk: {ballots} secret ballots, cast one by one in {VOTES} votes at `voting serve`");
     println!("{voting:>11} bytes from the first opening to the last result");
+    println!("{afterwards:>11} bytes afterwards, when the databases take in the logs");
     println!("{bundle:>11} bytes in the meeting's bundle");
-    println!("{:>11.0} times the bundle (aim: at most {AIM})", voting as f64 / bundle as f64);
+    println!("{:>11.0} times the bundle (aim: at most {AIM})", (voting + afterwards) as f64 / bundle as f64);
     println!("{idle:>11} bytes in {seconds} idle seconds before the first vote");
-    println!("{afterwards:>11} bytes in the {seconds} seconds after the last result");
 }
 
 /// Ends the program unless writes to the temporary folder are counted. Otherwise the server would seem to write nothing.
