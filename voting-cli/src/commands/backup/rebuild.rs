@@ -108,7 +108,9 @@ impl Outcome {
             "Every ballot that was confirmed to a voter is there."
         };
         if self.elections.is_empty() {
-            return format!("{text}\nNone of its own elections was under way. The restore {verb} recorded publicly all the same.");
+            return format!(
+                "{text}\nAt that time, none of its own elections was under way. The restore {verb} recorded publicly all the same."
+            );
         }
         let rows = self.elections.iter().map(|one| [one.title.clone(), one.phase.to_string(), one.voted.to_string()]);
         let _ = write!(
