@@ -433,9 +433,7 @@ async fn pages_health_and_metrics() {
         assert!(!csp.contains("unsafe") && csp.contains("frame-ancestors 'none'"), "{csp}");
         let text = answer.text().await.unwrap();
         if matches!(path, "/" | "/docs") {
-            assert!(
-                !text.replace("<script src=\"/", "").replace("<script type=\"module\" crossorigin src=\"/", "").contains("<script")
-            );
+            assert!(!text.replace("<script type=\"module\" blocking=\"render\" crossorigin src=\"/", "").contains("<script"));
             for outside in ["style=", "<style", "onclick", "onload", "src=\"http", "href=\"http", "@import"] {
                 assert!(!text.contains(outside), "{path}: {outside}");
             }
