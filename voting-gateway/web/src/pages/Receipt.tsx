@@ -40,7 +40,12 @@ export default function Receipt() {
   const live = useLive('me', reduceMe);
   const hash = live.data?.find((own) => own.election_id === id)?.ballot_hash;
   const accountId = account?.id ?? '';
-  const receipt = useQuery({ queryKey: ['receipt', accountId, id, hash], queryFn: () => ownReceipt(accountId, id, hash) });
+  const receipt = useQuery({
+    queryKey: ['receipt', accountId, id, hash],
+    queryFn: () => ownReceipt(accountId, id, hash),
+    // The stored receipt stays on the page when the gateway names the same ballot.
+    placeholderData: (shown) => (shown?.ballot_hash === hash ? shown : undefined),
+  });
   const path = `/app/elections/${id}`;
   const back = { to: path, label: election?.title ?? t('election') };
   const { missing, isChecking, isReplaced } = useOwnMissing(election);
@@ -88,6 +93,8 @@ export default function Receipt() {
       </Page>
     );
   }
+  // The gateway may be about to name a ballot that was cast on another device.
+  if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (
     <LoadedPage query={receipt} title={t('title')}>
       {(found) =>
