@@ -3,7 +3,7 @@ import { useTranslations } from 'use-intl';
 import { Link, useLocation } from 'wouter';
 import { routes } from '../routes';
 import { electionQuery } from '../services/elections';
-import { useAccount } from '../session';
+import { useAccount, useSession } from '../session';
 import { isOwnAccount, realAddress } from '../session/person';
 import { Button, ButtonLink } from '../ui/Button';
 import { Icon } from '../ui/Icon';
@@ -55,6 +55,7 @@ function SignOut() {
 export function Header() {
   const t = useTranslations();
   const account = useAccount();
+  const { status } = useSession();
   const [location] = useLocation();
   const menu = useMenu();
   const { name, logo } = useOrganisation();
@@ -83,7 +84,7 @@ export function Header() {
           </>
         )}
         <div className="header-end no-print">
-          {account === null && !isGuest && location !== '/app/login' && location !== '/app/signed-in' && (
+          {status === 'anonymous' && !isGuest && location !== '/app/login' && location !== '/app/signed-in' && (
             <ButtonLink to={loginPath(location)}>
               {t('account.signIn')}
             </ButtonLink>
