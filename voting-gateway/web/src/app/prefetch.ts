@@ -2,6 +2,7 @@
  * Prefetches the code and data of the first page, usually the election list or the ballot of a voting link. On a slow
  * connection, each request that waits for another costs half a second or more.
  */
+import { served } from '../appearance';
 import { catalogueOf } from '../i18n/catalogues';
 import { chosenLocale } from '../preferences';
 import { electionQuery, electionsQuery, getElectionByCode, getElectionDetails } from '../services/elections';
@@ -56,10 +57,16 @@ function prefetchRoute(path: string, hash: string): Promise<void>[] {
   return [];
 }
 
+/** Loads the texts, and names the tab in their language until a page does. */
+async function prefetchTexts(): Promise<void> {
+  const { common } = await catalogueOf(chosenLocale());
+  document.title = served.profile?.name || common.product;
+}
+
 /**
  * Starts prefetching for `path`, which is relative to the base path. Resolves when the texts and code have loaded or failed. The
  * component that needs them retries and reports a failure.
  */
 export async function prefetch(path: string, hash: string): Promise<void> {
-  await Promise.allSettled([...prefetchRoute(path, hash), catalogueOf(chosenLocale())]);
+  await Promise.allSettled([...prefetchRoute(path, hash), prefetchTexts()]);
 }

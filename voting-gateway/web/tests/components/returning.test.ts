@@ -1,6 +1,8 @@
 // A voter who comes back: to the receipt, to the ballot, or for a lost link.
 import { expect, it, onTestFinished } from 'vitest';
+import { prefetch } from '../../src/app/prefetch';
 import { queries } from '../../src/app/queries';
+import { setLocale } from '../../src/preferences';
 import {
   cast,
   eventually,
@@ -42,4 +44,10 @@ it('keeps a reloaded receipt on the page when the gateway names its ballot', asy
   await eventually(() => expect(queries.getQueryCache().findAll({ queryKey: ['receipt'] })).toHaveLength(2));
   await settled();
   expect(stubs.size).toBe(1);
+});
+
+it('names the tab in the voter’s language before there is a page', async () => {
+  setLocale('de');
+  await prefetch('/vote', '');
+  expect(document.title).toBe('Abstimmen');
 });
