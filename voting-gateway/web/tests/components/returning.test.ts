@@ -4,16 +4,21 @@ import { prefetch } from '../../src/app/prefetch';
 import { queries } from '../../src/app/queries';
 import { setLocale } from '../../src/preferences';
 import {
+  allByText,
   cast,
   eventually,
   find,
+  follow,
   openBallot,
   openElection,
   review,
+  sees,
   settled,
   signIn,
+  signOut,
   user,
   visit,
+  votingLink,
 } from './kit';
 
 async function voteForAda(): Promise<void> {
@@ -50,4 +55,23 @@ it('names the tab in the voter’s language before there is a page', async () =>
   setLocale('de');
   await prefetch('/vote', '');
   expect(document.title).toBe('Abstimmen');
+});
+
+it('says on the ballot that the voter has voted, and leads to the receipt on another phone too', async () => {
+  const id = await openElection('Second thoughts', { revote: 'last-counts' });
+  const { pathname, hash } = new URL(await votingLink(id));
+  await visit(pathname + hash);
+  await find('radio', 'Ada');
+  expect(allByText('already voted')).toEqual([]);
+  await voteForAda();
+
+  signOut();
+  localStorage.clear();
+  await visit(pathname + hash);
+  await sees('You have already voted. If you vote again, only your new vote counts.');
+  const offers = watch('.notice a[href$="/app/check"]');
+  await follow('My receipt');
+  await sees('This browser has checked the proof');
+  // It never said that the receipt is on another device.
+  expect(offers.size).toBe(0);
 });

@@ -2,7 +2,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect } from 'react';
 import { useTranslations } from 'use-intl';
-import { Redirect, useLocation, useParams, useSearch } from 'wouter';
+import { Link, Redirect, useLocation, useParams, useSearch } from 'wouter';
 import '../../styles/vote.css';
 import type { Account, Contest, Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
@@ -16,6 +16,7 @@ import { wallet } from '../../services/wallet';
 import { useAccount } from '../../session';
 import { tabStorage } from '../../storage';
 import { LoadedPage } from '../../ui/Loaded';
+import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { Skeleton } from '../../ui/Skeleton';
 import { absent } from 'voting-sdk/ballot/absent';
@@ -161,6 +162,13 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
     >
       {/* Name the voter, because several may share a mailbox. */}
       {step === 0 && account.election_id && account.name && <p>{t('enter.hello', { name: account.name })}</p>}
+      {step === 0 && election.hasVoted && !election.standing?.paper && (
+        <Notice>
+          <p>
+            {t('vote.again')} <Link href={`/app/elections/${election.id}/receipt`}>{t('election.receipt')}</Link>
+          </p>
+        </Notice>
+      )}
       <Suspense>{step === 0 && (wallet.isInMemory() || !tabStorage.works()) && <NoStorage of="ballot" />}</Suspense>
       {step === 0 && <MissingBallots election={election} />}
       {step === 0 && <OwnWeight election={election} />}
