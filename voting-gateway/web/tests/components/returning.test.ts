@@ -6,11 +6,14 @@ import { setLocale } from '../../src/preferences';
 import {
   allByText,
   cast,
+  emailOf,
   eventually,
+  fill,
   find,
   follow,
   openBallot,
   openElection,
+  press,
   review,
   sees,
   settled,
@@ -74,4 +77,15 @@ it('says on the ballot that the voter has voted, and leads to the receipt on ano
   await sees('This browser has checked the proof');
   // It never said that the receipt is on another device.
   expect(offers.size).toBe(0);
+});
+
+it('promises no email where the gateway does not say whether it sends one', async () => {
+  const hidden = await openElection('Among ourselves', { members_only: true });
+  for (const id of [hidden, 'f'.repeat(hidden.length)]) {
+    await visit(`/vote/${id}`);
+    await fill('Email address', emailOf('alice'));
+    await press('Send me my link');
+    await sees('We cannot say whether an email was sent.');
+    expect(allByText('on its way')).toEqual([]);
+  }
 });

@@ -11,17 +11,21 @@ import { ProblemNotice } from '../../ui/problems';
 /** The refusals that are explained here, in place of their general texts. */
 const REFUSALS = ['links_not_mailed', 'too_many_requests', 'wrong_phase', 'invalid_person', 'no_mail_server'] as const;
 
-/** A members-only election sends the link, but does not admit that it exists. */
-function ignoreUnknown(error: unknown): void {
-  if (problemFrom(error).code !== 'unknown_election') throw error;
+/** Returns the key of the text that says what has happened. */
+async function request(id: string | undefined, email: string): Promise<'sent' | 'sentAll' | 'perhapsSent'> {
+  if (id === undefined) {
+    await expectSuccess(publicApi.POST('/auth/lost-code', { body: { email } }));
+    return 'sentAll';
+  }
+  try {
+    await expectSuccess(publicApi.POST('/elections/{id}/links/resend', { params: { path: { id } }, body: { email } }));
+    return 'sent';
+  } catch (error) {
+    // A members-only election does not admit that it exists, whether it sends the link or cannot.
+    if (problemFrom(error).code === 'unknown_election') return 'perhapsSent';
+    throw error;
+  }
 }
-
-const request = (id: string | undefined, email: string): Promise<void> =>
-  id === undefined
-    ? expectSuccess(publicApi.POST('/auth/lost-code', { body: { email } }))
-    : expectSuccess(publicApi.POST('/elections/{id}/links/resend', { params: { path: { id } }, body: { email } })).catch(
-        ignoreUnknown,
-      );
 
 /** Has an election's invitation sent again. */
 export default function ResendLink(props: { electionId: string; email?: string }) {
@@ -69,8 +73,8 @@ export function LinkRequest({ electionId: id, email: known = '', children }: Lin
         </Button>
       </div>
       {asking.isSuccess && (
-        <Notice tone="success" urgent>
-          <p>{t(id ? 'sent' : 'sentAll', { email: asking.variables })}</p>
+        <Notice tone={asking.data === 'perhapsSent' ? 'info' : 'success'} urgent>
+          <p>{t(asking.data, { email: asking.variables })}</p>
           {children}
         </Notice>
       )}
