@@ -53,7 +53,7 @@ it('leads back when the session has ended, and when the link has', async () => {
   expect(await session.refresh(await session.token())).toBeNull();
   await sees('Your session has ended.', 'dialog');
   expect(await wayBack()).toBe(THANKS);
-  expect(allByText('latest email')).toEqual([]);
+  expect(allByText('newer link')).toEqual([]);
 
   await open(link);
   await heading('This link has expired');
