@@ -1,7 +1,9 @@
 // A member's page of a meeting, and the meeting's letter.
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
+import { queries } from '../../src/app/queries';
 import type { Meeting } from '../../src/pages/meeting/api';
+import { session } from '../../src/session';
 import {
   all,
   allByRole,
@@ -262,4 +264,18 @@ it('lets an outsider whom a member has named vote for them, on the shared tablet
   await settled();
   expect(shownText()).toContain('You have voted on behalf of Alice');
   expect(shownText()).not.toMatch(/Ask another|cannot take part/);
+});
+
+it('stops following the meeting when the member’s link is replaced, and claims no email', async () => {
+  const { id, post, checkIn } = await announce({ members_only: true });
+  await post('/open');
+  await checkIn('alice');
+  const replaceLink = () => api<Schemas['VotingLink']>('POST', `/elections/${id}/voters/${emailOf('alice')}/link`, {});
+  await visit(`/vote/${id}#${(await replaceLink()).code}`);
+  await sees('Waiting for the next vote');
+  await replaceLink();
+  expect(await session.refresh(await session.token())).toBeNull();
+  await sees('If you have a newer link, use that.', 'dialog');
+  await gone(() => allByText(/Annual meeting|Connection lost|no such election/));
+  expect(queries.getQueryCache().findAll({ type: 'active' })).toEqual([]);
 });

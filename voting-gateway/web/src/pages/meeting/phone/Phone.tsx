@@ -4,7 +4,8 @@ import { useTranslations } from 'use-intl';
 import { enterWith } from 'voting-sdk/vote/enter';
 import { Link } from 'wouter';
 import { wallet } from '../../../services/wallet';
-import { session, useAccount } from '../../../session';
+import { session, useAccount, useSession } from '../../../session';
+import { Page } from '../../../ui/Page';
 import { Skeleton } from '../../../ui/Skeleton';
 import { Erased } from '../../erasure';
 import { useErasedAt } from '../../erasure/service';
@@ -20,11 +21,15 @@ import { isAwaited } from './order';
 import { useOwnSeat } from './seat';
 
 export default function Phone() {
+  const t = useTranslations('phone');
   const account = useAccount();
+  const { status } = useSession();
   // A sign-in empties the cache of responses after this render, so the page starts afresh in the next one.
   const [shownTo, setShownTo] = useState(account?.id);
   useEffect(() => setShownTo(account?.id), [account?.id]);
   if (shownTo !== account?.id) return <Skeleton />;
+  // A link's session cannot be resumed. A dialog says so, and the meeting could only report failed requests behind it.
+  if (status === 'expired' && account?.election_id) return <Page title={t('title')} narrow />;
   return <Visit />;
 }
 
