@@ -6135,6 +6135,25 @@ export interface components {
             vote?: string;
         };
         /**
+         * CalledVote
+         * @description All that a member needs in order to see and verify a vote that the chair has called.
+         */
+        CalledVote: {
+            /** @description Present if the vote is secret: the `definition` in `GET /elections/{id}/ceremony`, which has the term for the key. */
+            charter?: string;
+            /** @description The vote, as `GET /elections/{id}` shows it to a caller without a session. */
+            election: components["schemas"]["Election"];
+            /**
+             * Format: uint64
+             * @description The weight of the caller's own vote. Omitted for a representative.
+             */
+            my_weight?: number;
+            /** @description The proof that a quorum has certified it, as in `GET /elections/{id}/proof`. */
+            proof: string;
+            /** @description The caller's attendance, proxies and ballots, as in `GET /elections/{id}/me`. */
+            standing: components["schemas"]["Standing"];
+        };
+        /**
          * Cancel
          * @description A request to cancel an election.
          */
@@ -9824,7 +9843,7 @@ export interface components {
         MajorityRule: "most-votes" | "simple" | "two-thirds" | "absolute";
         /**
          * Meeting
-         * @description A meeting. It is the same for every caller, and shows nothing secret.
+         * @description A meeting. Apart from `question`, it is the same for every caller, and shows nothing secret.
          */
         Meeting: {
             /** @description Its adjournments, the oldest first. If the last has not been resumed, the phase is still `open`, but nobody can check in. */
@@ -9871,6 +9890,7 @@ export interface components {
             present: components["schemas"]["Headcount"];
             /** @description Present if proxies are allowed. */
             proxies?: components["schemas"]["ProxyRules"];
+            /** @description The vote that has just been called. Present only for a member or a representative who has asked for it. */
             question?: components["schemas"]["CalledVote"];
             /** @description Whether a vote could be called now. */
             quorum: components["schemas"]["QuorumStatus"];
@@ -9966,14 +9986,6 @@ export interface components {
             meetings: components["schemas"]["Meeting"][];
             /** @description Pass this as `after` to get the next page. Omitted on the last page. */
             next?: string;
-        };
-        /** @description All that a member needs in order to see and verify a vote that the chair has called. */
-        CalledVote: {
-            charter?: string;
-            election: components["schemas"]["Election"];
-            my_weight?: number;
-            proof: string;
-            standing: components["schemas"]["Standing"];
         };
         /**
          * MeetingMember
@@ -23808,7 +23820,10 @@ export interface operations {
                 after?: number;
                 /** @description Whether a change of attendance or turnout also ends the wait, after a quarter of a second at the earliest. */
                 turnout?: boolean;
-                /** @description Whether a member or a representative also gets `question`. */
+                /**
+                 * @description Whether a member or a representative also gets `question`, if a vote is being held that was called later than `after`.
+                 *     It saves them all other requests before they can see and verify that vote. Without it in the response, make those.
+                 */
                 question?: boolean;
             };
             header?: never;
