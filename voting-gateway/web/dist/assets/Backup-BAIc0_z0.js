@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,lt as n}from"./application-DiRRuJdq.js";import"./index-DVE3eWUJ.js";/* empty css              */import{t as r}from"./BackupSetup-bGCUgu_9.js";var i=t();function a(){let t=e();return(0,i.jsx)(n,{title:t(`start.steps.backup.name`),lead:t(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{At as e,Xt as t,_n as n,rt as r}from"./application-DiRRuJdq.js";var i=n();function a({at:n}){let a=t(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:e(n,r())})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,lt as n}from"./application-DiRRuJdq.js";import r from"./ShortcutTable-NGrCceOz.js";var i=t();function a(){let t=e(`keyboard`);return(0,i.jsx)(n,{title:t(`title`),lead:t(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

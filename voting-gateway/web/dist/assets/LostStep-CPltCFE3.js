@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,tt as n}from"./application-DiRRuJdq.js";var r=t();function i({step:t}){let i=e(`restore.step`);return(0,r.jsx)(n,{tone:`warning`,title:i(`${t}Title`),urgent:!0,children:(0,r.jsx)(`p`,{children:i(t)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Ct as e,Xt as t,_n as n,lt as r}from"./application-DiRRuJdq.js";import i from"./MissingNotice-daieaBQO.js";var a=n();function o({ballot:n,onAgain:o}){let s=t();return(0,a.jsxs)(r,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:n}),(0,a.jsx)(`div`,{children:(0,a.jsx)(e,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,tt as n}from"./application-DiRRuJdq.js";var r=t();function i({of:t}){let i=e(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(n,{tone:`warning`,title:i(`${t}.title`),children:(0,r.jsx)(`p`,{children:i(`${t}.body`)})})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,lt as n}from"./application-DiRRuJdq.js";import{r}from"./place-i_U_qv1p.js";var i=t();function a(){let t=e(`desk.practice`);return(0,i.jsx)(n,{title:t(`nothingNew.title`),lead:t(`nothingNew.lead`),narrow:!0,children:(0,i.jsx)(`p`,{children:(0,i.jsx)(`a`,{href:`${r}/`,children:t(`toRealSite`)})})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Vt as e,Xt as t,_n as n,an as r}from"./application-DiRRuJdq.js";var i=n();function a(){let n=t(`receipt`),{data:a}=r(e);return(0,i.jsx)(`p`,{children:n(a!=null&&a.single_server?`oneOperator`:`someOperators`)})}export{a as t};

@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,lt as n}from"./application-DiRRuJdq.js";import{t as r}from"./OrganisationForm-Dt7q3si_.js";var i=t();function a(){let t=e();return(0,i.jsx)(n,{title:t(`organisation.title`),lead:t(`organisation.lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,tt as n}from"./application-DiRRuJdq.js";var r=t();function i({awaited:t}){let i=e(`paper.wait`);return(0,r.jsx)(n,{title:i(`title`),children:(0,r.jsx)(`p`,{role:`status`,children:i(t)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Xt as e,_n as t,tt as n}from"./application-DiRRuJdq.js";import{N as r}from"./ballot-B6U43wbI.js";var i=t();function a({threshold:t,trustees:a}){let o=e(`election.secrecy`);return r({sealing:{threshold:t,trustees:a}})?(0,i.jsx)(n,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

@@ -1,1 +1,0 @@
-export{default}from"./chair.en-75838336.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-75838336.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-75838336.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-75838336.js"

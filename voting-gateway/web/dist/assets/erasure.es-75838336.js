@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-75838336.js"

@@ -1,1 +1,0 @@
-import{Kt as e,Mt as t,tn as n}from"./ballot-B6U43wbI.js";import{n as r,r as i}from"./strict-3l5QnHuP.js";async function a(a,o){let s=r(o),c=i(o,n(await t(`voting/key-proof/v1`,n(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-75838336.js"

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-d2731db9.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-75838336.js"

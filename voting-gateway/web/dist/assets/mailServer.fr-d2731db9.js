@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-d2731db9.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-75838336.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-75838336.js"

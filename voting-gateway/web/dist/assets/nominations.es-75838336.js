@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-75838336.js"

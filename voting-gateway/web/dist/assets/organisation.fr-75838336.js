@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-75838336.js"

@@ -1,1 +1,0 @@
-import{E as e,H as t,Q as n}from"./index-DVE3eWUJ.js";var r=(r,i,a=!1)=>n({queryKey:[`sentences`,r,i,a],queryFn:()=>t(e.GET(`/elections/{id}/rules`,{params:{path:{id:r},query:{language:i}}}))});export{r as t};

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-d2731db9.js"

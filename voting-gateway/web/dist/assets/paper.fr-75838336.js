@@ -1,1 +1,0 @@
-export{default}from"./paper.en-75838336.js"

@@ -1,1 +1,0 @@
-export{default}from"./partners.en-75838336.js"

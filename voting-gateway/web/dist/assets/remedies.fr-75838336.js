@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-75838336.js"

@@ -1,1 +1,0 @@
-import{E as e,H as t,Q as n}from"./index-DVE3eWUJ.js";var r=n({queryKey:[`copy-setup`],queryFn:()=>t(e.GET(`/network/copy/setup`))}),i=n=>t(e.PUT(`/network/copy/setup`,{body:n})),a=()=>t(e.DELETE(`/network/copy/setup`));export{a as n,i as r,r as t};

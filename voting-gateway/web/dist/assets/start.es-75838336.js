@@ -1,1 +1,0 @@
-export{default}from"./start.en-75838336.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-d2731db9.js"

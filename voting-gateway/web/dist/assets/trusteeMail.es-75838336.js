@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-75838336.js"

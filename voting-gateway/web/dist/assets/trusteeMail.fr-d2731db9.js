@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-d2731db9.js"

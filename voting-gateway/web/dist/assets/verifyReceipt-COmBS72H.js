@@ -1,1 +1,0 @@
-import{Q as e}from"./index-DVE3eWUJ.js";import{t}from"./receipts-Bgebej4b.js";import{x as n}from"./ballot-B6U43wbI.js";import{Bt as r}from"./application-DiRRuJdq.js";async function i(e){let i=await t(n,e);return{receipt:e,check:i,knownNetwork:r(i.genesis)}}var a=t=>e({queryKey:[`verified`,t.ballot_hash,t.proof.length],queryFn:()=>i(t),staleTime:1/0});export{i as n,a as t};

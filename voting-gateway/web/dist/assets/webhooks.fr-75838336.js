@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-75838336.js"
