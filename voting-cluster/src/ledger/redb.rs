@@ -200,9 +200,9 @@ impl Ledger for RedbLedger {
 impl Drop for RedbLedger {
     fn drop(&mut self) {
         self.jobs = None;
+        // The thread drains its queue first. After a panic, which was already reported, the log stays for the next start.
         if let Some(thread) = self.thread.take()
             && thread.join().is_ok()
-        // it drains its queue first; a panic was already reported
         {
             self.writer.lock().close();
         }
