@@ -461,7 +461,7 @@ fn a_redacted_dominion_ballot_is_unreadable_and_the_others_are_counted() {
     assert_eq!(
         file.notes.iter().map(ToString::to_string).collect::<Vec<_>>(),
         [
-            "redacted ballots that do not say which contests they have, left out: 1",
+            "redacted ballots that do not say which questions they have, left out: 1",
             "redacted ballots, which are unreadable and count for nobody: 2"
         ]
     );

@@ -214,14 +214,18 @@ fn check_labels(claimed: &ElectionReport, definition: &ElectionDefinition) -> Re
         return Err(format!("the result is of election {}", claimed.election));
     }
     if claimed.contests.len() != definition.contests.len() {
-        return Err(format!("the result has {} contests, the election {}", claimed.contests.len(), definition.contests.len()));
+        return Err(format!(
+            "the result has {} questions, but the election has {}",
+            claimed.contests.len(),
+            definition.contests.len()
+        ));
     }
     for (report, contest) in claimed.contests.iter().zip(&definition.contests) {
         if (&report.title, report.method, report.seats) != (&contest.title, contest.method, contest.seats) {
-            return Err(format!("the contest `{}` is called or counted otherwise in the result", contest.title));
+            return Err(format!("the question `{}` has a different title, method or number of seats in the result", contest.title));
         }
         if report.options.len() != contest.options.len() {
-            return Err(format!("the contest `{}` has another number of options in the result", contest.title));
+            return Err(format!("the question `{}` has a different number of options in the result", contest.title));
         }
         for line in &report.options {
             let named = contest.options.get(usize::from(line.option)).map(|option| &option.name);

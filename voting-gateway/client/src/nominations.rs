@@ -4,11 +4,11 @@
 //! use voting_client::api::{NewNomination, NominationCall, NominationDecision};
 //! use voting_client::{Draft, Question};
 //!
-//! # async fn run(office: voting_client::Office, client: voting_client::Client, link: &str) -> voting_client::Result<()> {
+//! # async fn run(office: voting_client::Office, client: voting_client::Client, link: &str, deadline: &str) -> voting_client::Result<()> {
 //! let chair = Question::choose_one("Chair", Vec::<String>::new()).nominated();
 //! let election = office.create(Draft::new("Board").question(chair)).await?;
 //! election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await?;
-//! election.nominations().call(&NominationCall::until("2031-03-01T18:00:00Z")).await?;
+//! election.nominations().call(&NominationCall::until(deadline)).await?;
 //!
 //! // A member stands, with the link that they will vote with.
 //! let mut new = NewNomination::for_post(1);

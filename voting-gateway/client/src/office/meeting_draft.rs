@@ -18,9 +18,10 @@ use crate::error::Result;
 /// ```
 /// use voting_client::{MeetingDraft, ProxyRules, Question, Quorum, Timestamp};
 ///
+/// # let start = "2026-05-01T18:00:00Z";
 /// let draft = MeetingDraft::new("Annual Meeting")
-///     .key("annual-2030")
-///     .starts_at("2030-05-01T18:00:00Z".parse::<Timestamp>()?)
+///     .key("annual-meeting")
+///     .starts_at(start.parse::<Timestamp>()?)
 ///     .place("The boathouse")
 ///     .quorum(Quorum { members: 20, ..Quorum::default() })
 ///     .proxies(ProxyRules { most_held: 2, most_percent: None, is_either: false })

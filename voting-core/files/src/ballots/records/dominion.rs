@@ -80,11 +80,11 @@ pub(super) fn read(texts: &mut dyn Texts, options: &ReadOptions) -> Result<Ballo
             if listed.len() == 1 {
                 return cast_redacted(&mut collector);
             }
-            collector.note("redacted ballots that do not say which contests they have, left out");
+            collector.note("redacted ballots that do not say which questions they have, left out");
         }
         for part in card.all("Contests").filter(|part| part.text("Id") == contest.id) {
             if part.all("OutstackConditionIds").any(|condition| condition.value() == INVALID_CONTEST) {
-                collector.note("ballots on which the contest is invalid, left out");
+                collector.note("ballots on which the question is invalid, left out");
                 continue;
             }
             cast(part, contest, &names, &mut collector)?;
