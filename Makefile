@@ -16,6 +16,10 @@ CALM_SECONDS ?= 600
 CLICK_SECONDS ?= 600
 # Transitions that the model checker explores per setup. This takes minutes and gigabytes.
 MODEL_STEPS ?= 15000000
+# Where the campaigns' seeds begin. The same seeds find the same faults, so choose a new number before a release.
+FIRST_SEED ?= 0
+# With `dev`, the campaigns reuse the tests' build, but play fewer seeds in the same time.
+CAMPAIGN_PROFILE ?= release
 # Runs of the simulator. They take a night.
 SOAK_SEEDS ?= 200000
 # Simulated runs of whole nodes.
@@ -27,7 +31,7 @@ COPY_SEEDS ?= 20000
 # Simulated elections and meetings through two gateways.
 GATEWAY_SEEDS ?= 1000
 # The random organisations that `make stories` plays: seeds, or ranges such as 200..400, with commas between them.
-STORY_SEEDS ?= 0..5000
+STORY_SEEDS ?= $(call seeds,5000)
 # Damaged variants of each file in the fuzz corpus.
 FUZZ_VARIANTS ?= 5000
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
@@ -40,6 +44,9 @@ FUZZ_SECONDS ?= 60
 ONLY ?=
 
 MAKEFLAGS += --no-print-directory
+
+# The range of $(1) seeds that begins at FIRST_SEED.
+seeds = $(FIRST_SEED)..$(shell echo $$(($(FIRST_SEED) + $(1))))
 
 WEB := voting-gateway/web
 # The WebAssembly programs that count ballot files and mix ballots in the browser.
@@ -401,18 +408,23 @@ stories: tools node-modules ## Random organisations against a plain model, and t
 	VOTING_STORY_SEEDS=$(STORY_SEEDS) $(TESTED) --test stories -- --nocapture
 	$(STORY_SHEETS)
 
-.PHONY: soak
-soak: test-tools web-tools program test-slow-faults features test-deploy model stories ## All that test-long runs, and slow campaigns: the model; 5,000 stories; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
-	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
-	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
-	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::
-	VOTING_GATEWAY_SEEDS=0..$(GATEWAY_SEEDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- simulation::
-	VOTING_COPY_SEEDS=$(COPY_SEEDS) $(CARGO) test --release --locked -p voting-gateway-backup --all-features --lib -- copy::simulation
-	VOTING_CALM_SECONDS=$(CALM_SECONDS) $(CARGO) test --release --locked -p voting-cli --test it -- --nocapture a_machine_at_full_load
-	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- --nocapture clicks::
-	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives
-	$(CARGO) test --release --locked -p voting-cli --test it -- --nocapture kill:: mail::killed_ lost_server::
+CAMPAIGN = $(TESTED) --profile $(CAMPAIGN_PROFILE)
+
+.PHONY: campaigns
+campaigns: test-tools ## The part of soak that simulates and injects faults; FIRST_SEED=1000000 tries new seeds
+	$(CAMPAIGN) --test it --no-run
+	target/$(CAMPAIGN_PROFILE:dev=debug)/voting simulate --seed $(FIRST_SEED) --seeds $(SOAK_SEEDS)
+	VOTING_NODE_SEEDS=$(call seeds,$(NODE_SEEDS)) VOTING_GATEWAY_SEEDS=$(call seeds,$(GATEWAY_SEEDS)) $(CAMPAIGN) --test it -- simulation::
+	VOTING_POWER_SEEDS=$(call seeds,$(POWER_SEEDS)) $(CAMPAIGN) --test it -- power::
+	VOTING_COPY_SEEDS=$(call seeds,$(COPY_SEEDS)) $(CAMPAIGN) --lib -- copy::simulation
+	VOTING_CALM_SECONDS=$(CALM_SECONDS) $(CAMPAIGN) --test it -- --nocapture a_machine_at_full_load
+	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CAMPAIGN) --test it -- --nocapture clicks::
+	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(TESTED) --test it -- --nocapture an_election_survives
+	$(CAMPAIGN) --test it -- --nocapture kill:: mail::killed_ lost_server::
 	VOTING_FUZZ_VARIANTS=$(FUZZ_VARIANTS) $(TESTED) --test it -- fuzz::
+
+.PHONY: soak
+soak: test-tools web-tools program test-slow-faults features test-deploy model stories campaigns ## All that test-long runs, and slow campaigns: the model; 5,000 stories; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
 	VOTING_SWEEP=full $(MAKE) test-web test-browser ONLY=
 	VOTING_MEETING_MEMBERS=300 $(MAKE) test-browser ONLY=meeting-evening
 	TURNOUT=488 $(MAKE) test-browser ONLY=statutes

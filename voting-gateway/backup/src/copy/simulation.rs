@@ -3,6 +3,7 @@
 //! The fence, the custody and the pieces are the real ones, in simulated time. A ledger is only a list of block numbers.
 //!
 //! The rule: every block that any server has confirmed is in what a recovery would fetch, at every moment.
+//! `VOTING_COPY_SEEDS=100..200` selects the seeds.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -305,13 +306,16 @@ async fn run(provider: Provider, seed: u64) -> Result<usize, String> {
 
 #[tokio::test(start_paused = true)]
 async fn no_confirmed_block_is_ever_missing_from_the_copy() {
-    let seeds = std::env::var("VOTING_COPY_SEEDS").map_or(SEEDS, |seeds| seeds.parse().unwrap());
+    let seeds = std::env::var("VOTING_COPY_SEEDS").map_or(0..SEEDS, |seeds| {
+        let (first, end) = seeds.split_once("..").expect("VOTING_COPY_SEEDS is FIRST..END");
+        first.parse().unwrap()..end.parse().unwrap()
+    });
     for provider in [Provider::Conditional, Provider::Refusing, Provider::Ignoring] {
         let mut owners = 0;
-        for seed in 0..seeds {
+        for seed in seeds.clone() {
             owners += run(provider, seed).await.unwrap_or_else(|violation| panic!("{provider:?}, seed {seed}: {violation}"));
         }
-        assert!(owners as u64 > 2 * seeds, "{provider:?}: the copy changed hands only {owners} times");
+        assert!(owners as u64 > 2 * (seeds.end - seeds.start), "{provider:?}: the copy changed hands only {owners} times");
     }
 }
 
