@@ -183,6 +183,7 @@ fn every_language_words_a_whole_meeting_and_is_set_in_the_editable_file() {
     for language in Language::all() {
         let text = docx_text(&minutes.to_docx(language, &particulars).unwrap());
         assert!(text.starts_with(&format!("{}\n", language.tag())) && !text.contains("minutes-"), "{text}");
-        assert_eq!(text.contains("Cell: For\n"), language == Language::ENGLISH, "{text}");
+        let in_favour = voting_wording::Language::find(language.tag()).unwrap().text("result-for");
+        assert_has(&text, &[&format!("Cell: {in_favour}\n")]);
     }
 }

@@ -50,7 +50,8 @@ describe('catalogues', () => {
   });
 
   it.each(LOCALES)('use the values of the English messages in %s', (locale) => {
-    for (const [key, text] of flat(allTexts(locale))) {
+    // An empty text counts as untranslated.
+    for (const [key, text] of flat(allTexts(locale)).filter(([, text]) => text !== '')) {
       expect({ key, isKnown: english.has(key), slots: slots(text) }).toEqual({ key, isKnown: true, slots: slots(english.get(key) ?? '') });
     }
   });
