@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -45,4 +45,12 @@ it('changes only with the code that the mixer can run', () => {
   for (const used of ['src/sealed/decrypt.rs', 'src/verify/mod.rs', 'src/state/election.rs', 'count/src/methods.rs']) {
     expect(changes(used, 'fn a() {}\n'), used).toBe(true);
   }
+});
+
+it.each([
+  ['counter', 'src/pages/count/program'],
+  ['mixer', 'src/pages/trustee/program'],
+] as const)('matches the committed %s', (program, folder) => {
+  const built = readFileSync(join(folder, 'source.sha256'), 'utf8').trim();
+  expect(built, `the ${program} is stale; run: make web-dist`).toBe(wasmHash(program));
 });
