@@ -3,6 +3,7 @@
 //! ```sh
 //! cargo run -p voting-examples --example count_file examples/data/council.blt
 //! cargo run -p voting-examples --example hold_election
+//! cargo run -p voting-examples --example hold_meeting meeting.bundle
 //! cargo run -p voting-examples --example vote_remote GENESIS_DIGEST WALLET_FOLDER NAME < LINK
 //! cargo run -p voting-examples --example membership_app examples/club.txt 3000
 //! cargo run -p voting-examples --example mount_gateway
