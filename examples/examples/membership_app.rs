@@ -39,7 +39,10 @@ enum Status {
 /// Every step is safe to repeat, so each start goes through all of them.
 async fn start_voting(people: &[Person], site: &str) -> anyhow::Result<Voting> {
     let genesis: Digest = setting("VOTING_GENESIS")?.parse()?;
-    let office = Client::new(setting("VOTING_URL")?)?.pin(genesis).with_token(setting("VOTING_TOKEN")?).office();
+    let client = Client::new(setting("VOTING_URL")?)?.pin(genesis).with_token(setting("VOTING_TOKEN")?);
+    // A wrong digest would otherwise show only when the result is verified.
+    client.genesis().await?;
+    let office = client.office();
 
     let member = |person: &Person| Member::numbered(&person.number).named(&person.name).in_group("Section", &person.section);
     office.members().sync(people.iter().map(member)).await?;
@@ -49,6 +52,7 @@ async fn start_voting(people: &[Person], site: &str) -> anyhow::Result<Voting> {
     let phase = election.show().await?.election.phase;
     // Opening fixes the roll, whoever joins or leaves the club afterwards.
     if phase <= Phase::Ready {
+        // Naming no group means all members.
         election.fill_roll(&RollSource::members([]).replacing()).await?;
     }
     if phase <= Phase::Scheduled {

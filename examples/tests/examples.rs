@@ -21,6 +21,7 @@ use voting_core::Canonical as _;
 use voting_core::ids::PartitionId;
 use voting_core::seams::{Condition, Store as _};
 use voting_core::testing::{TestChain, definition};
+use voting_core::verify::{Options, verify};
 use voting_gateway::Server;
 
 const TUTORIAL: &str = include_str!("../../docs/start/rust-election.md");
@@ -58,6 +59,7 @@ fn the_front_page_quotes_an_example() {
 fn the_page_on_embedding_quotes_the_examples() {
     let examples = [
         include_str!("../examples/hold_election.rs"),
+        include_str!("../examples/hold_meeting.rs"),
         include_str!("../examples/vote_remote.rs"),
         include_str!("../examples/verify_bundle.rs"),
         include_str!("../examples/mount_gateway.rs"),
@@ -140,6 +142,16 @@ fn a_sealed_election_is_held_in_one_process() {
     let without_codes =
         |text: &str| text.lines().map(|line| line.split(" receipt ").next().unwrap().to_owned()).collect::<BTreeSet<_>>();
     assert_eq!(without_codes(documented), without_codes(&shown));
+}
+
+#[test]
+fn a_meeting_is_held_and_its_bundle_holds() {
+    let folder = tempfile::tempdir().unwrap();
+    let bundle = folder.path().join("meeting.bundle");
+    let shown = run("hold_meeting", &[bundle.to_str().unwrap()]);
+    assert!(shown.starts_with("Raise the fee: carried\n"), "{shown}");
+    let genesis = Some(shown.split_whitespace().last().unwrap().parse().unwrap());
+    assert!(verify(File::open(bundle).unwrap(), &Options { genesis, ..Options::default() }).holds());
 }
 
 #[test]
@@ -312,5 +324,16 @@ async fn a_membership_application_holds_an_election_across_a_restart() {
     club.page_with("We have verified this result.<br>Chair: Ada is elected. Votes: Ada 2, Bob 1.").await;
 
     drop(club);
+    server.shutdown().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_membership_application_does_not_start_with_another_servers_genesis() {
+    let server = Server::builder().listen((Ipv4Addr::LOCALHOST, 0)).start().await.unwrap();
+    let mut command = Command::new(path_of("membership_app"));
+    command.args([concat!(env!("CARGO_MANIFEST_DIR"), "/club.txt"), "0"]);
+    command.env("VOTING_URL", server.public_url().unwrap()).env("VOTING_TOKEN", "unused").env("VOTING_GENESIS", "ab".repeat(32));
+    let said = String::from_utf8(command.output().unwrap().stderr).unwrap();
+    assert!(said.contains("not the published one"), "{said}");
     server.shutdown().await.unwrap();
 }
