@@ -209,7 +209,11 @@ fn check_sentences(record: &str, text: &str, decisions: &[&Decided]) -> Checked 
 
 /// States a decision as mail and minutes should.
 pub(crate) fn sentence(decided: &Decided) -> String {
-    let Stated { by, is_carried, elected, hands, .. } = Stated::by_model(decided);
+    let Stated { by, is_carried, hands, .. } = Stated::by_model(decided);
+    let elected = match decided.elected.as_slice() {
+        [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        one_or_none => one_or_none.concat(),
+    };
     let manner = match by {
         DecidedBy::Unopposed if elected.is_empty() => "without objection",
         DecidedBy::Unopposed => "unopposed",
