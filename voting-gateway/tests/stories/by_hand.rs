@@ -11,7 +11,7 @@ use crate::site::Site;
 use crate::stage::play;
 use crate::story::own_rules::{OwnRules, TieChain};
 use crate::story::{
-    AGAINST, Audience, Caps, Declaration, Desk, FOR, GUEST, Hand, Item, MOTION, Matter, Member, Name, Occasion, Procedure,
+    AGAINST, Audience, Caps, Declaration, Desk, FOR, GUEST, Hand, Item, Keep, MOTION, Matter, Member, Name, Occasion, Procedure,
     Question, Quorum, Secrecy, Step, Story, Who,
 };
 
@@ -62,6 +62,20 @@ async fn a_holder_who_has_voted_elsewhere_is_sent_back_to_that_device() {
     let (mut site, mut diary) = (Site::start(&story).await, Vec::new());
     play(&story, &mut site, &mut diary).await.unwrap();
     assert!(diary.iter().any(|line| line.contains("only that device can vote for the members whom you represent")), "{diary:#?}");
+    site.switch_off().await;
+}
+
+#[tokio::test]
+async fn a_voter_learns_that_a_restore_has_lost_the_whole_run_off() {
+    let tie = [cast(0, 0, "Ada"), cast(1, 1, "Bob"), Step::Close { item: 0 }];
+    let run_off = [Step::Again { item: 0, keep: Keep::All }, cast(2, 2, "Ada")];
+    let mut story = motion(Secrecy::Open, tie.into_iter().chain([Step::BackUp]).chain(run_off).chain([Step::Restore]));
+    let question = &mut story.agenda[0].questions[0];
+    (question.title, question.options) = ("Chair", vec!["Ada", "Bob"]);
+    let (mut site, mut diary) = (Site::start(&story).await, Vec::new());
+    play(&story, &mut site, &mut diary).await.unwrap_or_else(|fault| panic!("{fault:?}\n{diary:#?}"));
+    let restored = diary.iter().position(|line| line.contains("the backup is restored")).unwrap();
+    assert!(diary[restored - 1].ends_with("votes in vote 1: Ada."), "{diary:#?}");
     site.switch_off().await;
 }
 

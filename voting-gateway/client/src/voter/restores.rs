@@ -29,7 +29,8 @@ impl Client {
         let shown = self.discreet(Method::GET, format!("/elections/{election}")).fetch::<Election>();
         let (restores, lacks_election) = match shown.await {
             Ok(shown) => (shown.restores, false),
-            Err(error) if error.has_code("unknown_election") => (self.restores().await?, true),
+            // The session of a voting link ends with its election, so asking as a member fails too.
+            Err(error) if error.has_code("unknown_election") || error.has_code("session_ended") => (self.restores().await?, true),
             Err(error) => return Err(error),
         };
         let restore = restores.into_iter().find(|restore| restore.explains_loss(recorded_at));
