@@ -21,11 +21,13 @@ fn has_open_seat(account: &ResultAccount) -> bool {
 }
 
 pub(crate) fn check_offers(counted: &Counted<'_>, offers: &[RunOffOffer]) -> Checked {
+    // One office bars the winners of a later question from an earlier one's run-off too.
+    let has_one_office = counted.accounts.iter().filter_map(ResultAccount::bylaws).any(|bylaws| bylaws.one_office);
     for account in &counted.accounts {
         let is_offered = offers.iter().any(|offer| offer.contest == account.contest);
         let is_settled = !has_open_seat(account) && account.unfilled_seats == 0 && account.verdict != PlainVerdict::NobodyQualified;
         let has_a_choice = account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn)).count() > 1;
-        let may_bar_everybody = account.bylaws().is_some_and(|bylaws| bylaws.one_office || !bylaws.limits.is_empty());
+        let may_bar_everybody = has_one_office || account.bylaws().is_some_and(|bylaws| !bylaws.limits.is_empty());
         let is_right = if is_offered { !is_settled } else { !has_open_seat(account) || !has_a_choice || may_bar_everybody };
         ensure!(is_right, ARunOffIsFair, "“{}” ends as {:?}, and the offers are {offers:?}.", account.title, account.verdict);
     }
