@@ -37,7 +37,7 @@ FUZZ_VARIANTS ?= 5000
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
 TEST_THREADS ?= $(shell echo $$((2 * $$(nproc))))
 # The election that `make bench` replays, exports and verifies. Ten million take a quarter of an hour and 8 GB of memory to generate.
-BENCH_BALLOTS ?= 1000000
+BENCH_BALLOTS ?= 500000
 # For each fuzz target.
 FUZZ_SECONDS ?= 60
 # Limits `make test-NAME` to the tests or test files whose names contain this.
@@ -347,7 +347,7 @@ bench: test-tools web-tools bench-voters bench-backups bench-meeting bench-disk 
 	$(BENCHES)/verify_speed open $(BENCH_BALLOTS)
 	$(BENCHES)/verify_speed sealed 10000
 	$(BENCHES)/replay_speed $(BENCH_BALLOTS)
-	$(BENCHES)/ledger_cost
+	$(BENCHES)/ledger_cost $(BENCH_BALLOTS)
 	$(BENCHES)/office_speed
 	$(WAY_TO_A_VOTE)
 
@@ -367,12 +367,12 @@ bench-voters: tools ## The part of bench that measures whole voters, from the li
 	$(call install,redis-server)
 	$(BENCH_BUILD)
 	target/release/voting bench --runs 3 --voters 1000
-	target/release/voting bench --runs 3 --voters 1000 --deployed
+	target/release/voting bench --runs 3 --voters 400 --deployed
 
 .PHONY: bench-backups
 bench-backups: tools ## The part of bench that measures the continuous copy, backups and restores
 	$(BENCH_BUILD) --example backup_speed
-	target/release/voting bench --runs 3 --copy
+	target/release/voting bench --runs 3 --copy --votes 1000
 	$(BENCHES)/backup_speed $(BENCH_BALLOTS)
 
 .PHONY: bench-meeting
@@ -395,7 +395,7 @@ bench-members: tools ## The part of bench that measures importing and comparing 
 .PHONY: bench-mix
 bench-mix: tools ## The part of bench that measures secret rankings, beside belenios-tool
 	$(call install,belenios-tool)
-	$(CARGO) run --release --locked --package voting-core --features testing --example mix_speed
+	$(CARGO) run --release --locked --package voting-core --features testing --example mix_speed 500 100000
 
 .PHONY: model
 model: tools ## The consensus engine's states by exhaustive search, further than the ordinary tests go
