@@ -21,9 +21,9 @@ fn has_open_seat(account: &ResultAccount) -> bool {
 }
 
 pub(crate) fn check_offers(counted: &Counted<'_>, offers: &[RunOffOffer]) -> Checked {
-    // One office bars the winners of a later question from an earlier one's run-off too.
-    let has_one_office = counted.accounts.iter().filter_map(ResultAccount::bylaws).any(|bylaws| bylaws.one_office);
-    for account in &counted.accounts {
+    for (place, account) in counted.accounts.iter().enumerate() {
+        // One office bars the winners of a later question from an earlier one's run-off too.
+        let has_one_office = counted.accounts[place..].iter().filter_map(ResultAccount::bylaws).any(|bylaws| bylaws.one_office);
         let is_offered = offers.iter().any(|offer| offer.contest == account.contest);
         let is_settled = !has_open_seat(account) && account.unfilled_seats == 0 && account.verdict != PlainVerdict::NobodyQualified;
         let has_a_choice = account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn)).count() > 1;
