@@ -30,6 +30,8 @@ interface Catalogues {
   languages: Record<string, string>;
   /** The code of each module, by its name. `pathOf` says how one imports another. */
   modules: (pathOf: (name: string) => string) => [string, string][];
+  /** The code of one module, and the files that it comes from. */
+  module: (name: string, pathOf: (name: string) => string) => { code: string; files: string[] } | undefined;
   files: string[];
 }
 
@@ -59,6 +61,13 @@ export function readCatalogues(folder: string): Catalogues {
   return {
     languages: Object.fromEntries(tags.map((tag) => [tag, String((read('base', tag).language as Texts | undefined)?.name || tag)])),
     modules: (pathOf) => pairs.map(([section, tag]) => [nameOf(section, tag), codeOf(section, tag, pathOf)]),
+    module(name, pathOf) {
+      const pair = pairs.find(([section, tag]) => nameOf(section, tag) === name);
+      if (pair === undefined) return undefined;
+      const [section, tag] = pair;
+      const files = [fileOf(section, ENGLISH), fileOf(section, tag)].filter((file) => existsSync(file));
+      return { code: codeOf(section, tag, pathOf), files };
+    },
     files: pairs.map(([section, tag]) => fileOf(section, tag)).filter((file) => existsSync(file)),
   };
 }
@@ -75,10 +84,15 @@ export function texts(folder: string): Plugin {
     load: {
       filter: { id: /virtual:texts/ },
       handler(id) {
-        const { languages, modules, files } = readCatalogues(folder);
+        const { languages, module, modules, files } = readCatalogues(folder);
+        if (id !== `\0${MODULE}`) {
+          // Tests load dozens of these, and Vite resolves every watched file again for each.
+          const found = module(basename(id, '.js'), served);
+          for (const file of found?.files ?? []) this.addWatchFile(file);
+          return found?.code;
+        }
         for (const file of files) this.addWatchFile(file);
         const all = modules(served);
-        if (id !== `\0${MODULE}`) return all.find(([name]) => id === `\0${served(name)}`)?.[1];
         const head = `export const LANGUAGES = ${JSON.stringify(languages)};`;
         if (!isBuild) {
           const table = all.map(([name]) => `'${name}': () => import('${served(name)}')`);

@@ -50,8 +50,10 @@ for (const owner of [
   for (const name of childrenOf(owner)) METHODS.set(name, [...(METHODS.get(name) ?? []), `${owner}.${name}`]);
 }
 
-const globalFeatures = (name: string): string[] =>
-  [`${BUILTINS}.${name}`, `api.${name}`, `api.Window.${name}`].filter(exists).slice(0, 1);
+function globalFeatures(name: string | undefined): string[] {
+  if (name === undefined) return [];
+  return [`${BUILTINS}.${name}`, `api.${name}`, `api.Window.${name}`].filter(exists).slice(0, 1);
+}
 
 /** Returns the name of the global that a node stands for, if it may be one. The minifier's own names are shorter. */
 function globalName(node: AnyNode): string | undefined {
@@ -89,12 +91,12 @@ function* ofMethod(name: string, receiver: AnyNode): Iterable<string> {
     /^(entries|keys|values)$/.test(memberName(receiver.callee) ?? '');
   if (isIterator) yield `${BUILTINS}.Iterator.${name}`;
   const meanings = METHODS.get(name) ?? [];
-  const isStatic = globalFeatures(globalName(receiver) ?? '').length > 0;
+  const isStatic = globalFeatures(globalName(receiver)).length > 0;
   if (!isStatic && meanings.every((feature) => isTooNew(feature))) yield* meanings.slice(0, 1);
 }
 
 function* featuresOf(node: AnyNode): Iterable<string> {
-  yield* globalFeatures(globalName(node) ?? '');
+  yield* globalFeatures(globalName(node));
   if (node.type === 'Literal' && node.regex) yield* ofPattern(node.regex.pattern, node.regex.flags);
   if (node.type === 'MemberExpression') {
     const [owner, name] = [globalName(node.object), memberName(node)];
@@ -111,9 +113,9 @@ function* featuresOf(node: AnyNode): Iterable<string> {
 
 /** Returns the features that are too new. Throws `SyntaxError` if the syntax is. */
 export function tooNewInScript(code: string): Set<string> {
-  const found = new Set<string>();
+  const used = new Set<string>();
   full(parse(code, { ecmaVersion: EDITION, sourceType: 'module' }), (node) => {
-    for (const feature of featuresOf(node as AnyNode)) if (isTooNew(feature)) found.add(feature);
+    for (const feature of featuresOf(node as AnyNode)) used.add(feature);
   });
-  return found;
+  return new Set([...used].filter((feature) => isTooNew(feature)));
 }
