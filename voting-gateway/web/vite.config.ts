@@ -87,6 +87,9 @@ const copiesForCasting: Plugin = {
 /** Plain assignments are shorter than the helpers that would imitate class fields exactly. */
 const transform = { assumptions: { setPublicClassFields: true } };
 
+/** The tests that make or check many proofs and signatures. They take longer than all other unit tests together. */
+const PROOF_TESTS = ['sdk/src/{audit,sealing}/**/*.test.ts', 'sdk/src/ballot/{epochs,receipt.vectors}.test.ts', 'src/pages/trustee/tasks.test.ts'];
+
 export default defineConfig({
   plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesForCasting],
   // Safari 14.0 lacks logical shorthands, and Vite cannot rewrite those that hold a variable. Every language here runs left to right.
@@ -142,8 +145,10 @@ export default defineConfig({
     maxWorkers: '100%',
     projects: [
       // Each file still has its own window and modules, but a worker loads happy-dom only once.
-      { extends: true, test: { name: 'application', pool: 'vmThreads', environment: 'happy-dom', include: ['src/**/*.test.{ts,tsx}', 'tests/unit/**/*.test.ts'] } },
-      { extends: true, test: { name: 'sdk', environment: 'node', include: ['sdk/src/**/*.test.ts'] } },
+      { extends: true, test: { name: 'application', pool: 'vmThreads', environment: 'happy-dom', include: ['src/**/*.test.{ts,tsx}', 'tests/unit/**/*.test.ts'], exclude: PROOF_TESTS } },
+      { extends: true, test: { name: 'sdk', environment: 'node', include: ['sdk/src/**/*.test.ts'], exclude: PROOF_TESTS } },
+      // These replace no globals, so they can share the curve's tables and its compiled code.
+      { extends: true, test: { name: 'proofs', environment: 'node', include: PROOF_TESTS, isolate: false } },
       {
         extends: true,
         oxc: { jsx: { development: false } },
