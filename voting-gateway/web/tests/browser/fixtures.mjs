@@ -1,6 +1,7 @@
 // What Playwright's runner gives to the tests. Each worker has one browser and one demonstration, for file after file.
 import { test as base } from '@playwright/test';
 import { LAUNCH_OPTIONS, startApp } from './harness.mjs';
+import { reportStalls } from './stalls.mjs';
 import { takeTurnsFor } from './sweep.mjs';
 
 /** Puts a test into the project `journeys`. Tests that build on each other must all have it, or none. */
@@ -29,6 +30,14 @@ export const test = base.extend({
     await use((cleanUp) => deferred.unshift(cleanUp));
     for (const cleanUp of deferred) await cleanUp();
   },
+
+  stalls: [
+    async ({ browser }, use, info) => {
+      await use();
+      if (info.errors.length > 0) await reportStalls(browser);
+    },
+    { auto: true },
+  ],
 
   sweep: [({}, use, { file }) => use(takeTurnsFor(file)), { auto: true }],
 });
