@@ -33,7 +33,6 @@ async function copied(page, name) {
 /** Opens a link on a phone, generates a key, and waits for the confirmation. */
 async function makeKey(link, name) {
   const window = await openWindow(browser, app.url, PHONE);
-  window.page.setDefaultTimeout(10_000);
   const { page } = window;
   const { pathname, hash } = new URL(link);
   await page.goto(pathname + hash);

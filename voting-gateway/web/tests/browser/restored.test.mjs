@@ -209,6 +209,10 @@ test.describe('after a restore', () => {
 test('a ballot that the gateway holds is called pending until it is recorded', async ({ browser }) => {
   const id = await office.open(await office.draft('Slow', { secrecy: 'open' }, ROLL));
   const { page } = await openWindow(browser, app.url);
+  // Requests keep their real time limit. A jump of the clock would otherwise abort any that happens to be under way.
+  await page.context().addInitScript(() => {
+    window.realTimeout = AbortSignal.timeout;
+  });
   await page.clock.install();
   let isHeld = true;
   await revealBallots(page);
@@ -218,6 +222,9 @@ test('a ballot that the gateway holds is called pending until it is recorded', a
   });
   await page.route('**/ballots/*', (route) => (isHeld ? route.fulfill({ json: { status: 'pending' } }) : route.continue()));
   await page.goto((await office.links(id))[LINK]);
+  await page.evaluate(() => {
+    AbortSignal.timeout = window.realTimeout;
+  });
   await page.getByLabel('Ada', { exact: true }).check();
   const answered = page.waitForResponse('**/votes/*');
   await castVote(page);
