@@ -7,10 +7,11 @@ use std::thread;
 use crate::support::{Person, nobody};
 
 /// Each line is a command, optionally with one option.
-const RELEASED: [(&str, &str); 3] = [
+const RELEASED: [(&str, &str); 4] = [
     ("1", include_str!("../../tests/released/1/commands.txt")),
     ("ef10e48b", include_str!("../../tests/released/ef10e48b/commands.txt")),
     ("2bb13a85", include_str!("../../tests/released/2bb13a85/commands.txt")),
+    ("ffadef18", include_str!("../../tests/released/ffadef18/commands.txt")),
 ];
 const AT_ONCE: usize = 8;
 

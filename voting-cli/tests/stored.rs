@@ -1,6 +1,8 @@
 //! Data from earlier versions loads completely and stays usable. The READMEs in `tests/released/` describe the data.
 
+mod archive;
 mod of_2bb13a85;
+mod of_ffadef18;
 
 use std::path::Path;
 
@@ -90,8 +92,18 @@ fn a_server_and_its_voters_go_on_from_the_first_version() {
 #[test]
 fn bundles_of_released_versions_verify_with_the_same_results() {
     // A meeting's ballots are counted under its votes.
-    for (name, ballots) in [("1/open", 3), ("1/sealed", 3), ("ef10e48b/sealed", 3), ("2bb13a85/sealed", 3), ("2bb13a85/meeting", 0)]
-    {
+    for (name, ballots) in [
+        ("1/open", 3),
+        ("1/sealed", 3),
+        ("ef10e48b/sealed", 3),
+        ("2bb13a85/sealed", 3),
+        ("2bb13a85/meeting", 0),
+        ("ffadef18/board", 10),
+        ("ffadef18/quirks", 10),
+        ("ffadef18/sealed", 5),
+        ("ffadef18/paper", 2),
+        ("ffadef18/meeting", 0),
+    ] {
         let (bundle, then): (_, Value) =
             (released(&format!("{name}.bundle")), serde_json::from_slice(&read(&format!("{name}.json"))).unwrap());
         let pin = if then["genesis_pinned"] == true { vec!["--genesis", then["genesis"].as_str().unwrap()] } else { vec![] };
@@ -161,17 +173,28 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
     assert_eq!(judged(&mut network, &noted).acknowledged, BALLOTS);
 }
 
+/// Starts the server that was unpacked into `folder`, and returns it with its address.
+fn start(operator: &Person, folder: &Path) -> (Running, String) {
+    let mut server =
+        Running::start(operator, &["serve", "--config", &config(folder), "--listen", "127.0.0.1:0", "--output", "json"]);
+    let url = server.started()["url"].as_str().unwrap().to_owned();
+    (server, url)
+}
+
+fn config(folder: &Path) -> String {
+    folder.join("server/voting.toml").display().to_string()
+}
+
+fn sign_in(url: &str, name: &str) -> Person {
+    let person = Person::at(url);
+    person.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", &format!("{name}@example.com")]).exits(0);
+    person
+}
+
 /// Starts the server that was unpacked into `folder`, and signs these people in.
 fn serve<const N: usize>(operator: &Person, folder: &Path, names: [&str; N]) -> (Running, [Person; N]) {
-    let config = folder.join("server/voting.toml").display().to_string();
-    let mut server = Running::start(operator, &["serve", "--config", &config, "--listen", "127.0.0.1:0", "--output", "json"]);
-    let url = server.started()["url"].as_str().unwrap().to_owned();
-    let people = names.map(|name| {
-        let person = Person::at(&url);
-        person.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", &format!("{name}@example.com")]).exits(0);
-        person
-    });
-    (server, people)
+    let (server, url) = start(operator, folder);
+    (server, names.map(|name| sign_in(&url, name)))
 }
 
 #[test]

@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
-const RELEASED: [(&str, &str); 3] = [
+const RELEASED: [(&str, &str); 4] = [
     ("1", include_str!("../../tests/released/1/openapi.json")),
     ("ef10e48b", include_str!("../../tests/released/ef10e48b/openapi.json")),
     ("2bb13a85", include_str!("../../tests/released/2bb13a85/openapi.json")),
+    ("ffadef18", include_str!("../../tests/released/ffadef18/openapi.json")),
 ];
 
 /// A false positive: a trustee's key is optional in requests, whose type this response shares, but every response has it.
