@@ -22,7 +22,7 @@ const MAX_ATTEMPTS: u32 = 5;
 /// is complete and on disk, and only its owner can read it. An existing file is replaced only if `replace` is set.
 ///
 /// # Errors
-/// [`BackupError::Exists`], [`BackupError::File`], [`BackupError::Store`].
+/// [`BackupError::Exists`], [`BackupError::File`], [`BackupError::Record`], [`BackupError::Store`].
 pub async fn create(
     store: &dyn Store,
     metadata: &Metadata,

@@ -114,8 +114,8 @@ pub enum BackupError {
     /// The store cannot be read as of one moment.
     #[error("this store has no snapshots, which a backup of the whole server needs")]
     NoSnapshots,
-    /// The running server stopped sending its backup.
-    #[error("the server stopped before the backup was complete")]
+    /// The running server stopped sending its backup, without saying why.
+    #[error("the server did not send a complete backup, and gave no reason")]
     BrokenOff,
     /// The data folder has ledgers that a restore would have to replace.
     #[error("{path} still has ledgers, but they cannot be used: {reason}")]
@@ -131,6 +131,18 @@ pub enum BackupError {
         /// The election's title.
         election: String,
         /// The cause.
+        reason: String,
+    },
+    /// The store has a record that this program cannot put into a backup.
+    #[error("this program cannot back up one of the server's records: {reason}")]
+    Record {
+        /// The record's key, and what is wrong with it.
+        reason: String,
+    },
+    /// The running server could not make the backup that it was asked for.
+    #[error("the server could not make the backup: {reason}")]
+    Server {
+        /// The cause, in the server's words.
         reason: String,
     },
 }

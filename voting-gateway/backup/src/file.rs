@@ -273,8 +273,7 @@ impl<W: Write + Send + 'static> Writer<W> {
     pub(super) fn item(&mut self, item: Item) -> Result<(), BackupError> {
         match item {
             Item::Record { tag, path, version, value } => {
-                let wrong = |reason: String| BackupError::file(&self.to)(io::Error::new(ErrorKind::InvalidData, reason));
-                self.totals.key(&tag, &path).map_err(wrong)?;
+                self.totals.key(&tag, &path).map_err(|reason| BackupError::Record { reason })?;
                 self.line(&Record { tag, path, version, value: BASE64.encode(value) })
             }
             Item::Block { chain, block } => self.line(&BlockLine { chain, block: BASE64.encode(block) }),
