@@ -27,6 +27,7 @@
 //! | `roll:E:H` `count` | no: recomputed from the voters |
 //! | `roll:E` | of a whole server: a pending change of the roll, and requests that need a second person |
 //! | `rolls` `election:E` | no: derived from the rolls |
+//! | `rulebook` `saved` | yes: the saved counting rules |
 //! | `secrets` `election:E` | yes: the encrypted secret of an election's pseudonyms and access codes |
 //! | `teams` `election:E` | yes |
 //! | `trustee` `key:…`, `order:E` | yes: the server's encrypted keys as a trustee, and the orders to count |

@@ -19,10 +19,10 @@ use crate::store::{from_json, to_json};
 /// Digits of a mailing's number in keys.
 const NUMBER_DIGITS: usize = 6;
 
-/// The global tags and path prefixes to back up, followed by the prefixes per election, each in key order.
+/// The global tags and path prefixes to back up, followed by the prefixes per election.
 pub const GLOBAL_RECORDS: [(&str, &str); 2] = [(GLOBAL_TAG, SERVER_PREFIX), (GLOBAL_TAG, CONFIRMING_PREFIX)];
 pub const ELECTION_PREFIXES: [&str; 4] = [HISTORY_PREFIX, MAILING_PREFIX, SETTINGS_PATH, DELIVERY_PREFIX];
-/// The tag and the path prefix of trustees' addresses. They sort after all other records.
+/// The tag and the path prefix of trustees' addresses.
 pub const TRUSTEE_RECORDS: (&str, &str) = (trustees::TAG, trustees::PATH_PREFIX);
 
 /// Returns the tag of an election's mail records.
@@ -85,7 +85,6 @@ mod tests {
         assert_eq!(of(retry_key(election, 12, Timestamp::default(), "ann@example.org").unwrap()), None);
         let tag = tag_of(election);
         assert_eq!(classify(&tag, &format!("{HISTORY_PREFIX}{}", "a".repeat(64))), Some(false));
-        assert!(ELECTION_PREFIXES.is_sorted(), "a backup has its keys in order");
         for (tag, path, expected) in [
             (tag.as_str(), "settings", Some(false)),
             (tag.as_str(), "single:1:2", None),
