@@ -1,15 +1,19 @@
 //! Periodic backups, with a manual clock and folders that also hold unrelated files.
 
+use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use reqwest::Method;
 use voting_core::codec::Canonical as _;
-use voting_core::seams::ManualClock;
+use voting_core::seams::{Condition, KeyClass, ManualClock, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway::GatewayState;
 use voting_gateway::backup::schedule::{Plan, Schedule};
 use voting_gateway::backup::{BackupError, verify};
 
+use crate::own_secrets::erase;
 use crate::support::{Gateway, roomy};
 
 /// Metrics are global, so tests that read them run one at a time.
@@ -130,5 +134,80 @@ async fn dates_to_come_do_no_harm() {
     let left = names(folder.path());
     assert_eq!(left.len(), 1, "{left:?}");
     assert!(left[0].contains("20260501T09"), "the one just made stays: {left:?}");
+    gateway.stop().await;
+}
+
+/// Returns the cause of a trouble, on which Today and the list of troubles must agree.
+async fn trouble(gateway: &Gateway, at: SocketAddr, admin: &str, kind: &str) -> Option<String> {
+    let (_, today) = gateway.ask_at(at, Method::GET, "/today", Some(admin), None).await;
+    let (_, list) = gateway.ask_at(at, Method::GET, "/network/troubles", Some(admin), None).await;
+    let need = today["needs"].as_array().unwrap().iter().find(|item| item["trouble"] == kind);
+    let listed = list["troubles"].as_array().unwrap().iter().find(|item| item["kind"] == kind);
+    assert_eq!(need.map(|item| &item["detail"]), listed.map(|item| &item["detail"]));
+    listed.map(|item| item["detail"].as_str().unwrap().to_owned())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_gateway_shows_a_failing_backup_until_one_succeeds() {
+    let _turn = IN_TURN.lock().await;
+    let gateway = Gateway::start().await;
+    let other = gateway.another(|_| {}).await;
+    let admin = gateway.login("admin").await;
+    let outer = tempfile::tempdir().unwrap();
+    let folder = outer.path().join("backups");
+    std::fs::write(&folder, "in the way").unwrap();
+    let mut schedule = Schedule::new(plan(&folder, 2));
+    let cause = schedule.run_if_due(&gateway.state).await.unwrap().unwrap_err().to_string();
+    assert!(schedule.run_if_due(&gateway.state).await.is_none(), "it waits for the next attempt");
+    for at in [gateway.address, other.address] {
+        let detail = trouble(&gateway, at, &admin, "backup").await.unwrap();
+        assert!(detail.contains(&cause), "{detail}");
+    }
+
+    // The gateway goes off duty, and a third one makes the next backup.
+    schedule.run(gateway.state.clone(), tokio::sync::watch::channel(true).1).await;
+    assert!(trouble(&gateway, gateway.address, &admin, "backup").await.is_some());
+    std::fs::remove_file(&folder).unwrap();
+    let third = GatewayState::new(gateway.state.backend().clone(), roomy());
+    Schedule::new(plan(&folder, 2)).run_if_due(&third).await.unwrap().unwrap();
+    for at in [gateway.address, other.address] {
+        assert_eq!(trouble(&gateway, at, &admin, "backup").await, None);
+    }
+    other.stop().await;
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn erased_data_that_outstays_its_month_is_a_trouble() {
+    let _turn = IN_TURN.lock().await;
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let id = gateway.open(&admin, |_| {}).await;
+    let clock = Arc::new(ManualClock::new(gateway.network.clock().now()));
+    let mut backend = gateway.state.backend().clone();
+    backend.clock = Arc::clone(&clock) as _;
+    let state = GatewayState::new(backend, roomy());
+    let folder = tempfile::tempdir().unwrap();
+    let mut schedule = Schedule::new(plan(folder.path(), 100));
+    schedule.run_if_due(&state).await.unwrap().unwrap();
+    let old = folder.path().join(names(folder.path()).remove(0));
+    erase(&gateway, &admin, &id).await;
+
+    let unknown = StoreKey::new("organisation", KeyClass::Account, "motto").unwrap();
+    state.backend().store.put(unknown.clone(), vec![1], Condition::Any, None).await.unwrap();
+    clock.advance(29 * 24 * HOUR);
+    schedule.run_if_due(&state).await.unwrap().unwrap_err();
+    assert_eq!(trouble(&gateway, gateway.address, &admin, "old-backups").await, None);
+    clock.advance(2 * 24 * HOUR);
+    schedule.run_if_due(&state).await.unwrap().unwrap_err();
+    assert!(trouble(&gateway, gateway.address, &admin, "old-backups").await.unwrap().contains("no newer backup"));
+    assert!(old.exists(), "the only backup is never deleted");
+
+    state.backend().store.delete(unknown, Condition::Any).await.unwrap();
+    clock.advance(HOUR);
+    schedule.run_if_due(&state).await.unwrap().unwrap();
+    assert!(schedule.run_if_due(&state).await.is_none());
+    assert!(!old.exists());
+    assert_eq!(trouble(&gateway, gateway.address, &admin, "old-backups").await, None);
     gateway.stop().await;
 }

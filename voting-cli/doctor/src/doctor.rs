@@ -11,7 +11,7 @@ use crate::finding::Finding;
 use crate::frontend::{Frontend, Plain};
 use crate::network::Processes;
 use crate::server::ServerChecks;
-use crate::{copy, wallet};
+use crate::{backups, copy, wallet};
 
 /// What to examine.
 pub struct Doctor<'a> {
@@ -61,6 +61,13 @@ impl<'a> Doctor<'a> {
         // An authority has no HTTP address.
         if let Some(url) = diagnosis.settings.as_ref().map_or_else(|| Some(self.url.to_owned()), Settings::url) {
             diagnosis.server(url, self).await;
+        }
+        if let Some(path) = self.config
+            && diagnosis.client.is_some()
+            && let Some(trouble) = backups::trouble(path, self.frontend).await
+        {
+            diagnosis.findings.retain(|finding| finding.check != trouble.check);
+            diagnosis.findings.push(trouble);
         }
         if let (Some(path), Some(Settings::Serve(settings))) = (self.config, &diagnosis.settings) {
             diagnosis.findings.push(copy::check(path, settings, self.frontend).await);

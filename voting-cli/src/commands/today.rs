@@ -22,7 +22,9 @@ pub(crate) struct Args {}
 pub(crate) async fn run(_: Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     let today = client.office().today().await?;
-    let advice: String = ways_out(&client, &today).await.iter().map(|line| format!("\n\n{line}")).collect();
+    let mut lines: Vec<_> = today.needs.iter().filter_map(|item| item.detail.clone()).collect();
+    lines.extend(ways_out(&client, &today).await);
+    let advice: String = lines.iter().map(|line| format!("\n\n{line}")).collect();
     context.out.result(&today, || describe(&today, &format!("{}/app/admin", client.address())) + &advice)
 }
 
@@ -111,6 +113,8 @@ fn sentence(item: &TodayItem) -> String {
         TodayKind::ServerTrouble => match item.trouble.as_deref() {
             Some("partner") => "The partner cannot do its part".to_owned(),
             Some("guarding") => "This server cannot do its part as a partner".to_owned(),
+            Some("backup") => "The server cannot make backups".to_owned(),
+            Some("old-backups") => "Old backups still hold erased data".to_owned(),
             trouble => format!("Check the server's {}", trouble.unwrap_or("state")),
         },
         TodayKind::MeetingInSession => "The meeting is in session".to_owned(),

@@ -36,9 +36,10 @@ impl TodayApi {
         let runs = |id: ElectionId| run.has(id);
         let mut today = desk.today(&caller.account, &runs, state.clock.now()).await?;
         if caller.is(Role::Admin) {
-            let troubles = state.troubles.current().into_keys().map(|trouble| {
+            let troubles = super::troubles::current(state).await.into_iter().map(|(trouble, detail)| {
                 let mut item = TodayItem::new(TodayKind::ServerTrouble);
                 item.trouble = Some(word(trouble));
+                item.detail = Some(detail);
                 item
             });
             today.needs = troubles.chain(today.needs).collect();

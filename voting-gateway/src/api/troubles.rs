@@ -1,5 +1,7 @@
 //! The route that lists the server's own troubles.
 
+use std::collections::BTreeMap;
+
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
@@ -8,6 +10,7 @@ use super::models::{ServerTroubles, word};
 use crate::accounts::Role;
 use crate::problem::Problem;
 use crate::state::GatewayState;
+use crate::troubles::{Trouble, shared};
 
 pub(crate) struct TroublesApi(pub(super) GatewayState);
 
@@ -19,8 +22,16 @@ impl TroublesApi {
     #[oai(path = "/network/troubles", method = "get", operation_id = "listTroubles")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<ServerTroubles>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
-        self.0.webhooks.check_trouble().await;
-        let current = self.0.troubles.current().into_iter();
+        let current = current(&self.0).await.into_iter();
         Ok(Json(ServerTroubles::new(current.map(|(trouble, detail)| (word(trouble), detail)))))
     }
+}
+
+/// Returns this gateway's troubles, and those that the gateway on duty has found.
+pub(super) async fn current(state: &GatewayState) -> BTreeMap<Trouble, String> {
+    state.webhooks.check_trouble().await;
+    // A failing store must not hide what this gateway knows.
+    let mut troubles = shared::read(state.backend().store.as_ref()).await.unwrap_or_default();
+    troubles.extend(state.troubles.current());
+    troubles
 }

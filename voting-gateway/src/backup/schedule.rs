@@ -1,11 +1,11 @@
 //! Periodic backups, made by the gateway that runs the scheduler.
 //!
 //! The files in the folder and the clock determine whether one is due, so a restart or a new leader makes no extra backup. A
-//! failure is logged, added to the metrics and retried. It never stops the gateway.
+//! failure is logged, added to the metrics, reported to the administrators as a trouble, and retried. It never stops the gateway.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use std::{fs, io};
+use std::{fmt, fs, io};
 
 use tokio::sync::watch;
 use tracing::{info, warn};
@@ -20,6 +20,7 @@ use super::file::Reader;
 use super::{BackupError, Metadata, Source, Summary, blocking, create, erased};
 use crate::elections::custody::server_in;
 use crate::state::GatewayState;
+use crate::troubles::{Trouble, shared};
 
 /// How often to check whether a backup is due.
 const POLL_INTERVAL: Duration = Duration::from_secs(30);
@@ -34,6 +35,8 @@ const ERASURE_TAKES: Duration = Duration::from_secs(60);
 /// How long a backup with erased data may stay, however many are to be kept: a month is the usual deadline for deleting on request.
 const ERASED_DATA_STAYS: Duration = Duration::from_hours(30 * 24);
 const EXTENSION: &str = ".backup";
+/// The troubles that a schedule reports.
+const TROUBLES: [Trouble; 2] = [Trouble::Backup, Trouble::OldBackups];
 
 /// The folder, interval and retention of periodic backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -100,8 +103,12 @@ impl Schedule {
             };
             tokio::select! {
                 () = step => {} // a cancelled backup leaves no file behind
-                () = shutdown::requested(&mut stop) => return,
+                () = shutdown::requested(&mut stop) => break,
             }
+        }
+        // From now on, only the next gateway on duty knows how the backups are doing.
+        for trouble in TROUBLES {
+            state.troubles.set(trouble, None);
         }
     }
 
@@ -109,24 +116,44 @@ impl Schedule {
     pub async fn run_if_due(&mut self, state: &GatewayState) -> Option<Result<Summary, BackupError>> {
         let clock = &state.backend().clock;
         // Backups are named and deleted by their dates, so they wait for a doubt that ends within minutes.
-        if clock.monotonic() < self.not_before || matches!(state.ledgers.doubt(), Some(Doubt::Restarted | Doubt::Jumped)) {
+        if matches!(state.ledgers.doubt(), Some(Doubt::Restarted | Doubt::Jumped)) {
             return None;
         }
+        let done = if clock.monotonic() < self.not_before { None } else { self.attempt(state).await };
+        // A whole server has no other gateway to tell, and a write to its full disk would break its store.
+        if self.server.is_none() {
+            share_troubles(state).await;
+        }
+        done
+    }
+
+    async fn attempt(&mut self, state: &GatewayState) -> Option<Result<Summary, BackupError>> {
+        let clock = &state.backend().clock;
         let done = self.make_if_due(state, clock.now()).await;
         match &done {
-            Ok(None) => return None,
-            Ok(Some(made)) => {
-                info!(accounts = made.accounts, voters = made.voters, bytes = made.bytes, "a backup was made");
-                (self.failures, self.not_before) = (0, Duration::ZERO);
+            Ok(made) => {
+                if let Some(made) = made {
+                    info!(accounts = made.accounts, voters = made.voters, bytes = made.bytes, "a backup was made");
+                }
+                state.troubles.set(Trouble::Backup, None);
+                self.failures = 0;
             }
             Err(error) => {
                 let wait = retry_after(self.failures);
                 warn!(%error, "no backup was made; it will be tried again in {} s", wait.as_secs());
                 metrics::counter!("backup_failures_total").increment(1);
-                (self.failures, self.not_before) = (self.failures.saturating_add(1), clock.monotonic().saturating_add(wait));
+                self.report(state, Trouble::Backup, "The backup failed", error);
+                self.failures = self.failures.saturating_add(1);
+                self.not_before = clock.monotonic().saturating_add(wait);
             }
         }
         done.transpose()
+    }
+
+    /// In a network, the report names the gateway, so that the operator knows which machine to look at.
+    fn report(&self, state: &GatewayState, trouble: Trouble, what: &str, cause: &dyn fmt::Display) {
+        let place = if self.server.is_none() { format!(" on {}", state.config.name) } else { String::new() };
+        state.troubles.set(trouble, Some(format!("{what}{place}: {cause}")));
     }
 
     async fn make_if_due(&self, state: &GatewayState, now: Timestamp) -> Result<Option<Summary>, BackupError> {
@@ -149,13 +176,8 @@ impl Schedule {
         // Files are named after their second.
         let predates_erasure = |newest| ends().any(|end| newest < end && now.since(end) >= Duration::from_secs(1));
         let surely = state.ledgers.earliest_now().min(now);
-        if let Some(expiry) = ends().filter(|end| surely.since(*end) >= ERASED_DATA_STAYS && newest >= Some(*end)).max() {
-            let expired: Vec<_> = present.iter().filter(|(at, _)| *at < expiry).map(|(_, path)| path.clone()).collect();
-            let remove = move || expired.iter().try_for_each(|path| fs::remove_file(path).map_err(BackupError::file(path)));
-            if let Err(error) = blocking(&self.plan.folder, remove).await {
-                warn!(%error, "backups with erased data were not deleted");
-            }
-        }
+        let overdue: Vec<_> = ends().filter(|end| surely.since(*end) >= ERASED_DATA_STAYS).collect();
+        self.delete_erased(state, &present, newest, &overdue).await;
         if newest.is_some_and(|newest| now.since(newest) < self.plan.every && !lacks_key(newest) && !predates_erasure(newest)) {
             return Ok(None);
         }
@@ -169,11 +191,47 @@ impl Schedule {
             return Ok(Some(made)); // the older backups may be the way back
         }
         let (folder, keep) = (self.plan.folder.clone(), self.plan.keep);
-        let pruned = blocking(&self.plan.folder, move || prune(&folder, genesis, keep, &path).map_err(BackupError::file(&folder)));
+        let pruned = blocking(&self.plan.folder, move || prune(&folder, genesis, keep, &path));
         if let Err(error) = pruned.await {
             warn!(%error, "old backups were not deleted");
         }
         Ok(Some(made))
+    }
+
+    /// Deletes the backups from before the `overdue` erasures, and reports any that stay. They go only once there is a newer one.
+    async fn delete_erased(
+        &self,
+        state: &GatewayState,
+        present: &[(Timestamp, PathBuf)],
+        newest: Option<Timestamp>,
+        overdue: &[Timestamp],
+    ) {
+        const WHAT: &str = "Backups with erased data were not deleted";
+        let mut expired = Vec::new();
+        let mut is_one_kept = false;
+        for (at, path) in present {
+            if overdue.iter().any(|end| at < end && newest >= Some(*end)) {
+                expired.push(path.clone());
+            } else if overdue.iter().any(|end| at < end) {
+                is_one_kept = true;
+            }
+        }
+        if let Err(error) = blocking(&self.plan.folder, move || delete_all(&expired)).await {
+            warn!(%error, "backups with erased data were not deleted");
+            self.report(state, Trouble::OldBackups, WHAT, &error);
+        } else if is_one_kept {
+            self.report(state, Trouble::OldBackups, WHAT, &format!("there is no newer backup in {}", self.plan.folder.display()));
+        } else {
+            state.troubles.set(Trouble::OldBackups, None);
+        }
+    }
+}
+
+async fn share_troubles(state: &GatewayState) {
+    let mut troubles = state.troubles.current();
+    troubles.retain(|trouble, _| TROUBLES.contains(trouble));
+    if let Err(error) = shared::write(state.backend().store.as_ref(), &troubles).await {
+        warn!(%error, "the other gateways could not be told how the backups are doing");
     }
 }
 
@@ -232,10 +290,24 @@ fn backups_in(folder: &Path, genesis: Digest) -> io::Result<Vec<(Timestamp, Path
 }
 
 /// Deletes the oldest backups beyond those to be kept, never the one just made.
-fn prune(folder: &Path, genesis: Digest, keep: usize, made: &Path) -> io::Result<()> {
-    let present = backups_in(folder, genesis)?;
+fn prune(folder: &Path, genesis: Digest, keep: usize, made: &Path) -> Result<(), BackupError> {
+    let present = backups_in(folder, genesis).map_err(BackupError::file(folder))?;
     let surplus = present.len().saturating_sub(keep.max(1));
-    present.iter().map(|(_, path)| path).filter(|path| *path != made).take(surplus).try_for_each(fs::remove_file)
+    let oldest: Vec<_> = present.into_iter().map(|(_, path)| path).filter(|path| path != made).take(surplus).collect();
+    delete_all(&oldest)
+}
+
+/// Deletes as many of the files as it can, and returns the last error.
+fn delete_all(paths: &[PathBuf]) -> Result<(), BackupError> {
+    let mut outcome = Ok(());
+    for path in paths {
+        if let Err(error) = fs::remove_file(path)
+            && error.kind() != io::ErrorKind::NotFound
+        {
+            outcome = Err(BackupError::file(path)(error));
+        }
+    }
+    outcome
 }
 
 #[cfg(test)]

@@ -34,3 +34,14 @@ fn attempts_become_rarer_but_never_stop() {
     assert_eq!(waits, [60, 120, 240, 480, 960, 1920, 3600, 3600]);
     assert_eq!(retry_after(u32::MAX), RETRY_MAX);
 }
+
+#[test]
+fn a_backup_that_cannot_be_deleted_is_named_and_does_not_keep_the_others() {
+    let folder = tempfile::tempdir().unwrap();
+    let paths = ["gone", "stuck", "old"].map(|name| folder.path().join(name));
+    fs::create_dir(&paths[1]).unwrap();
+    fs::write(&paths[2], "").unwrap();
+    let deleted = delete_all(&paths);
+    assert!(matches!(&deleted, Err(BackupError::File { path, .. }) if *path == paths[1]), "{deleted:?}");
+    assert!(!paths[2].exists());
+}

@@ -15,6 +15,7 @@ use super::*;
 use crate::accounts::Role;
 use crate::assembly::{Server, ServerBuilder};
 use crate::backup::copy::{CopyPlan, RecoveryKey, open_place};
+use crate::backup::schedule::{Plan, Schedule};
 use crate::mail::{Letter, Post, PostError, Postman};
 use crate::partner::PairingRecord;
 use crate::settings::CopySettings;
@@ -150,6 +151,30 @@ async fn administrators_hear_of_a_failing_copy_once_a_day() {
     let reminders = club.mails(&mut alarm, None, &[DAY + MINUTE, DAY + 10 * MINUTE]).await;
     assert_eq!(names(&reminders), ["ann", "ben"]);
     assert!(reminders[0].subject.starts_with("Reminder: "), "{}", reminders[0].subject);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn administrators_hear_once_that_backups_fail_and_once_that_they_work() {
+    let club = Club::start(Server::builder(), "en").await;
+    let state = club.server.gateway();
+    let outer = tempfile::tempdir().unwrap();
+    let plan = Plan { folder: outer.path().join("backups"), every: Duration::from_secs(DAY), keep: 2 };
+    std::fs::write(&plan.folder, "in the way").unwrap();
+    let cause = Schedule::new(plan.clone()).run_if_due(state).await.unwrap().unwrap_err().to_string();
+    let first = club.mails(&mut club.alarm(None, 0).await, None, &[0, MINUTE]).await;
+    assert_eq!(names(&first), ["ann", "ben"]);
+    assert_eq!(first[0].subject, "Your voting server cannot make backups");
+    assert!(first[0].text.contains(&cause), "{}", first[0].text);
+
+    let mut restarted = club.alarm(None, 2 * MINUTE).await;
+    Schedule::new(plan.clone()).run_if_due(state).await.unwrap().unwrap_err();
+    assert!(club.mails(&mut restarted, None, &[2 * MINUTE, 3 * MINUTE, 60 * MINUTE]).await.is_empty());
+
+    std::fs::remove_file(&plan.folder).unwrap();
+    Schedule::new(plan).run_if_due(state).await.unwrap().unwrap();
+    let over = club.mails(&mut restarted, None, &[61 * MINUTE, 71 * MINUTE, 81 * MINUTE]).await;
+    assert_eq!(names(&over), ["ann", "ben"]);
+    assert_eq!(over[0].subject, "Resolved: Backups are no longer failing");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

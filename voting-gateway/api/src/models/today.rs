@@ -42,13 +42,26 @@ pub struct TodayItem {
     /// For `server-trouble`: its kind, such as `copy`, `disk` or `partner`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trouble: Option<String>,
+    /// For `server-trouble`: its cause, in English, for whoever runs the server.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
 }
 
 impl TodayItem {
     /// Creates an item that is about no election.
     #[must_use]
     pub const fn new(kind: TodayKind) -> Self {
-        Self { kind, election_id: None, title: None, meeting: false, count: None, roll_size: None, at: None, trouble: None }
+        Self {
+            kind,
+            election_id: None,
+            title: None,
+            meeting: false,
+            count: None,
+            roll_size: None,
+            at: None,
+            trouble: None,
+            detail: None,
+        }
     }
 }
 

@@ -13,7 +13,7 @@ use super::service::Trouble;
 use crate::store::{from_json, to_json};
 
 const FILE: &str = "troubles.json";
-/// The file is padded to this length, which is enough for every trouble and 55 administrators.
+/// The file is padded to this length, which is enough for every trouble and 35 administrators.
 const FILE_BYTES: usize = 16 * 1024;
 
 /// When each account, by its id, was last told of each trouble.

@@ -10,6 +10,7 @@
 mod diary;
 mod disk;
 mod service;
+pub mod shared;
 mod timetable;
 
 pub use diary::Diary;

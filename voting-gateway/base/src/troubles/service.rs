@@ -23,11 +23,24 @@ pub enum Trouble {
     Partner,
     /// This server cannot do its part as another's partner.
     Guarding,
+    /// The last scheduled backup failed.
+    Backup,
+    /// Backups still hold data whose erasure was more than a month ago.
+    OldBackups,
 }
 
 impl Trouble {
-    pub const ALL: [Self; 7] =
-        [Self::Copy, Self::Disk, Self::Clock, Self::Certificate, Self::Webhook, Self::Partner, Self::Guarding];
+    pub const ALL: [Self; 9] = [
+        Self::Copy,
+        Self::Disk,
+        Self::Clock,
+        Self::Certificate,
+        Self::Webhook,
+        Self::Partner,
+        Self::Guarding,
+        Self::Backup,
+        Self::OldBackups,
+    ];
 }
 
 /// The current troubles. They are kept in memory, because a full disk is one of them.

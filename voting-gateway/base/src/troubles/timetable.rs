@@ -69,7 +69,8 @@ impl Timetable {
 
     pub fn entries(&self) -> Entries {
         let dates = |course: &Course| course.told.iter().map(|(id, told)| (id.clone(), told.date)).collect();
-        self.0.iter().map(|(trouble, course)| (*trouble, dates(course))).collect()
+        // An older gateway cannot read a diary that names a newer kind of trouble, so name no more than necessary.
+        self.0.iter().filter(|(_, course)| !course.told.is_empty()).map(|(trouble, course)| (*trouble, dates(course))).collect()
     }
 
     /// Notes whether a trouble is there, and returns for how long that has been so.

@@ -82,6 +82,8 @@ impl Mail {
             Trouble::Webhook => "mail-troubles-webhook",
             Trouble::Partner => "mail-troubles-partner",
             Trouble::Guarding => "mail-troubles-guarding",
+            Trouble::Backup => "mail-troubles-backup",
+            Trouble::OldBackups => "mail-troubles-old-backups",
         };
         let text = |key: &str| language.text(&format!("{section}-{key}"));
         let ballots_wait = trouble == Trouble::Copy && self.ledgers.copy_report().is_some_and(|copy| copy.waits);

@@ -21,3 +21,16 @@ it('warns an administrator of a full disk, a failing certificate, a failing webh
   await sees('There is a problem with elections that you guard');
   expect(document.body.textContent).toContain('For whoever runs the server: Only 500 MB');
 });
+
+it('says why backups fail, and that old ones still hold erased data', async () => {
+  const troubles = [
+    { kind: 'backup', detail: 'The backup failed: /srv/backups: Permission denied' },
+    { kind: 'old-backups', detail: 'There is no newer backup.' },
+  ];
+  alter<Schemas['ServerTroubles']>('/network/troubles', () => ({ troubles }));
+  await signIn('admin');
+  await visit('/app/admin');
+  await sees('The server cannot make backups');
+  await sees('Old backups still hold erased data');
+  expect(document.body.textContent).toContain('/srv/backups: Permission denied');
+});

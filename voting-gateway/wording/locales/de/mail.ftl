@@ -371,6 +371,20 @@ mail-troubles-copy-over = Die laufende Kopie meldet keinen Fehler mehr
 mail-troubles-copy-outcome = Die Kopie wird wieder geschrieben, sofern kein Administrator sie abgeschaltet hat.
 mail-troubles-copy-voters-waiting = Neue Stimmzettel werden erst bestätigt, wenn die Kopie wieder funktioniert.
 
+mail-troubles-backup-headline = Ihr Wahlserver kann keine Sicherungen erstellen
+mail-troubles-backup-problem = Seine letzte planmäßige Sicherung ist fehlgeschlagen.
+mail-troubles-backup-voters = Sie können wie gewohnt abstimmen. Gingen die Daten des Servers jetzt verloren, würden in seinen Sicherungen aber die neuesten Änderungen fehlen.
+mail-troubles-backup-action = Bitten Sie die Person, die den Server betreibt, die unten genannte Ursache zu beheben. Der Server versucht es mindestens einmal pro Stunde und nach jedem Neustart erneut. Bewahren Sie die vorhandenen Sicherungen auf.
+mail-troubles-backup-over = Die Sicherungen schlagen nicht mehr fehl
+mail-troubles-backup-outcome = Sofern die Sicherungen nicht abgeschaltet wurden, gibt es wieder eine aktuelle.
+
+mail-troubles-old-backups-headline = Alte Sicherungen Ihres Wahlservers enthalten noch gelöschte Daten
+mail-troubles-old-backups-problem = Vor mehr als 30 Tagen wurden personenbezogene Daten gelöscht, aber die Sicherungen mit diesen Daten sind noch vorhanden.
+mail-troubles-old-backups-voters = Sie können wie gewohnt abstimmen, aber ihre Daten bleiben länger gespeichert als vorgesehen.
+mail-troubles-old-backups-action = Bitten Sie die Person, die den Server betreibt, die unten genannte Ursache zu beheben. Der Server entfernt diese Sicherungen selbst, sobald er eine neuere hat und die alten löschen darf.
+mail-troubles-old-backups-over = Bei den alten Sicherungen ist nichts mehr zu tun
+mail-troubles-old-backups-outcome = Sofern die Sicherungen nicht abgeschaltet oder in einen anderen Ordner verlegt wurden, sind die überfälligen entfernt.
+
 mail-troubles-disk-headline = Der Speicherplatz Ihres Wahlservers wird knapp
 mail-troubles-disk-problem = Seine Festplatte ist voll oder fast voll.
 mail-troubles-disk-voters = Ist die Festplatte voll, kann kein Stimmzettel mehr gespeichert werden, und der Server kann ausfallen. Bereits gespeicherte Stimmzettel bleiben erhalten.

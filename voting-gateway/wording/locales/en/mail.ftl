@@ -374,6 +374,20 @@ mail-troubles-copy-over = The continuous copy is no longer failing
 mail-troubles-copy-outcome = Unless an administrator has turned the copy off, it is being written again.
 mail-troubles-copy-voters-waiting = New ballots stay pending, and nobody gets a receipt until the copy works again.
 
+mail-troubles-backup-headline = Your voting server cannot make backups
+mail-troubles-backup-problem = Its last scheduled backup failed.
+mail-troubles-backup-voters = They can vote as usual. But if the server lost its data now, its backups would not have the latest changes.
+mail-troubles-backup-action = Ask whoever runs the server to fix the cause given below. The server tries again at least once an hour, and whenever it is restarted. Keep the backups that you have.
+mail-troubles-backup-over = Backups are no longer failing
+mail-troubles-backup-outcome = Unless backups have been turned off, there is a recent one again.
+
+mail-troubles-old-backups-headline = Your voting server’s old backups still hold erased data
+mail-troubles-old-backups-problem = Personal data was erased more than 30 days ago, but the backups that hold it have not been deleted.
+mail-troubles-old-backups-voters = They can vote as usual, but their data is being kept for longer than intended.
+mail-troubles-old-backups-action = Ask whoever runs the server to fix the cause given below. The server deletes these backups by itself, provided that it has a newer one and is allowed to delete them.
+mail-troubles-old-backups-over = Old backups no longer need your attention
+mail-troubles-old-backups-outcome = Unless backups have been turned off or moved to another folder, the overdue ones are gone.
+
 mail-troubles-disk-headline = Your voting server is running out of disk space
 mail-troubles-disk-problem = Its disk is full, or nearly full.
 mail-troubles-disk-voters = Once the disk is full, no ballot can be recorded and the server may stop. Ballots that are already recorded are safe.

@@ -371,6 +371,20 @@ mail-troubles-copy-over = La copia continua ya no falla
 mail-troubles-copy-outcome = La copia vuelve a escribirse, salvo que un administrador la haya desactivado.
 mail-troubles-copy-voters-waiting = Las nuevas papeletas quedan pendientes y nadie recibe su comprobante hasta que la copia vuelva a funcionar.
 
+mail-troubles-backup-headline = Su servidor de votación no puede hacer copias de seguridad
+mail-troubles-backup-problem = Su última copia de seguridad programada ha fallado.
+mail-troubles-backup-voters = Se puede votar con normalidad. Pero si el servidor perdiera ahora sus datos, sus copias de seguridad no incluirían los últimos cambios.
+mail-troubles-backup-action = Pida a quien gestione el servidor que corrija el problema indicado más abajo. El servidor vuelve a intentarlo al menos una vez por hora y cada vez que se reinicia. Conserve las copias de seguridad que ya tiene.
+mail-troubles-backup-over = Las copias de seguridad ya no fallan
+mail-troubles-backup-outcome = Salvo que se hayan desactivado las copias de seguridad, vuelve a haber una reciente.
+
+mail-troubles-old-backups-headline = Las copias de seguridad antiguas de su servidor de votación aún contienen datos borrados
+mail-troubles-old-backups-problem = Hace más de 30 días se borraron datos personales, pero no se han eliminado las copias de seguridad que los contienen.
+mail-troubles-old-backups-voters = Se puede votar con normalidad, pero esos datos se están conservando más tiempo del previsto.
+mail-troubles-old-backups-action = Pida a quien gestione el servidor que corrija el problema indicado más abajo. El servidor elimina esas copias por sí solo, siempre que tenga una más reciente y los permisos necesarios.
+mail-troubles-old-backups-over = Las copias de seguridad antiguas ya no requieren su atención
+mail-troubles-old-backups-outcome = Salvo que las copias de seguridad se hayan desactivado o cambiado de carpeta, las caducadas ya se han eliminado.
+
 mail-troubles-disk-headline = Su servidor de votación se está quedando sin espacio en disco
 mail-troubles-disk-problem = Su disco está lleno o casi lleno.
 mail-troubles-disk-voters = Cuando el disco se llene, no se podrá registrar ninguna papeleta y el servidor podría detenerse. Las papeletas ya registradas se conservan.

@@ -371,6 +371,20 @@ mail-troubles-copy-over = La copie continue n’est plus en échec
 mail-troubles-copy-outcome = La copie est de nouveau écrite, sauf si un administrateur l’a désactivée.
 mail-troubles-copy-voters-waiting = Les nouveaux bulletins restent en attente, et personne ne reçoit de reçu tant que la copie ne fonctionne pas.
 
+mail-troubles-backup-headline = Votre serveur de vote ne parvient pas à faire ses sauvegardes
+mail-troubles-backup-problem = Sa dernière sauvegarde planifiée a échoué.
+mail-troubles-backup-voters = Le vote se déroule normalement. Mais si le serveur perdait ses données maintenant, ses sauvegardes ne contiendraient pas les dernières modifications.
+mail-troubles-backup-action = Demandez à la personne qui gère le serveur de corriger le problème indiqué ci-dessous. Le serveur réessaie au moins une fois par heure, ainsi qu’à chaque redémarrage. Conservez les sauvegardes existantes.
+mail-troubles-backup-over = Les sauvegardes n’échouent plus
+mail-troubles-backup-outcome = À moins que les sauvegardes aient été désactivées, il en existe de nouveau une récente.
+
+mail-troubles-old-backups-headline = D’anciennes sauvegardes de votre serveur de vote contiennent encore des données effacées
+mail-troubles-old-backups-problem = Des données personnelles ont été effacées il y a plus de 30 jours, mais les sauvegardes qui les contiennent n’ont pas été supprimées.
+mail-troubles-old-backups-voters = Le vote se déroule normalement, mais ces données sont conservées plus longtemps que prévu.
+mail-troubles-old-backups-action = Demandez à la personne qui gère le serveur de corriger le problème indiqué ci-dessous. Le serveur supprime lui-même ces sauvegardes, à condition d’en avoir une plus récente et de disposer des droits nécessaires.
+mail-troubles-old-backups-over = Les anciennes sauvegardes ne posent plus de problème
+mail-troubles-old-backups-outcome = À moins que les sauvegardes aient été désactivées ou changées de dossier, celles qui avaient expiré ont été supprimées.
+
 mail-troubles-disk-headline = Votre serveur de vote manque d’espace disque
 mail-troubles-disk-problem = Son disque est plein ou presque plein.
 mail-troubles-disk-voters = Une fois le disque plein, aucun bulletin ne peut plus être enregistré et le serveur risque de s’arrêter. Les bulletins déjà enregistrés sont conservés.

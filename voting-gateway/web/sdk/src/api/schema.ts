@@ -14259,7 +14259,7 @@ export interface components {
         ServerTrouble: {
             /** @description The cause, in English, for whoever runs the server. */
             detail: string;
-            /** @description `copy`, `disk`, `clock`, `certificate`, `webhook`, `partner` or `guarding`. Later versions may add kinds. */
+            /** @description `copy`, `disk`, `clock`, `certificate`, `webhook`, `partner`, `guarding`, `backup` or `old-backups`. Later versions may add kinds. */
             kind: string;
         };
         /**
@@ -14865,6 +14865,8 @@ export interface components {
              * @description How many requests, nominations, letters or voters it is about. For `voting`, how many have voted online.
              */
             count?: number;
+            /** @description For `server-trouble`: its cause, in English, for whoever runs the server. */
+            detail?: string;
             /** @description The election or meeting. Omitted for a trouble of the server. */
             election_id?: string;
             /** @description What it is. Later versions may add kinds. */
