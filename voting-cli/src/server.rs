@@ -112,6 +112,11 @@ fn embedded_error(error: &EmbeddedError, data: &str) -> CliError {
         EmbeddedError::Config(_) => "choose other values for --authorities and --quorum".to_owned(),
         EmbeddedError::Redis(_) => "start Redis, or give its right address with --redis".to_owned(),
         EmbeddedError::Mismatch { .. } => format!("leave the option out, or give another folder with {data}"),
+        EmbeddedError::Moved { path, .. } => format!(
+            "start that network instead. If it lacks the accounts and rolls, run `voting backup create --data {} -o FILE`, and then \
+             `voting backup restore FILE --config gateway-0.toml`",
+            path.display()
+        ),
         EmbeddedError::NoKeys { .. } => format!("put your copy of that file back, or give another folder with {data}"),
         EmbeddedError::NoLedger { path, partition, .. } => format!(
             "restore a backup with `voting backup restore FILE --data {}`, or the continuous copy with `voting backup recover`. \

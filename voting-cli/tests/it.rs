@@ -22,6 +22,7 @@ mod doctor;
 mod draft_files;
 mod e2e;
 mod erasure;
+mod failing_backups;
 mod faults;
 mod first_run;
 mod former_results;

@@ -61,8 +61,7 @@ fn what_one_process_has_kept_goes_on_in_processes_of_their_own() {
 
     let genesis = one.genesis.clone();
     let stopped = one.stopped();
-    let backup = admin.path("accounts.backup");
-    admin.run(&["backup", "create", "--data", text(&data), "-o", text(&backup)]).exits(0);
+    let backup = data.join("for-network.backup");
     let many = Deployment::start_moved(voting(), &data, 1);
     assert_eq!(many.genesis().digest().to_string(), genesis);
     let config = many.config(Part::Gateway(0));

@@ -12,6 +12,7 @@ mod target;
 
 use voting_gateway::backup::BackupError;
 
+pub(super) use self::create::for_network;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::server::audit_log_error;
@@ -66,6 +67,11 @@ fn file_error(error: BackupError) -> CliError {
         }
         BackupError::Changed { .. } => CliError::new(Exit::Unknown, error, "leave the file alone and run the command again"),
         BackupError::BrokenOff => CliError::failure(error, "look for `backup` in the server's log, then run the command again"),
+        BackupError::Record { .. } => CliError::failure(
+            error,
+            "keep the backups that you have. If a newer version has run on this data, use that version; otherwise report this as a bug",
+        ),
+        BackupError::Server { .. } => CliError::failure(error, "fix that on the server, then run the command again"),
         BackupError::LedgersInTheWay { path, .. } => {
             let next = format!("move the files authority-* out of {}, keep them, and run the command again", path.display());
             CliError::failure(error, next)

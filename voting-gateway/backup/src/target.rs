@@ -71,7 +71,7 @@ pub enum OpenError {
 
 impl NetworkStore {
     /// Opens a store. Unless it `must_exist`, a lost one is created, but only in a folder that has a network's keys: any other
-    /// folder is probably a typo.
+    /// folder is probably a typo. A folder whose server has moved to a network opens only with `must_exist`, for a backup.
     ///
     /// # Errors
     /// [`OpenError`].
@@ -95,7 +95,11 @@ impl NetworkStore {
             return Err(OpenError::NoNetwork { folder: folder.to_owned(), missing: missing.clone() });
         }
         let clock = Arc::new(SystemClock::new());
-        let found = Identity::load_or_found(folder, &EmbeddedConfig::default(), clock.as_ref());
+        let found = if must_exist {
+            Identity::load(folder)
+        } else {
+            Identity::load_or_found(folder, &EmbeddedConfig::default(), clock.as_ref())
+        };
         let genesis = found.map_err(|error| OpenError::Identity(Box::new(error)))?.genesis;
         let store = RedbStore::open(&path, clock).map_err(|source| OpenError::Store { path: path.clone(), source })?;
         Ok(Self { store: Arc::new(store), genesis, data: Some(folder.to_owned()) })

@@ -4,12 +4,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde::Serialize;
-use voting_gateway::backup::{self, Location, Moment, NetworkStore, ServerSummary};
+use voting_core::seams::StoreError;
+use voting_gateway::backup::{self, Location, Moment, NetworkStore, OpenError, ServerSummary};
 
 use super::file_error;
 use super::target::{StoreArgs, close, store_error};
 use crate::context::Context;
-use crate::exit::{Exit, Result};
+use crate::exit::{CliError, Exit, Result};
 use crate::output::{fields, pluralize};
 use crate::session::now;
 use crate::state;
@@ -76,6 +77,21 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
     let made = made.map_err(|error| store_error(error, &location, Exit::Unreachable))?;
     close(&target).await?;
     show(&out, &made, context)
+}
+
+/// Backs up the store of a stopped server that is about to become a network. Returns `false` if the folder has no store.
+pub(crate) async fn for_network(data: &Path, to: &Path) -> Result<bool> {
+    let location = Location::Folder(data.to_owned());
+    let target = match NetworkStore::open(&location, true).await {
+        Err(OpenError::NoNetwork { .. }) => return Ok(false),
+        Err(error @ OpenError::Store { source: StoreError::Unavailable(_), .. }) => {
+            return Err(CliError::failure(error, "stop `voting serve` first, and run this as a user who may write to its folder"));
+        }
+        opened => opened?,
+    };
+    target.back_up(to, true, now()).await.map_err(|error| store_error(error, &location, Exit::Failure))?;
+    close(&target).await?;
+    Ok(true)
 }
 
 pub(super) fn verify(args: &Verify, context: &Context) -> Result<()> {

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use voting_cluster::embedded::EmbeddedError;
 use voting_core::seams::StoreError;
 use voting_gateway::backup::{BackupError, Location, NetworkStore, OpenError};
 
@@ -60,6 +61,9 @@ impl From<OpenError> for CliError {
             OpenError::Redis(_) => (Exit::Unreachable, "start Redis, or correct redis.servers"),
             OpenError::NoNetwork { .. } => {
                 (Exit::Usage, "give the data folder of `voting serve` or `voting dev`; for a network on Redis give --config")
+            }
+            OpenError::Identity(cause) if matches!(**cause, EmbeddedError::Moved { .. }) => {
+                (Exit::Failure, "give --config with the configuration of a gateway of the new network")
             }
             OpenError::Identity(_) => (Exit::Failure, "restore that file from your own copy of it"),
             OpenError::Store { source: StoreError::Unavailable(_), .. } => {

@@ -10,7 +10,7 @@ use serde::Serialize;
 use voting_cluster::clock::SystemClock;
 use voting_cluster::deploy::defaults;
 use voting_cluster::deploy::survey::{AuthorityState, ClusterStatus};
-use voting_cluster::deploy::{Messages, Newcomer, Plan, PlanError, RedisSettings};
+use voting_cluster::deploy::{Messages, NetworkFiles, Newcomer, Plan, PlanError, RedisSettings};
 use voting_core::Canonical as _;
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 use voting_core::seams::Clock as _;
@@ -19,6 +19,9 @@ use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::heartbeats::NetworkArgs;
 use crate::output::{fields, table};
+
+/// The backup that a move leaves in the old data folder. The network's own folder is handed out to the authorities.
+const MOVE_BACKUP: &str = "for-network.backup";
 
 /// Set up and inspect a network of separate processes
 #[derive(Debug, clap::Args)]
@@ -86,7 +89,7 @@ struct Init {
     #[arg(long)]
     demo: bool,
     /// Migrate a network from this data folder of `voting serve`. The server must be stopped, and cannot start from that folder
-    /// again
+    /// again. Its accounts and rolls are first saved to DATA/for-network.backup, for you to restore in the network
     #[arg(long, value_name = "DATA", conflicts_with_all = ["network", "authorities", "quorum", "leader", "demo"])]
     from: Option<PathBuf>,
 }
@@ -115,7 +118,7 @@ struct Status {
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match args.command {
-        Command::Init(init) => create_network(init, context),
+        Command::Init(init) => create_network(init, context).await,
         Command::Status(status) => show(status, context).await,
         Command::Clock(clock) => clock::run(clock, context).await,
         Command::Chains(chains) => chains::run(chains, context).await,
@@ -199,9 +202,12 @@ struct InitSummary {
     quorum: u16,
     nodes: Vec<PathBuf>,
     gateways: Vec<PathBuf>,
+    /// The accounts and rolls of a server that was moved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    backup: Option<PathBuf>,
 }
 
-fn create_network(init: Init, context: &Context) -> Result<()> {
+async fn create_network(init: Init, context: &Context) -> Result<()> {
     let redis = RedisSettings { servers: init.redis, namespace: init.namespace, ..RedisSettings::default() };
     let plan = Plan {
         network: init.network,
@@ -217,19 +223,10 @@ fn create_network(init: Init, context: &Context) -> Result<()> {
         },
         demo: init.demo,
     };
-    let written = match &init.from {
-        Some(data) => plan.write_moved(&init.dir, data),
-        None => plan.write(&init.dir, &SystemClock::new()),
+    let (written, backup) = match &init.from {
+        Some(data) => move_server(&plan, &init.dir, data).await?,
+        None => (plan.write(&init.dir, &SystemClock::new()).map_err(plan_error)?, None),
     };
-    let written = written.map_err(|error| {
-        let next = match &error {
-            PlanError::NotEmpty(_) => "choose another folder",
-            PlanError::Moving(_) => "stop `voting serve` first, and give the folder that its setting `data` names",
-            PlanError::File { .. } | PlanError::Key(_) => "check the folder and its permissions",
-            _ => return CliError::usage(error, "see `voting cluster init --help`"),
-        };
-        CliError::failure(error, next)
-    })?;
     let epoch = &written.genesis.epoch;
     let founded = InitSummary {
         dir: init.dir.clone(),
@@ -238,8 +235,32 @@ fn create_network(init: Init, context: &Context) -> Result<()> {
         quorum: epoch.quorum,
         nodes: written.nodes,
         gateways: written.gateways,
+        backup,
     };
     context.out.result(&founded, || next_steps(&init.dir, &founded, epoch))
+}
+
+/// Also returns the backup. It comes first, because the move takes only keys and ledgers, and cannot be undone.
+async fn move_server(plan: &Plan, dir: &Path, data: &Path) -> Result<(NetworkFiles, Option<PathBuf>)> {
+    let backup = data.join(MOVE_BACKUP);
+    let is_repeated = backup.exists();
+    let saved = super::backup::for_network(data, &backup).await;
+    let has_backup = saved.map_err(|error| CliError { what: format!("nothing was moved: {}", error.what), ..error })?;
+    let written = plan.write_moved(dir, data);
+    if written.is_err() && !is_repeated {
+        let _ = std::fs::remove_file(&backup); // the server stays, and its erasures would miss this file
+    }
+    Ok((written.map_err(plan_error)?, has_backup.then_some(backup)))
+}
+
+fn plan_error(error: PlanError) -> CliError {
+    let next = match &error {
+        PlanError::NotEmpty(_) => "choose another folder",
+        PlanError::Moving(_) => "stop `voting serve` first, and give the folder that its setting `data` names",
+        PlanError::File { .. } | PlanError::Key(_) => "check the folder and its permissions",
+        _ => return CliError::usage(error, "see `voting cluster init --help`"),
+    };
+    CliError::failure(error, next)
 }
 
 fn next_steps(dir: &Path, founded: &InitSummary, epoch: &voting_core::epoch::Epoch) -> String {
@@ -260,7 +281,15 @@ fn next_steps(dir: &Path, founded: &InitSummary, epoch: &voting_core::epoch::Epo
     ];
     let commands = founded.nodes.iter().map(|path| ("node", path)).chain(founded.gateways.iter().map(|path| ("gateway", path)));
     let commands: String = commands.map(|(command, path)| format!("  voting {command} --config {}\n", path.display())).collect();
-    format!("{}\nStart each of these, on its own machine with its own key:\n{commands}", fields(&rows))
+    let restore = match (&founded.backup, founded.gateways.first()) {
+        (Some(backup), Some(gateway)) => format!(
+            "Then bring over the accounts and rolls:\n  voting backup restore {} --config {}\n",
+            backup.display(),
+            gateway.display()
+        ),
+        _ => String::new(),
+    };
+    format!("{}\nStart each of these, on its own machine with its own key:\n{commands}{restore}", fields(&rows))
 }
 
 async fn show(args: Status, context: &Context) -> Result<()> {

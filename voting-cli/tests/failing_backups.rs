@@ -1,0 +1,85 @@
+//! What an operator is told when a backup fails, and that a move to a network never leaves the accounts behind.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Instant;
+
+use voting_cluster::clock::SystemClock;
+use voting_cluster::store::RedbStore;
+use voting_core::seams::{Condition, KeyClass, Store as _, StoreKey};
+
+use crate::support::PATIENCE;
+use crate::support::server::Server;
+
+const CAUSE: &str = "`{organisation}motto` is not a key that a backup holds";
+
+fn text(path: &Path) -> &str {
+    path.to_str().unwrap()
+}
+
+/// Adds a record that no backup takes, as a later version might leave behind.
+fn add_unknown_record(data: &Path) {
+    tokio::runtime::Runtime::new().unwrap().block_on(async {
+        let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
+        let key = StoreKey::new("organisation", KeyClass::Account, "motto").unwrap();
+        store.put(key, vec![1], Condition::Any, None).await.unwrap();
+        store.close().await.unwrap();
+    });
+}
+
+#[test]
+fn every_command_gives_the_true_cause() {
+    let server = Server::start("");
+    let admin = server.administrator("ann@example.org");
+    let config = server.config.clone();
+    let server = server.while_stopped(|data| {
+        add_unknown_record(data);
+        std::fs::remove_dir_all(data.with_file_name("backups")).unwrap(); // so that one is due
+    });
+    let since = Instant::now();
+    while !admin.run(&["today"]).exits(0).stdout.contains(CAUSE) {
+        assert!(since.elapsed() < PATIENCE, "{:?}", admin.run(&["today"]));
+    }
+    let finding = server.home.finding("backups", &["--config", text(&config)]);
+    assert!(finding["ok"] == false && finding["detail"].as_str().unwrap().contains(CAUSE), "{finding}");
+
+    let file = admin.path("a.backup");
+    let create = || {
+        let failed = admin.run(&["backup", "create", "--config", text(&config), "-o", text(&file)]).exits(1).says(CAUSE);
+        assert!(!failed.stderr.contains("disk") && !failed.stderr.contains("stopped"), "{failed:?}");
+        assert!(failed.stderr.contains("report this") && !file.exists(), "{failed:?}");
+    };
+    create();
+    // The server starts again afterwards, so it was not moved.
+    server.while_stopped(|data| {
+        create();
+        let network = admin.path("network");
+        admin.run(&["cluster", "init", text(&network), "--from", text(data)]).exits(1).says(CAUSE).says("nothing was moved");
+        assert!(!network.exists());
+    });
+}
+
+#[test]
+fn a_server_with_saved_rules_is_backed_up_before_during_and_after_a_move() {
+    let server = Server::start("");
+    let admin = server.administrator("ann@example.org");
+    admin.line("elections create --title Board --candidate Ada --candidate Bob").exits(0);
+    admin.with_stdin("email\nvera@example.org\n", &["voters", "import", "-", "--election", "Board"]).exits(0);
+    let rules = admin.write("board.toml", "name = \"Board\"\nmethod = \"approval\"\nseats = 2\n");
+    admin.run(&["rules", "save", "Board", &rules]).exits(0);
+    let config = server.config.clone();
+    let data = config.with_file_name("data");
+    let file = admin.path("a.backup");
+    let create = ["backup", "create", "--data", text(&data), "-o", text(&file), "--force"];
+    assert_eq!(admin.json(&create)["voters"], 1);
+
+    let home = server.stop();
+    home.run(&["cluster", "init", text(&data), "--from", text(&data)]).exits(1).says("choose another folder");
+    assert!(!data.join("for-network.backup").exists(), "a failed move leaves no personal data lying around");
+    let moved = home.json(&["cluster", "init", text(&home.path("network")), "--from", text(&data)]);
+    assert_eq!(home.json(&["backup", "verify", moved["backup"].as_str().unwrap()])["voters"], 1);
+
+    home.run(&["serve", "--config", text(&config)]).exits(1).says("was moved to").says("voting backup create --data");
+    assert_eq!(home.json(&create)["voters"], 1);
+    home.run(&["backup", "restore", text(&file), "--data", text(&data)]).exits(1).says("a gateway of the new network");
+}
