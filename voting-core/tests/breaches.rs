@@ -29,7 +29,7 @@ const FOR: u16 = 0;
 const AGAINST: u16 = 1;
 
 fn vector(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors").join(name)
 }
 
 fn verified(election: &SealedChain, entry: &Entry) -> Arc<VerifiedEntry> {

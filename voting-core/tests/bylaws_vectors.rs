@@ -72,7 +72,7 @@ fn to_file(cases: &[Value]) -> String {
 
 #[test]
 fn the_pinned_counts_are_what_the_library_makes_and_show_every_rule() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/bylaws.json");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/bylaws.json");
     if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
         std::fs::write(&path, to_file(&choose())).unwrap();
     }

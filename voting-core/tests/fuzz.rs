@@ -1,5 +1,5 @@
 //! Runs this crate's fuzz targets on their corpus and on mutations of it.
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it fuzz::` regenerates the seeds.
+//! `VOTING_BLESS=1 cargo test -p voting-core-tests fuzz::` regenerates the seeds.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -29,7 +29,7 @@ use voting_core::{Canonical, ChainId};
 /// Seeds from the test vectors, a few per canonical type.
 fn vectors() -> Vec<Seed> {
     const OF_EACH_TYPE: usize = 12;
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors");
     let mut seen = BTreeMap::new();
     let mut seeds = Vec::new();
     for file in ["ballots", "blocks", "bundle", "entries", "epochs", "ids", "receipts", "sealed", "votes"] {
@@ -262,7 +262,7 @@ fn files() -> Vec<Seed> {
         ("utf-16", "\u{feff}a\tb\n1\t2\n".encode_utf16().flat_map(u16::to_le_bytes).collect()),
         ("xlsx", xlsx(&[&rows])),
         ("ods", ods(&rows)),
-        ("xls", std::fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/files/tests/workbooks/formatted.xls")).unwrap()),
+        ("xls", std::fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../files/tests/workbooks/formatted.xls")).unwrap()),
         ("mac", b"a;b\rM\x9fller;Ren\x8e\r".to_vec()),
     ];
     let tables = tables.into_iter().map(|(name, bytes)| Seed::new("core_table", name, bytes));
@@ -316,6 +316,6 @@ fn every_canonical_type_has_a_seed() {
 static ALL: LazyLock<[Target; TARGETS.len() + MORE_TARGETS.len()]> =
     LazyLock::new(|| [&TARGETS[..], MORE_TARGETS].concat().try_into().unwrap());
 
-voting_core::corpus_tests!("core_", *ALL, seeds();
+voting_core::corpus_tests!("core_", *ALL, seeds(), "..";
     core_canonical core_entry core_bundle core_receipt core_proof core_handover
     core_blt core_csv core_text core_table core_ballots core_archive core_rules);

@@ -352,7 +352,7 @@ fn whole_meeting() -> (SealedChain, Vec<ElectionId>) {
 }
 
 pub(crate) fn pin(name: &str, bundle: &[u8]) {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/bundles").join(name);
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors/bundles").join(name);
     if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
         std::fs::write(&path, bundle).unwrap();
     }

@@ -4,7 +4,7 @@
 //! vectors `ceremony`, `ballot`, `mix` and `shares` are all of the election in `mixed.bundle`.
 //!
 //! To change the format deliberately, regenerate the files:
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it mix_vectors::`.
+//! `VOTING_BLESS=1 cargo test -p voting-core-tests mix_vectors::`.
 
 use std::path::PathBuf;
 
@@ -147,7 +147,7 @@ fn the_files_are_what_the_library_makes() {
     for (name, made) in
         bundles.into_iter().chain([("mixed.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n")).into_bytes())])
     {
-        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(&name);
+        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors").join(&name);
         if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
             std::fs::write(&path, &made).unwrap();
         }

@@ -37,7 +37,7 @@ fn world() -> &'static World {
 }
 
 pub(crate) fn python(script: &str, arguments: &[&str]) -> Output {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/peer").join(script);
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("peer").join(script);
     // Byte code saves compiling the verifier for each of hundreds of runs. It stays out of the source tree.
     let byte_code = Path::new(env!("CARGO_TARGET_TMPDIR")).join("python");
     let mut python = Command::new("python3");
@@ -131,7 +131,7 @@ fn whole_bundles_hold() {
     let (unfinished, cancelled) = (world::export(chain, others[0].id), world::export(chain, others[1].id));
     agree("unfinished", &unfinished, None);
     agree("cancelled", &cancelled, None);
-    let committed = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/election.bundle");
+    let committed = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/election.bundle");
     assert_eq!(peer_verdict(&committed, &[]), None);
 
     let pins = [(chain.genesis.digest(), None), (Digest([1; 32]), Some("genesis"))];
@@ -655,15 +655,23 @@ fn late_withdrawals_are_judged_alike() {
 fn sealed_elections_hold() {
     let sealed = SealedChain::open(&definition(7, &["Ada", "Bob"]), 1, 1, 2).unwrap();
     agree("sealed", &world::export(&sealed.chain, sealed.id), None);
-    for release in ["1", "ef10e48b", "2bb13a85"] {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join(release).join("sealed.bundle");
+    for release in ["1", "ef10e48b", "2bb13a85", "ffadef18"] {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released").join(release).join("sealed.bundle");
         assert_eq!(peer_verdict(&file, &[]), None, "release {release}");
     }
 }
 
 #[test]
+fn results_that_a_release_certified_under_own_rules_hold() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released/ffadef18");
+    for name in ["board", "quirks", "paper", "meeting"] {
+        agree(&format!("released-{name}"), &std::fs::read(folder.join(format!("{name}.bundle"))).unwrap(), None);
+    }
+}
+
+#[test]
 fn the_peer_reads_every_vector() {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors");
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors");
     let checked = python("check_vectors.py", &[directory.to_str().unwrap()]);
     assert!(checked.status.success(), "{}", String::from_utf8_lossy(&checked.stderr));
 }
@@ -672,7 +680,7 @@ fn the_peer_reads_every_vector() {
 fn the_peer_judges_signatures_the_same() {
     let made = python("make_ed25519_cases.py", &[]);
     assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
-    let committed = std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/ed25519.json")).unwrap();
+    let committed = std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/ed25519.json")).unwrap();
     assert!(made.stdout == committed, "tests/vectors/ed25519.json is not what tests/peer/make_ed25519_cases.py prints");
 }
 

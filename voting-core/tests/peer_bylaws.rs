@@ -77,7 +77,7 @@ fn seated(trial: &Trial, contest: usize) -> Vec<&str> {
 }
 
 fn pin(trial: Trial, name: &str, codes: &str) {
-    let (path, bundle) = (Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/bundles"), trial.sealed.bundle());
+    let (path, bundle) = (Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/bundles"), trial.sealed.bundle());
     let path = path.join(format!("{name}.bundle"));
     if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
         std::fs::write(&path, &bundle).unwrap();

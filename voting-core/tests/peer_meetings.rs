@@ -90,7 +90,7 @@ impl Trial {
 
     #[track_caller]
     pub(crate) fn pin_and_compare(self, name: &str, codes: &str) {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/vectors/forks/{name}.json"));
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("vectors/forks/{name}.json"));
         let vector = self.to_vector();
         if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
             std::fs::write(&path, &vector).unwrap();
@@ -335,7 +335,7 @@ fn proxies_in_an_election_are_judged_alike() {
 
 #[test]
 fn the_peer_accepts_the_vectors_and_lists_the_votes() {
-    let path = |name| Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/vectors/bundles/{name}.bundle"));
+    let path = |name| Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("vectors/bundles/{name}.bundle"));
     for name in ["meeting", "proxies", "languages"] {
         let bundle = std::fs::read(path(name)).unwrap();
         agree(&format!("vector-{name}"), &bundle, None);

@@ -405,7 +405,7 @@ fn random_elections_are_counted_alike() {
 
 #[test]
 fn the_peer_says_what_rests_on_the_tellers_word() {
-    let bundle = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/bundles/statutes-sealed.bundle");
+    let bundle = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/bundles/statutes-sealed.bundle");
     let said = String::from_utf8(python("verify_bundle.py", &[bundle.to_str().unwrap()]).stdout).unwrap();
     let expected = "rest on the tellers' word: 2.\n  Amend the statutes: 2, counted by First teller and Second teller.\n";
     assert!(said.contains(expected), "{said}");

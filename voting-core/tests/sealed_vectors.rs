@@ -11,7 +11,7 @@
 //!   `a_j = s_j G`, `b_j = s_j K + c_j (m − j) G` and `v_j = s_j − c_j r` for every j.
 //!
 //! To change the format deliberately, regenerate the file:
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it sealed_vectors::`.
+//! `VOTING_BLESS=1 cargo test -p voting-core-tests sealed_vectors::`.
 
 use std::path::PathBuf;
 use std::sync::OnceLock;
@@ -51,7 +51,7 @@ fn unhex(value: &Value) -> Vec<u8> {
 }
 
 fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/sealed.json")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors/sealed.json")
 }
 
 /// The vectors that the library currently produces.
@@ -552,7 +552,7 @@ fn the_committed_vectors_are_judged_as_they_say() {
 
 #[test]
 fn the_specification_lists_every_type() {
-    let text = std::fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/SPEC.md")).unwrap();
+    let text = std::fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../docs/SPEC.md")).unwrap();
     let listed = |tag: &str, max: usize| {
         let digits = max.to_string();
         let groups: Vec<&str> = digits.as_bytes().rchunks(3).rev().map(|group| std::str::from_utf8(group).unwrap()).collect();

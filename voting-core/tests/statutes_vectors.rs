@@ -1,7 +1,7 @@
 //! Questions, audiences and paper, pinned byte for byte: `vectors/statutes.json`, and two whole elections in `vectors/bundles/`.
 //!
 //! To change the format deliberately, regenerate the files:
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it statutes_vectors::`.
+//! `VOTING_BLESS=1 cargo test -p voting-core-tests statutes_vectors::`.
 
 use std::path::PathBuf;
 
@@ -90,7 +90,7 @@ fn the_files_are_what_the_library_makes() {
     for (name, made) in
         [("bundles/statutes-open.bundle", open), ("bundles/statutes-sealed.bundle", sealed), ("statutes.json", json)]
     {
-        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(name);
+        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors").join(name);
         if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
             std::fs::write(&path, &made).unwrap();
         }

@@ -1,7 +1,7 @@
 //! Pins the bytes of version 1: compares the library's output with the files in `tests/vectors/`.
 //!
 //! The files are test data for other implementations of `docs/SPEC.md`. To change them deliberately, run
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it vectors::`.
+//! `VOTING_BLESS=1 cargo test -p voting-core-tests vectors::`.
 
 mod ceremonies;
 mod counts;
@@ -51,7 +51,7 @@ fn world() -> &'static World {
 }
 
 fn path(file: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(file)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors").join(file)
 }
 
 fn blessing() -> bool {
@@ -668,7 +668,7 @@ fn bundle_begins_where_the_election_does() {
 }
 
 fn specification() -> String {
-    std::fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/SPEC.md")).unwrap()
+    std::fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../docs/SPEC.md")).unwrap()
 }
 
 #[test]

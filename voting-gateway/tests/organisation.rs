@@ -17,7 +17,7 @@ use zune_jpeg::zune_core::bytestream::ZCursor;
 use crate::files::photo;
 use crate::support::Gateway;
 
-const TOKENS: &str = include_str!("../web/src/styles/tokens.css");
+const TOKENS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/web/src/styles/tokens.css");
 
 async fn administrator(gateway: &Gateway) -> Client {
     Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await)
@@ -140,9 +140,10 @@ fn contrast(one: &str, other: &str) -> f64 {
 }
 
 /// Reads a colour of the pages' style sheet.
-fn token(theme: &str, name: &str) -> &'static str {
-    let rules = TOKENS.split_once(&format!("[data-theme='{theme}']")).unwrap().1;
-    &rules.split_once(&format!("--{name}: ")).unwrap().1[..7]
+fn token(theme: &str, name: &str) -> String {
+    let tokens = std::fs::read_to_string(TOKENS).unwrap();
+    let rules = tokens.split_once(&format!("[data-theme='{theme}']")).unwrap().1;
+    rules.split_once(&format!("--{name}: ")).unwrap().1[..7].to_owned()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -155,12 +156,12 @@ async fn any_colour_can_be_read_on_every_background_of_the_pages() {
         let OrganisationAppearance { light, dark, .. } = admin.organisation().await.unwrap();
         for (theme, shades) in [("light", light.unwrap()), ("dark", dark.unwrap())] {
             let fixed = ["bg", "surface", "sunken", "on-primary", "success-tint", "warning-tint", "danger-tint", "receipt-tint"];
-            for ground in fixed.map(|name| token(theme, name)).into_iter().chain([shades.tint.as_str()]) {
+            for ground in fixed.map(|name| token(theme, name)).iter().chain([&shades.tint]) {
                 let least = contrast(&shades.primary, ground).min(contrast(&shades.strong, ground));
                 assert!(least >= 4.5, "{colour} on {ground}: {least}");
             }
             for text in ["text", "muted", "success", "warning", "danger"] {
-                assert!(contrast(token(theme, text), &shades.tint) >= 4.5, "{theme} {text} on the tint of {colour}");
+                assert!(contrast(&token(theme, text), &shades.tint) >= 4.5, "{theme} {text} on the tint of {colour}");
             }
         }
     }

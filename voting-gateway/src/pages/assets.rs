@@ -6,6 +6,8 @@
 
 mod asset;
 mod banner;
+#[cfg_attr(all(feature = "pages-from-disk", debug_assertions), path = "assets/folders_on_disk.rs")]
+mod folders;
 mod index;
 mod link;
 mod manual;
@@ -18,18 +20,14 @@ use poem::http::header::{CONTENT_SECURITY_POLICY, VARY};
 use poem::http::{HeaderMap, HeaderValue, Uri};
 use poem::web::{Data, Path};
 use poem::{Response, handler};
-use rust_embed::RustEmbed;
 
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 use asset::Asset;
+use folders::Folder;
 use index::IndexPage;
 pub(crate) use manual::file as manual_file;
-
-#[derive(RustEmbed)]
-#[folder = "web/dist"]
-struct Files;
 
 /// The folder of files whose content never changes.
 const IMMUTABLE: &str = "assets/";
@@ -48,14 +46,15 @@ pub(crate) struct Index {
 
 impl Index {
     pub(crate) fn of(state: &GatewayState) -> Self {
-        let for_links = Files::iter().filter_map(|name| Some((link::language_of(&name)?.to_owned(), adjusted(&name, state))));
+        let names = Folder::Application.paths();
+        let for_links = names.iter().filter_map(|name| Some((link::language_of(name)?.to_owned(), adjusted(name, state))));
         Self { general: Arc::new(adjusted(index::PATH, state)), for_links: Arc::new(for_links.collect()) }
     }
 }
 
 /// Adjusts the built page of this name to a gateway.
 fn adjusted(name: &str, state: &GatewayState) -> IndexPage {
-    let built = Files::get(name).map(|found| found.data).unwrap_or_default();
+    let built = Folder::Application.read(name).unwrap_or_default();
     let built = String::from_utf8_lossy(&built).into_owned();
     let built = if state.practice.is_some() { banner::added_to(&built, &state.path) } else { built };
     IndexPage::new(&built, &state.path, Arc::clone(&state.organisation))
@@ -65,9 +64,9 @@ fn adjusted(name: &str, state: &GatewayState) -> IndexPage {
 fn assets() -> &'static BTreeMap<String, Asset> {
     static ASSETS: OnceLock<BTreeMap<String, Asset>> = OnceLock::new();
     ASSETS.get_or_init(|| {
-        let files = Files::iter().filter_map(|path| {
-            let bytes = Files::get(&path)?.data.into_owned();
-            Some((path.to_string(), Asset::new(&path, bytes)))
+        let files = Folder::Application.paths().into_iter().filter_map(|path| {
+            let asset = Asset::new(&path, Folder::Application.read(&path)?);
+            Some((path, asset))
         });
         files.collect()
     })

@@ -55,13 +55,14 @@ impl Seed {
 
 /// Declares the tests of a crate's fuzz targets: one replays each corpus, and the others check that the corpus is complete.
 ///
-/// It takes the prefix of the targets' names, the array of [`Target`]s, the [`Seed`]s, and the names of the targets.
+/// It takes the prefix of the targets' names, the array of [`Target`]s, the [`Seed`]s, and the names of the targets. A package
+/// that is not at the top level also gives the path to one that is, after the seeds.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! corpus_tests {
-    ($prefix:literal, $targets:expr, $seeds:expr; $($name:ident)+) => {
+    ($prefix:literal, $targets:expr, $seeds:expr $(, $up:literal)?; $($name:ident)+) => {
         fn corpus_folder() -> ::std::path::PathBuf {
-            $crate::testing::fuzz::corpus::folder(env!("CARGO_MANIFEST_DIR"))
+            $crate::testing::fuzz::corpus::folder(concat!(env!("CARGO_MANIFEST_DIR") $(, "/", $up)?))
         }
 
         #[test]

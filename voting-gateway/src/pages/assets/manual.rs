@@ -9,19 +9,16 @@ use std::sync::LazyLock;
 use poem::http::{HeaderMap, Uri};
 use poem::web::Redirect;
 use poem::{IntoResponse as _, Response, handler};
-use rust_embed::RustEmbed;
 
 use super::asset::Asset;
+use super::folders::Folder;
 use super::markdown::{self, Page};
 use crate::codes::Code;
 use crate::problem::Problem;
 
-#[derive(RustEmbed)]
-#[folder = "manual"]
-struct Sources;
-
 /// The pages and pictures by path, rendered on the first request.
-static FILES: LazyLock<BTreeMap<String, Asset>> = LazyLock::new(|| Sources::iter().filter_map(|source| built(&source)).collect());
+static FILES: LazyLock<BTreeMap<String, Asset>> =
+    LazyLock::new(|| Folder::Manual.paths().iter().filter_map(|source| built(source)).collect());
 
 /// Serves a page or a picture.
 #[handler]
@@ -38,13 +35,13 @@ pub(crate) fn file(uri: &Uri, headers: &HeaderMap) -> Result<Response, Problem> 
 
 /// Returns the path and the content that a source file is served with.
 fn built(source: &str) -> Option<(String, Asset)> {
-    let bytes = Sources::get(source)?.data;
+    let bytes = Folder::Manual.read(source)?;
     let (path, content) = match markdown::html_path(source) {
         Some(path) => {
             let depth = source.matches('/').count();
             (path, framed(&Page::render(&String::from_utf8_lossy(&bytes), depth), depth).into_bytes())
         }
-        None if source.ends_with(".png") => (source.to_owned(), bytes.into_owned()),
+        None if source.ends_with(".png") => (source.to_owned(), bytes),
         None => return None,
     };
     let asset = Asset::new(&path, content);
