@@ -18,7 +18,7 @@ use crate::support::{Gateway, key_of, marks, roomy};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_election_from_draft_to_verified_bundle() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice, bob) = (gateway.login("admin").await, gateway.login("alice").await, gateway.login("bob").await);
     let carol = gateway.login("carol").await;
 
@@ -216,7 +216,7 @@ async fn an_election_from_draft_to_verified_bundle() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_last_ballot_counts_where_the_election_says_so() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
     let key = key_of(1);
@@ -242,7 +242,7 @@ async fn the_last_ballot_counts_where_the_election_says_so() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn several_may_open_or_close_an_election_at_the_same_moment() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let admin = gateway.login("admin").await;
     for _ in 0..5 {
         let id = gateway.announce(&admin, |_| {}).await;
@@ -273,7 +273,7 @@ async fn several_may_open_or_close_an_election_at_the_same_moment() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_was_refused_a_moment_ago_is_refused_again_at_once() {
-    let gateway = Gateway::with(roomy(), never_settle).await;
+    let gateway = Gateway::with_four_authorities(roomy(), never_settle).await;
     let admin = gateway.login("admin").await;
     let id = gateway.open(&admin, |_| {}).await;
     for _ in 0..2 {
@@ -285,7 +285,7 @@ async fn what_was_refused_a_moment_ago_is_refused_again_at_once() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn approvals_blanks_and_several_contests_are_counted() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice, bob) = (gateway.login("admin").await, gateway.login("alice").await, gateway.login("bob").await);
     let options = json!([{"name": "Mon"}, {"name": "Tue"}, {"name": "Wed", "description": "late"}]);
     let id = gateway
@@ -329,7 +329,7 @@ async fn approvals_blanks_and_several_contests_are_counted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn fixed_times_are_kept_without_anyone() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let now = gateway.network.clock().now();
     let after = |seconds| now.saturating_add(std::time::Duration::from_secs(seconds)).to_string();
@@ -366,7 +366,7 @@ async fn fixed_times_are_kept_without_anyone() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_administrators_run_elections() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.draft(&admin, |_| {}).await;
     let routes = [
@@ -407,7 +407,7 @@ async fn pages_health_and_metrics() {
     let config = voting_gateway::Config { allowed_origins: vec!["https://vote.example".to_owned()], ..roomy() };
     let broken = std::sync::Arc::new(std::sync::atomic::AtomicBool::new(false));
     let check = broken.clone();
-    let gateway = Gateway::with(config, move |backend| {
+    let gateway = Gateway::with_four_authorities(config, move |backend| {
         let check: std::sync::Arc<dyn Fn() -> Result<String, String> + Send + Sync> = std::sync::Arc::new(move || {
             if check.load(std::sync::atomic::Ordering::SeqCst) { Err("out of order".to_owned()) } else { Ok("fine".to_owned()) }
         });
@@ -479,7 +479,7 @@ async fn pages_health_and_metrics() {
 /// As texts, these times have the opposite order.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn elections_are_listed_by_the_time_of_their_start() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let admin = gateway.login("admin").await;
     let starts = ["2026-01-01T00:00:00Z", "2026-01-01T00:00:00.1Z", "2026-01-01T00:00:00.15Z"];
     for start in starts {

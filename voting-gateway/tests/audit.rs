@@ -13,7 +13,7 @@ use crate::support::{Gateway, key_of, marks, roomy};
 
 /// Starts a gateway that writes its audit log to `path`.
 async fn audited(path: &Path) -> Gateway {
-    Gateway::with(roomy(), |backend| {
+    Gateway::with_four_authorities(roomy(), |backend| {
         backend.audit = Trail::open(path, backend.genesis.digest(), "gateway-0", backend.officer.clone()).unwrap();
     })
     .await

@@ -289,7 +289,7 @@ async fn the_same_ballot_sent_many_times_at_once_is_one_ballot() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_that_waits_for_a_quorum_is_pending_and_then_final() {
-    let gateway = Gateway::with(Config { ballot_wait: Duration::from_millis(200), ..roomy() }, |_| {}).await;
+    let gateway = Gateway::with_four_authorities(Config { ballot_wait: Duration::from_millis(200), ..roomy() }, |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.open(&admin, |_| {}).await;
     gateway.certify(&id, &alice, &key_of(1)).await;

@@ -92,7 +92,7 @@ async fn vote(gateway: &Gateway, id: &str, sequences: std::ops::Range<u32>) -> V
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn other_programs_find_every_ballot_on_the_board_and_see_that_it_only_grew() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
     let (size, empty, _) = checkpoint(&gateway, &id).await;
@@ -145,7 +145,7 @@ async fn hash_of(gateway: &Gateway, id: &str, sequence: u32) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hashes_are_for_everyone_and_ballots_for_those_who_may_see_the_result() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice, bob) = (gateway.login("admin").await, gateway.login("alice").await, gateway.login("bob").await);
     let id = gateway.open(&admin, |_| {}).await;
     gateway.certify(&id, &alice, &key_of(0)).await;
@@ -166,7 +166,7 @@ async fn hashes_are_for_everyone_and_ballots_for_those_who_may_see_the_result() 
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_is_not_on_a_board_is_refused_by_name() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let draft = gateway.draft(&admin, |_| {}).await;
     let id = gateway.open(&admin, |_| {}).await;
@@ -201,7 +201,7 @@ async fn cosignatures_of_known_witnesses_are_kept_and_nothing_else() {
     let keys = [key_of(90), key_of(91), key_of(92)];
     let named = |index: usize| format!("witness.example.org/{index}");
     let known = |index: usize| VerifierKey::new(named(index), SignatureKind::Cosignature, keys[index].public()).unwrap();
-    let gateway = Gateway::with(Config { witnesses: vec![known(0), known(1)], ..roomy() }, |_| {}).await;
+    let gateway = Gateway::with_four_authorities(Config { witnesses: vec![known(0), known(1)], ..roomy() }, |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
     gateway.certify(&id, &alice, &key_of(0)).await;

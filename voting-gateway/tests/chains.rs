@@ -60,7 +60,7 @@ fn cut_off(gateway: &Gateway, chain: u16) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn elections_spread_over_the_chains_and_every_route_finds_them() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     assert_eq!(submit(&gateway, &admin, next_epoch(&gateway)).await.0, 201);
     let [first, second] = gateway.network.replica().state().chain_additions(3).try_into().unwrap();
@@ -105,7 +105,7 @@ async fn elections_spread_over_the_chains_and_every_route_finds_them() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn live_channels_cover_chains_that_are_added_later() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let on_main = gateway.open(&admin, |_| {}).await;
     let mut client = Client::hello(gateway.address, Some(&alice), json!({})).await;
@@ -138,7 +138,8 @@ async fn live_channels_cover_chains_that_are_added_later() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_chain_without_a_quorum_gets_no_elections_and_holds_back_a_change() {
-    let gateway = Gateway::with(voting_gateway::Config { act_wait: Duration::from_secs(5), ..roomy() }, |_| {}).await;
+    let gateway =
+        Gateway::with_four_authorities(voting_gateway::Config { act_wait: Duration::from_secs(5), ..roomy() }, |_| {}).await;
     let admin = gateway.login("admin").await;
     gateway.network.add_chains(2).await.unwrap();
     gateway.draft(&admin, |_| {}).await;
@@ -166,10 +167,11 @@ async fn a_chain_without_a_quorum_gets_no_elections_and_holds_back_a_change() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_chain_that_sends_heartbeats_and_decides_nothing_gets_no_more_elections() {
     let mut clock = None;
-    let gateway = Gateway::with(voting_gateway::Config { act_wait: Duration::from_secs(5), ..roomy() }, |backend| {
-        backend.clock = Arc::clone(clock.insert(Arc::new(ManualClock::new(backend.clock.now())))) as _;
-    })
-    .await;
+    let gateway =
+        Gateway::with_four_authorities(voting_gateway::Config { act_wait: Duration::from_secs(5), ..roomy() }, |backend| {
+            backend.clock = Arc::clone(clock.insert(Arc::new(ManualClock::new(backend.clock.now())))) as _;
+        })
+        .await;
     let (admin, clock) = (gateway.login("admin").await, clock.unwrap());
     gateway.network.add_chains(2).await.unwrap();
     gateway.draft(&admin, |_| {}).await;

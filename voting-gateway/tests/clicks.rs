@@ -10,7 +10,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval};
 use voting_core::election::Phase;
 use voting_core::testing::Numbers;
 
-use crate::support::{Gateway, key_of, marks};
+use crate::support::{Gateway, key_of, marks, roomy};
 
 /// The test's duration in seconds; `make soak` sets it.
 const SECONDS: &str = "VOTING_CLICK_SECONDS";
@@ -33,7 +33,7 @@ async fn an_election_does_not_notice_what_is_clicked_beside_it() {
     let number = |name| std::env::var(name).ok().map(|value: String| value.parse::<u64>().expect("a number"));
     let (asked, seed) = (number(SECONDS), number(SEED).unwrap_or(1));
     let seconds = asked.unwrap_or(12);
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let admin = gateway.login("admin").await;
     let voters = Duration::from_secs(seconds).as_millis() / EVERY.as_millis();
     let control = control(&gateway, &admin, voters as u64).await;
@@ -67,7 +67,7 @@ async fn an_election_does_not_notice_what_is_clicked_beside_it() {
 
 #[tokio::test]
 async fn who_closes_an_election_before_its_time_is_told_so_at_once_and_keeps_nobody_from_voting() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let next_week = gateway.state.backend().clock.now().saturating_add(WEEK);
     let fixed = gateway.open(&admin, |new| (new["timing"], new["end_date"]) = (json!("fixed"), json!(next_week.to_string()))).await;

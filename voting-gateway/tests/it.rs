@@ -94,3 +94,6 @@ mod unlinkable;
 mod viable;
 mod webhooks;
 mod withdrawals;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

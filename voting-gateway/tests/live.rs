@@ -464,7 +464,7 @@ async fn who_does_not_read_is_let_go_and_costs_the_others_nothing() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_network_tells_of_its_authorities_and_blocks() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let admin = gateway.login("admin").await;
     let mut client = Client::hello(gateway.address, None, json!({})).await;
     let snapshot = client.follow("network").await;
@@ -489,7 +489,7 @@ async fn the_network_tells_of_its_authorities_and_blocks() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_network_tells_who_contradicted_itself() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let mut client = Client::hello(gateway.address, None, json!({})).await;
     assert_eq!(client.follow("network").await["data"]["accused"], json!([]));
     let (chain, epoch) = (gateway.network.replica().state().chain(), 0);
@@ -516,7 +516,7 @@ async fn the_network_tells_who_contradicted_itself() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_on_its_way_is_told_of_before_it_is_final() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let admin = gateway.login("admin").await;
     let id = election(&gateway, &admin, |_| {}).await;
     let ballot = gateway.ballot(&id, &key_of(1), 1, marks(&[1])).await;

@@ -75,7 +75,7 @@ async fn a_vote_opens_although_an_authority_that_lags_takes_the_entry() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_that_lags_catches_up_before_it_refuses() {
-    let here = Gateway::start().await;
+    let here = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let mut lag = None;
     let there = here.another(|backend| lag = Some(Lag::noticed(backend))).await;
     let (lag, admin, alice) = (lag.unwrap(), here.login("admin").await, here.login("alice").await);
@@ -108,7 +108,7 @@ async fn a_gateway_that_lags_catches_up_before_it_refuses() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_outsider_waits_for_a_hidden_election_as_for_an_unknown_one() {
-    let here = Gateway::start().await;
+    let here = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let mut lag = None;
     let there = here.another(|backend| lag = Some(Lag::noticed(backend))).await;
     let (lag, admin) = (lag.unwrap(), here.login("admin").await);
@@ -147,7 +147,7 @@ impl OnSubmit for Aside {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_stays_pending_until_the_replica_confirms_its_refusal() {
     let aside = Arc::new(MemoryQueue::new(9, Arc::new(SystemClock::new())));
-    let gateway = Gateway::with(Config { ballot_wait: Duration::ZERO, ..roomy() }, |backend| {
+    let gateway = Gateway::with_four_authorities(Config { ballot_wait: Duration::ZERO, ..roomy() }, |backend| {
         backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: Aside(Arc::clone(&aside)) });
     })
     .await;
@@ -195,7 +195,7 @@ impl OnSubmit for LosesCertification {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_first_ballot_is_not_refused_because_its_certification_is_late() {
-    let gateway = Gateway::with(Config { ballot_wait: PATIENCE, ..roomy() }, |backend| {
+    let gateway = Gateway::with_four_authorities(Config { ballot_wait: PATIENCE, ..roomy() }, |backend| {
         backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: LosesCertification::default() });
     })
     .await;
@@ -223,7 +223,7 @@ impl OnSubmit for CountsCertifications {
 async fn a_first_ballot_whose_key_is_refused_is_tried_and_charged_once() {
     let (config, submitted) = (roomy(), Arc::new(AtomicUsize::new(0)));
     let config = Config { limits: Limits { ballots_per_voter: 2, ..config.limits }, ..config };
-    let gateway = Gateway::with(config, |backend| {
+    let gateway = Gateway::with_four_authorities(config, |backend| {
         backend.queue =
             Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: CountsCertifications(Arc::clone(&submitted)) });
     })

@@ -7,7 +7,7 @@ use voting_core::entry::{Act, Entry, OfficerAct};
 use voting_gateway::api::RestoreModel;
 
 use crate::support::live::Client;
-use crate::support::{Gateway, PATIENCE};
+use crate::support::{Gateway, PATIENCE, roomy};
 
 async fn record(gateway: &Gateway, id: &str, copied_at: &str, waited: bool) {
     let (state, officer) = (gateway.network.replica().state(), &gateway.network.identity().officer);
@@ -20,7 +20,7 @@ async fn record(gateway: &Gateway, id: &str, copied_at: &str, waited: bool) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restore_shows_in_its_election_in_the_servers_list_and_in_the_reminder() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let admin = gateway.login("admin").await;
     let (id, draft) = (gateway.open(&admin, |_| {}).await, gateway.draft(&admin, |_| {}).await);
     let shown = async || gateway.get(&format!("/elections/{id}"), None).await.1;
@@ -58,7 +58,7 @@ async fn a_restore_shows_in_its_election_in_the_servers_list_and_in_the_reminder
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_sequence_after_a_restore_names_no_proxy() {
-    let gateway = Gateway::start().await;
+    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let admin = gateway.login("admin").await;
     let id = gateway.open(&admin, |new| (new["revote"], new["proxies"]) = (json!("last-counts"), json!({"most_held": 1}))).await;
     record(&gateway, &id, "2020-01-01T08:00:00Z", false).await;

@@ -14,7 +14,7 @@ async fn entries_that_nobody_decides_on_are_told_of_and_logged() {
     let now = voting_cluster::clock::SystemClock::new().now();
     let clock = Arc::new(ManualClock::new(now));
     let (time, config) = (Arc::clone(&clock), Config { act_wait: Duration::from_millis(50), ..roomy() });
-    let gateway = Gateway::with(config, |backend| {
+    let gateway = Gateway::with_four_authorities(config, |backend| {
         backend.queue = Arc::new(MemoryQueue::new(9, Arc::clone(&backend.clock))); // no authority reads this queue
         backend.clock = time;
     })

@@ -11,7 +11,7 @@ use voting_core::seams::{BallotQueue, KeyClass, Op, Store, StoreError, StoreKey,
 
 use crate::support::held::Held;
 use crate::support::lagging::Lag;
-use crate::support::{Another, Gateway, key_of, new_election};
+use crate::support::{Another, Gateway, key_of, new_election, roomy};
 
 /// The fault injected into a gateway.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -102,7 +102,7 @@ struct Office {
 
 impl Office {
     async fn open() -> Self {
-        let here = Gateway::start().await;
+        let here = Gateway::with_four_authorities(roomy(), |_| {}).await;
         let held = Held::new(Arc::clone(&here.state.backend().queue));
         let there = here.another(|backend| backend.queue = Arc::clone(&held) as Arc<dyn BallotQueue>).await;
         let admin = here.login("admin").await;
@@ -498,7 +498,7 @@ async fn a_key_is_certified_before_the_roll_is_frozen_or_not_at_all() {
 /// A lagging gateway may not know yet that an election was published or changed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_that_lags_behind_loses_no_voters() {
-    let here = Gateway::start().await;
+    let here = Gateway::with_four_authorities(roomy(), |_| {}).await;
     let mut lag = None;
     let there = here.another(|backend| lag = Some(Lag::of(backend))).await;
     let (lag, admin) = (lag.unwrap(), here.login("admin").await);

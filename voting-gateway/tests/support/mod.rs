@@ -1,5 +1,6 @@
 //! A gateway on an in-memory network, with an HTTP client for it.
 
+mod accounts;
 pub(crate) mod described;
 pub(crate) mod dovecot;
 pub(crate) mod faulty;
@@ -34,7 +35,7 @@ use voting_core::crypto::SigningKey;
 use voting_core::ids::PartitionId;
 use voting_core::testing::key;
 use voting_gateway::mail::Post;
-use voting_gateway::{Backend, Config, GatewayState, Limits, PasswordRule, Role, Server};
+use voting_gateway::{Backend, Config, GatewayState, Limits, Role, Server};
 
 use self::described::Description;
 
@@ -110,17 +111,24 @@ impl Gateway {
         .await
     }
 
-    /// Starts the gateway that `state` builds on a new network.
+    /// Starts the gateway that `state` builds on a new network of one authority.
     pub(crate) async fn with_state(state: impl FnOnce(Backend) -> GatewayState) -> Self {
-        Self::on_network(EmbeddedConfig::default(), state).await
+        Self::on_network(EmbeddedConfig { authorities: Some(1), ..EmbeddedConfig::default() }, state).await
+    }
+
+    /// Like [`Self::with`], for tests in which it matters that several authorities must agree.
+    pub(crate) async fn with_four_authorities(config: Config, change: impl FnOnce(&mut Backend)) -> Self {
+        Self::on_network(EmbeddedConfig::default(), |mut backend| {
+            change(&mut backend);
+            GatewayState::new(backend, config)
+        })
+        .await
     }
 
     /// Like [`Self::with_state`], on a network with this configuration.
     pub(crate) async fn on_network(network: EmbeddedConfig, state: impl FnOnce(Backend) -> GatewayState) -> Self {
         let gateway = Self::without_accounts(network, state).await;
-        for (email, password, role) in PEOPLE {
-            assert!(gateway.state.create_account(email, "Someone", password, &[role], PasswordRule::Demo).await.unwrap());
-        }
+        accounts::store_people(gateway.state.backend().store.as_ref()).await;
         gateway
     }
 
