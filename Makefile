@@ -1,5 +1,5 @@
 # Two commands matter: `make run` starts everything, and `make test` tests it. They share one build.
-# `make test-all` is what CI runs, `make test-long` has what does not fit there, and `make soak` takes a night; see docs/reference/testing.md.
+# CI runs `make test-all`, and then as many shards of `make test-long` as it has time for. `make soak` takes a night; see docs/reference/testing.md.
 # `make check` and `make test-NAME` are the quick loop; CONTRIBUTING.md explains it.
 
 SHELL := /bin/bash
@@ -72,31 +72,56 @@ program: tools ## Build target/debug/voting, for the demo and the tests
 .PHONY: release
 release: tools ## Build target/release/voting, fully optimised, for real elections
 	$(CARGO) build --release --locked --bin voting
+	packaging/test-pages $${CARGO_TARGET_DIR:-target}/release/voting
+
+# `make test` runs only a sample of the stories and of the fuzz corpus's variants. `make test-faults` runs these tests again, in full.
+SAMPLES := VOTING_STORY_SEEDS=0..20 VOTING_FUZZ_VARIANTS=5
+SAMPLED := test(/^fuzz::|^random_organisations_/)
 
 # Suites run in turn: beside the browsers, the Rust tests get too little processor time to meet the timeouts for Redis.
 .PHONY: test
 test: quick-tools test-programs ## The quick tier: unit, property and in-process tests, two real faults, and whole journeys in Chromium
 	rm -f $(STORY_RESULTS)
-	$(NEXTEST) $(WHOLE) --profile quick
+	$(SAMPLES) $(NEXTEST) $(WHOLE) --profile quick
 	$(STORY_SHEETS)
-	cd $(WEB) && $(BROWSER_ENV) npm test
+	$(VITEST) --project=application --project=sdk
+	$(VITEST) --project=components --shard=1/2
 	$(PLAYWRIGHT) --project=journeys
 
 .PHONY: test-all
-test-all: ## Everything that CI runs: test, then test-rest
+test-all: ## What every run of CI includes: test, then test-rest
 	$(MAKE) test
 	$(MAKE) test-rest
 
 .PHONY: test-rest
-test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, packages, and the other Rust tests
-	$(MAKE) --jobs=2 --output-sync one-build format structure lint-scripts web-checks test-docs
+test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, packages, and the other Rust and web tests
+	$(MAKE) --jobs=2 --output-sync one-build format structure lint-scripts lint-workflows test-ci web-checks test-docs
 	$(MAKE) --jobs=2 background-lints installations
-	$(MAKE) --jobs=1 test-faults
+	$(MAKE) --jobs=1 test-web-rest test-faults
+
+.PHONY: test-web-rest
+test-web-rest: node-modules program
+	$(VITEST) --project=proofs
+	$(VITEST) --project=components --shard=2/2
+
+# The long tier, in parts of a few minutes each. The runners divide their own tests, so a new test needs no entry here.
+RUST_SHARDS := $(addprefix rust-shard-,1 2 3)
+BROWSER_SHARDS := $(addprefix browser-shard-,1 2 3 4 5 6)
+SHARDS := $(RUST_SHARDS) $(BROWSER_SHARDS) packages-test machines last-upgrade lint-lean
 
 .PHONY: test-long
-test-long: web-tools webkit crowd ## What CI has no time for: the gateway without features, containers, ten machines, and the remaining tests of faults and pages
-	$(MAKE) --jobs=1 test-slow-faults lint-lean packages-test machines
-	$(PLAYWRIGHT) --project=details --project=long
+test-long: ## What CI runs in turns: the remaining tests of faults and pages, containers, ten machines, an upgrade, and the gateway without features
+	$(MAKE) --jobs=1 --keep-going $(SHARDS)
+
+.PHONY: shards $(RUST_SHARDS) $(BROWSER_SHARDS) last-upgrade
+shards: ## List the parts of test-long; each is a target
+	@echo $(SHARDS)
+$(RUST_SHARDS): rust-shard-%: test-tools test-programs
+	$(NEXTEST) $(WHOLE) --filterset '$(SLOW_FAULTS)' --partition hash:$*/$(words $(RUST_SHARDS))
+$(BROWSER_SHARDS): browser-shard-%: test-tools web-tools webkit crowd
+	$(PLAYWRIGHT) --project=details --shard=$*/$(words $(BROWSER_SHARDS))
+last-upgrade:
+	$(MAKE) upgrade-test FROM=$(lastword $(RELEASES))
 
 # The tests of installations leave a processor idle. The lints hold cargo's lock, so those tests must not ask cargo for the program again.
 .PHONY: background-lints installations
@@ -113,18 +138,19 @@ test-programs: tools
 one-build: test-programs
 	@shown=$$(CARGO_TERM_COLOR=never $(MAKE) program 2>&1); ! grep Compiling <<<"$$shown" || { echo "the demo no longer shares the tests' build" >&2; exit 1; }
 
-# These run networks of several processes, the simulator or the verifier in Python for a minute or more. CI has quicker tests of the same features.
+# These run networks of several processes, the simulator or the verifier in Python for a minute or more.
 SLOW_COMMANDS := backup|bench|board|chains|change|cluster|lost_ballots|lost_server|meetings|methods|moving|one_owner|partner|sealed|standstill
-SLOW_FAULTS := (binary_id(voting-cli::it) & test(/^($(SLOW_COMMANDS))::|^cli::the_simulator/)) | (binary_id(voting-core::it) & test(/^peer_(sealed|statutes)::/))
+SLOW_FAULTS := (binary_id(voting-cli::it) & test(/^($(SLOW_COMMANDS))::|^cli::the_simulator/)) | (binary_id(voting-core-tests::it) & test(/^peer_(sealed|statutes)::/))
 
 .PHONY: test-faults
-test-faults: test-tools test-programs ## The Rust tests that the quick tier leaves out, except for the slowest, and the alerts
-	$(NEXTEST) $(WHOLE) --profile quick --ignore-default-filter --filterset '(not default()) - ($(SLOW_FAULTS))'
+test-faults: test-tools node-modules test-programs ## The Rust tests that the quick tier leaves out, except for the slowest, and the alerts
+	rm -f $(STORY_RESULTS)
+	$(NEXTEST) $(WHOLE) --profile quick --ignore-default-filter --filterset '((not default()) | $(SAMPLED)) - ($(SLOW_FAULTS))'
+	$(STORY_SHEETS)
 	VOTING_BIN=target/debug/voting packaging/monitoring/check
 
 .PHONY: test-slow-faults
-test-slow-faults: test-tools test-programs ## The slowest Rust tests, which test-long runs
-	$(NEXTEST) $(WHOLE) --filterset '$(SLOW_FAULTS)'
+test-slow-faults: $(RUST_SHARDS) ## The slowest Rust tests, which test-long runs
 
 .PHONY: test-docs
 test-docs: tools ## Run the examples in the API documentation
@@ -134,7 +160,7 @@ test-docs: tools ## Run the examples in the API documentation
 test-deploy: packages-test machines book-test ## Test packages, containers, machines and the book; needs root or user namespaces, Helm, Compose and mdBook
 
 .PHONY: check
-check: lint lint-scripts structure ## Check formatting, lints, types, imports and links, without tests
+check: lint lint-scripts lint-workflows structure ## Check formatting, lints, types, imports and links, without tests
 	cd $(WEB) && npm run --silent check
 
 CRATE_TESTS := test-count test-ballot-files test-core test-consensus test-cluster test-api test-client test-gateway test-gateway-settings test-wording test-minutes test-bench test-doctor test-import test-cli test-examples
@@ -169,21 +195,23 @@ test-doctor: ## Test voting-doctor
 test-import: ## Test voting-import
 test-cli: ## Test the program
 test-examples: ## Run the examples in Rust
-PACKAGES_gateway := /^voting-gateway/
+PACKAGES_core := voting-core*
+PACKAGES_gateway := voting-gateway*
+packages = $(or $(PACKAGES_$*),voting-$*)
 # These need the gateway, so they use the whole workspace's build. The other crates compile sooner on their own.
 WITH_GATEWAY := bench cli client doctor examples gateway
 $(WITH_GATEWAY:%=test-%): test-programs
 $(CRATE_TESTS): test-%: nextest
 	$(call install,$(NEEDS_$*))
-	$(NEXTEST) $(if $(filter $*,$(WITH_GATEWAY)),$(WHOLE),--package voting-$* --all-features --locked) --filterset 'package($(or $(PACKAGES_$*),voting-$*))' $(ONLY)
+	$(NEXTEST) $(if $(filter $*,$(WITH_GATEWAY)),$(WHOLE),--package '$(packages)' --all-features --locked) --filterset 'package($(packages))' $(ONLY)
 
 .PHONY: test-web
 test-web: node-modules ## Run the unit tests of the web application and the TypeScript package
-	cd $(WEB) && npm test -- --project application --project sdk $(ONLY)
+	$(VITEST) --project=application --project=sdk --project=proofs $(ONLY)
 
 .PHONY: test-components
 test-components: node-modules program ## Test forms and wording without a browser
-	cd $(WEB) && $(BROWSER_ENV) npm test -- --project components $(ONLY)
+	$(VITEST) --project=components $(ONLY)
 
 .PHONY: test-sdk
 test-sdk: node-modules program ## Pack the TypeScript package, install it elsewhere, and vote with it
@@ -220,6 +248,17 @@ lint: format ## Formatting and lints of Rust
 lint-scripts: script-tools ## Formatting, lints and types of TypeScript, JavaScript and Python
 	.ci/lint
 
+.PHONY: lint-workflows
+lint-workflows: ## Check the workflows for GitHub
+	@if command -v actionlint >/dev/null; then exit 0; fi; \
+	$(call from-conda,actionlint=1.7.12,actionlint (https://github.com/rhysd/actionlint))
+	.ci/workflows
+
+.PHONY: test-ci
+test-ci: ## Test CI's own script
+	$(call install,git python3 rsync)
+	python3 -m unittest discover --start-directory .ci
+
 # What `cargo clippy` sets. With it, and with an example among the targets, `cargo doc` reuses the crates that `make lint` has checked.
 AS_LINTED = RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-driver" CLIPPY_ARGS=-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__
 
@@ -232,9 +271,11 @@ api: lint-tools ## Check the API documentation, and that programs written agains
 	.ci/api/check.py target/doc tests/released/*/api.txt
 
 # Features are independent of each other, so the two ends are enough: none here, and all in the tests.
+# But the tests read the pages from disk, so the code that embeds them is linted here too.
 .PHONY: lint-lean
 lint-lean: lint-tools ## Lint a gateway without any feature
 	$(CARGO) clippy --locked --package voting-lean --package voting-gateway --no-default-features -- -D warnings
+	$(CARGO) clippy --locked --package voting-lean --package voting-gateway --no-default-features --features voting-gateway/web -- -D warnings
 
 # This compiles the whole server a second time, so it is part of `make soak`.
 .PHONY: features
@@ -424,7 +465,10 @@ campaigns: test-tools ## The part of soak that simulates and injects faults; FIR
 	VOTING_FUZZ_VARIANTS=$(FUZZ_VARIANTS) $(TESTED) --test it -- fuzz::
 
 .PHONY: soak
-soak: test-tools web-tools program test-slow-faults features test-deploy model stories campaigns ## All that test-long runs, and slow campaigns: the model; 5,000 stories; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
+soak: test-slow-faults features test-deploy upgrade-test model stories campaigns sweeps ## All that test-long runs, and slow campaigns: the model; 5,000 stories; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
+
+.PHONY: sweeps
+sweeps: test-tools web-tools program ## The part of soak that runs the tests of the pages at their full size
 	VOTING_SWEEP=full $(MAKE) test-web test-browser ONLY=
 	VOTING_MEETING_MEMBERS=300 $(MAKE) test-browser ONLY=meeting-evening
 	TURNOUT=488 $(MAKE) test-browser ONLY=statutes
@@ -492,7 +536,8 @@ fuzz: tools ## Every fuzz target for FUZZ_SECONDS each; needs nightly and cargo-
 
 .PHONY: deny
 deny: ## Licences, bans and sources of the dependencies
-	@command -v cargo-deny >/dev/null || { echo "cargo-deny is missing; install it with: cargo install --locked cargo-deny" >&2; exit 1; }
+	@if command -v cargo-deny >/dev/null; then exit 0; fi; \
+	$(call from-conda,cargo-deny,cargo-deny (cargo install --locked cargo-deny))
 	$(CARGO) deny check bans licenses sources
 
 .PHONY: fix
@@ -509,6 +554,7 @@ NEXTEST = $(CARGO) nextest run --tests --test-threads $(TEST_THREADS)
 # For campaigns and for tests that write files, which have no time limit.
 TESTED = $(CARGO) test $(WHOLE)
 STORY_SHEETS = cd $(WEB) && VOTING_STORY_RESULTS=$(CURDIR)/$(STORY_RESULTS) npm run test:stories
+VITEST = cd $(WEB) && $(BROWSER_ENV) npm test --
 PLAYWRIGHT = cd $(WEB) && $(BROWSER_ENV) npm run test:browser --
 BROWSER_ENV = VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v chromium-headless-shell)" FIREFOX="$$(command -v firefox-esr)"
 
@@ -612,7 +658,8 @@ $(PYTHON_OWN)/generator-installed: .ci/python/requirements.txt $(PYTHON_OWN)/ins
 	$(PYTHON_OWN)/bin/pip install --quiet --disable-pip-version-check --no-compile --no-deps --requirement $<
 	touch $@
 
-FROM ?= 21d319d ef10e48b 2bb13a85
+RELEASES := 21d319d ef10e48b 2bb13a85 ffadef18
+FROM ?= $(RELEASES)
 
 .PHONY: upgrade-test
 upgrade-test: test-tools ## A network that runs the program of each release, or of the commit FROM, is upgraded, one process after the other, while ballots are cast; needs the git history

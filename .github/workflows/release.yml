@@ -1,5 +1,5 @@
 # Attaches the Debian package, the image, a plain archive and their checksums to the release of a tag such as v0.2.0.
-# The work is in the Makefile, so that it can be tested and repeated without GitHub. `packaging/test-assets` checks this file.
+# The work is in the Makefile, so that it can be tested and repeated without GitHub. `make lint-workflows` checks this file.
 name: Release
 
 on:
