@@ -160,7 +160,7 @@ test.describe('passkeys', () => {
     await plugIn(other, laptop);
     await other.goto('/app/login');
     await press(other, 'Use a passkey');
-    await heading(other, 'Elections');
+    await heading(other, 'Today');
     assert.equal(await button(other, 'Not now').count(), 0, 'she has a passkey');
     await signOut(other);
     await firstStep(other, person);
@@ -199,7 +199,7 @@ test.describe('passkeys', () => {
     await sees(misled, 'This passkey does not work here');
     await misled.goto(`${url}/app/login`);
     await press(misled, 'Use a passkey');
-    await heading(misled, 'Elections');
+    await heading(misled, 'Today');
   });
 });
 
@@ -265,7 +265,7 @@ test.describe('a second factor', () => {
     await sees(admin, 'Rita no longer has a second factor.');
     await press(other, 'Use a passkey');
     await sees(other, 'This sign-in has expired');
-    await signIn(other, person);
+    await signIn(other, person, '/app/admin');
   });
 
   test('is set up first where the organisation requires it', async ({ defer }) => {
@@ -370,7 +370,7 @@ test.describe('an account', () => {
     await page.reload();
     await press(page, 'End this session');
     await heading(page, 'Sign in');
-    await signIn(page, { ...person, password });
+    await signIn(page, { ...person, password }, '/app/admin');
 
     await mailsTo(person, /Your password was changed/);
     const alerts = await mailsTo(person, /A new device signed in/);
