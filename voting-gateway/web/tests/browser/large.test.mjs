@@ -48,6 +48,9 @@ function faultsOfLayout() {
   return [...wide, ...out.slice(0, 3), ...cut.slice(0, 3), ...over.slice(0, 3)];
 
   function overlap(one, other) {
+    // The open menu is meant to cover the page, but not its own button.
+    const isOnOneLayer = one.closest('.more-panel') === other.closest('.more-panel');
+    if (!isOnOneLayer && one.closest('.menu') !== other.closest('.menu')) return false;
     const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()];
     return Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
   }
