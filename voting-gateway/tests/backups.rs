@@ -161,7 +161,7 @@ async fn every_gateway_shows_a_failing_backup_until_one_succeeds() {
     assert!(schedule.run_if_due(&gateway.state).await.is_none(), "it waits for the next attempt");
     for at in [gateway.address, other.address] {
         let detail = trouble(&gateway, at, &admin, "backup").await.unwrap();
-        assert!(detail.contains(&cause), "{detail}");
+        assert_eq!(detail, format!("The backup failed on {}: {cause}", roomy().name));
     }
 
     // The gateway goes off duty, and a third one makes the next backup.
@@ -206,6 +206,14 @@ async fn erased_data_that_outstays_its_month_is_a_trouble() {
     state.backend().store.delete(unknown, Condition::Any).await.unwrap();
     clock.advance(HOUR);
     schedule.run_if_due(&state).await.unwrap().unwrap();
+
+    let newer = folder.path().join(names(folder.path()).remove(1));
+    let bytes = std::fs::read(&newer).unwrap();
+    std::fs::write(&newer, &bytes[..bytes.len() - 100]).unwrap();
+    clock.advance(HOUR);
+    schedule.run_if_due(&state).await.expect("a damaged backup does not count").unwrap();
+    assert!(old.exists(), "nor does it replace an intact one");
+
     assert!(schedule.run_if_due(&state).await.is_none());
     assert!(!old.exists());
     assert_eq!(trouble(&gateway, gateway.address, &admin, "old-backups").await, None);

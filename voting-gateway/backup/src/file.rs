@@ -334,6 +334,15 @@ impl Reader<BufReader<File>> {
         let file = File::open(path).map_err(BackupError::file(path))?;
         Self::new(path, BufReader::new(file))
     }
+
+    /// Reads the rest, and compares the checksum. Unlike [`verify`], it checks no signatures.
+    pub fn check_sum(mut self) -> Result<(), BackupError> {
+        while self.next_item()?.is_some() {}
+        match self.summary {
+            Some(_) => Ok(()),
+            None => Err(BackupError::Truncated { path: self.path, line: self.line }),
+        }
+    }
 }
 
 impl<R: BufRead> Reader<R> {

@@ -139,7 +139,7 @@ fn send_failure(mut stream: impl Write, error: &BackupError) -> io::Result<()> {
     stream.write_all(&serde_json::to_vec(&failure)?)
 }
 
-/// Copies the server's answer to `output`, for which `to` stands in errors.
+/// Copies the server's answer to `output`. Errors name it as `to`.
 fn receive(stream: impl Read, mut output: impl Write, to: &Path) -> Result<(), BackupError> {
     let mut stream = BufReader::new(stream);
     let mut chunk = Vec::new();

@@ -4,7 +4,7 @@
 //! failure is logged, added to the metrics, reported to the administrators as a trouble, and retried. It never stops the gateway.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 use std::{fmt, fs, io};
 
 use tokio::sync::watch;
@@ -58,6 +58,15 @@ pub struct Schedule {
     failures: u32,
     /// Monotonic time of the next attempt after a failure.
     not_before: Duration,
+    /// The last file that was found intact, so that it is not read again at every poll.
+    intact: Option<FileState>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+struct FileState {
+    path: PathBuf,
+    bytes: u64,
+    modified: Option<SystemTime>,
 }
 
 /// Makes backups of the store until `stop` becomes true.
@@ -80,7 +89,7 @@ impl Schedule {
     /// Creates a schedule for backups of the store.
     #[must_use]
     pub const fn new(plan: Plan) -> Self {
-        Self { plan, server: None, failures: 0, not_before: Duration::ZERO }
+        Self { plan, server: None, failures: 0, not_before: Duration::ZERO, intact: None }
     }
 
     /// Creates a schedule for backups of a whole server.
@@ -156,7 +165,7 @@ impl Schedule {
         state.troubles.set(trouble, Some(format!("{what}{place}: {cause}")));
     }
 
-    async fn make_if_due(&self, state: &GatewayState, now: Timestamp) -> Result<Option<Summary>, BackupError> {
+    async fn make_if_due(&mut self, state: &GatewayState, now: Timestamp) -> Result<Option<Summary>, BackupError> {
         let backend = state.backend();
         let (genesis, folder) = (backend.genesis.digest(), self.plan.folder.clone());
         let present = blocking(&self.plan.folder, move || {
@@ -165,7 +174,13 @@ impl Schedule {
         .await?;
         // Ignore future dates, which come from a wrong clock, and a server's older backups that lack its ledger.
         let is_enough = |path: &Path| self.server.is_none() || Reader::open(path).is_ok_and(|reader| reader.extent().is_some());
-        let newest = present.iter().rfind(|(at, path)| *at <= now && is_enough(path)).map(|(at, _)| *at);
+        let mut newest = None;
+        if let Some((at, path)) = present.iter().rfind(|(at, path)| *at <= now && is_enough(path)) {
+            match self.check_intact(path).await {
+                Ok(()) => newest = Some(*at),
+                Err(error) => warn!(%error, "the newest backup cannot be used, so a new one is due"),
+            }
+        }
         if let Some(newest) = newest {
             report_last_success(newest);
         }
@@ -186,6 +201,10 @@ impl Schedule {
             Some(source) => source.moment().await?.write(&path, false).await?.store,
             None => back_up_store(state, now, &path).await?,
         };
+        if let Err(error) = self.check_intact(&path).await {
+            let _ = fs::remove_file(&path); // it would count among those to keep
+            return Err(error);
+        }
         report_last_success(now);
         if state.ledgers.doubt().is_some() {
             return Ok(Some(made)); // the older backups may be the way back
@@ -196,6 +215,22 @@ impl Schedule {
             warn!(%error, "old backups were not deleted");
         }
         Ok(Some(made))
+    }
+
+    /// Older backups are deleted on the strength of this one, so its header is not enough.
+    async fn check_intact(&mut self, path: &Path) -> Result<(), BackupError> {
+        let known = self.intact.take();
+        let path = path.to_owned();
+        let check = move || {
+            let metadata = fs::metadata(&path).map_err(BackupError::file(&path))?;
+            let found = FileState { path, bytes: metadata.len(), modified: metadata.modified().ok() };
+            if known.as_ref() != Some(&found) {
+                Reader::open(&found.path)?.check_sum()?;
+            }
+            Ok(found)
+        };
+        self.intact = Some(blocking(&self.plan.folder, check).await?);
+        Ok(())
     }
 
     /// Deletes the backups from before the `overdue` erasures, and reports any that stay. They go only once there is a newer one.
@@ -274,19 +309,28 @@ fn time_of(genesis: Digest, name: &str) -> Option<Timestamp> {
     (name_of(genesis, at) == name).then_some(at)
 }
 
-/// Lists this network's backups in a folder, oldest first. Both the name and the header must match.
+/// Lists this network's backups in a folder, oldest first.
 fn backups_in(folder: &Path, genesis: Digest) -> io::Result<Vec<(Timestamp, PathBuf)>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let Some(at) = entry.file_name().to_str().and_then(|name| time_of(genesis, name)) else { continue };
-        let is_ours = || Reader::open(&entry.path()).is_ok_and(|reader| reader.metadata().genesis == genesis);
-        if entry.file_type()?.is_file() && is_ours() {
+        if entry.file_type()?.is_file() && is_ours(Reader::open(&entry.path()).map(|reader| reader.metadata().genesis), genesis) {
             found.push((at, entry.path()));
         }
     }
     found.sort();
     Ok(found)
+}
+
+/// Judges a file that is named like our backups by the genesis in its header.
+fn is_ours(found: Result<Digest, BackupError>, genesis: Digest) -> bool {
+    match found {
+        Ok(found) => found == genesis,
+        // One that root has copied back must still expire, or it would keep erased data for ever.
+        Err(BackupError::File { source, .. }) => source.kind() == io::ErrorKind::PermissionDenied,
+        Err(_) => false,
+    }
 }
 
 /// Deletes the oldest backups beyond those to be kept, never the one just made.

@@ -45,3 +45,12 @@ fn a_backup_that_cannot_be_deleted_is_named_and_does_not_keep_the_others() {
     assert!(matches!(&deleted, Err(BackupError::File { path, .. }) if *path == paths[1]), "{deleted:?}");
     assert!(!paths[2].exists());
 }
+
+#[test]
+fn a_backup_that_another_user_owns_is_still_ours() {
+    let genesis = Digest([1; 32]);
+    let failing = |kind: io::ErrorKind| Err(BackupError::File { path: "a.backup".into(), source: kind.into() });
+    assert!(is_ours(failing(io::ErrorKind::PermissionDenied), genesis));
+    assert!(!is_ours(failing(io::ErrorKind::NotFound), genesis));
+    assert!(!is_ours(Ok(Digest([2; 32])), genesis));
+}

@@ -25,7 +25,7 @@ pub enum Trouble {
     Guarding,
     /// The last scheduled backup failed.
     Backup,
-    /// Backups still hold data whose erasure was more than a month ago.
+    /// Backups still hold data that was erased more than a month ago.
     OldBackups,
 }
 

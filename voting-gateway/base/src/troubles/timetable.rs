@@ -156,6 +156,11 @@ mod tests {
     }
 
     #[test]
+    fn the_diary_names_no_trouble_that_nobody_was_told_of() {
+        assert!(fresh().entries().is_empty());
+    }
+
+    #[test]
     fn one_mail_a_daily_reminder_and_an_all_clear_whatever_the_date_does() {
         let expected = [(1, News::Begun), (1 + DAY_MINUTES, News::Lasts), (2_010, News::Over)];
         let dates: [fn(u64) -> u64; 3] = [|minute| minute, |_| 0, |minute| minute % 2 * 365 * DAY_MINUTES];

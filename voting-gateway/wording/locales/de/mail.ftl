@@ -383,7 +383,7 @@ mail-troubles-old-backups-problem = Vor mehr als 30 Tagen wurden personenbezogen
 mail-troubles-old-backups-voters = Sie können wie gewohnt abstimmen, aber ihre Daten bleiben länger gespeichert als vorgesehen.
 mail-troubles-old-backups-action = Bitten Sie die Person, die den Server betreibt, die unten genannte Ursache zu beheben. Der Server entfernt diese Sicherungen selbst, sobald er eine neuere hat und die alten löschen darf.
 mail-troubles-old-backups-over = Bei den alten Sicherungen ist nichts mehr zu tun
-mail-troubles-old-backups-outcome = Sofern die Sicherungen nicht abgeschaltet oder in einen anderen Ordner verlegt wurden, sind die überfälligen entfernt.
+mail-troubles-old-backups-outcome = Der Server findet keine überfälligen Sicherungen mehr. Ordner, die er nicht lesen kann oder nicht mehr verwendet, und die Ordner anderer Gateways kann er nicht prüfen.
 
 mail-troubles-disk-headline = Der Speicherplatz Ihres Wahlservers wird knapp
 mail-troubles-disk-problem = Seine Festplatte ist voll oder fast voll.

@@ -386,7 +386,7 @@ mail-troubles-old-backups-problem = Personal data was erased more than 30 days a
 mail-troubles-old-backups-voters = They can vote as usual, but their data is being kept for longer than intended.
 mail-troubles-old-backups-action = Ask whoever runs the server to fix the cause given below. The server deletes these backups by itself, provided that it has a newer one and is allowed to delete them.
 mail-troubles-old-backups-over = Old backups no longer need your attention
-mail-troubles-old-backups-outcome = Unless backups have been turned off or moved to another folder, the overdue ones are gone.
+mail-troubles-old-backups-outcome = The server no longer finds any overdue backups. It cannot check a folder that it cannot read or no longer uses, or another gateway’s folder.
 
 mail-troubles-disk-headline = Your voting server is running out of disk space
 mail-troubles-disk-problem = Its disk is full, or nearly full.

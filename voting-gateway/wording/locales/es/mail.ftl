@@ -383,7 +383,7 @@ mail-troubles-old-backups-problem = Hace más de 30 días se borraron datos pers
 mail-troubles-old-backups-voters = Se puede votar con normalidad, pero esos datos se están conservando más tiempo del previsto.
 mail-troubles-old-backups-action = Pida a quien gestione el servidor que corrija el problema indicado más abajo. El servidor elimina esas copias por sí solo, siempre que tenga una más reciente y los permisos necesarios.
 mail-troubles-old-backups-over = Las copias de seguridad antiguas ya no requieren su atención
-mail-troubles-old-backups-outcome = Salvo que las copias de seguridad se hayan desactivado o cambiado de carpeta, las caducadas ya se han eliminado.
+mail-troubles-old-backups-outcome = El servidor ya no encuentra copias de seguridad caducadas. No puede comprobar las carpetas que no puede leer o que ya no usa, ni las de otra pasarela.
 
 mail-troubles-disk-headline = Su servidor de votación se está quedando sin espacio en disco
 mail-troubles-disk-problem = Su disco está lleno o casi lleno.

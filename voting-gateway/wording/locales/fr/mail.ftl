@@ -383,7 +383,7 @@ mail-troubles-old-backups-problem = Des données personnelles ont été effacée
 mail-troubles-old-backups-voters = Le vote se déroule normalement, mais ces données sont conservées plus longtemps que prévu.
 mail-troubles-old-backups-action = Demandez à la personne qui gère le serveur de corriger le problème indiqué ci-dessous. Le serveur supprime lui-même ces sauvegardes, à condition d’en avoir une plus récente et de disposer des droits nécessaires.
 mail-troubles-old-backups-over = Les anciennes sauvegardes ne posent plus de problème
-mail-troubles-old-backups-outcome = À moins que les sauvegardes aient été désactivées ou changées de dossier, celles qui avaient expiré ont été supprimées.
+mail-troubles-old-backups-outcome = Le serveur ne trouve plus de sauvegarde expirée. Il ne peut pas vérifier un dossier illisible ou qu’il n’utilise plus, ni celui d’une autre passerelle.
 
 mail-troubles-disk-headline = Votre serveur de vote manque d’espace disque
 mail-troubles-disk-problem = Son disque est plein ou presque plein.
