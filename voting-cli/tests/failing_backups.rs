@@ -2,13 +2,12 @@
 
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Instant;
 
 use voting_cluster::clock::SystemClock;
 use voting_cluster::store::RedbStore;
 use voting_core::seams::{Condition, KeyClass, Store as _, StoreKey};
 
-use crate::support::PATIENCE;
+use crate::support::club::eventually;
 use crate::support::server::Server;
 
 const CAUSE: &str = "`{organisation}motto` is not a key that a backup holds";
@@ -36,12 +35,10 @@ fn every_command_gives_the_true_cause() {
         add_unknown_record(data);
         std::fs::remove_dir_all(data.with_file_name("backups")).unwrap(); // so that one is due
     });
-    let since = Instant::now();
-    while !admin.run(&["today"]).exits(0).stdout.contains(CAUSE) {
-        assert!(since.elapsed() < PATIENCE, "{:?}", admin.run(&["today"]));
-    }
+    eventually("the cause is on Today", || admin.run(&["today"]).exits(0).stdout.contains(CAUSE));
     let finding = server.home.finding("backups", &["--config", text(&config)]);
     assert!(finding["ok"] == false && finding["detail"].as_str().unwrap().contains(CAUSE), "{finding}");
+    assert!(finding["detail"].as_str().unwrap().contains("there is none"), "{finding}");
 
     let file = admin.path("a.backup");
     let create = || {
@@ -72,6 +69,9 @@ fn a_server_with_saved_rules_is_backed_up_before_during_and_after_a_move() {
     let file = admin.path("a.backup");
     let create = ["backup", "create", "--data", text(&data), "-o", text(&file), "--force"];
     assert_eq!(admin.json(&create)["voters"], 1);
+    for name in ["identity.json", "store.redb"] {
+        admin.run(&["backup", "create", "--data", text(&data), "-o", text(&data.join(name)), "--force"]).exits(2).says("own files");
+    }
 
     let home = server.stop();
     home.run(&["cluster", "init", text(&data), "--from", text(&data)]).exits(1).says("choose another folder");
@@ -79,7 +79,22 @@ fn a_server_with_saved_rules_is_backed_up_before_during_and_after_a_move() {
     let moved = home.json(&["cluster", "init", text(&home.path("network")), "--from", text(&data)]);
     assert_eq!(home.json(&["backup", "verify", moved["backup"].as_str().unwrap()])["voters"], 1);
 
+    for folder in ["network", "another"] {
+        home.run(&["cluster", "init", text(&home.path(folder)), "--from", text(&data)]).exits(1).says("use that network");
+    }
+    assert!(!home.path("another").exists() && data.join("for-network.backup").exists());
     home.run(&["serve", "--config", text(&config)]).exits(1).says("was moved to").says("voting backup create --data");
     assert_eq!(home.json(&create)["voters"], 1);
     home.run(&["backup", "restore", text(&file), "--data", text(&data)]).exits(1).says("a gateway of the new network");
+}
+
+#[test]
+fn a_move_without_a_store_says_that_nothing_was_saved() {
+    let server = Server::start("");
+    let data = server.config.with_file_name("data");
+    let home = server.stop();
+    std::fs::remove_file(data.join("store.redb")).unwrap();
+    home.run(&["cluster", "init", text(&home.path("network")), "--from", text(&data)])
+        .exits(0)
+        .says("no accounts or rolls were saved");
 }

@@ -7,7 +7,7 @@ use voting_client::api::ServerTroubles;
 use crate::finding::Finding;
 use crate::frontend::Frontend;
 
-const FIX: &str = "remove the cause; the server tries again within an hour, or when you restart it (docs/operating/faults.md)";
+const FIX: &str = "fix the cause; the server tries again within an hour, or when you restart it (docs/operating/faults.md)";
 
 /// Returns what the server says is wrong, if it can be asked.
 pub(crate) async fn trouble(config: &Path, frontend: &dyn Frontend) -> Option<Finding> {

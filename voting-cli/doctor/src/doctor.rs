@@ -64,9 +64,11 @@ impl<'a> Doctor<'a> {
         }
         if let Some(path) = self.config
             && diagnosis.client.is_some()
-            && let Some(trouble) = backups::trouble(path, self.frontend).await
+            && let Some(mut trouble) = backups::trouble(path, self.frontend).await
         {
-            diagnosis.findings.retain(|finding| finding.check != trouble.check);
+            for files in diagnosis.findings.extract_if(.., |finding| finding.check == trouble.check) {
+                trouble.detail = format!("{}. Earlier backups: {}", trouble.detail, files.detail);
+            }
             diagnosis.findings.push(trouble);
         }
         if let (Some(path), Some(Settings::Serve(settings))) = (self.config, &diagnosis.settings) {

@@ -11,7 +11,7 @@ use voting_core::ids::PartitionId;
 use super::error::PlanError;
 use super::layout::ledger_file;
 use super::plan::{NetworkFiles, NetworkKeys, Plan};
-use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER};
+use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER, refuse_if_moved};
 use crate::ledger::{RedbLedger, file_name};
 
 /// The suffixes of the files that make up a ledger, and whether each must exist. Only a crash leaves a log.
@@ -42,6 +42,7 @@ struct Migration {
 
 impl Migration {
     fn begin(data: &Path, to: &Path) -> Result<Self, PlanError> {
+        refuse_if_moved(data)?;
         let identity = Identity::load(data)?;
         let path = data.join(MOVED_MARKER);
         fs::write(&path, format!("{}\n", to.display())).map_err(|source| PlanError::File { path, source })?;

@@ -254,6 +254,14 @@ struct IdentityFile {
 
 const WARNING: &str = "Secret keys of every authority. Whoever reads this file can forge results of this network.";
 
+/// The same authorities in two places would contradict themselves.
+pub(crate) fn refuse_if_moved(dir: &Path) -> Result<(), EmbeddedError> {
+    if let Ok(to) = fs::read_to_string(dir.join(MOVED_MARKER)) {
+        return Err(EmbeddedError::Moved { path: dir.to_owned(), to: to.trim().to_owned() });
+    }
+    Ok(())
+}
+
 impl Identity {
     /// Generates new keys and a genesis.
     ///
@@ -289,9 +297,7 @@ impl Identity {
     /// [`EmbeddedError`] naming the file.
     pub fn load_or_found(dir: &Path, config: &EmbeddedConfig, clock: &dyn Clock) -> Result<Self, EmbeddedError> {
         let path = dir.join(IDENTITY_FILE);
-        if let Ok(to) = fs::read_to_string(dir.join(MOVED_MARKER)) {
-            return Err(EmbeddedError::Moved { path: dir.to_owned(), to: to.trim().to_owned() });
-        }
+        refuse_if_moved(dir)?;
         match fs::read(&path) {
             Ok(bytes) => {
                 let identity = Self::parse(&path, &bytes)?;

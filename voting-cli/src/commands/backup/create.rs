@@ -59,6 +59,12 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
         return Err(state::exists_error(&out));
     }
     let location = place.locate()?;
+    if let Location::Folder(data) = &location
+        && is_servers_file(&out, data)
+    {
+        let what = format!("{} is in the server's data folder, and is not an intact backup", out.display());
+        return Err(CliError::usage(what, "choose another file; --force never replaces the server's own files"));
+    }
     #[cfg(unix)]
     if let Location::Folder(data) = &location
         && let Some(made) = backup::socket::fetch(data, &out, force).map_err(file_error)?
@@ -77,6 +83,12 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
     let made = made.map_err(|error| store_error(error, &location, Exit::Unreachable))?;
     close(&target).await?;
     show(&out, &made, context)
+}
+
+fn is_servers_file(file: &Path, data: &Path) -> bool {
+    let Ok(file) = file.canonicalize() else { return false };
+    let Ok(data) = data.canonicalize() else { return false };
+    file.starts_with(data) && backup::verify(&file).is_err()
 }
 
 /// Backs up the store of a stopped server that is about to become a network. Returns `false` if the folder has no store.

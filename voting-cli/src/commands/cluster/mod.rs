@@ -11,6 +11,7 @@ use voting_cluster::clock::SystemClock;
 use voting_cluster::deploy::defaults;
 use voting_cluster::deploy::survey::{AuthorityState, ClusterStatus};
 use voting_cluster::deploy::{Messages, NetworkFiles, Newcomer, Plan, PlanError, RedisSettings};
+use voting_cluster::embedded::EmbeddedError;
 use voting_core::Canonical as _;
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 use voting_core::seams::Clock as _;
@@ -227,6 +228,11 @@ async fn create_network(init: Init, context: &Context) -> Result<()> {
         Some(data) => move_server(&plan, &init.dir, data).await?,
         None => (plan.write(&init.dir, &SystemClock::new()).map_err(plan_error)?, None),
     };
+    if init.from.is_some() && backup.is_none() {
+        context.out.warn(
+            "the data folder has no store.redb, so no accounts or rolls were saved. If the network lacks them, restore a backup",
+        );
+    }
     let epoch = &written.genesis.epoch;
     let founded = InitSummary {
         dir: init.dir.clone(),
@@ -240,7 +246,7 @@ async fn create_network(init: Init, context: &Context) -> Result<()> {
     context.out.result(&founded, || next_steps(&init.dir, &founded, epoch))
 }
 
-/// Also returns the backup. It comes first, because the move takes only keys and ledgers, and cannot be undone.
+/// Backs the server up, and then moves it. The move takes only keys and ledgers, and cannot be undone.
 async fn move_server(plan: &Plan, dir: &Path, data: &Path) -> Result<(NetworkFiles, Option<PathBuf>)> {
     let backup = data.join(MOVE_BACKUP);
     let is_repeated = backup.exists();
@@ -256,6 +262,9 @@ async fn move_server(plan: &Plan, dir: &Path, data: &Path) -> Result<(NetworkFil
 fn plan_error(error: PlanError) -> CliError {
     let next = match &error {
         PlanError::NotEmpty(_) => "choose another folder",
+        PlanError::Moving(EmbeddedError::Moved { .. }) => {
+            "use that network. Only if it has never run, you can start over: delete its folder, and the file `moved-to` in the data folder"
+        }
         PlanError::Moving(_) => "stop `voting serve` first, and give the folder that its setting `data` names",
         PlanError::File { .. } | PlanError::Key(_) => "check the folder and its permissions",
         _ => return CliError::usage(error, "see `voting cluster init --help`"),
@@ -283,13 +292,14 @@ fn next_steps(dir: &Path, founded: &InitSummary, epoch: &voting_core::epoch::Epo
     let commands: String = commands.map(|(command, path)| format!("  voting {command} --config {}\n", path.display())).collect();
     let restore = match (&founded.backup, founded.gateways.first()) {
         (Some(backup), Some(gateway)) => format!(
-            "Then bring over the accounts and rolls:\n  voting backup restore {} --config {}\n",
+            "Before you start any gateway, bring over the accounts and rolls:\n  voting backup restore {} --config {}\n\
+             Once the network has its own backup of them, delete the old server's data and backups. Later erasures do not reach those.\n",
             backup.display(),
             gateway.display()
         ),
         _ => String::new(),
     };
-    format!("{}\nStart each of these, on its own machine with its own key:\n{commands}{restore}", fields(&rows))
+    format!("{}\n{restore}Start each of these, on its own machine with its own key:\n{commands}", fields(&rows))
 }
 
 async fn show(args: Status, context: &Context) -> Result<()> {
