@@ -1,0 +1,1 @@
+export{default}from"./chair.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./count.en-ad943d58.js"

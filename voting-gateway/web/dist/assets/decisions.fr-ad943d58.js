@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-ad943d58.js"

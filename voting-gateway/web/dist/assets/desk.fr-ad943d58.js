@@ -1,0 +1,1 @@
+export{default}from"./desk.en-ad943d58.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-d2731db9.js"

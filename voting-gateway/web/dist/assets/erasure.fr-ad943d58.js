@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-ad943d58.js"

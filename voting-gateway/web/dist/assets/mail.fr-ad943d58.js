@@ -1,0 +1,1 @@
+export{default}from"./mail.en-ad943d58.js"

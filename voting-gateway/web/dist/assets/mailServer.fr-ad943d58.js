@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-ad943d58.js"

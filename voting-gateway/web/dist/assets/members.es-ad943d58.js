@@ -1,0 +1,1 @@
+export{default}from"./members.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-ad943d58.js"

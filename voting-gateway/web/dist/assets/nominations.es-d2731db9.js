@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-d2731db9.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-ad943d58.js"

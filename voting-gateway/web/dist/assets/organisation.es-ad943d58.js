@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-ad943d58.js"

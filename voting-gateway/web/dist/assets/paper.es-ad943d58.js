@@ -1,0 +1,1 @@
+export{default}from"./paper.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-ad943d58.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-d2731db9.js"

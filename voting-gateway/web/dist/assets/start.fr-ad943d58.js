@@ -1,0 +1,1 @@
+export{default}from"./start.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-ad943d58.js"

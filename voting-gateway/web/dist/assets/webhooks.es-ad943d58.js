@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-ad943d58.js"

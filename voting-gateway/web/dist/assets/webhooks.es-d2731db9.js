@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-d2731db9.js"
