@@ -488,7 +488,7 @@ packages: release ## A Debian package, an OCI image, a plain archive and their c
 	$(call install,$(PACKAGE_TOOLS))
 	$(call pack,target/release/voting,target/packages)
 
-# Uses the tests' debug build, uncompressed: optimising and compressing would take too long.
+# Uses the tests' debug build, uncompressed: optimising and compressing would take too long. That program carries no pages.
 .PHONY: packages-test
 packages-test deb-test: export DPKG_DEB_COMPRESSOR_TYPE = none
 packages-test: export GZIP_LEVEL = 1
@@ -519,7 +519,7 @@ install-test: tools ## The last commit installed by cargo from git, from its pac
 
 .PHONY: crates
 crates: tools ## The crates as packages, each compiled from what its package holds
-	$(CARGO) package --workspace --locked
+	$(CARGO) package --workspace --exclude voting-examples --exclude voting-lean --exclude voting-core-tests --locked
 
 FUZZ_TARGETS = $(patsubst fuzz/fuzz_targets/%.rs,%,$(wildcard fuzz/fuzz_targets/*.rs))
 

@@ -59,7 +59,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-all, test-long, upgrade-test, install-test, each-feature, deny, model, stories, campaigns, sweeps]
+        target: [test-all, test-long, upgrade-test, install-test, crates, each-feature, deny, model, stories, campaigns, sweeps]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container: *debian

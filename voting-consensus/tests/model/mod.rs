@@ -6,7 +6,7 @@
 //! Every state must satisfy the safety invariants. Finality must also be reachable, after a skip and after a crash, so that a silent
 //! engine cannot pass. Both routings must reach the same votes and commits in one view.
 //!
-//! Only single views are explored completely: with one crash in `make test`, and two in `make model`. Two and three views are
+//! Only single views are explored completely: with one crash in `make test-all`, and two in `make model`. Two and three views are
 //! explored up to a bound, and four by random walks. The model must also detect twelve of the mutations.
 #![allow(
     clippy::unwrap_used,

@@ -1,4 +1,4 @@
-//! Replaces `folders.rs` in the tests' build, so that a change to the pages or the manual compiles nothing.
+//! Replaces `folders.rs` in the tests' build, so that a change to the pages or the manual does not recompile the gateway.
 //!
 //! `rust-embed` can do this too, but only for every debug build. Those of other programs must work without our sources.
 
