@@ -8,9 +8,10 @@ use poem_openapi::payload::Json;
 
 use super::models::{ServerTroubles, word};
 use crate::accounts::Role;
+use crate::backup::schedule;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::troubles::{Trouble, shared};
+use crate::troubles::Trouble;
 
 pub(crate) struct TroublesApi(pub(super) GatewayState);
 
@@ -30,8 +31,7 @@ impl TroublesApi {
 /// Returns this gateway's troubles, and those that the gateway on duty has found.
 pub(super) async fn current(state: &GatewayState) -> BTreeMap<Trouble, String> {
     state.webhooks.check_trouble().await;
-    // A failing store must not hide what this gateway knows.
-    let mut troubles = shared::read(state.backend().store.as_ref()).await.unwrap_or_default();
+    let mut troubles = schedule::shared_troubles(state).await;
     troubles.extend(state.troubles.current());
     troubles
 }

@@ -3,6 +3,7 @@
 //! The files in the folder and the clock determine whether one is due, so a restart or a new leader makes no extra backup. A
 //! failure is logged, added to the metrics, reported to the administrators as a trouble, and retried. It never stops the gateway.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 use std::{fmt, fs, io};
@@ -260,6 +261,14 @@ impl Schedule {
             state.troubles.set(Trouble::OldBackups, None);
         }
     }
+}
+
+/// Returns what the gateway on duty has reported. A failing store is only logged, so that it hides no other trouble.
+pub(crate) async fn shared_troubles(state: &GatewayState) -> BTreeMap<Trouble, String> {
+    shared::read(state.backend().store.as_ref()).await.unwrap_or_else(|error| {
+        warn!(%error, "the report on the backups could not be read");
+        BTreeMap::new()
+    })
 }
 
 async fn share_troubles(state: &GatewayState) {
