@@ -15,6 +15,8 @@ const POLL_MS = 1_500;
 const RECHECK_MS = 10_000;
 /** Status poll interval while the gateway holds the ballot for longer. */
 const PENDING_MS = 3_000;
+/** The longest that an outcome waits for the wallet. */
+const CLEAR_MS = 4_000;
 
 interface CastSeams {
   /** Builds and signs the ballot. In a sealed election it encrypts the selections first. */
@@ -33,13 +35,15 @@ interface CastSeams {
 
 export class CastRun {
   private state: CastState = { at: 'idle' };
+  /** The state that listeners know. It lags only while the wallet lets go of the ballot. */
+  private shown = this.state;
   private readonly listeners = new Set<() => void>();
   private isAbandoned = false;
   private timers: ReturnType<typeof setTimeout>[] = [];
 
   constructor(private readonly seams: CastSeams) {}
 
-  readonly current = (): CastState => this.state;
+  readonly current = (): CastState => this.shown;
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener);
@@ -55,7 +59,7 @@ export class CastRun {
     this.state = state;
     if (state !== before) {
       if (state.at !== before.at || isUnderWay(state) !== isUnderWay(before)) this.startTimers();
-      for (const listener of this.listeners) listener();
+      if (!effects.some((effect) => effect.do === 'clear')) this.show();
     }
     for (const effect of effects) this.perform(effect);
   };
@@ -70,6 +74,20 @@ export class CastRun {
   abandon(): void {
     this.isAbandoned = true;
     this.stop();
+  }
+
+  private readonly show = (): void => {
+    if (this.isAbandoned || this.shown === this.state) return;
+    this.shown = this.state;
+    for (const listener of this.listeners) listener();
+  };
+
+  /** A voter may leave as soon as they see the outcome. A ballot that is still stored would then resume at their next visit. */
+  private async clearAndShow(ballot: SignedBallot): Promise<void> {
+    const timer = setTimeout(this.show, CLEAR_MS);
+    await this.seams.clear(ballot).catch(() => undefined);
+    clearTimeout(timer);
+    this.show();
   }
 
   /** Starts the timers of the current state. */
@@ -113,7 +131,7 @@ export class CastRun {
         // Cast the ballot even if it cannot be stored.
         return void seams.save(effect.ballot).catch(() => undefined);
       case 'clear':
-        return void seams.clear(effect.ballot).catch(() => undefined);
+        return void this.clearAndShow(effect.ballot);
       case 'send':
         return this.dispatchResult(seams.send(effect.ballot), (cast) => ({ type: 'answered', cast }), (problem) => ({ type: 'sendFailed', problem }));
       case 'askStatus':
