@@ -34,7 +34,7 @@ export const test = base.extend({
   stalls: [
     async ({ browser }, use, info) => {
       await use();
-      if (info.errors.length > 0) await reportStalls(browser);
+      if (info.errors.length > 0) await reportStalls(browser, info);
     },
     { auto: true },
   ],

@@ -12,12 +12,14 @@ async function stateOf(page) {
   return 'runs scripts and draws frames';
 }
 
-/** Prints whether each open window still works. */
-export async function reportStalls(browser) {
+async function describe(page) {
+  const state = await stateOf(page).catch((error) => `cannot be reached: ${error.message}`);
+  const text = await page.innerText('main', { timeout: PATIENCE_MS }).catch(() => '');
+  return `${page.url()} ${state}\n${text.replace(/\s+/g, ' ')}`;
+}
+
+/** Adds to a failed test's report whether each open window still works, and what it shows. */
+export async function reportStalls(browser, info) {
   const pages = browser.contexts().flatMap((context) => context.pages());
-  const report = async (page) => {
-    const state = await stateOf(page).catch((error) => `cannot be reached: ${error.message}`);
-    console.log(`After the failure, ${page.url()} ${state}`);
-  };
-  await Promise.all(pages.map(report));
+  for (const body of await Promise.all(pages.map(describe))) await info.attach('window after the failure', { body });
 }
