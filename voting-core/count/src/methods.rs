@@ -1,7 +1,7 @@
 //! The declaration of every count method. [`CountMethodId`], the API, the command line and the web forms derive from it.
 //!
 //! A method's position in `count_methods!` is its byte in signed definitions, and released programs match on every variant. So that
-//! list must not change. CONTRIBUTING.md says how to add a method all the same.
+//! list must not change. docs/contributing/recipes.md says how to add a method all the same.
 
 mod borda;
 mod ers97;
