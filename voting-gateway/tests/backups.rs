@@ -116,6 +116,28 @@ async fn a_failure_is_told_and_tried_again_and_the_gateway_serves_on() {
     gateway.stop().await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_damaged_backup_is_not_one_of_those_to_keep() {
+    let _turn = IN_TURN.lock().await;
+    let (gateway, clock) = gateway().await;
+    let folder = tempfile::tempdir().unwrap();
+    let mut schedule = Schedule::new(plan(folder.path(), 2));
+    let mut back_up = async || {
+        clock.advance(6 * HOUR);
+        schedule.run_if_due(&gateway.state).await.unwrap().unwrap();
+        folder.path().join(names(folder.path()).pop().unwrap())
+    };
+    let intact = back_up().await;
+    let damaged = back_up().await;
+    let bytes = std::fs::read(&damaged).unwrap();
+    std::fs::write(&damaged, &bytes[..bytes.len() - 100]).unwrap();
+    back_up().await;
+    assert!(intact.exists());
+    back_up().await;
+    assert!(!intact.exists() && !damaged.exists());
+    gateway.stop().await;
+}
+
 /// A backup with a future date, from a wrong clock, neither blocks new backups nor triggers them endlessly.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn dates_to_come_do_no_harm() {
@@ -217,5 +239,10 @@ async fn erased_data_that_outstays_its_month_is_a_trouble() {
     assert!(schedule.run_if_due(&state).await.is_none());
     assert!(!old.exists());
     assert_eq!(trouble(&gateway, gateway.address, &admin, "old-backups").await, None);
+
+    std::fs::write(&old, &bytes[1..]).unwrap();
+    assert!(schedule.run_if_due(&state).await.is_none());
+    let cause = trouble(&gateway, gateway.address, &admin, "old-backups").await.unwrap();
+    assert!(old.exists() && cause.contains(old.to_str().unwrap()), "a file with a damaged header is named: {cause}");
     gateway.stop().await;
 }

@@ -13,6 +13,7 @@ use voting_cluster::deploy::{
 use voting_cluster::redis::Redis;
 use voting_gateway::mail::{MailAccountSettings, Post, SmtpPostman};
 use voting_gateway::{SignIn, local_url};
+use voting_gateway_backup::file::Reader;
 use voting_gateway_base::troubles::Space;
 
 use crate::finding::Finding;
@@ -289,16 +290,27 @@ async fn check_mail_server(settings: &SmtpSettings, account: &MailAccountSetting
     }
 }
 
+/// Copying a file changes its time, so that counts only where the header cannot be read.
+fn made_at(backup: &Path) -> Option<SystemTime> {
+    match Reader::open(backup) {
+        Ok(reader) => SystemTime::UNIX_EPOCH.checked_add(Duration::from_millis(reader.metadata().created_at.as_millis())),
+        Err(_) => backup.metadata().ok()?.modified().ok(),
+    }
+}
+
 fn check_backups(settings: &BackupSettings) -> Finding {
     let folder = settings.folder.display();
     let written = std::fs::read_dir(&settings.folder).into_iter().flatten().flatten();
     let written = written.filter(|entry| entry.path().extension().is_some_and(|ending| ending == "backup"));
-    let newest = written.filter_map(|entry| entry.metadata().ok()?.modified().ok()).max();
+    let newest = written.filter_map(|entry| Some((made_at(&entry.path())?, entry.path()))).max();
     let fix = "look for `backup` in the server's log; meanwhile make one by hand: voting backup create";
-    let Some(newest) = newest else {
+    let Some((made, newest)) = newest else {
         return Finding::bad("backups", format!("there is none in {folder}"), fix);
     };
-    let hours = SystemTime::now().duration_since(newest).unwrap_or_default().as_secs() / 3_600;
+    if let Err(error) = Reader::open(&newest).and_then(Reader::check_sum) {
+        return Finding::bad("backups", format!("the newest cannot be used: {error}"), fix);
+    }
+    let hours = SystemTime::now().duration_since(made).unwrap_or_default().as_secs() / 3_600;
     let found = format!("the newest in {folder} is {hours} hours old");
     if hours > 2 * u64::from(settings.every_hours) { Finding::bad("backups", found, fix) } else { Finding::good("backups", found) }
 }

@@ -169,7 +169,7 @@ impl Schedule {
     async fn make_if_due(&mut self, state: &GatewayState, now: Timestamp) -> Result<Option<Summary>, BackupError> {
         let backend = state.backend();
         let (genesis, folder) = (backend.genesis.digest(), self.plan.folder.clone());
-        let present = blocking(&self.plan.folder, move || {
+        let Listing { present, unreadable } = blocking(&self.plan.folder, move || {
             private::create_folder(&folder).and_then(|()| backups_in(&folder, genesis)).map_err(BackupError::file(&folder))
         })
         .await?;
@@ -193,7 +193,7 @@ impl Schedule {
         let predates_erasure = |newest| ends().any(|end| newest < end && now.since(end) >= Duration::from_secs(1));
         let surely = state.ledgers.earliest_now().min(now);
         let overdue: Vec<_> = ends().filter(|end| surely.since(*end) >= ERASED_DATA_STAYS).collect();
-        self.delete_erased(state, &present, newest, &overdue).await;
+        self.delete_erased(state, &present, &unreadable, newest, &overdue).await;
         if newest.is_some_and(|newest| now.since(newest) < self.plan.every && !lacks_key(newest) && !predates_erasure(newest)) {
             return Ok(None);
         }
@@ -203,7 +203,10 @@ impl Schedule {
             None => back_up_store(state, now, &path).await?,
         };
         if let Err(error) = self.check_intact(&path).await {
-            let _ = fs::remove_file(&path); // it would count among those to keep
+            // Each attempt would otherwise leave another damaged file. One that merely cannot be read just now may be good.
+            if !matches!(error, BackupError::File { .. }) {
+                let _ = fs::remove_file(&path);
+            }
             return Err(error);
         }
         report_last_success(now);
@@ -239,6 +242,7 @@ impl Schedule {
         &self,
         state: &GatewayState,
         present: &[(Timestamp, PathBuf)],
+        unreadable: &[(Timestamp, PathBuf)],
         newest: Option<Timestamp>,
         overdue: &[Timestamp],
     ) {
@@ -257,6 +261,10 @@ impl Schedule {
             self.report(state, Trouble::OldBackups, WHAT, &error);
         } else if is_one_kept {
             self.report(state, Trouble::OldBackups, WHAT, &format!("there is no newer backup in {}", self.plan.folder.display()));
+        } else if let Some((_, path)) = unreadable.iter().find(|(at, _)| overdue.iter().any(|end| at < end)) {
+            let cause =
+                format!("{} is named like a backup but cannot be read as one, so check it and delete it yourself", path.display());
+            self.report(state, Trouble::OldBackups, WHAT, &cause);
         } else {
             state.troubles.set(Trouble::OldBackups, None);
         }
@@ -318,18 +326,32 @@ fn time_of(genesis: Digest, name: &str) -> Option<Timestamp> {
     (name_of(genesis, at) == name).then_some(at)
 }
 
-/// Lists this network's backups in a folder, oldest first.
-fn backups_in(folder: &Path, genesis: Digest) -> io::Result<Vec<(Timestamp, PathBuf)>> {
-    let mut found = Vec::new();
+/// The files in a folder that are named like this network's backups.
+#[derive(Default)]
+struct Listing {
+    /// The backups, oldest first.
+    present: Vec<(Timestamp, PathBuf)>,
+    /// Files without a backup's header. They may be damaged backups or somebody else's, so they are never deleted.
+    unreadable: Vec<(Timestamp, PathBuf)>,
+}
+
+fn backups_in(folder: &Path, genesis: Digest) -> io::Result<Listing> {
+    let mut listing = Listing::default();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let Some(at) = entry.file_name().to_str().and_then(|name| time_of(genesis, name)) else { continue };
-        if entry.file_type()?.is_file() && is_ours(Reader::open(&entry.path()).map(|reader| reader.metadata().genesis), genesis) {
-            found.push((at, entry.path()));
+        if !entry.file_type()?.is_file() {
+            continue;
+        }
+        let found = Reader::open(&entry.path()).map(|reader| reader.metadata().genesis);
+        if found.as_ref().is_err_and(|error| !matches!(error, BackupError::File { .. })) {
+            listing.unreadable.push((at, entry.path()));
+        } else if is_ours(found, genesis) {
+            listing.present.push((at, entry.path()));
         }
     }
-    found.sort();
-    Ok(found)
+    listing.present.sort();
+    Ok(listing)
 }
 
 /// Judges a file that is named like our backups by the genesis in its header.
@@ -342,12 +364,25 @@ fn is_ours(found: Result<Digest, BackupError>, genesis: Digest) -> bool {
     }
 }
 
-/// Deletes the oldest backups beyond those to be kept, never the one just made.
+/// Deletes the backups that are older than the last `keep` intact ones, and never the one just made.
 fn prune(folder: &Path, genesis: Digest, keep: usize, made: &Path) -> Result<(), BackupError> {
-    let present = backups_in(folder, genesis).map_err(BackupError::file(folder))?;
-    let surplus = present.len().saturating_sub(keep.max(1));
-    let oldest: Vec<_> = present.into_iter().map(|(_, path)| path).filter(|path| path != made).take(surplus).collect();
-    delete_all(&oldest)
+    let present = backups_in(folder, genesis).map_err(BackupError::file(folder))?.present;
+    if present.len() <= keep {
+        return Ok(());
+    }
+    let mut intact = 1;
+    let mut surplus = Vec::new();
+    for (_, path) in present.into_iter().rev().filter(|(_, path)| path != made) {
+        if intact >= keep {
+            surplus.push(path);
+            continue;
+        }
+        match Reader::open(&path).and_then(Reader::check_sum) {
+            Ok(()) => intact += 1,
+            Err(error) => warn!(%error, "a backup cannot be used, so an older one is kept"),
+        }
+    }
+    delete_all(&surplus)
 }
 
 /// Deletes as many of the files as it can, and returns the last error.
