@@ -69,8 +69,9 @@ fn a_server_with_saved_rules_is_backed_up_before_during_and_after_a_move() {
     let file = admin.path("a.backup");
     let create = ["backup", "create", "--data", text(&data), "-o", text(&file), "--force"];
     assert_eq!(admin.json(&create)["voters"], 1);
-    for name in ["identity.json", "store.redb"] {
-        admin.run(&["backup", "create", "--data", text(&data), "-o", text(&data.join(name)), "--force"]).exits(2).says("own files");
+    let key = admin.write("pseudonyms.key", "secret");
+    for own in [data.join("identity.json"), data.join("store.redb"), config.clone(), key.into()] {
+        admin.run(&["backup", "create", "--data", text(&data), "-o", text(&own), "--force"]).exits(2).says("own files");
     }
 
     let home = server.stop();
@@ -86,6 +87,26 @@ fn a_server_with_saved_rules_is_backed_up_before_during_and_after_a_move() {
     home.run(&["serve", "--config", text(&config)]).exits(1).says("was moved to").says("voting backup create --data");
     assert_eq!(home.json(&create)["voters"], 1);
     home.run(&["backup", "restore", text(&file), "--data", text(&data)]).exits(1).says("a gateway of the new network");
+}
+
+#[test]
+fn the_doctor_does_not_vouch_for_a_damaged_backup() {
+    let server = Server::start("");
+    let config = server.config.clone();
+    let backup = || {
+        let files = std::fs::read_dir(config.with_file_name("backups")).ok()?;
+        files.flatten().map(|entry| entry.path()).find(|path| path.extension().is_some_and(|ending| ending == "backup"))
+    };
+    eventually("there is a backup", || backup().is_some());
+    let home = server.stop();
+    let finding = || home.finding("backups", &["--config", text(&config)]);
+    assert_eq!(finding()["ok"], true);
+
+    let file = backup().unwrap();
+    let bytes = std::fs::read(&file).unwrap();
+    std::fs::write(&file, &bytes[..bytes.len() - 10]).unwrap();
+    let damaged = finding();
+    assert!(damaged["ok"] == false && damaged["detail"].as_str().unwrap().contains("cannot be used"), "{damaged}");
 }
 
 #[test]

@@ -45,7 +45,8 @@ impl Migration {
         refuse_if_moved(data)?;
         let identity = Identity::load(data)?;
         let path = data.join(MOVED_MARKER);
-        fs::write(&path, format!("{}\n", to.display())).map_err(|source| PlanError::File { path, source })?;
+        let marked = std::path::absolute(to).and_then(|to| fs::write(&path, format!("{}\n", to.display())));
+        marked.map_err(|source| PlanError::File { path, source })?;
         let migration = Self { data: data.to_owned(), identity, has_moved: false };
         // Opening a ledger fails while a running process has it locked.
         let genesis = &migration.identity.genesis;

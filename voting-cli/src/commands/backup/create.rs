@@ -59,11 +59,9 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
         return Err(state::exists_error(&out));
     }
     let location = place.locate()?;
-    if let Location::Folder(data) = &location
-        && is_servers_file(&out, data)
-    {
-        let what = format!("{} is in the server's data folder, and is not an intact backup", out.display());
-        return Err(CliError::usage(what, "choose another file; --force never replaces the server's own files"));
+    if is_servers_file(&out, &location) {
+        let what = format!("{} looks like one of the server's own files, and is not an intact backup", out.display());
+        return Err(CliError::usage(what, "choose another file, or delete this one first if you are sure"));
     }
     #[cfg(unix)]
     if let Location::Folder(data) = &location
@@ -85,10 +83,21 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
     show(&out, &made, context)
 }
 
-fn is_servers_file(file: &Path, data: &Path) -> bool {
-    let Ok(file) = file.canonicalize() else { return false };
-    let Ok(data) = data.canonicalize() else { return false };
-    file.starts_with(data) && backup::verify(&file).is_err()
+/// Whether this is a key, a settings file, a list of erasures or anything in the data folder, unless it holds a backup.
+fn is_servers_file(file: &Path, location: &Location) -> bool {
+    if !file.exists() {
+        return false;
+    }
+    let has_ending = ["key", "toml", "erased"].iter().any(|ending| file.extension().is_some_and(|found| found == *ending));
+    let is_data = matches!(location, Location::Folder(data) if is_within(file, data));
+    (has_ending || is_data || file.ends_with("genesis.json")) && backup::verify(file).is_err()
+}
+
+/// The file itself may be a link to another place.
+fn is_within(file: &Path, folder: &Path) -> bool {
+    let Ok(file) = std::path::absolute(file) else { return false };
+    let Ok(folder) = folder.canonicalize() else { return false };
+    file.ancestors().take(2).any(|path| path.canonicalize().is_ok_and(|path| path.starts_with(&folder)))
 }
 
 /// Backs up the store of a stopped server that is about to become a network. Returns `false` if the folder has no store.

@@ -290,16 +290,21 @@ fn next_steps(dir: &Path, founded: &InitSummary, epoch: &voting_core::epoch::Epo
     ];
     let commands = founded.nodes.iter().map(|path| ("node", path)).chain(founded.gateways.iter().map(|path| ("gateway", path)));
     let commands: String = commands.map(|(command, path)| format!("  voting {command} --config {}\n", path.display())).collect();
-    let restore = match (&founded.backup, founded.gateways.first()) {
-        (Some(backup), Some(gateway)) => format!(
-            "Before you start any gateway, bring over the accounts and rolls:\n  voting backup restore {} --config {}\n\
-             Once the network has its own backup of them, delete the old server's data and backups. Later erasures do not reach those.\n",
-            backup.display(),
-            gateway.display()
-        ),
-        _ => String::new(),
+    let start = format!("Start each of these, on its own machine with its own key:\n{commands}");
+    let (Some(backup), Some(gateway)) = (&founded.backup, founded.gateways.first()) else {
+        return format!("{}\n{start}", fields(&rows));
     };
-    format!("{}\n{restore}Start each of these, on its own machine with its own key:\n{commands}", fields(&rows))
+    let gateway = gateway.display();
+    format!(
+        "{}\nBefore you start any gateway, bring over the accounts and rolls:\n  voting backup restore {} --config {gateway}\n\
+         The server's settings do not move. Copy those that you use to each gateway, such as public_url, backup.folder and [mail].\n\
+         {start}\
+         Once they are running, back up the network:\n  voting backup create --config {gateway} -o FILE\n\
+         Each gateway begins a new audit log, so keep audit.jsonl and audit.jsonl.head from the old data folder.\n\
+         Then delete the old server's other data and its backups, because later erasures do not reach them.\n",
+        fields(&rows),
+        backup.display()
+    )
 }
 
 async fn show(args: Status, context: &Context) -> Result<()> {
