@@ -39,6 +39,20 @@ async fn fill_and_erase(store: &dyn Store, between: impl FnOnce()) {
     }
 }
 
+#[tokio::test]
+async fn a_snapshot_can_be_read_after_a_purge() {
+    let folder = tempfile::tempdir().unwrap();
+    let store = RedbStore::open(folder.path().join("store.redb"), Arc::new(ManualClock::default())).unwrap();
+    store.put(key(1), "Wilhelmina".into(), Condition::Any, None).await.unwrap();
+    let snapshot = store.snapshot().await.unwrap().unwrap();
+    store.delete(key(1), Condition::Any).await.unwrap();
+    for _ in 0..2 {
+        store.purge().await.unwrap();
+        assert_eq!(snapshot.get(&key(1)).await.unwrap().unwrap().value, b"Wilhelmina");
+    }
+    assert_eq!(files_with(folder.path(), "Wilhelmina"), 0);
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_forgets_and_loses_no_write() {
     let folder = tempfile::tempdir().unwrap();

@@ -22,7 +22,7 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use parking_lot::{Mutex, RwLock};
 use redb::{Builder, Database, Durability, ReadTransaction, ReadableDatabase as _, TableDefinition, WriteTransaction};
@@ -64,8 +64,17 @@ pub(crate) struct DatabaseFile {
 struct OpenDatabase {
     // Before `marker`, which holds the lock: the database is closed first.
     database: Database,
+    /// Where a rewrite leaves `database` for the states that are still held.
+    replaced: Arc<OnceLock<Database>>,
     log: Mutex<Logged>,
     marker: Mutex<IdentityFile>,
+}
+
+/// One state of a database. It can still be read after a rewrite.
+pub(crate) struct HeldState {
+    transaction: ReadTransaction,
+    /// Dropping a database ends its transactions. So a replaced one stays open, without a name, while its states are held.
+    _replaced: Arc<OnceLock<Database>>,
 }
 
 #[derive(Debug)]
@@ -112,7 +121,7 @@ impl DatabaseFile {
         let database = open_checked(disk, path, cache_bytes)?;
         // Until the log has been read, it counts as ahead, so that closing keeps it.
         let log = Mutex::new(Logged { log, ahead: Some(last_commit) });
-        let open = RwLock::new(Some(OpenDatabase { database, log, marker: Mutex::new(marker) }));
+        let open = RwLock::new(Some(OpenDatabase { database, replaced: Arc::default(), log, marker: Mutex::new(marker) }));
         let file = Self { path: path.to_owned(), cache_bytes, open, writing: RwLock::new(()), failed: Mutex::new(None) };
         let (owner, saved) = file.read(|tx| {
             let meta = tx.open_table(META)?;
@@ -193,7 +202,8 @@ impl DatabaseFile {
         let mut open = self.open.write();
         let open = open.as_mut().ok_or_else(|| self.closed())?;
         disk.rename(&draft, &self.path).map_err(|error| io_error(&self.path, &error))?;
-        open.database = database;
+        let old = std::mem::replace(&mut open.database, database);
+        std::mem::take(&mut open.replaced).get_or_init(|| old);
         // A write to a file whose name is not durable could be lost.
         flush_name(disk, &self.path).inspect_err(|error| *self.failed.lock() = Some(error.to_string()))
     }
@@ -205,17 +215,20 @@ impl DatabaseFile {
 
     /// Holds on to the present state for [`Self::read_held`]. This does not delay writes or closing, but no page of that state is
     /// reused meanwhile.
-    pub(crate) fn hold(&self) -> Result<ReadTransaction, FileError> {
-        self.with(|open| catch_damage(&self.path, || open.database.begin_read()))
+    pub(crate) fn hold(&self) -> Result<HeldState, FileError> {
+        self.with(|open| {
+            let transaction = catch_damage(&self.path, || open.database.begin_read())?;
+            Ok(HeldState { transaction, _replaced: Arc::clone(&open.replaced) })
+        })
     }
 
     /// Reads a state that [`Self::hold`] returned. Blocks on the disk, and fails once the file is closed.
     pub(crate) fn read_held<T>(
         &self,
-        held: &ReadTransaction,
+        held: &HeldState,
         read: impl FnOnce(&ReadTransaction) -> Result<T, TransactionError>,
     ) -> Result<T, FileError> {
-        self.with(|_| catch_damage(&self.path, || read(held)))
+        self.with(|_| catch_damage(&self.path, || read(&held.transaction)))
     }
 
     /// Runs a write transaction and commits it with one flush. Blocks on the disk. It must store all that the log holds.
@@ -301,7 +314,7 @@ impl DatabaseFile {
 
     /// Waits for running reads and writes, then closes and unlocks the file.
     pub(crate) fn close(&self) {
-        let Some(OpenDatabase { database, log, marker }) = self.open.write().take() else {
+        let Some(OpenDatabase { database, log, marker, .. }) = self.open.write().take() else {
             return;
         };
         // Closing writes too; over a damaged file it may panic, and the next opening will report it.

@@ -21,7 +21,7 @@ use super::rules::{Decision, check_batch, decide_all, read_only};
 use crate::ledger::checksum::{append_checksum, strip_checksum};
 use crate::ledger::disk::{Disk, RealDisk};
 use crate::ledger::error::{FileError, TransactionError};
-use crate::ledger::file::{DatabaseFile, Purpose};
+use crate::ledger::file::{DatabaseFile, HeldState, Purpose};
 
 /// Expired accounts removed per write. This is more than one write can add, so they never accumulate.
 const SWEPT_PER_WRITE: usize = 2 * voting_core::seams::store::MAX_BATCH_OPS;
@@ -218,7 +218,7 @@ impl fmt::Debug for RedbStore {
 #[derive(Clone)]
 struct Snapshot {
     shared: Weak<Shared>,
-    held: Arc<ReadTransaction>,
+    held: Arc<HeldState>,
     at: Timestamp,
 }
 

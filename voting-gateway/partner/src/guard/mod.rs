@@ -60,7 +60,7 @@ use crate::troubles::{Trouble, Troubles};
 /// How often troubles are reported, and links that have failed are started again.
 const LOOK_EVERY: Duration = Duration::from_secs(2);
 const TIDY_EVERY: Duration = Duration::from_hours(1);
-/// A purge would break off the backup and the copy that are made at the start.
+/// A purge would compete for the disk with the backup and the copy that are made at the start.
 const FIRST_TIDY_AFTER: Duration = Duration::from_mins(5);
 /// How long a key or a count waits for the continuous copy, before home is told that it does.
 const COPY_PATIENCE: Duration = Duration::from_secs(8);
