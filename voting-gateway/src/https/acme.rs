@@ -11,7 +11,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use instant_acme::{
     Account, AccountCredentials, AuthorizationStatus, ChallengeType, Identifier, NewAccount, NewOrder, Order, OrderStatus,
@@ -35,8 +35,9 @@ use crate::secrets::sha256_hex;
 const ACCOUNT_FILE: &str = "account.json";
 const CERTIFICATE_FILE: &str = "certificate.pem";
 const ATTEMPT_FILE: &str = "attempt.json";
-/// How long to wait for the authority's check, and then for the certificate.
-const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(Duration::from_secs(90));
+/// How long to wait for the authority's check, and then for the certificate. Some authorities take many minutes, and a new
+/// order would join the end of their queue again.
+const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.2).timeout(Duration::from_mins(30));
 
 /// The token that the authority is about to ask for, and the answer to it.
 pub(super) type OpenChallenge = Arc<Mutex<Option<(String, String)>>>;
@@ -77,10 +78,12 @@ impl Acme {
             return;
         }
         let attempt = Attempt::after(self.last.as_ref(), now);
+        let begun = Instant::now();
         let ordered = self.order(&attempt).await;
         *self.challenge.lock() = None;
-        let asked = self.transport.take_asked_pause();
-        if matches!(ordered, Err(Failure::NoAccount)) {
+        // An attempt counts its pause from its beginning, and the authority from its refusal.
+        let asked = self.transport.take_asked_pause().map(|pause| pause.saturating_add(begun.elapsed()));
+        if matches!(ordered, Err(Failure::NoAccount | Failure::AccountClosed(_))) {
             let _ = fs::remove_file(self.folder.join(ACCOUNT_FILE)); // if it stays, the next attempt fails in the same way
         }
         self.last = match ordered {
@@ -100,7 +103,7 @@ impl Acme {
         self.write(ATTEMPT_FILE, attempt)?;
         info!(name = %self.host, authority = %self.directory, "ordering a certificate");
         let names = [Identifier::Dns(self.host.clone())];
-        let mut order = self.account().await?.new_order(&NewOrder::new(&names)).await?;
+        let mut order = self.account().await?.new_order(&NewOrder::new(&names)).await.map_err(Failure::of_new_order)?;
         self.offer_proof(&mut order).await?;
         let checked = order.poll_ready(&POLLING).await;
         if !matches!(checked, Ok(OrderStatus::Ready)) {
@@ -165,3 +168,7 @@ async fn failed_challenge(order: &mut Order) -> Option<Failure> {
 fn read<T: DeserializeOwned>(path: &Path) -> Option<T> {
     serde_json::from_slice(&fs::read(path).ok()?).ok()
 }
+
+#[cfg(test)]
+#[path = "acme_tests.rs"]
+mod tests;

@@ -26,6 +26,8 @@ pub(super) enum Failure {
     RateLimited(String),
     #[error("the certificate authority no longer knows this server's account, so the next attempt opens a new one")]
     NoAccount,
+    #[error("the certificate authority no longer accepts this server's account ({0}), so the next attempt opens a new one")]
+    AccountClosed(String),
     #[error("the certificate authority refuses ({0})")]
     Refused(String),
     #[error("the certificate authority's answer cannot be used ({0})")]
@@ -47,6 +49,16 @@ impl Failure {
             Some("rateLimited") => Self::RateLimited(detail),
             Some("accountDoesNotExist") => Self::NoAccount,
             _ => Self::Refused(detail),
+        }
+    }
+
+    /// Interprets the refusal of a new order. There, `unauthorized` means a deactivated account (RFC 8555, section 7.3.6).
+    pub(super) fn of_new_order(error: instant_acme::Error) -> Self {
+        let instant_acme::Error::Api(problem) = error else { return error.into() };
+        let is_unauthorized = problem.r#type.as_deref().is_some_and(|kind| kind.ends_with(":unauthorized"));
+        match Self::of(&problem) {
+            Self::Refused(detail) if is_unauthorized => Self::AccountClosed(detail),
+            other => other,
         }
     }
 

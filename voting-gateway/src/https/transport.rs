@@ -6,11 +6,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use chrono::{DateTime, Utc};
 use futures_util::future::BoxFuture;
 use hyper::body::Body as _;
 use instant_acme::{BodyWrapper, BytesResponse, Error, HttpClient};
 use parking_lot::Mutex;
-use reqwest::header::RETRY_AFTER;
+use reqwest::header::{HeaderValue, RETRY_AFTER};
 use reqwest::redirect::Policy;
 use reqwest::{Certificate, Client};
 use url::Url;
@@ -21,6 +22,8 @@ use super::failure::Failure;
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// A chain of certificates has a few kilobytes.
 const MAX_RESPONSE_BYTES: usize = 1 << 20;
+/// The longest pause between two looks at an order. The library gives an order up at once if a pause would outlast its patience.
+const MAX_POLL_PAUSE: Duration = Duration::from_mins(2);
 
 #[derive(Clone)]
 pub(super) struct Transport {
@@ -52,9 +55,11 @@ impl Transport {
         let request = reqwest::Request::try_from(request).map_err(|error| Failure::Answer(error.to_string()))?;
         let mut response = self.client.execute(request).await.map_err(lost)?;
         let status = response.status();
+        let pause = response.headers().get(RETRY_AFTER).and_then(parse_pause);
         if !status.is_success() {
-            let seconds = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
-            *self.asked_pause.lock() = seconds.map(Duration::from_secs);
+            *self.asked_pause.lock() = pause;
+        } else if pause.is_some_and(|pause| pause > MAX_POLL_PAUSE) {
+            response.headers_mut().insert(RETRY_AFTER, MAX_POLL_PAUSE.as_secs().into());
         }
         if status.is_server_error() {
             return Err(Failure::Unreachable(format!("{host} answers {status}")));
@@ -88,4 +93,13 @@ impl HttpClient for Transport {
                 .map_err(|failure| Error::Other(Box::new(failure)))
         })
     }
+}
+
+/// Reads `Retry-After`, which is a number of seconds or a date (RFC 9110, section 10.2.3). A past date asks for no pause.
+fn parse_pause(value: &HeaderValue) -> Option<Duration> {
+    let text = value.to_str().ok()?;
+    if let Ok(seconds) = text.parse() {
+        return Some(Duration::from_secs(seconds));
+    }
+    DateTime::parse_from_rfc2822(text).ok()?.signed_duration_since(Utc::now()).to_std().ok()
 }
