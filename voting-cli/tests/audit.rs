@@ -26,6 +26,8 @@ fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
     let verified = admin_again.run(&["audit", "verify", &copy, "--head", &head]).exits(0).stdout;
     assert!(verified.contains("every line follows the one before it"), "{verified}");
 
+    assert!(verified.contains("only this gateway, and only the period below"), "{verified}");
+
     // Change one word in the copy, then in the gateway's own log.
     let whole = std::fs::read_to_string(&file).unwrap();
     std::fs::write(&file, whole.replacen("done", "gone", 1)).unwrap();

@@ -10,6 +10,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::seams::{Condition, KeyClass, ManualClock, StoreKey};
 use voting_core::time::Timestamp;
 use voting_gateway::GatewayState;
+use voting_gateway::audit::{LogCopy, LogCopyError, Trail};
 use voting_gateway::backup::schedule::{Plan, Schedule};
 use voting_gateway::backup::{BackupError, verify};
 
@@ -244,5 +245,24 @@ async fn erased_data_that_outstays_its_month_is_a_trouble() {
     assert!(schedule.run_if_due(&state).await.is_none());
     let cause = trouble(&gateway, gateway.address, &admin, "old-backups").await.unwrap();
     assert!(old.exists() && cause.contains(old.to_str().unwrap()), "a file with a damaged header is named: {cause}");
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn another_gateways_audit_log_is_not_taken_for_a_forgery() {
+    let gateway = Gateway::start().await;
+    let other = gateway
+        .another(|backend| backend.audit = Trail::in_memory(backend.genesis.digest(), "other", backend.officer.clone()))
+        .await;
+    let admin = gateway.login("admin").await;
+    gateway.draft(&admin, |_| {}).await;
+    let client = |at: SocketAddr| voting_client::Client::new(format!("http://{at}")).unwrap().with_token(admin.clone());
+    let folder = tempfile::tempdir().unwrap();
+    let copy = LogCopy::new(folder.path().join("audit.jsonl"));
+    copy.update(&client(gateway.address)).await.unwrap();
+    let refused = copy.update(&client(other.address)).await;
+    assert!(matches!(&refused, Err(LogCopyError::OtherGateway { actual, .. }) if actual == "other"), "{refused:?}");
+    copy.update(&client(gateway.address)).await.unwrap();
+    other.stop().await;
     gateway.stop().await;
 }

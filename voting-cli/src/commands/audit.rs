@@ -12,6 +12,8 @@ use crate::pinned::{OfflineArgs, OfflineTrust};
 
 /// The largest page that a gateway returns.
 const PAGE_SIZE: u64 = 1_000;
+/// A gateway that has lost its disk begins a new log, which is just as intact as the old one was.
+const SCOPE: &str = "It covers only this gateway, and only the period below. Ask the operator for any other or earlier logs.";
 
 /// Read, copy and verify the audit log of a gateway
 ///
@@ -120,6 +122,10 @@ impl From<LogCopyError> for CliError {
             LogCopyError::Storage(error) => error.into(),
             LogCopyError::NoLog(_) => Self::usage(error, "make a copy first: voting audit save FILE"),
             LogCopyError::NoHead(_) => Self::usage(error, "put it back beside the log, or move the log away and copy it again"),
+            LogCopyError::OtherGateway { .. } => Self::failure(
+                error,
+                "keep one file for each gateway, and set VOTING_URL to its own address. If that gateway is gone, keep this copy, and ask the operator why",
+            ),
             LogCopyError::Invalid { ref source, .. } => {
                 let next = "keep both copies, and ask who could write to the gateway's disk since the last valid one";
                 Self::verification(&error, next).with_code(source.code())
@@ -139,5 +145,5 @@ fn describe(summary: &Summary) -> String {
         ("to", time(summary.to)),
         ("signed", signed),
     ];
-    format!("The log is intact: every line follows the one before it.\n{}", fields(&rows))
+    format!("The log is intact: every line follows the one before it.\n{SCOPE}\n{}", fields(&rows))
 }

@@ -13,6 +13,8 @@ use super::{Chain, ChainError, Summary, head_of};
 
 /// The largest page that a gateway returns.
 const PAGE_LEN: u64 = 1_000;
+/// Behind a proxy, another gateway may answer. The same request is then repeated, up to this many times in a row.
+const MAX_OTHER_ANSWERS: u32 = 20;
 
 /// A log in a file, with its signed head [beside it](head_of).
 #[derive(Debug, Clone)]
@@ -42,6 +44,14 @@ pub enum LogCopyError {
         /// What is wrong.
         source: Box<ChainError>,
     },
+    /// Only other gateways of the network answered. Each has its own log.
+    #[error("this is a copy of the log of `{expected}`, but `{actual}` answered")]
+    OtherGateway {
+        /// The gateway whose log is being copied.
+        expected: String,
+        /// The gateway that answered last.
+        actual: String,
+    },
 }
 
 impl LogCopy {
@@ -54,14 +64,28 @@ impl LogCopy {
     /// Fetches the new lines, and appends them if they continue the copy.
     ///
     /// # Errors
-    /// [`LogCopyError::Invalid`] if they do not. The copy then stays as it was.
+    /// [`LogCopyError::Invalid`] if they do not, or [`LogCopyError::OtherGateway`]. The copy then stays as it was.
     pub async fn update(&self, client: &Client) -> Result<Summary, LogCopyError> {
         let genesis = client.genesis().await?;
         let mut text = files::read(&self.0)?.unwrap_or_default();
         let mut heads = if text.is_empty() { Vec::new() } else { vec![read_head(&head_of(&self.0))?] };
         let mut lines = text.iter().filter(|byte| **byte == b'\n').count() as u64;
+        let mut gateway = heads.first().and_then(|head| gateway_of(head, &genesis));
+        let mut other_answers = 0;
         let newest = loop {
             let page = client.audit_log(lines, PAGE_LEN).await?;
+            let head = parse_head(&page.head).map_err(invalid(client.address()))?;
+            if let Some(actual) = gateway_of(&head, &genesis) {
+                let expected = gateway.get_or_insert_with(|| actual.clone());
+                if actual != *expected {
+                    other_answers += 1;
+                    if other_answers == MAX_OTHER_ANSWERS {
+                        return Err(LogCopyError::OtherGateway { expected: expected.clone(), actual });
+                    }
+                    continue;
+                }
+            }
+            other_answers = 0;
             lines += page.lines.len() as u64;
             page.lines.iter().for_each(|line| text.extend_from_slice(format!("{line}\n").as_bytes()));
             if page.lines.is_empty() || lines >= page.size {
@@ -89,12 +113,21 @@ impl LogCopy {
 
 /// Verifies a log against signed heads, which must all come from a gateway of this network.
 fn check(text: &[u8], heads: &[SignedCheckpoint], genesis: &Genesis) -> Result<Summary, ChainError> {
-    let prefix = format!("voting/{}/audit/", genesis.digest());
+    let prefix = origin_prefix(genesis);
     if let Some(other) = heads.iter().map(|head| &head.checkpoint().origin).find(|origin| !origin.starts_with(&prefix)) {
         return Err(ChainError::OtherLog { actual: other.clone(), expected: format!("{prefix}…") });
     }
     let officers: Vec<_> = genesis.officers.iter().map(|officer| officer.key).collect();
     Chain::verify(text, heads, &officers, |_, _| {}).map(|(_, summary)| summary)
+}
+
+fn origin_prefix(genesis: &Genesis) -> String {
+    format!("voting/{}/audit/", genesis.digest())
+}
+
+/// Returns the gateway that a head names, unless it belongs to another network.
+fn gateway_of(head: &SignedCheckpoint, genesis: &Genesis) -> Option<String> {
+    head.checkpoint().origin.strip_prefix(&origin_prefix(genesis)).map(str::to_owned)
 }
 
 fn read_head(path: &Path) -> Result<SignedCheckpoint, LogCopyError> {
