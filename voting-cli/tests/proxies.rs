@@ -86,7 +86,7 @@ impl Proxy {
                 let tls = format!("tls {0}/vote.example.org.pem {0}/vote.example.org.key", dir.display());
                 let settings =
                     settings.replace("vote.example.org {", &format!("https://localhost:{port} {{\nbind 127.0.0.1\n{tls}"));
-                let settings = settings.replace("\treverse_proxy ", "\treverse_proxy /voting/* ");
+                let settings = settings.replace("\thandle {", "\thandle /voting/* {");
                 let global = format!(
                     "{{\nadmin off\nauto_https disable_redirects\nstorage file_system {}\n}}\n",
                     dir.join("caddy").display()
@@ -154,7 +154,13 @@ fn behind_nginx_caddy_and_haproxy_people_are_told_apart_and_live_connections_ope
         ("haproxy.cfg", include_str!("../../packaging/proxy/haproxy.cfg"), ["127.0.3.2", "127.0.3.3"]),
     ];
     for (name, settings, [somebody, another]) in proxies {
+        // The gateway for practices is down, which shows the requests that go there.
+        let (before, after) = settings.split_once("list only one here").unwrap();
+        let settings = before.to_owned() + &after.replacen("127.0.0.1:8000", &format!("127.0.0.1:{}", free_ports(1)), 1);
         let proxy = Proxy::start(&dir, name, &settings.replace("127.0.0.1:8000", &listen));
+        for path in ["/practice/1/ws", "/elections/1/practice"] {
+            assert!(matches!(status(&ask(proxy.port, somebody, path, &[])), "502" | "503"), "{name}: {path}");
+        }
         assert!(ask(proxy.port, somebody, "/app/elections", &[]).contains("<div id=\"root\""), "{name}: the application");
         let mangled = format!("/vote/{}%23ABCDE-FGHJK", "0".repeat(32));
         assert!(ask(proxy.port, somebody, &mangled, &[]).contains("<div id=\"root\""), "{name}: a link with %23");
