@@ -19,7 +19,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use unicode_normalization::UnicodeNormalization as _;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::{ElectionId, Pseudonym};
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Store, StoreError, StoreKey};
 use voting_core::text::{TextError, check_line};
 use voting_core::time::Timestamp;
 
@@ -27,7 +27,7 @@ use self::setup::SetupToken;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::{RandomnessError, constant_time_eq, random_bytes, sha256_hex};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored};
 
 pub use voting_api::Role;
 pub use voting_gateway_base::address::MAX_EMAIL_BYTES;
@@ -288,7 +288,7 @@ pub(crate) fn account_id(email: &str) -> String {
 }
 
 /// The prefix of an account's path in the store.
-pub const PATH_PREFIX: &str = "user:";
+pub const PATH_PREFIX: &str = RecordKind::Account.prefix();
 
 /// Returns the store tag of the accounts whose hash begins with `digit`.
 pub fn tag(digit: char) -> String {
@@ -296,8 +296,7 @@ pub fn tag(digit: char) -> String {
 }
 
 fn key_of(email: &str) -> Result<StoreKey, StoreError> {
-    let hash = sha256_hex(email);
-    StoreKey::new(tag(hash.chars().next().unwrap_or('0')), KeyClass::Account, format!("{PATH_PREFIX}{hash}"))
+    RecordKind::Account.key(&[&sha256_hex(email)])
 }
 
 impl Accounts {
@@ -332,11 +331,7 @@ impl Accounts {
             hash: HEXLOWER.encode(&hash),
             ..Account::empty()
         };
-        match store.put(key, to_json(&account)?, Condition::Absent, None).await {
-            Ok(()) => Ok(true),
-            Err(StoreError::Conflict { .. }) => Ok(false),
-            Err(error) => Err(error.into()),
-        }
+        Ok(Stored::at(store, key).insert(&account).await?)
     }
 
     /// Returns the account with this address.
@@ -344,7 +339,7 @@ impl Accounts {
     /// # Errors
     /// [`StoreError`].
     pub async fn find(&self, store: &dyn Store, email: &str) -> Result<Option<Account>, StoreError> {
-        store.get(&key_of(email)?).await?.map(|found| from_json(&found.value)).transpose()
+        Stored::at(store, key_of(email)?).get().await
     }
 
     /// Returns the account if the password is correct. Takes the same time whether or not the account exists.

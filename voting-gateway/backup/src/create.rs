@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use voting_core::ids::ElectionId;
-use voting_core::seams::{KeyClass, Store, StoreKey};
+use voting_core::seams::Store;
 
 use super::file::Writer;
 use super::item::Item;
@@ -48,7 +48,7 @@ pub async fn create(
         }
         return blocking(to, move || writer.finish(replace)).await;
     }
-    Err(BackupError::Busy { key: StoreKey::new(members::TAG, KeyClass::Account, members::SUMMARY_PATH)?, attempts: MAX_ATTEMPTS })
+    Err(BackupError::Busy { key: RecordKind::MemberSummary.key(&[])?, attempts: MAX_ATTEMPTS })
 }
 
 /// Writes all records to a temporary file. Also returns the elections that have voters.
@@ -64,8 +64,10 @@ async fn write_records(
     };
     let (mut records, mut with_voters) = (Records::of(store, elections, Scope::Store), BTreeSet::new());
     while let Some(page) = records.page().await? {
-        if let Some(RecordKind::Voter(election)) = page.first().and_then(|(key, _)| classify(key.tag(), key.path())) {
-            with_voters.insert(election);
+        if let Some((key, _)) = page.first()
+            && classify(key.tag(), key.path()) == Some(RecordKind::Voter)
+        {
+            with_voters.extend(RecordKind::Voter.election_in(key.tag(), key.path()));
         }
         writer = writer.append(page.into_iter().map(|(key, found)| Item::record(&key, found)).collect()).await?;
     }

@@ -27,9 +27,10 @@ use voting_core::time::Timestamp;
 
 use super::{BackupError, RecordKind, blocking, classify};
 use crate::durable::sync_folder;
-use crate::elections::custody::{self, server_in};
+use crate::elections::custody::server_in;
 use crate::elections::forget::users_of;
 use crate::ledger::Ledgers;
+use crate::store::Erasure;
 
 /// How often the lists are compared with the ledger.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -104,10 +105,11 @@ impl Erased {
     /// Whether a restore must leave a record out. In a network, the read models in `store` tell what the ledger records, so the
     /// restore needs no list for that.
     pub(super) async fn covers(&mut self, store: &dyn Store, key: &StoreKey) -> Result<bool, StoreError> {
-        if key.tag() == custody::TAG {
-            return Ok(custody::key_in(key.path()).is_some_and(|public| self.keys.contains(public)));
+        let Some(kind) = classify(key.tag(), key.path()).filter(|kind| kind.erasure() != Erasure::Kept) else { return Ok(false) };
+        if kind == RecordKind::TrusteeKey {
+            return Ok(key.path().strip_prefix(kind.prefix()).is_some_and(|public| self.keys.contains(public)));
         }
-        let Some(election) = personal_to(key) else { return Ok(false) };
+        let Some(election) = kind.election_in(key.tag(), key.path()) else { return Ok(false) };
         if !self.elections.contains(&election) && !self.cleared.contains(&election) {
             let is_erased = projection::has_record(store, election, &Record::Erased).await?;
             let known = if is_erased { &mut self.elections } else { &mut self.cleared };
@@ -134,16 +136,6 @@ impl Erased {
         }
         Ok(erased)
     }
-}
-
-/// Returns the election whose erasure deletes this record. Its team stays, and so does whatever says who may see it.
-fn personal_to(key: &StoreKey) -> Option<ElectionId> {
-    use RecordKind::{Audiences, Custody, Holders, Letters, Mail, Mailing, MinutesText, Nominations, RollChange, Voter};
-    let kind = classify(key.tag(), key.path())?;
-    let id = || key.tag().split(':').chain(key.path().split(':')).find_map(|part| part.parse().ok());
-    matches!(kind, Voter(_) | Letters(_) | Holders | RollChange | Audiences | Custody | Mailing | Mail | MinutesText | Nominations)
-        .then(id)
-        .flatten()
 }
 
 /// `voting-1a2b3c4d.erased`

@@ -138,30 +138,15 @@ impl Totals {
         match classify(tag, path).filter(|kind| self.is_server || *kind != RecordKind::RollChange) {
             None => return Err(format!("`{{{tag}}}{path}` is not a key that a backup holds")),
             Some(RecordKind::Account) => self.accounts += 1,
-            Some(RecordKind::Audiences) => self.others += 1,
             Some(RecordKind::Team) => self.teams += 1,
             Some(RecordKind::Mailing) => self.mailings += 1,
-            Some(
-                RecordKind::CopySetup
-                | RecordKind::Custody
-                | RecordKind::File
-                | RecordKind::Holders
-                | RecordKind::Mail
-                | RecordKind::Members
-                | RecordKind::MinutesText
-                | RecordKind::Nominations
-                | RecordKind::Organisation
-                | RecordKind::Partner
-                | RecordKind::Letters(_)
-                | RecordKind::Retention
-                | RecordKind::RollChange
-                | RecordKind::Webhook,
-            ) => self.others += 1,
-            Some(RecordKind::Voter(election)) => {
+            Some(RecordKind::Voter) => {
+                let election = RecordKind::Voter.election_in(tag, path);
                 self.voters += 1;
-                self.rolls += u64::from(self.election != Some(election));
-                self.election = Some(election);
+                self.rolls += u64::from(self.election != election);
+                self.election = election;
             }
+            Some(_) => self.others += 1,
         }
         let key = (tag.to_owned(), path.to_owned());
         match &self.last {

@@ -16,63 +16,16 @@ use crate::item::{Extent, Item};
 use crate::mail::queue::{Mailing, MailingState};
 use crate::mail::template::{Kind, Language};
 use crate::restore::restore_verified;
-use crate::{AUDIT_NAME, BackupError, ChainEnd, Metadata, Options, RecordKind, classify, create, restore, verify};
+use crate::store::BUCKETS;
+use crate::{AUDIT_NAME, BackupError, ChainEnd, Metadata, Options, create, restore, verify};
 
 const ELECTIONS: [ElectionId; 3] = [ElectionId([0x01; 16]), ElectionId([0x9a; 16]), ElectionId([0xf0; 16])];
 
-/// Declares sample keys as `TAG PATH`. A kind that has none does not compile.
-macro_rules! samples {
-    ($($kind:pat => [$($key:literal),+],)+) => {
-        const SAMPLES: &[&str] = &[$($($key),+),+];
-
-        fn samples_of(kind: RecordKind) -> &'static [&'static str] {
-            match kind { $($kind => &[$($key),+]),+ }
-        }
-    };
-}
-
-// E is an election, B a bucket, H a hash in that bucket, and K a public key.
-samples! {
-    RecordKind::Account => ["accounts:B user:H"],
-    RecordKind::Voter(_) => ["roll:E:B voter:H"],
-    RecordKind::Letters(_) => ["roll:E:B letters"],
-    RecordKind::Holders => ["proxies:E appointments", "proxies:E declined:H:1"],
-    RecordKind::RollChange => ["roll:E late:000001", "roll:E strike:000001", "roll:E withdrawal:000001"],
-    RecordKind::Retention => ["retention copies", "retention election:E", "retention period"],
-    RecordKind::Team => ["teams election:E"],
-    RecordKind::Audiences => ["audiences election:E"],
-    RecordKind::CopySetup => ["copy setup"],
-    RecordKind::Custody => ["secrets election:E", "trustee key:K", "trustee order:E"],
-    RecordKind::Members => ["member-list part:v1:000000", "member-list summary"],
-    RecordKind::MinutesText => ["minutes meeting:E"],
-    RecordKind::Nominations => ["nominations call:E", "nominations nomination:E:000001", "nominations photo:E:000001"],
-    RecordKind::File => ["files:B file:H", "files:B part:H:000"],
-    RecordKind::Organisation => ["organisation logo", "organisation logo-summary", "organisation profile", "rulebook saved"],
-    RecordKind::Mailing => ["mail:E mailing:000001"],
-    RecordKind::Mail => [
-        "mail server:grant", "mail server:mailbox", "mail server:quota", "mail server:setup", "mail told:E",
-        "mail:E help:H", "mail:E settings", "mail:E voter:000001:H", "trustee-mail election:E"
-    ],
-    RecordKind::Webhook => ["webhooks delivery:0123456789abcdef:1", "webhooks endpoint:0123456789abcdef"],
-    RecordKind::Partner => [
-        "partner guarding:E", "partner invitation", "partner pairing:1",
-        "guard data:E:roll-0", "guard election:E", "guard home:1", "guard restored", "guard single:1:2"
-    ],
-}
-
 fn sample_keys() -> BTreeSet<StoreKey> {
-    let public_key = TestChain::new(1).officer.public().to_string();
     let mut keys = BTreeSet::new();
-    for sample in SAMPLES {
+    for kind in RecordKind::ALL.iter().filter(|kind| kind.backup() != Backup::Never) {
         for election in ELECTIONS {
-            for bucket in BUCKETS.chars().map(String::from) {
-                let text = sample.replace('B', &bucket).replace('H', &bucket.repeat(64));
-                let text = text.replace('E', &election.to_string()).replace('K', &public_key);
-                let (tag, path) = text.split_once(' ').unwrap();
-                let kind = classify(tag, path).expect(sample);
-                assert!(samples_of(kind).contains(sample), "{sample} is of the kind {kind:?}");
-                keys.insert(StoreKey::new(tag, KeyClass::Account, path).unwrap());
-            }
+            keys.extend(BUCKETS.chars().map(|bucket| kind.sample(election, bucket).unwrap()));
         }
     }
     keys
@@ -85,8 +38,8 @@ fn value_of(key: &StoreKey) -> Vec<u8> {
         mailing.state = MailingState::Done;
         return serde_json::to_vec(&mailing).unwrap();
     }
-    if key.path() == members::SUMMARY_PATH {
-        return br#"{"version":"v1","imported_at":"2026-05-01T08:00:00Z","members":1,"parts":1,"groups":[]}"#.to_vec();
+    if key.path() == RecordKind::MemberSummary.prefix() {
+        return br#"{"version":"sample","imported_at":"2026-05-01T08:00:00Z","members":1,"parts":1,"groups":[]}"#.to_vec();
     }
     key.to_string().into_bytes()
 }
@@ -114,7 +67,7 @@ async fn a_networks_backup_brings_back_every_kind_of_record() {
     let restored = store_with([]).await;
     restore(&restored, &path, Digest::ZERO, Options::default()).await.unwrap();
     for key in sample_keys() {
-        let needs_ledger = key.tag() == guard::TAG || classify(key.tag(), key.path()) == Some(RecordKind::RollChange);
+        let needs_ledger = key.tag() == "guard" || classify(key.tag(), key.path()) == Some(RecordKind::RollChange);
         let expected = if needs_ledger { None } else { Some(value_of(&key)) };
         assert_eq!(restored.get(&key).await.unwrap().map(|found| found.value), expected, "{key}");
     }
@@ -143,17 +96,6 @@ async fn a_whole_servers_backup_brings_back_every_kind_of_record() {
     restore_verified(&restored, &path, &checked, Options::default(), Scope::Server, Erased::default()).await.unwrap();
     for key in sample_keys() {
         assert_eq!(restored.get(&key).await.unwrap().map(|found| found.value), Some(value_of(&key)), "{key}");
-    }
-}
-
-#[test]
-fn every_section_has_a_sample_and_none_contains_another() {
-    let keys = sample_keys();
-    let sections = sections(&ELECTIONS.into(), Scope::Server);
-    for (tag, prefix) in &sections {
-        assert!(keys.iter().any(|key| key.tag() == tag && key.path().starts_with(prefix)), "no sample for {tag} {prefix}");
-        let within = sections.iter().filter(|(other_tag, other)| other_tag == tag && other.starts_with(prefix));
-        assert_eq!(within.count(), 1, "some of {tag} {prefix} would be read twice");
     }
 }
 

@@ -22,7 +22,7 @@ use crate::accounts::restore_identities;
 use crate::mail::backup as mail;
 use crate::members::storage as members;
 use crate::roll;
-use crate::store::BUCKETS;
+use crate::store::{BUCKETS, was_written};
 
 /// Values in one write: few enough that a server is busy with it for a few milliseconds only.
 const VALUES_PER_WRITE: usize = 200;
@@ -121,7 +121,7 @@ pub(super) fn restore_verified<'a>(
                 if !std::mem::replace(&mut has_guarded, true) && !options.dry_run {
                     guard::note_restore(store, SystemClock::new().now()).await?;
                 }
-                if guard::is_restore_note(key.path()) {
+                if classify(key.tag(), key.path()) == Some(RecordKind::GuardRestore) {
                     continue;
                 }
             }
@@ -168,17 +168,12 @@ impl Restorer<'_> {
             self.write().await?;
         }
         let kind = classify(key.tag(), key.path());
+        if kind == Some(RecordKind::Mailing) {
+            value.value = mail::mailing(&value.value, self.made)?;
+        }
         let roll = match kind {
-            Some(RecordKind::Voter(election) | RecordKind::Letters(election)) => Some(election),
-            Some(RecordKind::CopySetup | RecordKind::Partner | RecordKind::Webhook) => None,
-            Some(RecordKind::Mailing) => {
-                value.value = mail::mailing(&value.value, self.made)?;
-                None
-            }
-            Some(RecordKind::Account | RecordKind::Team | RecordKind::Members | RecordKind::Mail | RecordKind::RollChange)
-            | Some(RecordKind::Audiences | RecordKind::Custody | RecordKind::File | RecordKind::Organisation)
-            | Some(RecordKind::Holders | RecordKind::MinutesText | RecordKind::Nominations | RecordKind::Retention)
-            | None => None,
+            Some(kind @ (RecordKind::Voter | RecordKind::Letters)) => kind.election_in(key.tag(), key.path()),
+            _ => None,
         };
         if self.roll.as_ref().map(|roll| roll.election) != roll {
             self.write().await?;
@@ -186,7 +181,7 @@ impl Restorer<'_> {
         }
         self.group.push((key, value));
         // Letter marks get their own batch, so that they do not add to the number of voters.
-        if matches!(kind, Some(RecordKind::Letters(_))) { self.write().await } else { Ok(()) }
+        if kind == Some(RecordKind::Letters) { self.write().await } else { Ok(()) }
     }
 
     /// Finishes the current roll and starts the next one.
@@ -227,13 +222,9 @@ impl Restorer<'_> {
             let present = try_join_all(group.iter().map(|(key, _)| self.store.get(key))).await?;
             let (ops, done) = decide(&group, &present, self.options.overwrite);
             let written = if ops.is_empty() || self.options.dry_run { Ok(()) } else { self.store.batch(ops).await };
-            match written {
-                Err(StoreError::Conflict { .. }) => {}
-                Err(error) => return Err(error.into()),
-                Ok(()) => {
-                    self.note(first, done);
-                    return Ok(());
-                }
+            if was_written(written)? {
+                self.note(first, done);
+                return Ok(());
             }
         }
         Err(BackupError::Busy { key: first.clone(), attempts: MAX_ATTEMPTS })

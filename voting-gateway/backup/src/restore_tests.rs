@@ -293,7 +293,7 @@ async fn large_rolls_go_through_in_several_writes() {
 #[tokio::test]
 async fn who_runs_an_election_comes_back_with_it() {
     let (store, lost) = (original().await, empty());
-    let key = StoreKey::new(crate::teams::TAG, KeyClass::Account, format!("{}{FIRST}", crate::teams::PATH_PREFIX)).unwrap();
+    let key = RecordKind::Team.key(&[&FIRST]).unwrap();
     let team = br#"{"organiser":"ada@example.com","helpers":[]}"#.to_vec();
     store.put(key.clone(), team.clone(), Condition::Any, None).await.unwrap();
     let file = backup_of(&store).await;

@@ -11,6 +11,7 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
 use crate::problem::Problem;
 use crate::secrets::{decrypt, encrypt, random_bytes};
+use crate::store::was_written;
 
 /// Longer than a client goes on retrying, and short enough to bound what the responses take in memory.
 pub const RESPONSE_TTL: Duration = Duration::from_secs(15 * 60);
@@ -68,10 +69,8 @@ pub async fn salt(store: &dyn Store) -> Result<Vec<u8>, Problem> {
             return Ok(found.value);
         }
         let new = random_bytes::<32>().map_err(Problem::internal)?.to_vec();
-        match store.put(salt_key()?, new.clone(), Condition::Absent, None).await {
-            Ok(()) => return Ok(new),
-            Err(StoreError::Conflict { .. }) => {} // another request was faster
-            Err(error) => return Err(error.into()),
+        if was_written(store.put(salt_key()?, new.clone(), Condition::Absent, None).await)? {
+            return Ok(new);
         }
     }
 }

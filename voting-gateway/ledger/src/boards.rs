@@ -18,6 +18,7 @@ use voting_core::state::{ElectionState, Position};
 use crate::codes::Code;
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
+use crate::store::was_written;
 
 /// How long to wait for a quorum to sign a checkpoint.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(2);
@@ -149,9 +150,8 @@ impl Boards {
                 None => (offered.clone(), Condition::Absent),
             };
             let bytes = merged.to_string().into_bytes();
-            match self.store.put(witnessed_key(election)?, bytes, condition, None).await {
-                Err(StoreError::Conflict { .. }) => {}
-                written => return Ok(written?),
+            if was_written(self.store.put(witnessed_key(election)?, bytes, condition, None).await)? {
+                return Ok(());
             }
         }
         Err(Problem::new(Code::ChangedMeanwhile, "other witnesses cosign at the same moment; try again"))

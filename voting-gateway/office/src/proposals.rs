@@ -13,7 +13,7 @@ use voting_core::time::Timestamp;
 use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json};
 
 /// Maximum number of requests of one kind per election.
 const MAX_REQUESTS: usize = 1_000;
@@ -87,7 +87,7 @@ pub fn changes_tag(election: ElectionId) -> String {
 }
 
 fn key<M: Proposal>(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
-    StoreKey::new(changes_tag(election), KeyClass::Account, format!("{}{number:06}", M::PATH_PREFIX))
+    RecordKind::RollChange.key(&[&election, &format!("{}{number:06}", M::PATH_PREFIX)])
 }
 
 /// The service that keeps the proposals of all elections.
@@ -121,9 +121,9 @@ impl Proposals {
                 return Err(Code::TooManyLateRequests.into());
             }
             let request = Request { number, proposal: proposal.clone(), asked: asked.clone(), answer: None };
-            match store.put(key::<M>(id, number)?, to_json(&request)?, Condition::Absent, None).await {
-                Err(StoreError::Conflict { .. }) => {} // a concurrent request took this number
-                written => return Ok(written.map(|()| request)?),
+            // A concurrent request may take this number.
+            if Stored::at(store, key::<M>(id, number)?).insert(&request).await? {
+                return Ok(request);
             }
         }
     }
@@ -158,14 +158,10 @@ impl Proposals {
                     check(&request.proposal)?;
                 }
                 request.answer = Some(Answer { said: self.attribution(account), agrees, is_done: false });
-                match store.put(key, to_json(&request)?, Condition::Version(found.version), None).await {
-                    Err(StoreError::Conflict { .. }) => {
-                        Err(Problem::new(Code::AlreadyAnswered, "somebody else has just answered; check again"))
-                    }
-                    Err(error) => Err(error.into()),
-                    Ok(()) if agrees => Ok(Resolution::Agreed(request, found.version + 1)),
-                    Ok(()) => Ok(Resolution::Settled(request)),
+                if !Stored::at(store, key).write_if(Condition::Version(found.version), &request).await? {
+                    return Err(Problem::new(Code::AlreadyAnswered, "somebody else has just answered; check again"));
                 }
+                Ok(if agrees { Resolution::Agreed(request, found.version + 1) } else { Resolution::Settled(request) })
             }
         }
     }
@@ -176,10 +172,8 @@ impl Proposals {
             answer.is_done = true;
         }
         let key = key::<M>(id, request.number)?;
-        match self.store.put(key, to_json(&request)?, Condition::Version(version), None).await {
-            Err(StoreError::Conflict { .. }) => {} // a concurrent call has completed it
-            written => written?,
-        }
+        // A concurrent call may have completed it.
+        Stored::at(self.store.as_ref(), key).write_if(Condition::Version(version), &request).await?;
         Ok(request)
     }
 }

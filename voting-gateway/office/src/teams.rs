@@ -12,20 +12,14 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Store, StoreError};
 
 use crate::accounts::{Account, Role};
 use crate::secrets::sha256_hex;
-use crate::store::{Pager, from_json, to_json};
+use crate::store::{Pager, RecordKind, Stored, from_json};
 
-/// The store tag of all teams. They are few, and are listed together.
-pub const TAG: &str = "teams";
-/// The prefix of a team's path in the store.
-pub const PATH_PREFIX: &str = "election:";
 /// Maximum age of the cache before a refresh reloads it.
 const CACHE_TTL: Duration = Duration::from_secs(1);
-/// Attempts to update a team during concurrent writes.
-const MAX_ATTEMPTS: usize = 8;
 
 /// The people of one election, by the addresses of their accounts.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,25 +69,21 @@ impl Team {
     }
 }
 
-fn key_of(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{PATH_PREFIX}{election}"))
-}
-
-/// Parses the election id in a team's path.
-pub fn parse_path(path: &str) -> Option<ElectionId> {
-    path.strip_prefix(PATH_PREFIX)?.parse().ok()
+fn record(store: &dyn Store, election: ElectionId) -> Result<Stored<'_, Team>, StoreError> {
+    Ok(Stored::at(store, RecordKind::Team.key(&[&election])?))
 }
 
 pub async fn find(store: &dyn Store, election: ElectionId) -> Result<Team, StoreError> {
-    let found = store.get(&key_of(election)?).await?;
-    Ok(found.map(|found| from_json(&found.value)).transpose()?.unwrap_or_default())
+    Ok(record(store, election)?.get().await?.unwrap_or_default())
 }
 
 pub async fn all(store: &dyn Store) -> Result<BTreeMap<ElectionId, Team>, StoreError> {
-    let (mut teams, mut records) = (BTreeMap::new(), Pager::new(store, TAG, PATH_PREFIX));
+    let mut teams = BTreeMap::new();
+    let mut records = Pager::new(store, RecordKind::Team.tag(), RecordKind::Team.prefix());
     while let Some(page) = records.page().await? {
         for (key, found) in &page {
-            let election = parse_path(key.path()).ok_or_else(|| StoreError::Damaged(format!("{key} names no election")))?;
+            let election = RecordKind::Team.election_in(key.tag(), key.path());
+            let election = election.ok_or_else(|| StoreError::Damaged(format!("{key} names no election")))?;
             teams.insert(election, from_json(&found.value)?);
         }
     }
@@ -146,27 +136,18 @@ impl Teams {
         change: impl Fn(&mut Team) -> bool + Send + Sync,
     ) -> Result<Option<Team>, StoreError> {
         let _guard = self.read_at.lock().await;
-        let key = key_of(election)?;
-        for attempt in 1.. {
-            let found = store.get(&key).await?;
-            let (mut team, condition) = match &found {
-                Some(found) => (from_json::<Team>(&found.value)?, Condition::Version(found.version)),
-                None => (Team::default(), Condition::Absent),
-            };
+        let apply = |stored: &mut Option<Team>| {
+            let mut team = stored.clone().unwrap_or_default();
             if !change(&mut team) {
-                return Ok(None);
+                return Ok::<_, StoreError>(None);
             }
-            match store.put(key.clone(), to_json(&team)?, condition, None).await {
-                Err(StoreError::Conflict { .. }) if attempt < MAX_ATTEMPTS => {} // another gateway changed it at the same time
-                Err(error) => return Err(error),
-                Ok(()) => {
-                    let mut cached = BTreeMap::clone(&self.cached());
-                    cached.insert(election, team.clone());
-                    self.replace(cached);
-                    return Ok(Some(team));
-                }
-            }
-        }
-        unreachable!("the last attempt returns")
+            *stored = Some(team.clone());
+            Ok(Some(team))
+        };
+        let Some(team) = record(store, election)?.update(apply).await? else { return Ok(None) };
+        let mut cached = BTreeMap::clone(&self.cached());
+        cached.insert(election, team.clone());
+        self.replace(cached);
+        Ok(Some(team))
     }
 }

@@ -21,7 +21,7 @@ use crate::jobs;
 use crate::kept_responses::{Answer, Locker};
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, declared_key, from_json, to_json, was_written};
 
 /// How long a key is remembered. A record takes about 200 bytes.
 const RECORD_TTL: Duration = Duration::from_secs(24 * 3_600);
@@ -101,7 +101,7 @@ impl Repetitions {
             store: Arc::clone(&self.store),
             lease: StoreKey::new(&tag, KeyClass::Ephemeral, "lease")?,
             holder: random_bytes::<16>().map_err(Problem::internal)?.to_vec(),
-            record: StoreKey::new(&tag, KeyClass::Account, "record")?,
+            record: declared_key(&tag, RecordKind::RepeatedRequest.prefix())?,
             request: Digest::of_parts("voting/request/v1", &[&seed, &attempt.content.0]),
             locker,
             is_resumed: false,
@@ -143,13 +143,11 @@ impl Claim {
     }
 
     async fn take_lease(&self) -> Result<(), StoreError> {
-        loop {
-            match self.store.put(self.lease.clone(), self.holder.clone(), Condition::Absent, Some(LEASE_TTL)).await {
-                Err(StoreError::Conflict { .. }) => jobs::pulse(), // a job may wait for as long as the first attempt takes
-                taken => return taken,
-            }
+        while !was_written(self.store.put(self.lease.clone(), self.holder.clone(), Condition::Absent, Some(LEASE_TTL)).await)? {
+            jobs::pulse(); // a job may wait for as long as the first attempt takes
             sleep(POLL_INTERVAL).await;
         }
+        Ok(())
     }
 
     /// Returns the response of an earlier attempt, or `None` if the handler is to run.

@@ -6,12 +6,12 @@ use poem::http::StatusCode;
 use poem::web::Data;
 use poem::{IntoResponse as _, Response, handler};
 use serde_json::json;
-use voting_core::seams::{KeyClass, StoreKey};
 
 use super::uncached;
 use crate::api::{Readiness, ReadinessCheck, Version};
 use crate::network::clock;
 use crate::state::GatewayState;
+use crate::store::RecordKind;
 
 /// Liveness: succeeds while the process responds.
 #[handler]
@@ -24,7 +24,7 @@ pub(crate) fn healthz() -> Response {
 pub(crate) async fn readyz(state: Data<&GatewayState>) -> Response {
     let backend = state.backend();
     let store = async {
-        let key = StoreKey::new("accounts:0", KeyClass::Account, "readiness");
+        let key = RecordKind::Account.key(&[&"0".repeat(64)]);
         match key {
             Ok(key) => backend.store.get(&key).await.map(|_| "reads".to_owned()).map_err(|error| error.to_string()),
             Err(error) => Err(error.to_string()),

@@ -3,38 +3,28 @@
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
-use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 
 use crate::codes::Code;
 use crate::endpoint::{Delivery, Endpoint, MAX_DELIVERIES};
 use crate::problem::Problem;
-use crate::store::{Pager, delete_all, from_json, to_json};
+use crate::store::{Pager, RecordKind, Stored, from_json, to_json, was_written};
 
-pub const TAG: &str = "webhooks";
-const DELIVERY_PREFIX: &str = "delivery:";
-const ENDPOINT_PREFIX: &str = "endpoint:";
 /// The hexadecimal digits of an endpoint's id.
 pub(crate) const ID_DIGITS: usize = 16;
 /// Attempts at a write that conflicts with others.
 const MAX_ATTEMPTS: u32 = 20;
-
-/// Whether a path with the tag belongs in a backup.
-pub fn is_record(path: &str) -> bool {
-    let delivery = path.strip_prefix(DELIVERY_PREFIX).and_then(|rest| rest.split_once(':'));
-    delivery.is_some_and(|(id, number)| is_id(id) && number.parse::<u64>().is_ok())
-        || path.strip_prefix(ENDPOINT_PREFIX).is_some_and(is_id)
-}
 
 fn is_id(text: &str) -> bool {
     text.len() == ID_DIGITS && text.bytes().all(|digit| digit.is_ascii_hexdigit())
 }
 
 fn endpoint_key(id: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{ENDPOINT_PREFIX}{id}"))
+    RecordKind::Webhook.key(&[&id])
 }
 
 fn delivery_key(id: &str, number: u64) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{DELIVERY_PREFIX}{id}:{number}"))
+    RecordKind::WebhookDelivery.key(&[&id, &number])
 }
 
 #[derive(Clone)]
@@ -43,7 +33,7 @@ pub(crate) struct Storage(pub(crate) Arc<dyn Store>);
 impl Storage {
     pub(crate) async fn endpoints(&self) -> Result<Vec<Endpoint>, StoreError> {
         // There are far fewer than a page holds.
-        let page = Pager::new(self.0.as_ref(), TAG, ENDPOINT_PREFIX).page().await?;
+        let page = Pager::new(self.0.as_ref(), RecordKind::Webhook.tag(), RecordKind::Webhook.prefix()).page().await?;
         page.unwrap_or_default().iter().map(|(_, found)| from_json(&found.value)).collect()
     }
 
@@ -56,11 +46,7 @@ impl Storage {
 
     /// Stores a new endpoint. Returns false if there is one with its id.
     pub(crate) async fn insert(&self, endpoint: &Endpoint) -> Result<bool, StoreError> {
-        match self.0.put(endpoint_key(&endpoint.id)?, to_json(endpoint)?, Condition::Absent, None).await {
-            Ok(()) => Ok(true),
-            Err(StoreError::Conflict { .. }) => Ok(false),
-            Err(error) => Err(error),
-        }
+        Stored::at(self.0.as_ref(), endpoint_key(&endpoint.id)?).insert(endpoint).await
     }
 
     /// Changes an endpoint, and in the same write stores the deliveries that `change` returns. After a conflict, `change` runs
@@ -84,10 +70,8 @@ impl Storage {
             for number in before.oldest()..endpoint.oldest() {
                 ops.push(Op::Delete { key: delivery_key(id, number)?, condition: Condition::Any });
             }
-            match self.0.batch(ops).await {
-                Ok(()) => return Ok((endpoint, deliveries)),
-                Err(StoreError::Conflict { .. }) => {}
-                Err(error) => return Err(error.into()),
+            if was_written(self.0.batch(ops).await)? {
+                return Ok((endpoint, deliveries));
             }
         }
         Err(Code::ChangedMeanwhile.into())
@@ -98,14 +82,13 @@ impl Storage {
         let found = self.endpoint(id).await;
         if is_id(id) {
             self.0.delete(endpoint_key(id)?, Condition::Any).await?;
-            delete_all(self.0.as_ref(), TAG, &format!("{DELIVERY_PREFIX}{id}:")).await?;
+            RecordKind::WebhookDelivery.delete_all(self.0.as_ref(), &[&id]).await?;
         }
         found.map(drop)
     }
 
     pub(crate) async fn delivery(&self, id: &str, number: u64) -> Result<Option<Delivery>, StoreError> {
-        let found = self.0.get(&delivery_key(id, number)?).await?;
-        found.map(|found| from_json(&found.value)).transpose()
+        Stored::at(self.0.as_ref(), delivery_key(id, number)?).get().await
     }
 
     /// Returns the deliveries from `first` to `last`, the newest first.

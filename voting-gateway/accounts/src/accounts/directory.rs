@@ -2,30 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use voting_core::seams::{Condition, KeyClass, StoreError};
+use voting_core::seams::{KeyClass, StoreError};
 
 use super::service::People;
 use super::{Account, AccountError, PATH_PREFIX, Role, UpdateOutcome, account_id, check_name, key_of, normalize_email, tag};
-use crate::store::{BUCKETS, Pager, from_json, to_json};
+use crate::store::{BUCKETS, RecordKind, Stored, from_json};
 
-/// Attempts to update an account during concurrent writes.
-const MAX_ATTEMPTS: usize = 8;
 /// Digits of an account's id.
 const ID_DIGITS: usize = 16;
 
 impl People {
     /// Returns all accounts.
     pub async fn all(&self) -> Result<Vec<Account>, StoreError> {
-        let mut accounts = Vec::new();
-        for digit in BUCKETS.chars() {
-            let mut pager = Pager::new(self.store.as_ref(), tag(digit), PATH_PREFIX);
-            while let Some(page) = pager.page().await? {
-                for (_, found) in &page {
-                    accounts.push(from_json(&found.value)?);
-                }
-            }
-        }
-        Ok(accounts)
+        RecordKind::Account.list(self.store.as_ref(), &[], |_| true).await
     }
 
     /// Returns the account with this id.
@@ -44,11 +33,8 @@ impl People {
         let email = normalize_email(email)?;
         check_name(name)?;
         let account = Account { id: account_id(&email), email, name: name.to_owned(), roles, ..Account::empty() };
-        match self.store.put(key_of(&account.email)?, to_json(&account)?, Condition::Absent, None).await {
-            Ok(()) => Ok(Some(account)),
-            Err(StoreError::Conflict { .. }) => Ok(None),
-            Err(error) => Err(error.into()),
-        }
+        let is_new = Stored::at(self.store.as_ref(), key_of(&account.email)?).insert(&account).await?;
+        Ok(is_new.then_some(account))
     }
 
     /// Updates an account and returns it. Returns `None` if it does not exist, or if `change` returns false.
@@ -66,20 +52,15 @@ impl People {
         email: &str,
         change: &mut (dyn FnMut(&mut Account) -> bool + Send),
     ) -> Result<Option<Account>, StoreError> {
-        let key = key_of(email)?;
-        let mut attempts = 0;
-        loop {
-            let Some(found) = self.store.get(&key).await? else { return Ok(None) };
-            let mut account: Account = from_json(&found.value)?;
+        let apply = |stored: &mut Option<Account>| {
+            let Some(mut account) = stored.clone() else { return Ok(None) };
             if !change(&mut account) {
                 return Ok(None);
             }
-            attempts += 1;
-            match self.store.put(key.clone(), to_json(&account)?, Condition::Version(found.version), None).await {
-                Err(StoreError::Conflict { .. }) if attempts < MAX_ATTEMPTS => {} // others changed it at the same time
-                written => return written.map(|()| Some(account)),
-            }
-        }
+            *stored = Some(account.clone());
+            Ok(Some(account))
+        };
+        Stored::at(self.store.as_ref(), key_of(email)?).update(apply).await
     }
 
     /// Sets an account's name and roles, where given. The last administrator keeps that role unless `may_be_last`.

@@ -8,8 +8,8 @@
 use voting_core::seams::{Condition, Store, StoreError};
 
 use super::service::People;
-use super::{Account, PATH_PREFIX, Role, key_of, tag};
-use crate::store::{BUCKETS, Pager, from_json, to_json};
+use super::{Account, Role, key_of};
+use crate::store::{RecordKind, from_json, to_json};
 
 /// Attempts during concurrent writes.
 const MAX_ATTEMPTS: usize = 8;
@@ -77,8 +77,7 @@ impl People {
 /// Returns another administrator who can sign in, and the version of their record. A role from a group can lapse, so
 /// it does not count.
 async fn another_administrator(store: &dyn Store, account: &Account) -> Result<Option<(Account, u64)>, StoreError> {
-    for digit in BUCKETS.chars() {
-        let mut pager = Pager::new(store, tag(digit), PATH_PREFIX);
+    for mut pager in RecordKind::Account.pagers(store, &[]) {
         while let Some(page) = pager.page().await? {
             for (_, found) in &page {
                 let other: Account = from_json(&found.value)?;

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::service::People;
 use super::{Account, AccountError, Role, whole_hour};
 use crate::secrets::{random_bytes, sha256_hex};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json, to_json};
 
 /// Ends the address of an account that has no real one. RFC 2606 reserves `.invalid`.
 const PLACEHOLDER_SUFFIX: &str = "@provider.invalid";
@@ -42,17 +42,15 @@ fn hash(issuer: &str, subject: &str) -> String {
 /// Returns the key that holds the address of an identity's account. The entry counts only if that account agrees.
 fn index_key(issuer: &str, subject: &str) -> Result<StoreKey, StoreError> {
     let hash = hash(issuer, subject);
-    StoreKey::new(format!("identity:{}", &hash[..1]), KeyClass::Account, hash)
+    RecordKind::Identity.key(&[&hash])
 }
 
 /// Adds the missing index entries of an account's record from a backup.
 pub async fn restore_identities(store: &dyn Store, record: &[u8]) -> Result<(), StoreError> {
     let Ok(Account { email, identities, .. }) = from_json(record) else { return Ok(()) };
     for Identity { issuer, subject, .. } in identities {
-        match store.put(index_key(&issuer, &subject)?, to_json(&email)?, Condition::Absent, None).await {
-            Err(StoreError::Conflict { .. }) => {} // the store's entry is at least as new
-            written => written?,
-        }
+        // An entry that is there already is at least as new.
+        Stored::at(store, index_key(&issuer, &subject)?).insert(&email).await?;
     }
     Ok(())
 }

@@ -10,7 +10,7 @@
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::caller::Owner;
@@ -22,7 +22,7 @@ use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::{constant_time_eq, random_code, sha256_hex, typed_code};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
 /// Lifetime of a request.
 pub const REQUEST_TTL: Duration = Duration::from_secs(600);
@@ -70,7 +70,7 @@ pub enum Progress {
 
 fn key(user_code: &str) -> Result<StoreKey, StoreError> {
     let hash = sha256_hex(&typed_code(user_code));
-    StoreKey::new(format!("approval:{}", &hash[..1]), KeyClass::Account, hash)
+    RecordKind::Approval.key(&[&hash])
 }
 
 impl Auth {

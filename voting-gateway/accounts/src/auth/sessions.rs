@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use serde::{Deserialize, Serialize};
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::device::Device;
@@ -23,7 +23,7 @@ use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::{random_bytes, sha256_hex};
-use crate::store::{Pager, from_json, to_json};
+use crate::store::{Pager, RecordKind, Stored, declared_key, from_json, to_json};
 
 /// Lifetime of an access token.
 pub const ACCESS_TTL: Duration = Duration::from_secs(600);
@@ -38,7 +38,7 @@ const MAX_ATTEMPTS: usize = 8;
 /// Lifetime of a confirmation.
 const CONFIRMATION_TTL: Duration = Duration::from_secs(300);
 /// The prefix of a family's path in the store.
-const FAMILY_PREFIX: &str = "family:";
+const FAMILY_PREFIX: &str = RecordKind::Session.prefix();
 
 /// The account and the password that a session belongs to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -168,12 +168,12 @@ fn tag(email: &str) -> String {
 }
 
 fn family_key(email: &str, family: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(email), KeyClass::Account, format!("{FAMILY_PREFIX}{family}"))
+    declared_key(&tag(email), &format!("{FAMILY_PREFIX}{family}"))
 }
 
 fn access_key(token: &str) -> Result<StoreKey, StoreError> {
     let hash = sha256_hex(token);
-    StoreKey::new(format!("access:{}", &hash[..1]), KeyClass::Account, hash)
+    RecordKind::AccessToken.key(&[&hash])
 }
 
 fn token() -> Result<String, Problem> {
@@ -273,16 +273,11 @@ pub async fn confirm(store: &dyn Store, session: &ActiveSession, now: Timestamp)
 /// Notes that a session has proved a second factor by adding it.
 pub(crate) async fn note_factor(store: &dyn Store, session: &ActiveSession) -> Result<(), Problem> {
     let key = family_key(&session.holder.email, &session.family)?;
-    for _ in 0..MAX_ATTEMPTS {
-        let found = store.get(&key).await?.ok_or(Code::SessionEnded)?;
-        let mut record: Family = from_json(&found.value)?;
-        record.details.grant.has_factor = true;
-        match store.put(key.clone(), to_json(&record)?, Condition::Version(found.version), Some(REFRESH_TTL)).await {
-            Err(StoreError::Conflict { .. }) => {} // refreshed at the same time
-            stored => return Ok(stored?),
-        }
-    }
-    Err(Code::ChangedMeanwhile.into())
+    let note = |family: &mut Option<Family>| {
+        family.as_mut().ok_or(Code::SessionEnded)?.details.grant.has_factor = true;
+        Ok(())
+    };
+    Stored::at(store, key).expiring_in(REFRESH_TTL).update(note).await
 }
 
 /// Returns all sessions of an account.

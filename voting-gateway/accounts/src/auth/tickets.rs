@@ -6,14 +6,14 @@ use std::time::Duration;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::Condition;
 use voting_core::time::Timestamp;
 
 use super::service::Auth;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::{decrypt, encrypt, sha256_hex};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json, was_written};
 
 /// Lifetime of a ticket.
 const TICKET_TTL: Duration = Duration::from_secs(600);
@@ -42,12 +42,10 @@ impl Auth {
     pub async fn spend_ticket(&self, ticket: &str) -> Result<(), Problem> {
         // The decoder accepts only one spelling of a ticket, so its hash identifies it.
         let hash = sha256_hex(ticket);
-        let key = StoreKey::new(format!("ticket:{}", &hash[..1]), KeyClass::Account, hash)?;
+        let key = RecordKind::SpentTicket.key(&[&hash])?;
         // The mark outlives the ticket, because the store has its own clock.
-        match self.store.put(key, Vec::new(), Condition::Absent, Some(2 * TICKET_TTL)).await {
-            Err(StoreError::Conflict { .. }) => Err(Code::InvalidTicket.into()),
-            stored => Ok(stored?),
-        }
+        let is_first = was_written(self.store.put(key, Vec::new(), Condition::Absent, Some(2 * TICKET_TTL)).await)?;
+        if is_first { Ok(()) } else { Err(Code::InvalidTicket.into()) }
     }
 
     /// Encrypts with a key that only gateways can derive.

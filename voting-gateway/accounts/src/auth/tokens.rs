@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::caller::Owner;
@@ -17,10 +17,10 @@ use super::service::Auth;
 use super::sessions::Holder;
 use crate::accounts::account_id;
 use crate::codes::Code;
-use crate::limits::{MAX_PAGE_LEN, MAX_TOKEN_DAYS, MAX_TOKENS};
+use crate::limits::{MAX_TOKEN_DAYS, MAX_TOKENS};
 use crate::problem::Problem;
 use crate::secrets::{constant_time_eq, random_bytes, sha256_hex};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json, to_json};
 
 /// Marks a program token, also for scanners that look for leaked secrets.
 pub const PREFIX: &str = "voting_";
@@ -57,12 +57,8 @@ impl ProgramToken {
     }
 }
 
-fn tag(account_id: &str) -> String {
-    format!("tokens:{account_id}")
-}
-
 fn key(account_id: &str, id: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(account_id), KeyClass::Account, id)
+    RecordKind::ProgramToken.key(&[&account_id, &id])
 }
 
 impl Auth {
@@ -112,19 +108,17 @@ impl Auth {
         }
         if token.used_at.is_none_or(|at| now.since(at) >= USE_RESOLUTION) {
             token.used_at = Some(now);
-            match store.put(key, to_json(&token)?, Condition::Version(found.version), Some(token.expires_at.since(now))).await {
-                Err(StoreError::Conflict { .. }) => {} // used or revoked at the same time
-                stored => stored?,
-            }
+            // If it was used or revoked at the same time, that write stands.
+            let record = Stored::at(store.as_ref(), key).expiring_in(token.expires_at.since(now));
+            record.write_if(Condition::Version(found.version), &token).await?;
         }
         Ok(Some(token))
     }
 
     /// Returns an account's valid tokens, oldest first.
     pub async fn tokens_of(&self, account_id: &str) -> Result<Vec<ProgramToken>, Problem> {
-        let found = self.store.list(&tag(account_id), KeyClass::Account, "", None, MAX_PAGE_LEN).await?;
-        let mut tokens: Vec<ProgramToken> = found.iter().map(|(_, found)| from_json(&found.value)).collect::<Result<_, _>>()?;
-        tokens.retain(|token| self.clock.now() < token.expires_at);
+        let is_valid = |token: &ProgramToken| self.clock.now() < token.expires_at;
+        let mut tokens = RecordKind::ProgramToken.list(self.store.as_ref(), &[&account_id], is_valid).await?;
         tokens.sort_by_key(|token| token.created_at);
         Ok(tokens)
     }

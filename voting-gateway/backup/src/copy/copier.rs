@@ -356,7 +356,7 @@ mod tests {
         let copier = Copier::start(Source::attach(&mut backend), CopyPlan::new(&data, place, key)).await.unwrap();
         let (monitor, mut generation) = (copier.monitor(), None);
 
-        let team = StoreKey::new(teams::TAG, KeyClass::Account, format!("{}{}", teams::PATH_PREFIX, ElectionId([1; 16]))).unwrap();
+        let team = crate::RecordKind::Team.key(&[&ElectionId([1; 16])]).unwrap();
         let (written, secured) = futures_util::future::join(copier.write(&mut generation), async { Some(monitor.secured()) }).await;
         written.unwrap();
         let mut secured = secured.unwrap();

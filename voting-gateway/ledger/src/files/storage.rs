@@ -17,17 +17,12 @@ use serde::{Deserialize, Serialize};
 use voting_api::FileKind;
 use voting_core::Timestamp;
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 
-use crate::store::{BUCKETS, Pager, from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json, was_written};
 
-/// It sorts before the parts. A backup that reads a complete record will therefore find them, even without a snapshot.
-pub const RECORD_PREFIX: &str = "file:";
-pub const PART_PREFIX: &str = "part:";
 /// A part keeps Redis busy for about a millisecond. Stored files depend on this number.
 const PART_BYTES: usize = 256 * 1024;
-/// Attempts to change a record that others are changing too.
-const MAX_ATTEMPTS: usize = 5;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Record {
@@ -54,16 +49,6 @@ pub(super) struct Listed {
     version: u64,
 }
 
-pub fn tag(digit: char) -> String {
-    format!("files:{digit}")
-}
-
-/// Whether this is the key of a record or a part.
-pub fn is_key(tag: &str, path: &str) -> bool {
-    let hash = path.strip_prefix(RECORD_PREFIX).or_else(|| Some(path.strip_prefix(PART_PREFIX)?.split_once(':')?.0));
-    hash.and_then(|hash| hash.parse().ok()).is_some_and(|hash| tag == tag_of(hash))
-}
-
 /// Returns the record of a complete file.
 pub(super) async fn find(store: &dyn Store, hash: Digest) -> Result<Option<Record>, StoreError> {
     let record = store.get(&record_key(hash)?).await?.map(|found| from_json::<Record>(&found.value)).transpose()?;
@@ -72,12 +57,14 @@ pub(super) async fn find(store: &dyn Store, hash: Digest) -> Result<Option<Recor
 
 pub(super) async fn list(store: &dyn Store) -> Result<Vec<Listed>, StoreError> {
     let mut all = Vec::new();
-    for digit in BUCKETS.chars() {
-        let mut pager = Pager::new(store, tag(digit), RECORD_PREFIX);
+    for mut pager in RecordKind::File.pagers(store, &[]) {
         while let Some(page) = pager.page().await? {
             for (key, found) in page {
-                let hash =
-                    key.path().trim_start_matches(RECORD_PREFIX).parse().map_err(|_| StoreError::Damaged(key.to_string()))?;
+                let hash = key
+                    .path()
+                    .trim_start_matches(RecordKind::File.prefix())
+                    .parse()
+                    .map_err(|_| StoreError::Damaged(key.to_string()))?;
                 all.push(Listed { hash, record: from_json(&found.value)?, version: found.version });
             }
         }
@@ -91,19 +78,14 @@ pub(super) async fn update(
     hash: Digest,
     change: impl Fn(Option<Record>) -> Option<Record>,
 ) -> Result<Option<Record>, StoreError> {
-    let (key, mut attempts) = (record_key(hash)?, 0);
-    loop {
-        let found = store.get(&key).await?;
-        let condition = found.as_ref().map_or(Condition::Absent, |found| Condition::Version(found.version));
-        let before = found.map(|found| from_json::<Record>(&found.value)).transpose()?;
-        let after = change(before.clone());
-        let Some(changed) = after.as_ref().filter(|_| after != before) else { return Ok(after) };
-        attempts += 1;
-        match store.put(key.clone(), to_json(changed)?, condition, None).await {
-            Err(StoreError::Conflict { .. }) if attempts < MAX_ATTEMPTS => {}
-            written => return written.map(|()| after),
+    let apply = |stored: &mut Option<Record>| {
+        let after = change(stored.clone());
+        if after.is_some() {
+            stored.clone_from(&after);
         }
-    }
+        Ok(after)
+    };
+    Stored::at(store, record_key(hash)?).update(apply).await
 }
 
 /// Stores a file. If it is there already, its parts are written again, which repairs a damaged one.
@@ -140,20 +122,13 @@ pub(super) async fn delete(store: &dyn Store, Listed { hash, record, version }: 
     for number in 0..record.parts() {
         ops.push(Op::Delete { key: part_key(*hash, number)?, condition: Condition::Any });
     }
-    match store.batch(ops).await {
-        Err(StoreError::Conflict { .. }) => Ok(false),
-        deleted => deleted.map(|()| true),
-    }
-}
-
-fn tag_of(hash: Digest) -> String {
-    tag(hash.to_string().chars().next().unwrap_or_default())
+    was_written(store.batch(ops).await)
 }
 
 fn record_key(hash: Digest) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag_of(hash), KeyClass::Account, format!("{RECORD_PREFIX}{hash}"))
+    RecordKind::File.key(&[&hash])
 }
 
 fn part_key(hash: Digest, number: usize) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag_of(hash), KeyClass::Account, format!("{PART_PREFIX}{hash}:{number:03}"))
+    RecordKind::FilePart.key(&[&hash, &format!("{number:03}")])
 }

@@ -11,4 +11,4 @@ mod service;
 
 pub use cache::KnownSecrets;
 pub use secret::ElectionSecret;
-pub use service::{Keyring, PATH_PREFIX, TAG, parse_path};
+pub use service::Keyring;

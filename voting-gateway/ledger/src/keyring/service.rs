@@ -4,7 +4,7 @@ use std::sync::{Arc, Once, Weak};
 use std::time::Duration;
 
 use voting_core::ids::{Digest, ElectionId, PartitionId};
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use zeroize::Zeroizing;
 
 use super::cache::KnownSecrets;
@@ -14,10 +14,7 @@ use crate::codes::Code;
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
 use crate::secrets::{decrypt, encrypt, random_bytes};
-
-/// The store tag of the secrets.
-pub const TAG: &str = "secrets";
-pub const PATH_PREFIX: &str = "election:";
+use crate::store::{RecordKind, was_written};
 
 /// How often memory is compared with the ledger, which other gateways add elections and erasures to.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
@@ -65,10 +62,9 @@ impl Keyring {
         }
         let bytes = Zeroizing::new(random_bytes::<32>().map_err(Problem::internal)?);
         let encrypted = encrypt(&self.known.lasting, &purpose(election), bytes.as_slice()).map_err(Problem::internal)?;
-        match self.store.put(record(election)?, encrypted.into_bytes(), Condition::Absent, None).await {
-            Ok(()) | Err(StoreError::Conflict { .. }) => Ok(()), // an earlier attempt has made it
-            Err(error) => Err(error.into()),
-        }
+        // An earlier attempt may have made it.
+        was_written(self.store.put(record(election)?, encrypted.into_bytes(), Condition::Absent, None).await)?;
+        Ok(())
     }
 
     /// Returns an election's secret, or `None` if it is erased or lost. Afterwards [`Self::known`] has the same answer.
@@ -158,13 +154,8 @@ async fn refresh_regularly(keyring: Weak<Keyring>) {
     }
 }
 
-/// Returns the election whose secret has this path under [`TAG`].
-pub fn parse_path(path: &str) -> Option<ElectionId> {
-    path.strip_prefix(PATH_PREFIX)?.parse().ok()
-}
-
 fn record(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{PATH_PREFIX}{election}"))
+    RecordKind::ElectionSecret.key(&[&election])
 }
 
 /// Binds a ciphertext to its record.

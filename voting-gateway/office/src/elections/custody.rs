@@ -9,17 +9,12 @@ use serde::{Deserialize, Serialize};
 use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::election::{ElectionDefinition, SERVER_TRUSTEE};
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError};
 use zeroize::Zeroizing;
 
 use crate::problem::Problem;
 use crate::secrets::{decrypt, encrypt, random_bytes};
-use crate::store::{from_json, to_json};
-
-/// The store tag of these records.
-pub const TAG: &str = "trustee";
-const KEY_PREFIX: &str = "key:";
-const ORDER_PREFIX: &str = "order:";
+use crate::store::{RecordKind, Stored, to_json};
 
 /// An organiser's request to close an election, which the server may need longer than the request to carry out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,27 +41,27 @@ impl Custody {
         let seed = Zeroizing::new(random_bytes::<32>().map_err(Problem::internal)?);
         let public = SigningKey::from_seed(*seed).public();
         let encrypted = encrypt(&self.secret, &purpose(&public), seed.as_slice()).map_err(Problem::internal)?;
-        self.store.put(record(KEY_PREFIX, public)?, encrypted.into_bytes(), Condition::Absent, None).await?;
+        self.store.put(RecordKind::TrusteeKey.key(&[&public])?, encrypted.into_bytes(), Condition::Absent, None).await?;
         Ok(public)
     }
 
     /// Returns the private half of a key, if the server has it.
     pub(super) async fn key(&self, public: &PublicKey) -> Result<Option<SigningKey>, StoreError> {
-        let Some(found) = self.store.get(&record(KEY_PREFIX, public)?).await? else { return Ok(None) };
+        let Some(found) = self.store.get(&RecordKind::TrusteeKey.key(&[&public])?).await? else { return Ok(None) };
         let seed = std::str::from_utf8(&found.value).ok().and_then(|text| decrypt(&self.secret, &purpose(public), text));
         Ok(seed.map(Zeroizing::new).and_then(|seed| seed.as_slice().try_into().ok()).map(SigningKey::from_seed))
     }
 
     pub(super) async fn destroy_key(&self, public: &PublicKey) -> Result<(), StoreError> {
-        self.store.delete(record(KEY_PREFIX, public)?, Condition::Any).await
+        self.store.delete(RecordKind::TrusteeKey.key(&[&public])?, Condition::Any).await
     }
 
     pub(super) async fn set_order(&self, election: ElectionId, order: CountOrder) -> Result<(), StoreError> {
-        self.store.put(record(ORDER_PREFIX, election)?, to_json(&order)?, Condition::Any, None).await
+        self.store.put(RecordKind::CountOrder.key(&[&election])?, to_json(&order)?, Condition::Any, None).await
     }
 
     pub(super) async fn order(&self, election: ElectionId) -> Result<Option<CountOrder>, StoreError> {
-        self.store.get(&record(ORDER_PREFIX, election)?).await?.map(|found| from_json(&found.value)).transpose()
+        Stored::at(self.store.as_ref(), RecordKind::CountOrder.key(&[&election])?).get().await
     }
 }
 
@@ -79,21 +74,6 @@ pub fn server_in(definition: &ElectionDefinition) -> Option<(u16, PublicKey)> {
 /// Whether the server is an election's only trustee.
 pub(crate) fn is_server_alone(definition: &ElectionDefinition) -> bool {
     definition.secrecy.trustees().is_some_and(|all| matches!(all.trustees.as_slice(), [only] if only.name == SERVER_TRUSTEE))
-}
-
-/// Whether a path under [`TAG`] is that of one of these records.
-pub fn is_record(path: &str) -> bool {
-    path.strip_prefix(KEY_PREFIX).is_some_and(|key| key.parse::<PublicKey>().is_ok())
-        || path.strip_prefix(ORDER_PREFIX).is_some_and(|election| election.parse::<ElectionId>().is_ok())
-}
-
-/// Returns the public key in the path of a key's record.
-pub fn key_in(path: &str) -> Option<&str> {
-    path.strip_prefix(KEY_PREFIX)
-}
-
-fn record(prefix: &str, name: impl std::fmt::Display) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{prefix}{name}"))
 }
 
 /// Binds a ciphertext to its record.

@@ -13,9 +13,8 @@ use crate::codes::Code;
 use crate::elections::forget::{Forgotten, ServerKey};
 use crate::kept_responses::forget_responses;
 use crate::ledger::visibility::is_deleted;
-use crate::minutes_text::storage as minutes_text;
-use crate::nominations::storage as nominations;
 use crate::problem::Problem;
+use crate::store::{Erasure, RecordKind, erase};
 
 impl Erasures {
     /// Erases an election's personal data. Once it has begun, the scheduler finishes it even if this call is dropped or fails.
@@ -112,8 +111,10 @@ impl Erasures {
         // Mail goes first, so that no sender writes about a voter afterwards.
         let mail_records = self.mail.erase(election).await?;
         self.rolls.erase(election).await?;
-        minutes_text::erase(self.store.as_ref(), election).await?;
-        nominations::erase(self.store.as_ref(), election).await?;
+        // A nomination can be written until its call has gone, so a second pass takes any that slipped in.
+        for _ in 0..2 {
+            erase(self.store.as_ref(), election, Erasure::WithTexts).await?;
+        }
         self.door.forget(election).await;
         Ok(mail_records)
     }
@@ -132,8 +133,8 @@ impl Erasures {
     /// Nobody can open a deleted draft, so its roll and the text of its minutes go with the next erasure of anything.
     pub(super) async fn erase_deleted_drafts(&self) -> Result<(), Problem> {
         let mut with_data = self.rolls.elections().await?;
-        with_data.extend(minutes_text::meetings(self.store.as_ref()).await?);
-        with_data.extend(nominations::called(self.store.as_ref(), None).await?);
+        with_data.extend(RecordKind::MinutesText.elections(self.store.as_ref()).await?);
+        with_data.extend(RecordKind::NominationCall.elections(self.store.as_ref()).await?);
         for id in with_data {
             let Some(draft) = self.ledgers.chains().election(id).filter(|draft| is_deleted(draft)) else { continue };
             if !matches!(storage::stage(self.store.as_ref(), id).await?, Stage::Held(_)) {

@@ -1,19 +1,15 @@
 //! Finds the mail records of one voter, and deletes those of an election.
 
 use voting_core::ids::ElectionId;
-use voting_core::seams::{StoreError, StoreKey};
+use voting_core::seams::StoreError;
 
-use super::bounce::RELAYED_TAG;
 use super::history::Help;
-use super::notices::{CONFIRMING_PREFIX, NOTICE_PREFIX, SETTINGS_PATH};
-use super::pause::PAUSE_PATH;
-use super::queue::{self, ACTIVE_PREFIX, Delivery, GLOBAL_TAG, LINK_TAG, Mailing, MailingState};
+use super::queue::{self, Delivery, GLOBAL_TAG, Mailing, MailingState};
 use super::service::Mail;
 use super::template::Kind;
-use super::{nominations, outbox, proxy_mail, strike_mail, trustees};
 use crate::roll::{PATH_PREFIX, Voter};
 use crate::secrets::sha256_hex;
-use crate::store::{BUCKETS, delete_all, delete_where};
+use crate::store::{Erasure, RecordKind, delete_where, erase};
 
 impl Mail {
     /// Returns what became of each mailing to a voter, and of each mail with their link alone.
@@ -49,22 +45,7 @@ impl Mail {
 
     /// Deletes an election's mailings, delivery records, queued and stored mails, and trustees' addresses. Returns their number.
     pub async fn erase(&self, election: ElectionId) -> Result<u64, StoreError> {
-        let (store, id, own) = (self.store.as_ref(), election.to_string(), queue::tag(election));
-        // A sender's writes require its mailing, so none succeeds after this.
-        let mut deleted = delete_all(store, &own, queue::MAILING_PREFIX).await?;
-        // The settings name nobody, and a copy of the meeting takes them over.
-        deleted += delete_where(store, &own, "", |key, _| key.path() != SETTINGS_PATH).await?;
-
-        // Records that all elections share have the id in their key, or in their JSON, their link or their mail's id.
-        let names_it = |key: &StoreKey, value: &[u8]| key.path().contains(&id) || String::from_utf8_lossy(value).contains(&id);
-        for prefix in [ACTIVE_PREFIX, CONFIRMING_PREFIX, NOTICE_PREFIX] {
-            deleted += delete_where(store, GLOBAL_TAG, prefix, names_it).await?;
-        }
-        let relayed = BUCKETS.chars().map(|digit| format!("{RELAYED_TAG}:{digit}"));
-        let shared = [LINK_TAG, proxy_mail::TAG, nominations::TAG, strike_mail::TAG, trustees::record::TAG, outbox::TAG];
-        for tag in shared.map(str::to_owned).into_iter().chain(relayed) {
-            deleted += delete_where(store, &tag, "", names_it).await?;
-        }
+        let deleted = erase(self.store.as_ref(), election, Erasure::WithMail).await?;
         if let Some(outbox) = self.outbox() {
             outbox.forget_len().await;
         }
@@ -74,6 +55,8 @@ impl Mail {
 
     /// A pause quotes the mail server, which may have quoted an address. If the trouble lasts, the next mail finds it again.
     pub(super) async fn forget_quoted_addresses(&self) -> Result<(), StoreError> {
-        delete_where(self.store.as_ref(), GLOBAL_TAG, PAUSE_PATH, |_, value| value.contains(&b'@')).await.map(drop)
+        delete_where(self.store.as_ref(), GLOBAL_TAG, RecordKind::MailPause.prefix(), |_, value| value.contains(&b'@'))
+            .await
+            .map(drop)
     }
 }

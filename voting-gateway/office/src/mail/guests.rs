@@ -18,7 +18,6 @@ use crate::problem::Problem;
 use crate::secrets::{encrypt, sha256_hex};
 use crate::store::{delete_where, to_json};
 
-pub const QUEUE_PREFIX: &str = NOTICE_PREFIX;
 /// The mails of one election that may be due at a time. So elections take turns, and each mail is worded shortly before it is sent.
 const MAX_DUE: usize = 25;
 /// The same for all elections together.

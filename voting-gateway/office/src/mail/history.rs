@@ -8,17 +8,15 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::queue::{self, Delivery, DeliveryStatus, SkipReason, tag};
 use super::service::Mail;
 use crate::problem::Problem;
 use crate::secrets::sha256_hex;
-use crate::store::{Pager, from_json, to_json};
+use crate::store::{Pager, RecordKind, Stored, from_json};
 
-/// The path prefix of these records.
-pub(super) const HISTORY_PREFIX: &str = "help:";
 /// Entries of each kind that are kept. The kinds count apart, so that a stranger's requests cannot push out who saw the code.
 const MAX_OF_A_KIND: usize = 20;
 /// Mails that organisers may send to one voter within the period. More would only fill a mailbox.
@@ -70,7 +68,7 @@ impl Help {
 }
 
 fn key(election: ElectionId, label: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, format!("{HISTORY_PREFIX}{}", sha256_hex(label)))
+    RecordKind::HelpHistory.key(&[&election, &sha256_hex(label)])
 }
 
 /// Appends an entry, within the limits.
@@ -98,7 +96,7 @@ impl Mail {
 
     /// Counts the voters who were mailed their current link by itself, from `since` on, and whom the `mailing` has not served.
     pub(crate) async fn mailed_singly(&self, election: ElectionId, mailing: Option<u32>, since: Timestamp) -> Result<u64, Problem> {
-        let (mut count, mut pager) = (0, Pager::new(self.store.as_ref(), tag(election), HISTORY_PREFIX));
+        let (mut count, mut pager) = (0, Pager::new(self.store.as_ref(), tag(election), RecordKind::HelpHistory.prefix()));
         while let Some(page) = pager.page().await? {
             for (_, found) in &page {
                 let history: Vec<Help> = from_json(&found.value)?;
@@ -185,22 +183,7 @@ impl Mail {
         label: &str,
         change: &(dyn Fn(&mut Vec<Help>) -> Result<(), Problem> + Sync),
     ) -> Result<(), Problem> {
-        let key = key(election, label)?;
-        loop {
-            let (before, condition) = match self.store.get(&key).await? {
-                Some(found) => (from_json::<Vec<Help>>(&found.value)?, Condition::Version(found.version)),
-                None => (Vec::new(), Condition::Absent),
-            };
-            let mut history = before.clone();
-            change(&mut history)?;
-            if history == before {
-                return Ok(());
-            }
-            match self.store.put(key.clone(), to_json(&history)?, condition, None).await {
-                Err(StoreError::Conflict { .. }) => {} // somebody else has just added to it
-                written => return Ok(written?),
-            }
-        }
+        Stored::at(self.store.as_ref(), key(election, label)?).update_or_default(|history| change(history)).await
     }
 }
 

@@ -17,9 +17,10 @@ use crate::codes::Code;
 use crate::keyring::ElectionSecret;
 use crate::problem::Problem;
 use crate::roll::{NomineePass, Voter};
+use crate::store::RecordKind;
 
 /// The tag of queued mails to nominees and proposers. During an upgrade, an older gateway would stop at one in its own queue.
-pub(super) const TAG: &str = "nomination-mails";
+pub(super) const TAG: &str = RecordKind::NominationMail.tag();
 
 /// What the call tells the members.
 pub(crate) struct CallNews {

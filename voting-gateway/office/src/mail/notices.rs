@@ -38,7 +38,7 @@ use crate::panics::caught;
 use crate::partner::GUARD_TAG;
 use crate::problem::Problem;
 use crate::secrets::{random_bytes, sha256_hex};
-use crate::store::{Pager, from_json, to_json};
+use crate::store::{Pager, RecordKind, Stored, declared_key, from_json, to_json, was_written};
 
 /// Maximum number of notices to send before mailings continue.
 const BATCH_LEN: usize = 50;
@@ -46,12 +46,10 @@ const BATCH_LEN: usize = 50;
 const PAGE_LEN: usize = 1_000;
 /// How long confirmations wait for the continuous copy before other mails go on.
 const COPY_PATIENCE: Duration = Duration::from_millis(500);
-pub(super) const NOTICE_PREFIX: &str = "single:";
-const CERTIFIED_PREFIX: &str = "certified:";
+pub(super) const NOTICE_PREFIX: &str = RecordKind::Notice.prefix();
+const CERTIFIED_PREFIX: &str = RecordKind::CertifiedVoter.prefix();
 /// The path prefix of the elections that send confirmations.
-pub(super) const CONFIRMING_PREFIX: &str = "told:";
-/// The path of an election's [`MailSettings`].
-pub(super) const SETTINGS_PATH: &str = "settings";
+pub(super) const CONFIRMING_PREFIX: &str = RecordKind::Confirming.prefix();
 
 /// An election's settings for automatic mails.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,16 +92,16 @@ struct QueuedNotice {
 }
 
 fn settings_key(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, SETTINGS_PATH)
+    RecordKind::MailSettings.key(&[&election])
 }
 
 fn confirming_key(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(GLOBAL_TAG, KeyClass::Account, format!("{CONFIRMING_PREFIX}{election}"))
+    RecordKind::Confirming.key(&[&election])
 }
 
 /// Returns the place on the queue of a notice that is due at this time.
 pub(super) fn notice_key(tag: &str, at: Timestamp, id: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag, KeyClass::Account, format!("{NOTICE_PREFIX}{}:{id}", sortable_time(at)))
+    declared_key(tag, &format!("{NOTICE_PREFIX}{}:{id}", sortable_time(at)))
 }
 
 fn single(tag: &str, at: Timestamp, id: &str, single: &QueuedNotice) -> Result<Op, StoreError> {
@@ -224,12 +222,8 @@ impl Mail {
         if never_sends || !self.mail_settings(election).await?.recorded {
             return Ok(());
         }
-        let key = StoreKey::new(tag(election), KeyClass::Account, format!("{CERTIFIED_PREFIX}{pseudonym}"))?;
-        let value = to_json(&CertifiedVoter { label: label.to_owned(), told: None })?;
-        match self.store.put(key, value, Condition::Absent, None).await {
-            Err(StoreError::Conflict { .. }) => Ok(()), // already stored
-            noted => noted,
-        }
+        let key = RecordKind::CertifiedVoter.key(&[&election, &pseudonym])?;
+        Stored::at(self.store.as_ref(), key).insert(&CertifiedVoter { label: label.to_owned(), told: None }).await.map(drop)
     }
 }
 
@@ -305,10 +299,7 @@ impl Sender {
                 } else {
                     Op::Delete { key, condition }
                 };
-                match store.batch(vec![mail, told]).await {
-                    Err(StoreError::Conflict { .. }) => {} // another sender has done it
-                    done => done?,
-                }
+                was_written(store.batch(vec![mail, told]).await)?; // another sender may have done it
             }
         }
         Ok(())
@@ -339,9 +330,8 @@ impl Sender {
             }
             sleep(self.pace_wait()).await;
             waiting.claim = Some((self.name.clone(), now));
-            match store.put(key.clone(), to_json(&waiting)?, Condition::Version(found.version), None).await {
-                Err(StoreError::Conflict { .. }) => continue, // another sender has it
-                claimed => claimed?,
+            if !Stored::at(store.as_ref(), key.clone()).write_if(Condition::Version(found.version), &waiting).await? {
+                continue; // another sender has it
             }
             let composed = match caught(self.compose(&waiting.notice)).await {
                 Some(Ok(letter)) => letter,
@@ -412,10 +402,7 @@ impl Sender {
                 }
                 Ok(()) => {}
             }
-            match store.batch(ops).await {
-                Err(StoreError::Conflict { .. }) => {} // it was erased meanwhile
-                noted => noted?,
-            }
+            was_written(store.batch(ops).await)?; // it may have been erased meanwhile
         }
         Ok(has_sent)
     }

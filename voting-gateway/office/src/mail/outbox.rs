@@ -12,14 +12,14 @@ use voting_core::time::Timestamp;
 use super::queue::sortable_time;
 use super::{Enclosures, Letter, PostError, Postman};
 use crate::secrets::sha256_hex;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
 /// Maximum number of stored mails.
 const MAX_MAILS: usize = 2_000;
 /// The number of oldest mails to delete when the outbox is full.
 const EVICTION_BATCH_LEN: usize = 200;
-pub(super) const TAG: &str = "outbox";
-const PATH_PREFIX: &str = "mail:";
+pub(super) const TAG: &str = RecordKind::OutboxMail.tag();
+const PATH_PREFIX: &str = RecordKind::OutboxMail.prefix();
 
 /// A transport that stores mails instead of sending them.
 #[derive(Clone)]
@@ -64,7 +64,7 @@ impl Outbox {
     /// Returns the mail with this id.
     #[doc(hidden)]
     pub async fn find(&self, id: &str) -> Result<Option<StoredMail>, StoreError> {
-        let Ok(key) = StoreKey::new(TAG, KeyClass::Account, format!("{PATH_PREFIX}{id}")) else { return Ok(None) };
+        let Ok(key) = RecordKind::OutboxMail.key(&[&id]) else { return Ok(None) };
         self.store.get(&key).await?.map(|found| from_json(&found.value)).transpose()
     }
 
@@ -82,11 +82,7 @@ impl Outbox {
         let at = self.clock.now();
         // A resent mail appears twice, as it would in a real mailbox.
         let id = sha256_hex(&format!("{}{}", letter.id, letter.address));
-        let key = StoreKey::new(
-            TAG,
-            KeyClass::Account,
-            format!("{PATH_PREFIX}{}-{}", sortable_time(at), id.get(..12).unwrap_or_default()),
-        )?;
+        let key = RecordKind::OutboxMail.key(&[&format!("{}-{}", sortable_time(at), id.get(..12).unwrap_or_default())])?;
         self.store.put(key, to_json(&StoredMail { at, letter: letter.clone(), calendar })?, Condition::Any, None).await?;
         *len = Some(count + 1);
         if count >= MAX_MAILS {

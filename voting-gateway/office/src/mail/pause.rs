@@ -5,16 +5,15 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use tracing::warn;
 use voting_api::MailTrouble;
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::cause::codes_in;
-use super::queue::{GLOBAL_TAG, truncate_reason};
+use super::queue::truncate_reason;
 use super::service::Mail;
 use crate::log_text::without_addresses;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
-pub(super) const PAUSE_PATH: &str = "pause";
 /// A pause is still shown for this long after its end, while the next mail finds out whether the trouble is over.
 const PROBE_TIME: Duration = Duration::from_secs(30);
 /// Without an accepted mail, a pause is remembered for this long after its end.
@@ -58,7 +57,7 @@ impl std::fmt::Display for Pause {
 }
 
 fn key() -> Result<StoreKey, StoreError> {
-    StoreKey::new(GLOBAL_TAG, KeyClass::Account, PAUSE_PATH)
+    RecordKind::MailPause.key(&[])
 }
 
 impl Mail {

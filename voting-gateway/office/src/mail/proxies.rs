@@ -9,7 +9,7 @@ use std::time::Duration;
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, StoreKey};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
@@ -20,7 +20,7 @@ use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::Participant;
 use crate::secrets::{random_bytes, sha256_hex};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json, was_written};
 
 /// The mails that a holder gets without a pause: a grant, its end, and another grant.
 const PROMPT_MAILS: u32 = 3;
@@ -69,9 +69,8 @@ impl Mail {
         }
         for _ in 0..MAX_ATTEMPTS {
             let writes = self.writes_for(election, holder, members, news).await?;
-            match self.store.batch(writes).await {
-                Err(StoreError::Conflict { .. }) => {}
-                written => return Ok(written?),
+            if was_written(self.store.batch(writes).await)? {
+                return Ok(());
             }
         }
         Err(Code::ChangedMeanwhile.into())
@@ -103,14 +102,11 @@ impl Mail {
             if meeting.attendance().member(&pseudonym).is_none_or(|attendee| attendee.holds.is_empty()) {
                 continue;
             }
-            let told = StoreKey::new(TAG, KeyClass::Account, format!("moved:{election}:{revision}:{}", sha256_hex(&to)))?;
+            let told = RecordKind::ToldOfMove.key(&[&election, &revision, &sha256_hex(&to)])?;
             let mail = queued_proxy_mail(ProxyMail { election, to, about: Subject::Moved { revision } })?;
             let place = notice_key(TAG, self.clock.now(), &new_id()?)?;
             let writes = vec![put(told, Vec::new(), Condition::Absent), put(place, mail, Condition::Any)];
-            match self.store.batch(writes).await {
-                Err(StoreError::Conflict { .. }) => {}
-                written => written?,
-            }
+            was_written(self.store.batch(writes).await)?; // they may have been told already
         }
         Ok(())
     }
@@ -125,7 +121,7 @@ impl Mail {
     ) -> Result<Vec<Op>, Problem> {
         // Only the office can replace a link, and the new one must not wait.
         let recipient = sha256_hex(&format!("{}\n{}", holder.label(), holder.replaced_links()));
-        let key = StoreKey::new(TAG, KeyClass::Account, format!("pace:{election}:{recipient}"))?;
+        let key = RecordKind::ProxyMailPace.key(&[&election, &recipient])?;
         let (last, condition) = match self.store.get(&key).await? {
             Some(found) => (from_json::<Pace>(&found.value)?, Condition::Version(found.version)),
             None => (Pace::default(), Condition::Absent),

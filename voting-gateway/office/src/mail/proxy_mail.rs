@@ -13,9 +13,10 @@ use super::template::{Draft, Language, Period, Values};
 use super::{Letter, compose, meeting};
 use crate::agenda::venue;
 use crate::roll::{Company, Participant};
+use crate::store::RecordKind;
 
 /// The tag of these mails, and of each holder's pace. During an upgrade, an older gateway would stop at one in its own queue.
-pub(super) const TAG: &str = "proxy-mails";
+pub(super) const TAG: &str = RecordKind::ProxyMail.tag();
 
 /// What has become of a proxy, for its holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -29,27 +29,23 @@ use voting_core::time::Timestamp;
 use super::template::{Kind, Language, Template};
 use crate::roll::Voter;
 use crate::secrets::sha256_hex;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json, to_json, was_written};
 
 /// Maximum number of mailings per election.
 pub(crate) const MAX_MAILINGS: usize = 500;
 /// The tag of records that belong to no single election.
-pub(super) const GLOBAL_TAG: &str = "mail";
+pub(super) const GLOBAL_TAG: &str = RecordKind::Notice.tag();
 /// The tag of queued alerts. During an upgrade, an older gateway would stop at one in its own queue.
-pub(super) const ALERT_TAG: &str = "alerts";
+pub(super) const ALERT_TAG: &str = RecordKind::Alert.tag();
 /// The tag of links that are to be sent again, for the same reason.
-pub(super) const LINK_TAG: &str = "resent-links";
+pub(super) const LINK_TAG: &str = RecordKind::LinkMail.tag();
 /// The path prefix of the index of unfinished mailings.
-pub(super) const ACTIVE_PREFIX: &str = "active:";
-/// The path prefix of the records about the mail account, and their paths.
-pub(super) const SERVER_PREFIX: &str = "server:";
-pub(super) const GRANT_PATH: &str = "server:grant";
-pub(super) const MAILBOX_PATH: &str = "server:mailbox";
-pub(super) const QUOTA_PATH: &str = "server:quota";
-pub(super) const SETUP_PATH: &str = "server:setup";
-pub(super) const MAILING_PREFIX: &str = "mailing:";
+pub(super) const ACTIVE_PREFIX: &str = RecordKind::ActiveMailing.prefix();
+pub(super) const GRANT_PATH: &str = RecordKind::MailGrant.prefix();
+pub(super) const SETUP_PATH: &str = RecordKind::MailSetup.prefix();
+pub(super) const MAILING_PREFIX: &str = RecordKind::Mailing.prefix();
 /// The path prefix of delivery records.
-pub(super) const DELIVERY_PREFIX: &str = "voter:";
+pub(super) const DELIVERY_PREFIX: &str = RecordKind::Delivery.prefix();
 
 /// One kind of mail to the voters of an election.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -250,7 +246,7 @@ pub(super) fn tag(election: ElectionId) -> String {
 }
 
 pub(super) fn mailing_key(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, format!("{MAILING_PREFIX}{number:06}"))
+    RecordKind::Mailing.key(&[&election, &format!("{number:06}")])
 }
 
 fn delivery_prefix(number: u32) -> String {
@@ -258,16 +254,15 @@ fn delivery_prefix(number: u32) -> String {
 }
 
 pub(super) fn delivery_key(election: ElectionId, number: u32, label: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}", delivery_prefix(number), sha256_hex(label)))
+    RecordKind::Delivery.key(&[&election, &format!("{number:06}"), &sha256_hex(label)])
 }
 
 pub(super) fn retry_prefix(number: u32) -> String {
-    format!("later:{number:06}:")
+    format!("{}{number:06}:", RecordKind::MailRetry.prefix())
 }
 
 pub(super) fn retry_key(election: ElectionId, number: u32, at: Timestamp, label: &str) -> Result<StoreKey, StoreError> {
-    let hash = sha256_hex(label);
-    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}:{hash}", retry_prefix(number), sortable_time(at)))
+    RecordKind::MailRetry.key(&[&election, &format!("{number:06}"), &sortable_time(at), &sha256_hex(label)])
 }
 
 /// Formats a time so that text order is time order.
@@ -307,7 +302,7 @@ pub async fn page(
 }
 
 fn active_key(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
-    StoreKey::new(GLOBAL_TAG, KeyClass::Account, format!("{ACTIVE_PREFIX}{election}:{number:06}"))
+    RecordKind::ActiveMailing.key(&[&election, &format!("{number:06}")])
 }
 
 /// Adds a mailing to the index of unfinished mailings.
@@ -328,10 +323,7 @@ pub(super) struct ActiveMailing {
 impl ActiveMailing {
     /// Removes the entry, unless it was rewritten since it was read.
     pub(super) async fn forget(&self, store: &dyn Store) -> Result<(), StoreError> {
-        match store.delete(self.key.clone(), Condition::Version(self.version)).await {
-            Err(StoreError::Conflict { .. }) => Ok(()),
-            forgotten => forgotten,
-        }
+        was_written(store.delete(self.key.clone(), Condition::Version(self.version)).await).map(drop)
     }
 }
 
@@ -359,13 +351,10 @@ pub async fn create(store: &dyn Store, election: ElectionId, mut mailing: Mailin
         }
         mailing.number = last + 1;
         mark_active(store, election, mailing.number).await?;
-        match store.put(mailing_key(election, mailing.number)?, to_json(&mailing)?, Condition::Absent, None).await {
-            Err(StoreError::Conflict { .. }) => {} // a concurrent request took this number
-            created => {
-                created?;
-                mark_active(store, election, mailing.number).await?;
-                return Ok(Some(mailing));
-            }
+        // A concurrent request may take this number.
+        if Stored::at(store, mailing_key(election, mailing.number)?).insert(&mailing).await? {
+            mark_active(store, election, mailing.number).await?;
+            return Ok(Some(mailing));
         }
     }
 }
@@ -382,13 +371,10 @@ pub async fn change(
         change(&mut mailing);
         mark_active(store, election, number).await?;
         let key = mailing_key(election, number)?;
-        match store.put(key, to_json(&mailing)?, Condition::Version(version), None).await {
-            Err(StoreError::Conflict { .. }) => {} // a mail has gone out meanwhile
-            changed => {
-                changed?;
-                mark_active(store, election, number).await?;
-                return Ok(Some(mailing));
-            }
+        // A mail may have gone out meanwhile.
+        if Stored::at(store, key).write_if(Condition::Version(version), &mailing).await? {
+            mark_active(store, election, number).await?;
+            return Ok(Some(mailing));
         }
     }
 }
@@ -440,9 +426,8 @@ pub(super) async fn mark_bounced(
         write_delivery(&mut ops, (election, number), Some(&before), &now)?;
         let (key, condition) = (mailing_key(election, number)?, Condition::Version(version));
         ops.push(Op::Put { key, value: to_json(&mailing)?, condition, expires_in: None });
-        match store.batch(ops).await {
-            Err(StoreError::Conflict { .. }) => continue, // a mail has gone out meanwhile
-            noted => noted?,
+        if !was_written(store.batch(ops).await)? {
+            continue; // a mail has gone out meanwhile
         }
         if reopens {
             mark_active(store, election, number).await?;

@@ -6,23 +6,26 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Store, StoreError};
 use voting_core::time::Timestamp;
 
-use super::queue::{GLOBAL_TAG, QUOTA_PATH};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored};
 
 pub const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// Mails are counted in steps of ten minutes, which keeps the record small. Each counts until a day after the end of its step.
 const STEP_MS: u64 = 10 * 60 * 1_000;
 
 /// The number of mails by the time when they stop counting, in milliseconds.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Counts(BTreeMap<u64, u32>);
 
 impl Counts {
     fn expiry(sent: Timestamp) -> u64 {
         (sent.saturating_add(DAY).as_millis() / STEP_MS + 1) * STEP_MS
+    }
+
+    fn expire(&mut self, now: Timestamp) {
+        self.0.retain(|expiry, _| *expiry > now.as_millis());
     }
 
     fn total(&self) -> u32 {
@@ -43,15 +46,8 @@ impl Counts {
     }
 }
 
-fn key() -> Result<StoreKey, StoreError> {
-    StoreKey::new(GLOBAL_TAG, KeyClass::Account, QUOTA_PATH)
-}
-
-async fn read(store: &dyn Store, now: Timestamp) -> Result<(Counts, Condition), StoreError> {
-    let Some(found) = store.get(&key()?).await? else { return Ok((Counts::default(), Condition::Absent)) };
-    let mut counts: Counts = from_json(&found.value)?;
-    counts.0.retain(|expiry, _| *expiry > now.as_millis());
-    Ok((counts, Condition::Version(found.version)))
+fn record(store: &dyn Store) -> Result<Stored<'_, Counts>, StoreError> {
+    Ok(Stored::at(store, RecordKind::MailQuota.key(&[])?))
 }
 
 async fn change(
@@ -59,21 +55,18 @@ async fn change(
     now: Timestamp,
     change: impl Fn(&mut Counts) -> Result<(), Timestamp>,
 ) -> Result<Result<(), Timestamp>, StoreError> {
-    loop {
-        let (mut counts, unchanged) = read(store, now).await?;
-        if let Err(until) = change(&mut counts) {
-            return Ok(Err(until));
-        }
-        match store.put(key()?, to_json(&counts)?, unchanged, None).await {
-            Err(StoreError::Conflict { .. }) => {} // another gateway has sent a mail
-            stored => return stored.map(Ok),
-        }
-    }
+    let apply = move |counts: &mut Counts| {
+        counts.expire(now);
+        Ok(change(counts))
+    };
+    record(store)?.update_or_default(apply).await
 }
 
 /// Returns the number of mails in the last 24 hours.
 pub(super) async fn used(store: &dyn Store, now: Timestamp) -> Result<u32, StoreError> {
-    Ok(read(store, now).await?.0.total())
+    let mut counts = record(store)?.get().await?.unwrap_or_default();
+    counts.expire(now);
+    Ok(counts.total())
 }
 
 /// Counts a mail that is about to be sent, or returns the time when it may be.

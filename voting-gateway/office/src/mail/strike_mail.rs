@@ -9,9 +9,10 @@ use voting_core::state::ElectionState;
 use super::service::Mail;
 use super::template::{Draft, Language, Values};
 use super::{Letter, compose};
+use crate::store::RecordKind;
 
 /// The tag of these mails. During an upgrade, an older gateway would stop at one in its own queue.
-pub(super) const TAG: &str = "strike-mails";
+pub(super) const TAG: &str = RecordKind::StrikeMail.tag();
 
 /// A queued mail. What it says comes from the ledger.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -21,14 +21,14 @@ use super::groups::Groups;
 use super::list::{Member, MemberList};
 use crate::jobs;
 use crate::secrets::random_bytes;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, declared_key, from_json, to_json, was_written};
 
 /// All keys have one tag, so that a batch can check the fence.
-pub const TAG: &str = "member-list";
-pub const PART_PREFIX: &str = "part:";
+pub const TAG: &str = RecordKind::MemberPart.tag();
+pub const PART_PREFIX: &str = RecordKind::MemberPart.prefix();
 /// It sorts after the parts, so that a restore writes it last.
-pub const SUMMARY_PATH: &str = "summary";
-const WRITER_PATH: &str = "writer";
+pub const SUMMARY_PATH: &str = RecordKind::MemberSummary.prefix();
+const WRITER_PATH: &str = RecordKind::MemberWriter.prefix();
 
 /// A part ends with the first member beyond this size. It keeps Redis busy for about a millisecond.
 const PART_BYTES: usize = 256 * 1024;
@@ -153,7 +153,7 @@ impl<'a> Writer<'a> {
 
 /// A later writer sweeps for an overtaken one.
 fn ignore_overtaken(swept: Result<(), StoreError>) -> Result<(), StoreError> {
-    if matches!(swept, Err(StoreError::Conflict { .. })) { Ok(()) } else { swept }
+    was_written(swept).map(drop)
 }
 
 const fn put(key: StoreKey, value: Vec<u8>) -> Op {
@@ -161,7 +161,7 @@ const fn put(key: StoreKey, value: Vec<u8>) -> Op {
 }
 
 fn key(path: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, path)
+    declared_key(TAG, path)
 }
 
 fn part_key(version: &str, part: usize) -> Result<StoreKey, StoreError> {

@@ -5,6 +5,5 @@
 
 mod check;
 mod service;
-pub mod storage;
 
 pub use service::MinutesTexts;

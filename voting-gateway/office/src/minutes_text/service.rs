@@ -9,13 +9,12 @@ use voting_core::seams::{Condition, Store, StoreError};
 use voting_core::state::ElectionState;
 
 use super::check::checked;
-use super::storage;
 use crate::agenda;
 use crate::codes::Code;
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
 use crate::secrets::sha256_hex;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, to_json};
 
 /// About sixty pages, and well within what the store holds in one value.
 const MAX_BYTES: usize = 250_000;
@@ -63,17 +62,15 @@ impl MinutesTexts {
         if expected.is_some_and(|expected| expected != current) {
             return Err(changed());
         }
-        let value = to_json(&text)?;
-        if value.len() > MAX_BYTES {
+        if to_json(&text)?.len() > MAX_BYTES {
             return Err(Problem::invalid_at("items", format!("the text of the minutes can have at most {MAX_BYTES} bytes in all")));
         }
-        match self.store.put(storage::key(id)?, value, unchanged, None).await {
-            Err(StoreError::Conflict { .. }) => return Err(changed()),
-            written => written?,
+        if !self.record(id)?.write_if(unchanged, &text).await? {
+            return Err(changed());
         }
         // An erasure is on the ledger before it deletes anything. So either it finds this record, or this finds the erasure.
         if self.ledgers.erased_at(id).is_some() {
-            storage::erase(self.store.as_ref(), id).await?;
+            RecordKind::MinutesText.delete_all(self.store.as_ref(), &[&id]).await?;
             return Err(erased());
         }
         Ok(with_version(text)?)
@@ -81,10 +78,12 @@ impl MinutesTexts {
 
     /// Also returns the condition that the record is still as it was read.
     async fn read(&self, meeting: ElectionId) -> Result<(MinutesText, Condition), StoreError> {
-        Ok(match self.store.get(&storage::key(meeting)?).await? {
-            Some(found) => (from_json(&found.value)?, Condition::Version(found.version)),
-            None => (MinutesText::default(), Condition::Absent),
-        })
+        let (text, unchanged) = self.record(meeting)?.read().await?;
+        Ok((text.unwrap_or_default(), unchanged))
+    }
+
+    fn record(&self, meeting: ElectionId) -> Result<Stored<'_, MinutesText>, StoreError> {
+        Ok(Stored::at(self.store.as_ref(), RecordKind::MinutesText.key(&[&meeting])?))
     }
 
     /// Returns the ids that can have a note. One that has left the agenda keeps its note, so that no edit is refused because of it.

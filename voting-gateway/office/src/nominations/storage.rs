@@ -1,10 +1,6 @@
 //! Keeps nominations in the store.
 //!
-//! | path under the tag `nominations` | value |
-//! |---|---|
-//! | `call:E` | the call of election E |
-//! | `nomination:E:N` | its nomination N, with the supporters |
-//! | `photo:E:N` | that nominee's photo, which becomes a public file only on admission |
+//! A nominee's photo has a record of its own, and becomes a public file only on admission.
 //!
 //! Every write also replaces the call, provided that it is the version that was read. Rules span nominations, so of two gateways
 //! that have checked them against the same book, only one may write.
@@ -14,74 +10,50 @@ use std::collections::{BTreeSet, HashSet};
 use voting_api::MemberNomination;
 use voting_core::ids::ElectionId;
 use voting_core::seams::store::MAX_VALUE_BYTES;
-use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 
 use super::book::{Book, Call, Nomination};
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::store::{Pager, delete_all, from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json, to_json, was_written};
 
-pub const TAG: &str = "nominations";
-const CALL_PREFIX: &str = "call:";
-const NOMINATION_PREFIX: &str = "nomination:";
-const PHOTO_PREFIX: &str = "photo:";
-/// The prefixes of all paths, in ascending order.
-pub const PREFIXES: [&str; 3] = [CALL_PREFIX, NOMINATION_PREFIX, PHOTO_PREFIX];
 /// Attempts at a write. Each one that fails has lost to another gateway's.
 pub(super) const MAX_ATTEMPTS: usize = 100;
 
-/// Whether a path under [`TAG`] is that of a record.
-pub fn is_record(path: &str) -> bool {
-    election_in(path).is_some()
-}
-
-fn election_in(path: &str) -> Option<ElectionId> {
-    PREFIXES.iter().find_map(|prefix| path.strip_prefix(*prefix))?.split(':').next()?.parse().ok()
-}
-
 fn call_key(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{CALL_PREFIX}{election}"))
+    RecordKind::NominationCall.key(&[&election])
 }
 
-fn numbered_key(prefix: &str, election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{prefix}{election}:{number:06}"))
+fn numbered_key(kind: RecordKind, election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
+    kind.key(&[&election, &format!("{number:06}")])
 }
 
 /// Returns the elections that have a call: all of them, or `only` this one if it has.
 pub async fn called(store: &dyn Store, only: Option<ElectionId>) -> Result<BTreeSet<ElectionId>, StoreError> {
-    let prefix = only.map_or_else(|| CALL_PREFIX.to_owned(), |election| format!("{CALL_PREFIX}{election}"));
-    let (mut elections, mut pager) = (BTreeSet::new(), Pager::new(store, TAG, prefix));
-    while let Some(page) = pager.page().await? {
-        elections.extend(page.iter().filter_map(|(key, _)| election_in(key.path())));
-    }
-    Ok(elections)
+    let Some(election) = only else { return RecordKind::NominationCall.elections(store).await };
+    Ok(store.get(&call_key(election)?).await?.map(|_| election).into_iter().collect())
 }
 
 /// Returns an election's book, and the condition for writing to it.
 pub(super) async fn read(store: &dyn Store, election: ElectionId) -> Result<Option<(Book, Condition)>, StoreError> {
     // The call comes first, so that a write which this read has half seen has changed its version.
     let Some(call) = store.get(&call_key(election)?).await? else { return Ok(None) };
-    let (mut nominations, mut pager) = (Vec::new(), Pager::new(store, TAG, format!("{NOMINATION_PREFIX}{election}:")));
-    while let Some(page) = pager.page().await? {
-        for (_, found) in &page {
-            nominations.push(from_json(&found.value)?);
-        }
-    }
+    let nominations = RecordKind::Nomination.list(store, &[&election], |_| true).await?;
     let book = Book { election, call: from_json(&call.value)?, nominations, is_over: false, departed: HashSet::new() };
     Ok(Some((book, Condition::Version(call.version))))
 }
 
 pub(super) async fn call(store: &dyn Store, election: ElectionId) -> Result<Option<Call>, StoreError> {
-    store.get(&call_key(election)?).await?.map(|found| from_json(&found.value)).transpose()
+    Stored::at(store, call_key(election)?).get().await
 }
 
 pub(super) async fn nomination(store: &dyn Store, election: ElectionId, number: u32) -> Result<Option<Nomination>, StoreError> {
-    store.get(&numbered_key(NOMINATION_PREFIX, election, number)?).await?.map(|found| from_json(&found.value)).transpose()
+    Stored::at(store, numbered_key(RecordKind::Nomination, election, number)?).get().await
 }
 
 pub(super) async fn photo(store: &dyn Store, election: ElectionId, number: u32) -> Result<Option<Vec<u8>>, StoreError> {
-    Ok(store.get(&numbered_key(PHOTO_PREFIX, election, number)?).await?.map(|found| found.value))
+    Ok(store.get(&numbered_key(RecordKind::NomineePhoto, election, number)?).await?.map(|found| found.value))
 }
 
 fn put(key: StoreKey, value: Vec<u8>, condition: Condition) -> Result<Op, Problem> {
@@ -102,27 +74,15 @@ pub(super) async fn write(
 ) -> Result<bool, Problem> {
     let mut ops = vec![put(call_key(election)?, to_json(call)?, unchanged)?];
     for nomination in changed {
-        ops.push(put(numbered_key(NOMINATION_PREFIX, election, nomination.number)?, to_json(nomination)?, Condition::Any)?);
-        let key = numbered_key(PHOTO_PREFIX, election, nomination.number)?;
+        ops.push(put(numbered_key(RecordKind::Nomination, election, nomination.number)?, to_json(nomination)?, Condition::Any)?);
+        let key = numbered_key(RecordKind::NomineePhoto, election, nomination.number)?;
         match (nomination.photo, photo) {
             (None, _) => ops.push(Op::Delete { key, condition: Condition::Any }),
             (Some(_), Some(photo)) => ops.push(put(key, photo.to_vec(), Condition::Any)?),
             (Some(_), None) => {}
         }
     }
-    match store.batch(ops).await {
-        Err(StoreError::Conflict { .. }) => Ok(false),
-        written => Ok(written.map(|()| true)?),
-    }
-}
-
-/// Deletes an election's nominations.
-pub async fn erase(store: &dyn Store, election: ElectionId) -> Result<(), StoreError> {
-    // The call stays until the rest is gone, so that an interrupted erasure is found again. Nobody can write after it has gone.
-    for prefix in [PHOTO_PREFIX, NOMINATION_PREFIX, CALL_PREFIX, PHOTO_PREFIX, NOMINATION_PREFIX] {
-        delete_all(store, TAG, &format!("{prefix}{election}")).await?;
-    }
-    Ok(())
+    Ok(was_written(store.batch(ops).await)?)
 }
 
 /// Returns a member's part in an election's nominations.

@@ -6,6 +6,6 @@ mod shades;
 
 #[cfg(feature = "minutes")]
 pub(crate) use colour::Colour;
-pub use service::{Organisation, TAG, is_record};
+pub use service::Organisation;
 pub use voting_gateway_mail::Logo;
 use voting_gateway_mail::colour;

@@ -14,7 +14,7 @@ pub use records::{Guarding, PairingRecord};
 pub use service::Partners;
 pub(crate) use service::{away, refusal};
 pub use stop::{Remedy, Stop, Stopped};
-pub use storage::{GUARD_TAG, GUARDED_HOME_PREFIX, INVITATION_PATH, TAG, guards_others, is_record};
+pub use storage::{GUARD_TAG, guards_others};
 pub use trouble::{PartnerTrouble, Patience, Reliance};
 
 /// The most that a partner keeps of one election or meeting.

@@ -9,17 +9,17 @@ use tokio::time::Instant;
 use voting_api::{ElectionPartner, PASS_FRAGMENT, PairingState, PartnerContact, PartnerName, PartnerOffer};
 use voting_core::crypto::PublicKey;
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::seams::{Clock, Condition, Store, StoreError};
+use voting_core::seams::{Clock, Condition, Store};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::contact::{Contacts, Visit};
 use super::records::{Guarding, PairingRecord};
-use super::storage::{GUARDING_PREFIX, PAIRING_PREFIX, Storage, guarding_key, pairing_key};
+use super::storage::{guarding_key, pairing_key};
 use crate::codes::Code;
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
-use crate::store::to_json;
+use crate::store::{RecordKind, Stored, to_json};
 
 /// The length of a pass for the partner's pages.
 const PASS_BYTES: usize = 16;
@@ -28,7 +28,7 @@ const MAX_REASON_CHARS: usize = 400;
 
 /// The servers that guard this one's elections.
 pub struct Partners {
-    storage: Storage,
+    store: Arc<dyn Store>,
     /// Passes are derived from it.
     secret: [u8; 32],
     pub(super) ledgers: Arc<Ledgers>,
@@ -37,12 +37,12 @@ pub struct Partners {
 
 impl Partners {
     pub fn new(store: Arc<dyn Store>, clock: Arc<dyn Clock>, secret: [u8; 32], ledgers: Arc<Ledgers>) -> Self {
-        Self { storage: Storage(store), secret, ledgers, contacts: Arc::new(Contacts::new(clock)) }
+        Self { store, secret, ledgers, contacts: Arc::new(Contacts::new(clock)) }
     }
 
     /// Returns all pairings, the oldest first.
     pub async fn pairings(&self) -> Result<Vec<PairingRecord>, Problem> {
-        let mut all = self.storage.all(PAIRING_PREFIX, |_: &PairingRecord| true).await?;
+        let mut all = RecordKind::Pairing.list(self.store.as_ref(), &[], |_: &PairingRecord| true).await?;
         all.sort_by_key(|pairing| pairing.created_at);
         Ok(all)
     }
@@ -53,7 +53,7 @@ impl Partners {
 
     async fn find(&self, id: &str) -> Result<Option<PairingRecord>, Problem> {
         let key = pairing_key(id)?;
-        Ok(self.storage.find(&key).await?)
+        Ok(Stored::at(self.store.as_ref(), key).get().await?)
     }
 
     /// Returns the pairing that guards new elections.
@@ -63,11 +63,7 @@ impl Partners {
 
     /// Stores a new pairing. Fails with `changed_meanwhile` if its id is taken.
     pub async fn insert(&self, record: &PairingRecord) -> Result<(), Problem> {
-        let (key, value) = (pairing_key(&record.id)?, to_json(record)?);
-        match self.storage.0.put(key, value, Condition::Absent, None).await {
-            Err(StoreError::Conflict { .. }) => return Err(Code::ChangedMeanwhile.into()),
-            outcome => outcome?,
-        }
+        self.store.put(pairing_key(&record.id)?, to_json(record)?, Condition::Absent, None).await?;
         self.tick();
         Ok(())
     }
@@ -75,7 +71,7 @@ impl Partners {
     /// Deletes a pairing. What the partner has said about its elections stays.
     pub async fn remove(&self, id: &str) -> Result<(), Problem> {
         let key = pairing_key(id)?;
-        self.storage.0.delete(key, Condition::Any).await?;
+        self.store.delete(key, Condition::Any).await?;
         self.contacts.forget(id);
         self.tick();
         Ok(())
@@ -87,14 +83,14 @@ impl Partners {
         id: &str,
         mut change: impl FnMut(&mut PairingRecord) -> Result<(), Problem> + Send,
     ) -> Result<PairingRecord, Problem> {
-        let key = pairing_key(id)?;
-        let next = |found: Option<PairingRecord>| -> Result<PairingRecord, Problem> {
-            let mut record = found.ok_or(Code::UnknownPairing)?;
-            change(&mut record)?;
-            Ok(record)
+        let apply = |stored: &mut Option<PairingRecord>| {
+            let record = stored.as_mut().ok_or(Code::UnknownPairing)?;
+            let before = record.clone();
+            change(record)?;
+            Ok::<_, Problem>((record.clone(), *record != before))
         };
-        let (record, is_written) = self.storage.update(key, next).await?;
-        if is_written {
+        let (record, has_changed) = Stored::at(self.store.as_ref(), pairing_key(id)?).update(apply).await?;
+        if has_changed {
             self.tick();
         }
         Ok(record)
@@ -102,11 +98,11 @@ impl Partners {
 
     pub async fn guarding(&self, root: ElectionId) -> Result<Option<Guarding>, Problem> {
         let key = guarding_key(root)?;
-        Ok(self.storage.find(&key).await?)
+        Ok(Stored::at(self.store.as_ref(), key).get().await?)
     }
 
     pub async fn guardings(&self, pairing: &str) -> Result<Vec<Guarding>, Problem> {
-        Ok(self.storage.all(GUARDING_PREFIX, |guarding: &Guarding| guarding.pairing == pairing).await?)
+        Ok(RecordKind::Guarding.list(self.store.as_ref(), &[], |guarding: &Guarding| guarding.pairing == pairing).await?)
     }
 
     /// Like [`Self::change`]. It does not tick [`Self::changes`].
@@ -115,23 +111,23 @@ impl Partners {
         root: ElectionId,
         mut change: impl FnMut(&mut Guarding) + Send,
     ) -> Result<Guarding, Problem> {
-        let key = guarding_key(root)?;
-        let next = |found: Option<Guarding>| -> Result<Guarding, Problem> {
-            let mut guarding = found.ok_or(Code::NoPartner)?;
-            change(&mut guarding);
-            Ok(guarding)
+        let apply = |stored: &mut Option<Guarding>| {
+            let guarding = stored.as_mut().ok_or(Code::NoPartner)?;
+            change(guarding);
+            Ok(guarding.clone())
         };
-        Ok(self.storage.update(key, next).await?.0)
+        Stored::at(self.store.as_ref(), guarding_key(root)?).update(apply).await
     }
 
     /// Notes that a pairing guards an election with this key. What the partner has said under the same key stays.
     pub(crate) async fn assign(&self, root: ElectionId, pairing: &str, key: PublicKey) -> Result<(), Problem> {
-        let place = guarding_key(root)?;
-        let next = |found: Option<Guarding>| -> Result<Guarding, Problem> {
-            let same = found.filter(|guarding| guarding.pairing == pairing && guarding.key == key);
-            Ok(same.unwrap_or_else(|| Guarding::new(root, pairing, key)))
+        let assign = |stored: &mut Option<Guarding>| {
+            if stored.as_ref().is_none_or(|guarding| guarding.pairing != pairing || guarding.key != key) {
+                *stored = Some(Guarding::new(root, pairing, key));
+            }
+            Ok::<_, Problem>(())
         };
-        self.storage.update(place, next).await?;
+        Stored::at(self.store.as_ref(), guarding_key(root)?).update(assign).await?;
         self.tick();
         Ok(())
     }

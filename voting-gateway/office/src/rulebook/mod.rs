@@ -3,5 +3,5 @@
 mod service;
 mod words;
 
-pub use service::{PATH, Rulebook, TAG, unreadable};
+pub use service::{Rulebook, unreadable};
 pub use words::{in_words, rules_of, tie_in_words};

@@ -6,25 +6,19 @@ use std::sync::Arc;
 use voting_api::{RulesDocument, SavedRules, SavedRulesList};
 use voting_core::formats::rules::{RulesFile, RulesFileError};
 use voting_core::seams::store::MAX_VALUE_BYTES;
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Store, StoreError};
 use voting_core::text::check_line;
 
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, to_json};
 
-/// The store tag of the record.
-pub const TAG: &str = "rulebook";
-/// Its path.
-pub const PATH: &str = "saved";
 /// More kinds of election than a federation's statutes have, and few enough for a menu.
 const MAX_SAVED: usize = 50;
 /// One set of rules as JSON. Without candidates, real ones have well under a kilobyte.
 const MAX_DOCUMENT_BYTES: usize = 16 * 1024;
 /// A name has to fit a menu.
 const MAX_NAME_BYTES: usize = 100;
-/// Each attempt that fails means that somebody else has saved rules meanwhile.
-const MAX_ATTEMPTS: usize = 8;
 
 // A name's quotes and backslashes may double it in JSON.
 const _: () = assert!(MAX_SAVED * (MAX_DOCUMENT_BYTES + 3 * MAX_NAME_BYTES) < MAX_VALUE_BYTES);
@@ -43,7 +37,8 @@ impl Rulebook {
 
     pub async fn list(&self) -> Result<SavedRulesList, Problem> {
         let mut list = SavedRulesList::default();
-        list.rules = self.read().await?.0.into_iter().map(|(name, document)| described(name, document)).collect();
+        list.rules =
+            self.record()?.get().await?.unwrap_or_default().into_iter().map(|(name, document)| described(name, document)).collect();
         Ok(list)
     }
 
@@ -67,32 +62,22 @@ impl Rulebook {
     }
 
     async fn change(&self, name: &str, document: Option<&RulesDocument>) -> Result<(), Problem> {
-        for _ in 0..MAX_ATTEMPTS {
-            let (mut record, condition) = self.read().await?;
-            let earlier = match document {
-                Some(document) => record.insert(name.to_owned(), document.clone()),
-                None => record.remove(name),
-            };
-            if earlier.as_ref() == document {
+        let apply = |record: &mut Record| {
+            let Some(document) = document else {
+                record.remove(name);
                 return Ok(());
-            }
-            if earlier.is_none() && record.len() > MAX_SAVED {
+            };
+            if record.insert(name.to_owned(), document.clone()).is_none() && record.len() > MAX_SAVED {
                 let detail = format!("the organisation has saved {MAX_SAVED} sets of rules: delete one, or replace one");
                 return Err(Problem::new(Code::TooManyRules, detail));
             }
-            match self.store.put(key()?, to_json(&record)?, condition, None).await {
-                Err(StoreError::Conflict { .. }) => {}
-                written => return Ok(written?),
-            }
-        }
-        Err(Code::ChangedMeanwhile.into())
+            Ok(())
+        };
+        self.record()?.update_or_default(apply).await
     }
 
-    async fn read(&self) -> Result<(Record, Condition), StoreError> {
-        Ok(match self.store.get(&key()?).await? {
-            Some(found) => (from_json(&found.value)?, Condition::Version(found.version)),
-            None => (Record::new(), Condition::Absent),
-        })
+    fn record(&self) -> Result<Stored<'_, Record>, StoreError> {
+        Ok(Stored::at(self.store.as_ref(), RecordKind::SavedRules.key(&[])?))
     }
 }
 
@@ -114,8 +99,4 @@ fn described(name: String, document: RulesDocument) -> SavedRules {
     saved.text = RulesFile::from_json(&json).map_or_else(|_| format!("{json:#}"), |file| file.to_toml());
     (saved.name, saved.document) = (name, document);
     saved
-}
-
-fn key() -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, PATH)
 }

@@ -5,47 +5,25 @@ use std::sync::Arc;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::record::{Guarded, HomeRecord};
 use crate::codes::Code;
-use crate::mail::guests;
 use crate::problem::Problem;
-use crate::store::{Pager, delete_all, delete_where, from_json, to_json};
+use crate::store::{Pager, RecordKind, Stored, delete_all, delete_where, from_json, to_json};
 
-pub const TAG: &str = crate::partner::GUARD_TAG;
-const HOME_PREFIX: &str = crate::partner::GUARDED_HOME_PREFIX;
-const ELECTION_PREFIX: &str = "election:";
+pub const TAG: &str = RecordKind::GuardedData.tag();
 /// Whatever else belongs to an election: `data:ELECTION:NAME`.
-const DATA_PREFIX: &str = "data:";
-/// When records were last put back from a backup, without the ledger that would record it.
-const RESTORED_PATH: &str = "restored";
+const DATA_PREFIX: &str = RecordKind::GuardedData.prefix();
 /// The size of the parts of a large value.
 const PART_BYTES: usize = 256 * 1024;
 /// Parts that are written or read at a time.
 const PARTS_AT_ONCE: usize = 16;
-/// Attempts at a write that conflicts with others.
-const MAX_ATTEMPTS: u32 = 20;
-
-/// Whether a path with the tag belongs in a backup. Queued notices do, because the marks say that they are told.
-pub fn is_record(path: &str) -> bool {
-    [HOME_PREFIX, ELECTION_PREFIX, DATA_PREFIX, guests::QUEUE_PREFIX].iter().any(|prefix| path.starts_with(prefix))
-        || path == RESTORED_PATH
-}
 
 /// Notes that older records are about to be put back. The partner then decrypts nothing until its administrator agrees.
 pub async fn note_restore(store: &dyn Store, at: Timestamp) -> Result<(), StoreError> {
-    store.put(key(RESTORED_PATH.to_owned())?, to_json(&at)?, Condition::Any, None).await
-}
-
-/// Whether this is the path of that note, which no older one may replace.
-pub fn is_restore_note(path: &str) -> bool {
-    path == RESTORED_PATH
-}
-
-fn key(path: String) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, path)
+    store.put(RecordKind::GuardRestore.key(&[])?, to_json(&at)?, Condition::Any, None).await
 }
 
 /// Returns the path of something that belongs to an election, or the beginning of several such paths.
@@ -54,15 +32,15 @@ pub(crate) fn data_path(election: ElectionId, name: &str) -> String {
 }
 
 pub(crate) fn data_key(election: ElectionId, name: &str) -> Result<StoreKey, StoreError> {
-    key(data_path(election, name))
+    RecordKind::GuardedData.key(&[&election, &name])
 }
 
 fn home_key(id: &str) -> Result<StoreKey, Problem> {
-    key(format!("{HOME_PREFIX}{id}")).map_err(|_| Code::UnknownPairing.into())
+    RecordKind::GuardedHome.key(&[&id]).map_err(|_| Code::UnknownPairing.into())
 }
 
 fn election_key(id: ElectionId) -> Result<StoreKey, StoreError> {
-    key(format!("{ELECTION_PREFIX}{id}"))
+    RecordKind::GuardedElection.key(&[&id])
 }
 
 #[derive(Clone)]
@@ -70,11 +48,11 @@ pub(crate) struct Storage(pub(crate) Arc<dyn Store>);
 
 impl Storage {
     pub(super) async fn restored_at(&self) -> Result<Option<Timestamp>, StoreError> {
-        self.0.get(&key(RESTORED_PATH.to_owned())?).await?.map(|found| from_json(&found.value)).transpose()
+        Stored::at(self.0.as_ref(), RecordKind::GuardRestore.key(&[])?).get().await
     }
 
     pub(crate) async fn homes(&self) -> Result<Vec<HomeRecord>, StoreError> {
-        self.all(HOME_PREFIX, |_| true).await
+        RecordKind::GuardedHome.list(self.0.as_ref(), &[], |_| true).await
     }
 
     pub(crate) async fn home(&self, id: &str) -> Result<HomeRecord, Problem> {
@@ -103,11 +81,11 @@ impl Storage {
     }
 
     pub(crate) async fn elections(&self, is_wanted: impl Fn(&Guarded) -> bool + Send) -> Result<Vec<Guarded>, StoreError> {
-        self.all(ELECTION_PREFIX, is_wanted).await
+        RecordKind::GuardedElection.list(self.0.as_ref(), &[], is_wanted).await
     }
 
     pub(crate) async fn find(&self, id: ElectionId) -> Result<Option<Guarded>, StoreError> {
-        self.0.get(&election_key(id)?).await?.map(|found| from_json(&found.value)).transpose()
+        Stored::at(self.0.as_ref(), election_key(id)?).get().await
     }
 
     pub(crate) async fn election(&self, id: ElectionId) -> Result<Guarded, Problem> {
@@ -181,36 +159,17 @@ impl Storage {
         delete_where(self.0.as_ref(), TAG, &data_path(id, prefix), is_outdated).await.map(drop)
     }
 
-    async fn all<T: DeserializeOwned>(&self, prefix: &str, is_wanted: impl Fn(&T) -> bool + Send) -> Result<Vec<T>, StoreError> {
-        let (mut wanted, mut pager) = (Vec::new(), Pager::new(self.0.as_ref(), TAG, prefix).with_page_len(100));
-        while let Some(page) = pager.page().await? {
-            for (_, found) in page {
-                wanted.extend(Some(from_json(&found.value)?).filter(|record| is_wanted(record)));
-            }
-        }
-        Ok(wanted)
-    }
-
-    async fn change_record<T: Clone + PartialEq + Serialize + DeserializeOwned>(
+    async fn change_record<T: Clone + Serialize + DeserializeOwned>(
         &self,
         key: StoreKey,
         unknown: impl Fn() -> Problem + Send,
         mut change: impl FnMut(&mut T) -> Result<(), Problem> + Send,
     ) -> Result<T, Problem> {
-        for _ in 0..MAX_ATTEMPTS {
-            let Some(found) = self.0.get(&key).await? else { return Err(unknown()) };
-            let before: T = from_json(&found.value)?;
-            let mut after = before.clone();
-            change(&mut after)?;
-            if after == before {
-                return Ok(after);
-            }
-            match self.0.put(key.clone(), to_json(&after)?, Condition::Version(found.version), None).await {
-                Ok(()) => return Ok(after),
-                Err(StoreError::Conflict { .. }) => {}
-                Err(error) => return Err(error.into()),
-            }
-        }
-        Err(Code::ChangedMeanwhile.into())
+        let apply = move |stored: &mut Option<T>| {
+            let record = stored.as_mut().ok_or_else(&unknown)?;
+            change(record)?;
+            Ok(record.clone())
+        };
+        Stored::at(self.0.as_ref(), key).update(apply).await
     }
 }

@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 use tracing::info;
 use voting_api::{PartnerInvitation, PartnerName};
 use voting_core::crypto::PublicKey;
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 use voting_gateway_base::address;
 
 use super::Home;
 use crate::codes::Code;
 use crate::invitation::Link;
-use crate::partner::{INVITATION_PATH, PairingRecord, TAG};
+use crate::partner::PairingRecord;
 use crate::problem::Problem;
 use crate::secrets::{constant_time_eq, sha256_hex};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 use crate::text::{can_be_trustee, own_name};
 use crate::wire::{self, Join, Joined};
 use crate::words;
@@ -112,7 +112,7 @@ impl Home {
 }
 
 fn invitation_key() -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, INVITATION_PATH)
+    RecordKind::Invitation.key(&[])
 }
 
 fn spent() -> Problem {

@@ -1,6 +1,6 @@
 //! Signing out at both ends: RP-Initiated Logout 1.0 towards the provider, and Back-Channel Logout 1.0 from it.
 
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 
 use super::verify::{CLOCK_LEEWAY, LogoutClaims, MAX_TOKEN_AGE};
 use crate::auth::grant::{PROVIDER_SESSION_TTL, ProviderSession};
@@ -9,7 +9,7 @@ use crate::auth::sessions::{self, ListedSession};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::sha256_hex;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
 const HINT_PURPOSE: &str = "logout hint";
 /// Web servers commonly refuse URLs above 8 KiB. Without the hint, a provider asks the person before it signs them out.
@@ -18,7 +18,7 @@ const MAX_HINT_BYTES: usize = 6 * 1024;
 /// Returns the store key for the value of a provider's claim.
 fn key(issuer: &str, claim: &str, value: &str) -> Result<StoreKey, StoreError> {
     let hash = sha256_hex(&format!("{issuer}\n{value}"));
-    StoreKey::new(format!("provider:{}", &hash[..1]), KeyClass::Account, format!("{claim}:{hash}"))
+    RecordKind::ProviderClaim.key(&[&claim, &hash])
 }
 
 impl Auth {

@@ -2,14 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 use voting_api::NewCopySetup;
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use zeroize::Zeroizing;
 
 use crate::secrets::{decrypt, encrypt};
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
-pub(crate) const TAG: &str = "copy";
-pub const PATH: &str = "setup";
 const PURPOSE: &str = "copy-setup";
 
 #[derive(Serialize, Deserialize)]
@@ -33,7 +31,7 @@ pub async fn is_set_up_in(store: &dyn Store) -> Result<bool, StoreError> {
 }
 
 fn key() -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, PATH)
+    RecordKind::CopySetup.key(&[])
 }
 
 impl Record {

@@ -6,16 +6,15 @@
 use std::time::Duration;
 
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 
 use crate::mail::service::Mail;
 use crate::secrets::{constant_time_eq, sha256_hex};
+use crate::store::RecordKind;
 
 const VOTER_DIGITS: usize = 24;
 const ADDRESS_DIGITS: usize = 8;
 const MAC_DIGITS: usize = 20;
-/// The beginning of the tags under which relays' ids are kept.
-pub(in crate::mail) const RELAYED_TAG: &str = "relayed";
 /// Servers give up on a mail after five days or so (RFC 5321, 4.5.4.1).
 const RELAY_ID_LIFETIME: Duration = Duration::from_secs(14 * 24 * 3_600);
 
@@ -68,8 +67,7 @@ impl MailId {
 }
 
 fn relay_key(id: &str) -> Result<StoreKey, StoreError> {
-    let hash = sha256_hex(&id.to_ascii_lowercase());
-    StoreKey::new(format!("{RELAYED_TAG}:{}", hash.get(..1).unwrap_or_default()), KeyClass::Account, hash)
+    RecordKind::RelayedId.key(&[&sha256_hex(&id.to_ascii_lowercase())])
 }
 
 impl Mail {

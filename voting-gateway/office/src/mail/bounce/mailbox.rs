@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 use tracing::{info, warn};
-use voting_core::seams::{Condition, KeyClass, StoreKey};
+use voting_core::seams::Condition;
 
 use super::imap::{Batch, Mailbox, Position};
 use super::mailbox_error_key;
 use crate::log_text::without_addresses;
-use crate::mail::queue::{GLOBAL_TAG, MAILBOX_PATH, truncate_reason};
+use crate::mail::queue::truncate_reason;
 use crate::mail::service::Mail;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
 /// The time between two looks, unless the retry delay is shorter. Providers lock out clients that sign in much more often.
 const INTERVAL: Duration = Duration::from_secs(60);
@@ -45,7 +45,7 @@ impl Mail {
     /// Processes the next messages. Returns whether more are waiting.
     async fn read_mailbox(&self, mailbox: &Mailbox) -> Result<bool, String> {
         let of_store = |error: voting_core::seams::StoreError| error.to_string();
-        let key = StoreKey::new(GLOBAL_TAG, KeyClass::Account, MAILBOX_PATH).map_err(of_store)?;
+        let key = RecordKind::MailboxPlace.key(&[]).map_err(of_store)?;
         let before = self.store.get(&key).await.map_err(of_store)?.and_then(|found| from_json::<Position>(&found.value).ok());
         let Batch { reports, position, has_more } = mailbox.read(before.as_ref(), self.clock.now()).await?;
         for report in reports {

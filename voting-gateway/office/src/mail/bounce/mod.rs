@@ -18,23 +18,22 @@ use tokio::sync::watch;
 use tokio::time::sleep;
 use tracing::info;
 use voting_cluster::shutdown;
-use voting_core::seams::{KeyClass, StoreError, StoreKey};
-use voting_gateway_mail::bounce::BATCH_LEN;
+use voting_core::seams::{StoreError, StoreKey};
 #[cfg(feature = "smtp")]
-use voting_gateway_mail::bounce::imap;
 pub use voting_gateway_mail::bounce::report;
 
-pub(super) use self::id::{MailId, RELAYED_TAG};
+pub(super) use self::id::MailId;
 #[cfg(feature = "smtp")]
 pub(super) use self::imap::Mailbox;
 use self::report::{Failure, Report};
 use super::cause::Cause;
 use super::pause::Pause;
-use super::queue::{self, Delivery, DeliveryStatus, GLOBAL_TAG, truncate_reason};
+use super::queue::{self, Delivery, DeliveryStatus, truncate_reason};
 use super::sender::MAX_ATTEMPTS;
 use super::service::Mail;
 use super::{link_mail, trustees};
 use crate::problem::Problem;
+use crate::store::RecordKind;
 
 const FOLDER_INTERVAL: Duration = Duration::from_secs(10);
 /// A mail that came back for the sender's trouble waits this many times longer than a deferred one: a limit must pass, or
@@ -61,7 +60,7 @@ pub(super) async fn run(mail: Arc<Mail>, mut stop: watch::Receiver<bool>) {
 }
 
 fn mailbox_error_key() -> Result<StoreKey, StoreError> {
-    StoreKey::new(GLOBAL_TAG, KeyClass::Account, "mailbox-error")
+    RecordKind::MailboxError.key(&[])
 }
 
 impl Mail {

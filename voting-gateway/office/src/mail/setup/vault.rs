@@ -7,13 +7,13 @@ use async_trait::async_trait;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use voting_api::MailSetup;
-use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use zeroize::Zeroizing;
 
 use crate::mail::oauth::{Keeper, Secret};
 use crate::mail::queue::{GLOBAL_TAG, GRANT_PATH, SETUP_PATH};
 use crate::secrets::{decrypt, encrypt};
-use crate::store::{from_json, to_json};
+use crate::store::{declared_key, from_json, to_json};
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Stored {
@@ -46,7 +46,7 @@ pub(super) struct Vault {
 }
 
 fn key(path: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(GLOBAL_TAG, KeyClass::Account, path)
+    declared_key(GLOBAL_TAG, path)
 }
 
 impl Vault {

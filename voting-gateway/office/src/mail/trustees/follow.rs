@@ -1,7 +1,6 @@
 //! Queues the mails that an election's state calls for.
 
 use voting_core::election::Phase;
-use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
 
 use super::delivery::{Addressee, TurnMail};
@@ -10,6 +9,7 @@ use super::turn::{self, Task};
 use crate::mail::notices;
 use crate::mail::service::Mail;
 use crate::problem::Problem;
+use crate::store::was_written;
 
 /// Whether an election is in a phase in which it can wait for a trustee who is a person. It is cheap.
 pub fn may_wait_for_people(election: &ElectionState) -> bool {
@@ -66,9 +66,8 @@ impl Mail {
         for mail in mails {
             ops.push(notices::queued_turn(now, mail)?);
         }
-        match self.store.batch(ops).await {
-            Err(StoreError::Conflict { .. }) => Ok(()), // the next look starts from what the other writer left
-            written => Ok(written?),
-        }
+        // After a conflict, the next look starts from what the other writer left.
+        was_written(self.store.batch(ops).await)?;
+        Ok(())
     }
 }

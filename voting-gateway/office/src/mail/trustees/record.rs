@@ -11,17 +11,14 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::schedule::Schedule;
 use crate::mail::template::Language;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, to_json};
 
-pub(in crate::mail) const TAG: &str = "trustee-mail";
-pub(in crate::mail) const PATH_PREFIX: &str = "election:";
-/// Attempts to update a record during concurrent writes.
-const MAX_ATTEMPTS: usize = 8;
+pub(in crate::mail) const TAG: &str = RecordKind::TrusteeMail.tag();
 
 /// Trustees appear by name, because an invited one has no key yet, and numbers change while a draft is edited.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -90,21 +87,14 @@ impl Record {
     }
 }
 
-/// Whether a key is that of a record.
-pub(in crate::mail) fn is_record(tag: &str, path: &str) -> bool {
-    tag == TAG && path.strip_prefix(PATH_PREFIX).is_some_and(|id| id.parse::<ElectionId>().is_ok())
-}
-
 fn key_of(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{PATH_PREFIX}{election}"))
+    RecordKind::TrusteeContacts.key(&[&election])
 }
 
 /// Returns a record, and the condition under which it may be replaced.
 pub(super) async fn find(store: &dyn Store, election: ElectionId) -> Result<(Record, Condition), StoreError> {
-    match store.get(&key_of(election)?).await? {
-        Some(found) => Ok((from_json(&found.value)?, Condition::Version(found.version))),
-        None => Ok((Record::default(), Condition::Absent)),
-    }
+    let (record, unchanged) = Stored::at(store, key_of(election)?).read().await?;
+    Ok((record.unwrap_or_default(), unchanged))
 }
 
 pub(super) fn put(election: ElectionId, record: &Record, condition: Condition) -> Result<Op, StoreError> {
@@ -117,17 +107,9 @@ pub(super) async fn change(
     election: ElectionId,
     change: impl Fn(&mut Record) + Send + Sync,
 ) -> Result<(), StoreError> {
-    let mut attempts = 1;
-    loop {
-        let (before, condition) = find(store, election).await?;
-        let mut record = before.clone();
-        change(&mut record);
-        if record == before {
-            return Ok(());
-        }
-        match store.batch(vec![put(election, &record, condition)?]).await {
-            Err(StoreError::Conflict { .. }) if attempts < MAX_ATTEMPTS => attempts += 1,
-            written => return written,
-        }
-    }
+    let apply = |record: &mut Record| {
+        change(record);
+        Ok(())
+    };
+    Stored::at(store, key_of(election)?).update_or_default(apply).await
 }

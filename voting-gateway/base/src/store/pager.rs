@@ -1,10 +1,7 @@
-//! Helpers for the store: JSON values, buckets and paging.
+//! Reads and deletes records page by page.
 
-use serde::{Deserialize, Serialize};
 use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey, Versioned};
 
-/// The first digit of a record's hash selects its bucket, so that accounts and large rolls spread over the store's shards.
-pub const BUCKETS: &str = "0123456789abcdef";
 /// The default number of records per page.
 const PAGE_LEN: usize = 1_000;
 
@@ -61,12 +58,4 @@ pub async fn delete_where(
         }
     }
     Ok(deleted)
-}
-
-pub fn to_json<T: Serialize>(value: &T) -> Result<Vec<u8>, StoreError> {
-    serde_json::to_vec(value).map_err(|error| StoreError::Damaged(error.to_string()))
-}
-
-pub fn from_json<T: for<'de> Deserialize<'de>>(bytes: &[u8]) -> Result<T, StoreError> {
-    serde_json::from_slice(bytes).map_err(|error| StoreError::Damaged(error.to_string()))
 }
