@@ -173,6 +173,8 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     assert_eq!(numbers(&alice.run(&restore).exits(0)), [21, 0, 0, 0]);
     assert_eq!(numbers(&alice.run(&restore).exits(0)), [0, 21, 0, 0]);
 
+    alice.run(&restore[..5]).exits(0).says("erases nothing for the next 24 hours");
+
     // A backup of another network is refused.
     let other = Network::durable();
     let other_data = other.data();

@@ -4,9 +4,13 @@ use std::sync::Arc;
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_core::seams::{Condition, KeyClass, StoreKey};
+use voting_cluster::store::MemoryStore;
+use voting_core::Timestamp;
+use voting_core::ids::Digest;
+use voting_core::seams::{Condition, KeyClass, Store as _, StoreKey};
 use voting_gateway::Role;
 use voting_gateway::audit::Record;
+use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::mail::Post;
 
 use crate::organisers::someone;
@@ -165,7 +169,7 @@ async fn a_hold_blocks_requests_and_the_retention_period() {
         assert_eq!(office.ask(Method::PUT, "/retention", json!({"days": days})).await.0, 422);
     }
     office.ok(Method::PUT, "/retention", json!({"days": 30})).await;
-    let due: voting_core::Timestamp = office.get(&format!("{plain}/erasure")).await["due_at"].as_str().unwrap().parse().unwrap();
+    let due: Timestamp = office.get(&format!("{plain}/erasure")).await["due_at"].as_str().unwrap().parse().unwrap();
     assert_eq!((due.since(office.gateway.network.clock().now()).as_secs() + 3_600) / 86_400, 30);
 
     // No request can set a period that is already over.
@@ -246,5 +250,28 @@ async fn one_members_data_is_exported_and_erased() {
     assert_eq!(office.post("/members/export", alice()).await.get("member_list"), None);
     office.post(&format!("{election}/erasure"), json!({})).await;
     assert_eq!(office.refusal(Method::POST, "/members/export", alice()).await, "unknown_member");
+    office.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restore_leaves_a_day_to_place_a_hold_again() {
+    let office = Office::start().await;
+    let election = office.finished().await;
+    let backend = office.gateway.state.backend();
+    let before = backend.clock.now();
+
+    // The backup has a period that is over, and no hold.
+    let earlier = MemoryStore::new(Arc::clone(&backend.clock));
+    let key = StoreKey::new("retention", KeyClass::Account, "period").unwrap();
+    earlier.put(key, br#"{"days":0,"set_at":"2020-01-01T00:00:00Z"}"#.to_vec(), Condition::Any, None).await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("a.backup");
+    let metadata = Metadata { network: "Club".to_owned(), genesis: Digest::ZERO, created_at: before, height: None };
+    backup::create(&earlier, &metadata, [], &file, false).await.unwrap();
+    backup::restore(backend.store.as_ref(), &file, Digest::ZERO, Options::default()).await.unwrap();
+
+    let due: Timestamp = office.get(&format!("{election}/erasure")).await["due_at"].as_str().unwrap().parse().unwrap();
+    assert_eq!((due.since(before).as_secs() + 1_800) / 3_600, 24);
+    office.ok(Method::PUT, &format!("{election}/erasure/hold"), json!({"reason": "A challenge"})).await;
     office.gateway.stop().await;
 }

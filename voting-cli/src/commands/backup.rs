@@ -18,6 +18,10 @@ use crate::exit::{CliError, Exit, Result};
 use crate::server::audit_log_error;
 use crate::state;
 
+/// What `restore` and `recover` say at the end.
+const ERASURE_WAITS: &str = "if you have set a retention period, it erases nothing for the next 24 hours. Holds that were placed \
+after the backup may be missing: place them again with `voting elections hold`";
+
 /// Back up and restore a server
 ///
 /// A backup of `voting serve` is the whole server: ledger, accounts, rolls, mail records and audit log. In a network of several

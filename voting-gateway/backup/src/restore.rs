@@ -21,8 +21,8 @@ use super::{BackupError, Metadata, RecordKind, Summary, blocking, classify, veri
 use crate::accounts::restore_identities;
 use crate::mail::backup as mail;
 use crate::members::storage as members;
-use crate::roll;
 use crate::store::{BUCKETS, was_written};
+use crate::{erasure, roll};
 
 /// Values in one write: few enough that a server is busy with it for a few milliseconds only.
 const VALUES_PER_WRITE: usize = 200;
@@ -102,6 +102,9 @@ pub(super) fn restore_verified<'a>(
     Box::pin(async move {
         // Verification left the file in the page cache, so this needs no blocking thread.
         let mut reader = Reader::open(path)?;
+        if !options.dry_run {
+            erasure::note_restore(store, SystemClock::new().now()).await?;
+        }
         let made = checked.created_at;
         let mut restorer = Restorer { store, options, made, done: RestoreSummary::default(), group: Vec::new(), roll: None };
         let (kept_list, mut has_members) = (if options.overwrite { None } else { members::version(store).await? }, false);

@@ -85,6 +85,9 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         );
     }
     close(&target).await?;
+    if !dry_run {
+        context.out.note(super::ERASURE_WAITS);
+    }
     if summary.chains.is_empty() && matches!(location, Location::Folder(_)) {
         context.out.warn("this backup has no ledger, so it brings back no election, ballot or result");
     }

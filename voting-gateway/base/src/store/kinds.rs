@@ -152,6 +152,7 @@ kinds! {
     ErasureStage     "retention"                 "election:{election}"                Always      Kept;
     CopyPlaces       "retention"                 "copies"                             Always      Kept;
     PurgeOrder       "retention"                 "purge"                              Never       Kept;
+    LastRestore      "retention"                 "restored"                           Never       Kept;
     CopySetup        "copy"                      "setup"                              Always      Kept;
     Webhook          "webhooks"                  "endpoint:{name}"                    Always      Kept;
     WebhookDelivery  "webhooks"                  "delivery:{name}:{number}"           Always      Kept;

@@ -26,12 +26,13 @@ use crate::mail::Mail;
 use crate::members::Members;
 use crate::problem::Problem;
 use crate::roll::Rolls;
-use crate::store::to_json;
+use crate::store::{RecordKind, Stored, to_json};
 
 /// Ten years. For longer, leave the period off.
 const MAX_DAYS: u32 = 3_660;
 const DAY: Duration = Duration::from_secs(24 * 3_600);
-/// A new period erases nothing for this long, so that a typing error can be corrected, and holds can be placed.
+/// A new period erases nothing for this long, so that a typing error can be corrected, and holds can be placed. A restore starts
+/// it again, because the backup may lack the newest holds.
 const GRACE: Duration = DAY;
 
 /// Erases personal data. Whether somebody may ask for that is for its callers to check.
@@ -139,9 +140,22 @@ impl Erasures {
         }
     }
 
+    /// Returns the retention period. A restore counts as setting it again.
     pub(super) async fn period(&self) -> Result<Option<Period>, StoreError> {
-        Ok(storage::read(self.store.as_ref(), PERIOD_PATH).await?.0)
+        let store = self.store.as_ref();
+        let Some(mut period) = storage::read::<Period>(store, PERIOD_PATH).await?.0 else { return Ok(None) };
+        let last_restore = Stored::<Timestamp>::at(store, RecordKind::LastRestore.key(&[])?);
+        if let Some(restored_at) = last_restore.get().await? {
+            period.set_at = period.set_at.max(restored_at);
+        }
+        Ok(Some(period))
     }
+}
+
+/// Keeps the retention period from erasing anything for a day. Call it before restoring any record, since gateways may be running.
+pub async fn note_restore(store: &dyn Store, now: Timestamp) -> Result<(), StoreError> {
+    let key = RecordKind::LastRestore.key(&[])?;
+    store.put(key, to_json(&now)?, Condition::Any, None).await
 }
 
 pub(super) fn on_hold(hold: &ErasureHold) -> Problem {
