@@ -56,7 +56,7 @@ use crate::codes::Code;
 use crate::problem::Problem;
 use crate::proposals::changes_tag;
 use crate::secrets::sha256_hex;
-use crate::store::{BUCKETS, Pager, from_json, to_json};
+use crate::store::{BUCKETS, Pager, RecordKind, Stored, from_json, was_written};
 use voter::is_default;
 
 pub use self::directory::stamp;
@@ -151,48 +151,32 @@ pub struct Size {
 }
 
 /// The prefix of a voter's path in the store.
-pub const PATH_PREFIX: &str = "voter:";
-/// The tag of the index of all rolls. It exists because a store cannot list its tags.
-const INDEX_TAG: &str = "rolls";
-/// The prefix of a path in that index.
-const INDEX_PREFIX: &str = "election:";
+pub const PATH_PREFIX: &str = RecordKind::Voter.prefix();
 
 pub fn tag(election: ElectionId, bucket: char) -> String {
     format!("roll:{election}:{bucket}")
 }
 
 fn voter_key(election: ElectionId, label: &str) -> Result<StoreKey, StoreError> {
-    let hash = sha256_hex(label);
-    let bucket = hash.chars().next().unwrap_or('0');
-    StoreKey::new(tag(election, bucket), KeyClass::Account, format!("{PATH_PREFIX}{hash}"))
+    RecordKind::Voter.key(&[&election, &sha256_hex(label)])
 }
 
 fn count_key(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election, bucket), KeyClass::Account, "count")
+    RecordKind::VoterCount.key(&[&election, &bucket])
 }
 
 /// Adds an election to the index of rolls. Call it before writing the first voter, so that backups miss none. Idempotent.
 pub async fn register(store: &dyn Store, election: ElectionId) -> Result<(), StoreError> {
-    let key = StoreKey::new(INDEX_TAG, KeyClass::Account, format!("{INDEX_PREFIX}{election}"))?;
-    if store.get(&key).await?.is_some() {
-        return Ok(());
+    let key = RecordKind::RollIndex.key(&[&election])?;
+    if store.get(&key).await?.is_none() {
+        was_written(store.put(key, Vec::new(), Condition::Absent, None).await)?; // a concurrent call may add it
     }
-    match store.put(key, Vec::new(), Condition::Absent, None).await {
-        Err(StoreError::Conflict { .. }) => Ok(()), // a concurrent call added it
-        other => other,
-    }
+    Ok(())
 }
 
 /// Returns the elections that have a roll.
 pub async fn registered(store: &dyn Store) -> Result<BTreeSet<ElectionId>, StoreError> {
-    let (mut elections, mut listed) = (BTreeSet::new(), Pager::new(store, INDEX_TAG, INDEX_PREFIX));
-    while let Some(page) = listed.page().await? {
-        for (key, _) in page {
-            let id = key.path().strip_prefix(INDEX_PREFIX).and_then(|id| id.parse().ok());
-            elections.insert(id.ok_or_else(|| StoreError::Damaged(format!("{key} names no election")))?);
-        }
-    }
-    Ok(elections)
+    RecordKind::RollIndex.elections(store).await
 }
 
 /// Recomputes the stored number of voters in a bucket. Returns whether it was wrong.
@@ -205,9 +189,8 @@ pub async fn recount(store: &dyn Store, election: ElectionId, bucket: char) -> R
             return Ok(false);
         }
         let condition = known.map_or(Condition::Absent, |found| Condition::Version(found.version));
-        match store.put(count_key(election, bucket)?, to_json(&voters)?, condition, None).await {
-            Err(StoreError::Conflict { .. }) => {} // someone added voters at the same time
-            other => return other.map(|()| true),
+        if Stored::at(store, count_key(election, bucket)?).write_if(condition, &voters).await? {
+            return Ok(true);
         }
     }
 }
@@ -234,7 +217,7 @@ async fn actual_total(store: &dyn Store, election: ElectionId, bucket: char) -> 
 
 /// Returns the voter with this label.
 pub async fn find(store: &dyn Store, election: ElectionId, label: &str) -> Result<Option<Voter>, StoreError> {
-    store.get(&voter_key(election, label)?).await?.map(|found| from_json(&found.value)).transpose()
+    Stored::at(store, voter_key(election, label)?).get().await
 }
 
 /// Returns the number of voters on the roll.

@@ -6,11 +6,11 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::service::Trouble;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
 const FILE: &str = "troubles.json";
 /// The file is padded to this length, which is enough for every trouble and 35 administrators.
@@ -63,7 +63,7 @@ impl Diary {
 }
 
 fn key() -> Result<StoreKey, StoreError> {
-    StoreKey::new("troubles", KeyClass::Account, "told")
+    RecordKind::TroubleNote.key(&[&"told"])
 }
 
 fn read_or_reserve(path: &Path) -> Option<Vec<u8>> {

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 
 use super::service::Trouble;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 
 /// A report outlasts a change of duty. But it must end by itself, because nobody withdraws it once backups are turned off.
 const LIFETIME: Duration = Duration::from_mins(15);
@@ -32,5 +32,5 @@ pub async fn read(store: &dyn Store) -> Result<BTreeMap<Trouble, String>, StoreE
 
 /// Like the diary, it is no part of a backup.
 fn key() -> Result<StoreKey, StoreError> {
-    StoreKey::new("troubles", KeyClass::Account, "backups")
+    RecordKind::TroubleNote.key(&[&"backups"])
 }

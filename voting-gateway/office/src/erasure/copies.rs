@@ -13,8 +13,8 @@ use voting_core::seams::{Store, StoreError};
 use voting_core::time::Timestamp;
 use voting_gateway_settings::CopySettings;
 
-use super::storage::{self, COPIES_PATH};
-use crate::store::to_json;
+use super::storage;
+use crate::store::{RecordKind, to_json};
 
 /// A share that no longer answers must not hold up an erasure.
 const LOOK_TIMEOUT: Duration = Duration::from_secs(2);
@@ -29,7 +29,7 @@ struct UsedPlace {
 
 /// Notes where the copy goes from `now` on. `before` is a place that it went to earlier, if nothing was noted yet.
 pub async fn note(store: &dyn Store, present: Option<String>, before: Option<String>, now: Timestamp) -> Result<(), StoreError> {
-    let (stored, unchanged) = storage::read::<Vec<UsedPlace>>(store, COPIES_PATH).await?;
+    let (stored, unchanged) = storage::read::<Vec<UsedPlace>>(store, RecordKind::CopyPlaces).await?;
     let used = |location| UsedPlace { location, left_at: None };
     let mut places = stored.clone().unwrap_or_else(|| before.map(used).into_iter().collect());
     places.retain(|place| Some(&place.location) != present.as_ref());
@@ -40,12 +40,12 @@ pub async fn note(store: &dyn Store, present: Option<String>, before: Option<Str
     if places == stored.unwrap_or_default() {
         return Ok(());
     }
-    store.put(storage::key(COPIES_PATH)?, to_json(&places)?, unchanged, None).await
+    store.put(RecordKind::CopyPlaces.key(&[])?, to_json(&places)?, unchanged, None).await
 }
 
 /// Returns the former places that may hold data which has existed `since` then.
 pub(super) async fn former(store: &dyn Store, since: Option<Timestamp>) -> Result<Vec<String>, StoreError> {
-    let places = storage::read::<Vec<UsedPlace>>(store, COPIES_PATH).await?.0.unwrap_or_default();
+    let places = storage::read::<Vec<UsedPlace>>(store, RecordKind::CopyPlaces).await?.0.unwrap_or_default();
     let present = places.iter().find(|place| place.left_at.is_none()).map(|place| PathBuf::from(&place.location));
     let left = places.into_iter().filter(|place| place.left_at.is_some() && place.left_at >= since);
     let all: Vec<_> = left.map(|place| place.location).collect();
@@ -62,7 +62,7 @@ pub(super) async fn former(store: &dyn Store, since: Option<Timestamp>) -> Resul
 
 /// Returns the buckets whose old versions may hold data which has existed `since` then.
 pub(super) async fn buckets(store: &dyn Store, since: Option<Timestamp>) -> Result<Vec<String>, StoreError> {
-    let places = storage::read::<Vec<UsedPlace>>(store, COPIES_PATH).await?.0.unwrap_or_default();
+    let places = storage::read::<Vec<UsedPlace>>(store, RecordKind::CopyPlaces).await?.0.unwrap_or_default();
     let used = places.into_iter().filter(|place| place.left_at.is_none() || place.left_at >= since).map(|place| place.location);
     Ok(used.filter(|location| CopySettings::to(location.as_str()).bucket().is_some()).collect())
 }

@@ -13,11 +13,11 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::service::Erasures;
-use super::storage::{self, PURGE_PATH, Stage};
+use super::storage::{self, Stage};
 use crate::audit::Record;
 use crate::ledger::visibility::is_visible;
 use crate::problem::Problem;
-use crate::store::to_json;
+use crate::store::{RecordKind, to_json, was_written};
 
 /// The shortest and the longest pause between two looks.
 const PAUSE_RANGE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
@@ -51,7 +51,7 @@ impl Erasures {
     /// Makes the scheduler purge the store later. Call it before deleting, so that a crash cannot leave the data in the files.
     pub(super) async fn order_purge(&self) -> Result<(), StoreError> {
         let due = self.clock.now().saturating_add(SECOND_PURGE_DELAY);
-        self.store.put(storage::key(PURGE_PATH)?, to_json(&due)?, Condition::Any, None).await
+        self.store.put(RecordKind::PurgeOrder.key(&[])?, to_json(&due)?, Condition::Any, None).await
     }
 
     /// Carries out all that is due. One election's trouble holds up no other.
@@ -94,14 +94,12 @@ impl Erasures {
     }
 
     async fn purge_if_due(&self) -> Result<(), StoreError> {
-        let (due, unchanged) = storage::read::<Timestamp>(self.store.as_ref(), PURGE_PATH).await?;
+        let (due, unchanged) = storage::read::<Timestamp>(self.store.as_ref(), RecordKind::PurgeOrder).await?;
         if due.is_none_or(|due| due > self.clock.now()) {
             return Ok(());
         }
         self.store.purge().await?;
-        match self.store.delete(storage::key(PURGE_PATH)?, unchanged).await {
-            Err(StoreError::Conflict { .. }) => Ok(()), // another erasure has ordered the next one
-            deleted => deleted,
-        }
+        // Another erasure may have ordered the next one.
+        was_written(self.store.delete(RecordKind::PurgeOrder.key(&[])?, unchanged).await).map(drop)
     }
 }

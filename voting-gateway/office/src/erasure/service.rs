@@ -14,7 +14,7 @@ use voting_core::text::check_line;
 use voting_core::time::Timestamp;
 
 use super::copies;
-use super::storage::{self, PERIOD_PATH, Period, Stage};
+use super::storage::{self, Period, Stage};
 use crate::accounts::People;
 use crate::attendance::Door;
 use crate::audit::AuditLog;
@@ -129,7 +129,7 @@ impl Erasures {
 
     /// Sets the retention period, or turns it off.
     pub async fn set_retention(&self, days: Option<u32>) -> Result<(), Problem> {
-        let key = storage::key(PERIOD_PATH)?;
+        let key = RecordKind::RetentionPeriod.key(&[])?;
         match days {
             None => Ok(self.store.delete(key, Condition::Any).await?),
             Some(1..=MAX_DAYS) if days == self.retention().await? => Ok(()), // the grace does not start again
@@ -143,7 +143,7 @@ impl Erasures {
     /// Returns the retention period. A restore counts as setting it again.
     pub(super) async fn period(&self) -> Result<Option<Period>, StoreError> {
         let store = self.store.as_ref();
-        let Some(mut period) = storage::read::<Period>(store, PERIOD_PATH).await?.0 else { return Ok(None) };
+        let Some(mut period) = storage::read::<Period>(store, RecordKind::RetentionPeriod).await?.0 else { return Ok(None) };
         let last_restore = Stored::<Timestamp>::at(store, RecordKind::LastRestore.key(&[])?);
         if let Some(restored_at) = last_restore.get().await? {
             period.set_at = period.set_at.max(restored_at);

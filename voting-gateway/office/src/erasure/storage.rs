@@ -1,11 +1,4 @@
 //! The records of holds, erasures and the retention period. None of them names a voter.
-//!
-//! | path under the tag `retention` | value | in a backup |
-//! |---|---|---|
-//! | `copies` | the places that the continuous copy has gone to | yes |
-//! | `election:E` | the election's hold, or how far its erasure is | yes |
-//! | `period` | the retention period | yes |
-//! | `purge` | when the store's files must be rewritten again | no |
 
 use std::collections::BTreeMap;
 
@@ -13,17 +6,11 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use voting_api::{ErasureHold, ErasureReport};
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError};
 use voting_core::time::Timestamp;
 
 use crate::problem::Problem;
-use crate::store::{Pager, from_json, to_json};
-
-pub const TAG: &str = "retention";
-pub const COPIES_PATH: &str = "copies";
-pub const ELECTION_PREFIX: &str = "election:";
-pub const PERIOD_PATH: &str = "period";
-pub(super) const PURGE_PATH: &str = "purge";
+use crate::store::{Pager, RecordKind, Stored, from_json};
 
 /// Where an election's personal data stands. It is one value, so that a hold and an erasure cannot both begin.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,22 +31,19 @@ pub(super) struct Period {
     pub(super) set_at: Timestamp,
 }
 
-/// Whether a path under [`TAG`] belongs in a backup.
-pub fn is_record(path: &str) -> bool {
-    path == COPIES_PATH || path == PERIOD_PATH || election_of(path).is_some()
-}
-
 pub async fn stage(store: &dyn Store, election: ElectionId) -> Result<Stage, StoreError> {
-    Ok(read(store, &path_of(election)).await?.0.unwrap_or_default())
+    Ok(stage_of(store, election)?.get().await?.unwrap_or_default())
 }
 
 /// Returns the stages of all elections that have a record.
 pub(super) async fn stages(store: &dyn Store) -> Result<BTreeMap<ElectionId, Stage>, StoreError> {
-    let (mut stages, mut pager) = (BTreeMap::new(), Pager::new(store, TAG, ELECTION_PREFIX));
+    let kind = RecordKind::ErasureStage;
+    let mut stages = BTreeMap::new();
+    let mut pager = Pager::new(store, kind.tag(), kind.prefix());
     while let Some(page) = pager.page().await? {
         for (key, found) in page {
             let stage = from_json(&found.value)?;
-            stages.extend(election_of(key.path()).map(|election| (election, stage)));
+            stages.extend(kind.election_in(key.tag(), key.path()).map(|election| (election, stage)));
         }
     }
     Ok(stages)
@@ -71,33 +55,22 @@ pub(super) async fn advance(
     election: ElectionId,
     next: impl Fn(Stage) -> Result<Stage, Problem>,
 ) -> Result<Stage, Problem> {
-    let path = path_of(election);
-    loop {
-        let (before, condition) = read(store, &path).await?;
-        let stage = next(before.unwrap_or_default())?;
-        match store.put(key(&path)?, to_json(&stage)?, condition, None).await {
-            Err(StoreError::Conflict { .. }) => {} // decide again, by what the other writer left
-            written => return Ok(written.map(|()| stage)?),
-        }
-    }
+    let advance = move |stored: &mut Option<Stage>| {
+        let stage = next(stored.take().unwrap_or_default())?;
+        *stored = Some(stage.clone());
+        Ok(stage)
+    };
+    stage_of(store, election)?.update(advance).await
 }
 
-/// Returns a value, and the condition under which it is still that value.
-pub(super) async fn read<T: DeserializeOwned>(store: &dyn Store, path: &str) -> Result<(Option<T>, Condition), StoreError> {
-    match store.get(&key(path)?).await? {
-        Some(found) => Ok((Some(from_json(&found.value)?), Condition::Version(found.version))),
-        None => Ok((None, Condition::Absent)),
-    }
+/// Returns the only record of a kind, and the condition under which it is still that value.
+pub(super) async fn read<T: Serialize + DeserializeOwned>(
+    store: &dyn Store,
+    kind: RecordKind,
+) -> Result<(Option<T>, Condition), StoreError> {
+    Stored::at(store, kind.key(&[])?).read().await
 }
 
-pub(super) fn key(path: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, path)
-}
-
-fn path_of(election: ElectionId) -> String {
-    format!("{ELECTION_PREFIX}{election}")
-}
-
-fn election_of(path: &str) -> Option<ElectionId> {
-    path.strip_prefix(ELECTION_PREFIX)?.parse().ok()
+fn stage_of(store: &dyn Store, election: ElectionId) -> Result<Stored<'_, Stage>, StoreError> {
+    Ok(Stored::at(store, RecordKind::ErasureStage.key(&[&election])?))
 }

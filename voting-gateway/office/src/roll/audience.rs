@@ -10,19 +10,15 @@ use voting_api::{MemberGroup, NewAudience};
 use voting_core::election::{MAX_AUDIENCES, Phase};
 use voting_core::ids::ElectionId;
 use voting_core::seams::store::MAX_VALUE_BYTES;
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 
 use super::columns::one_line;
 use super::typed_label;
 use super::voter::is_default;
 use crate::problem::Problem;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json, to_json};
 
-/// The store tag of these records.
-pub const TAG: &str = "audiences";
-/// The prefix of a record's path.
-pub const PATH_PREFIX: &str = "election:";
 /// People whom one audience leaves out by name. For more, the member list needs a group.
 const MAX_EXCEPTED: usize = 1_000;
 /// The size of an election's audiences. A record holds up to three versions of them.
@@ -223,10 +219,7 @@ impl Record {
 
     /// Stores the record. Returns false if another gateway has changed it since it was read.
     pub(super) async fn write(&self, store: &dyn Store, election: ElectionId, condition: Condition) -> Result<bool, StoreError> {
-        match store.put(key(election)?, to_json(self)?, condition, None).await {
-            Err(StoreError::Conflict { .. }) => Ok(false),
-            written => written.map(|()| true),
-        }
+        Stored::at(store, key(election)?).write_if(condition, self).await
     }
 
     /// Returns the audiences that name nobody. One that leaves people out goes whole, because its groups alone would be more voters.
@@ -261,13 +254,8 @@ pub(super) fn check_size(audiences: &[Audience]) -> Result<(), Problem> {
     Err(Problem::invalid_at("contests", detail))
 }
 
-/// Whether a path under [`TAG`] is that of a record.
-pub fn is_record(path: &str) -> bool {
-    path.strip_prefix(PATH_PREFIX).is_some_and(|id| id.parse::<ElectionId>().is_ok())
-}
-
 fn key(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{PATH_PREFIX}{election}"))
+    RecordKind::Audiences.key(&[&election])
 }
 
 #[cfg(test)]

@@ -9,10 +9,9 @@ use voting_core::state::ElectionState;
 
 use super::audience::Record;
 use super::service::Rolls;
-use super::{INDEX_PREFIX, INDEX_TAG, audience, holders, registered, tag, typed_label};
+use super::{registered, typed_label};
 use crate::problem::Problem;
-use crate::proposals::changes_tag;
-use crate::store::{BUCKETS, delete_all};
+use crate::store::{Erasure, RecordKind, erase};
 
 /// As long as an account's id.
 const AUDIT_ID_BYTES: usize = 8;
@@ -40,16 +39,10 @@ impl Rolls {
     /// pending changes and proposals.
     pub async fn erase(&self, election: ElectionId) -> Result<(), Problem> {
         let (store, _one_at_a_time) = (self.store.as_ref(), self.lock.lock().await);
-        // A pending change goes first, or somebody could still write its voters.
-        delete_all(store, &changes_tag(election), "").await?;
-        for bucket in BUCKETS.chars() {
-            delete_all(store, &tag(election, bucket), "").await?;
-        }
-        delete_all(store, &holders::tag(election), "").await?;
         if !keep_rules(store, election).await? {
-            delete_all(store, audience::TAG, &format!("{}{election}", audience::PATH_PREFIX)).await?;
+            RecordKind::Audiences.delete_all(store, &[&election]).await?;
         }
-        delete_all(store, INDEX_TAG, &format!("{INDEX_PREFIX}{election}")).await?;
+        erase(store, election, Erasure::WithRoll).await?;
         self.addresses.forget(election);
         self.namesakes.forget(election);
         self.weights.forget(election);

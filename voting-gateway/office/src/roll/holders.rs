@@ -1,11 +1,11 @@
-//! Stores what is known about holders of proxies beside the roll: a meeting's representatives, its chair, and declined proxies.
+//! Stores what is known beside the roll: a meeting's representatives, its chair, and declined proxies.
 //!
 //! These records have a tag of their own, so nothing that reads, counts or copies a roll meets them.
 
 use serde::{Deserialize, Serialize};
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 
 use super::register;
@@ -13,14 +13,10 @@ use super::service::Rolls;
 use super::voter::is_default;
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored};
 
-const APPOINTMENTS_PATH: &str = "appointments";
-const DECLINED_PREFIX: &str = "declined:";
 /// Begins a representative's label. A voter's is one line, so the two never share a pseudonym or an access code.
 const LABEL_PREFIX: &str = "representative\n";
-/// Attempts to change the appointments during concurrent writes.
-const MAX_ATTEMPTS: usize = 20;
 
 /// Somebody who may hold proxies in a meeting without being a member. They are deliberately no [`Voter`](super::Voter).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,26 +56,12 @@ pub(super) struct Appointments {
     pub(super) chair: Option<String>,
 }
 
-/// Returns the tag of an election's records.
-pub fn tag(election: ElectionId) -> String {
-    format!("proxies:{election}")
-}
-
-/// Whether a path under that tag belongs in a backup.
-pub fn is_record(path: &str) -> bool {
-    path == APPOINTMENTS_PATH || path.starts_with(DECLINED_PREFIX)
-}
-
 pub(super) fn is_label_of_representative(label: &str) -> bool {
     label.starts_with(LABEL_PREFIX)
 }
 
-fn key(election: ElectionId, path: impl Into<String>) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, path)
-}
-
 fn declined_key(election: ElectionId, member: &Pseudonym, step: u32) -> Result<StoreKey, StoreError> {
-    key(election, format!("{DECLINED_PREFIX}{member}:{step}"))
+    RecordKind::DeclinedProxy.key(&[&election, &format!("{member}:{step}")])
 }
 
 impl Rolls {
@@ -88,7 +70,7 @@ impl Rolls {
         if !meeting.is_meeting() || meeting.terms().proxies().is_none() {
             return Ok(Appointments::default());
         }
-        let (mut appointments, _) = self.stored_appointments(meeting.id()).await?;
+        let mut appointments = self.stored_appointments(meeting.id())?.get().await?.unwrap_or_default();
         if !meeting.proceedings().procedure().allows_representatives {
             appointments.representatives.clear();
         }
@@ -110,26 +92,11 @@ impl Rolls {
         }
         let id = meeting.id();
         register(self.store.as_ref(), id).await?; // backups and erasures go by that index, and a draft may have no voter yet
-        for _ in 0..MAX_ATTEMPTS {
-            let (before, condition) = self.stored_appointments(id).await?;
-            let mut after = before.clone();
-            let outcome = change(&mut after)?;
-            if after == before {
-                return Ok(outcome);
-            }
-            match self.store.put(key(id, APPOINTMENTS_PATH)?, to_json(&after)?, condition, None).await {
-                Err(StoreError::Conflict { .. }) => {}
-                written => return Ok(written.map(|()| outcome)?),
-            }
-        }
-        Err(Problem::new(Code::ChangedMeanwhile, "somebody else is changing the meeting's representatives; try again"))
+        self.stored_appointments(id)?.update_or_default(change).await
     }
 
-    async fn stored_appointments(&self, meeting: ElectionId) -> Result<(Appointments, Condition), StoreError> {
-        match self.store.get(&key(meeting, APPOINTMENTS_PATH)?).await? {
-            Some(found) => Ok((from_json(&found.value)?, Condition::Version(found.version))),
-            None => Ok((Appointments::default(), Condition::Absent)),
-        }
+    fn stored_appointments(&self, id: ElectionId) -> Result<Stored<'_, Appointments>, StoreError> {
+        Ok(Stored::at(self.store.as_ref(), RecordKind::Appointments.key(&[&id])?))
     }
 
     /// Notes that the member's step with this sequence number is a holder's refusal. The ledger shows only a revocation.

@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 
 use futures_util::future::try_join_all;
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 
+use super::Voter;
 use super::contact::{ContactMethod, LetterMark, MARK_BYTES};
 use super::directory::Person;
 use super::service::Rolls;
-use super::{Voter, tag};
-use crate::store::BUCKETS;
+use crate::store::{BUCKETS, RecordKind};
 
 /// The number of voters per contact method.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -42,10 +42,10 @@ impl Reach {
 }
 
 /// The path of a bucket's marks.
-pub const LETTERS_PATH: &str = "letters";
+pub const LETTERS_PATH: &str = RecordKind::Letters.prefix();
 
 fn key_of(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election, bucket), KeyClass::Account, LETTERS_PATH)
+    RecordKind::Letters.key(&[&election, &bucket])
 }
 
 /// Returns the marks of all sent letters.

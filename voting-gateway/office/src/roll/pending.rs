@@ -14,7 +14,7 @@ use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 use super::{Change, changes_tag};
 use crate::jobs;
 use crate::secrets::random_bytes;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, Stored, from_json, to_json};
 
 /// Voters per part. Even with the longest texts, they fit the store's value limit.
 const VOTERS_PER_PART: usize = 300;
@@ -51,7 +51,7 @@ impl PendingChange {
 }
 
 fn key(election: ElectionId, path: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(changes_tag(election), KeyClass::Account, path)
+    RecordKind::RollChange.key(&[&election, &path])
 }
 
 pub(super) async fn read(store: &dyn Store, election: ElectionId) -> Result<Slot, StoreError> {
@@ -81,14 +81,11 @@ pub(super) async fn begin(
         Condition::Version(version) => Condition::Version(version + 1),
         _ => Condition::Version(1),
     };
-    match store.put(key(election, "pending")?, to_json(&Some(&pending))?, free, None).await {
-        Ok(()) => Ok(Some(Slot { pending: Some(pending), condition: taken })),
-        Err(StoreError::Conflict { .. }) => {
-            delete_parts(store, election, &pending).await?;
-            Ok(None)
-        }
-        Err(error) => Err(error),
+    if !Stored::at(store, key(election, "pending")?).write_if(free, &pending).await? {
+        delete_parts(store, election, &pending).await?;
+        return Ok(None);
     }
+    Ok(Some(Slot { pending: Some(pending), condition: taken }))
 }
 
 /// Reads a pending change's voters. Returns `None` if another gateway has written them and is cleaning up.
@@ -110,10 +107,7 @@ pub(super) async fn end(store: &dyn Store, election: ElectionId, slot: &Slot) ->
     if let Some(pending) = &slot.pending {
         delete_parts(store, election, pending).await?;
     }
-    match store.put(key(election, "pending")?, to_json(&None::<PendingChange>)?, slot.condition, None).await {
-        Err(StoreError::Conflict { .. }) => Ok(()),
-        ended => ended,
-    }
+    Stored::at(store, key(election, "pending")?).write_if(slot.condition, &None::<PendingChange>).await.map(drop)
 }
 
 async fn delete_parts(store: &dyn Store, election: ElectionId, pending: &PendingChange) -> Result<(), StoreError> {

@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 use futures_util::future::try_join_all;
 use voting_core::ids::ElectionId;
 use voting_core::seams::store::MAX_BATCH_OPS;
-use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 
 use super::progress::Progress;
-use super::{Change, ImportSummary, Voter, count_key, len, register, tag, voter_key};
+use super::{Change, ImportSummary, Voter, count_key, len, register, voter_key};
 use crate::secrets::sha256_hex;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json, was_written};
 
 /// Voters per atomic batch, leaving room for the total and the act number.
 const WRITE_BATCH_LEN: usize = MAX_BATCH_OPS - 2;
@@ -56,7 +56,7 @@ pub(super) async fn write(
 }
 
 fn act_key(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election, bucket), KeyClass::Account, "act")
+    RecordKind::LastRollAct.key(&[&election, &bucket])
 }
 
 /// Writes voters of one bucket; returns how many.
@@ -110,9 +110,9 @@ async fn write_batch(
         // Written even if it stays the same: its version tells that the bucket has changed.
         let value = to_json(&(total + added).saturating_sub(struck_out))?;
         ops.push(Op::Put { key: count_key(election, bucket)?, value, condition, expires_in: None });
-        match store.batch(ops).await {
-            Err(StoreError::Conflict { .. }) => rereads = true, // someone wrote voters at the same time
-            other => return other.map(|()| written),
+        if was_written(store.batch(ops).await)? {
+            return Ok(written);
         }
+        rereads = true; // someone wrote voters at the same time
     }
 }

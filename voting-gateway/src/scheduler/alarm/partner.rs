@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use tracing::warn;
-use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::seams::{Condition, StoreError, StoreKey};
 
 use super::ROUND_INTERVAL;
 use crate::codes::Code;
 use crate::partner::{PairingRecord, Patience};
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::store::{from_json, to_json};
+use crate::store::{RecordKind, from_json, to_json};
 use crate::troubles::Trouble;
 
 /// After the mail that a partner is back, the next one waits for this long. So one that comes and goes causes no flood.
@@ -85,5 +85,5 @@ async fn read_told(state: &GatewayState) -> Result<BTreeSet<String>, StoreError>
 
 /// Like the [diary](crate::troubles::Diary), it is no part of a backup.
 fn told_key() -> Result<StoreKey, StoreError> {
-    StoreKey::new("troubles", KeyClass::Account, "partners-told")
+    RecordKind::TroubleNote.key(&[&"partners-told"])
 }
