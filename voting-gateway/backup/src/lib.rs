@@ -31,12 +31,8 @@ mod watched;
 use voting_api::codes;
 use voting_gateway_accounts::accounts;
 use voting_gateway_base::{audit, problem, secrets, store};
-use voting_gateway_ledger::{backend, files, keyring, ledger};
-use voting_gateway_office::{
-    elections, erasure, mail, members, minutes_text, nominations, organisation, partner, proposals, roll, rulebook, teams,
-};
-use voting_gateway_partner::guard::storage as guard;
-use voting_gateway_webhooks::storage as webhooks;
+use voting_gateway_ledger::{backend, ledger};
+use voting_gateway_office::{elections, erasure, mail, members, roll};
 
 pub use backend::AUDIT_NAME;
 pub use create::create;

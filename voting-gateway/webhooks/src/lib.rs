@@ -21,7 +21,7 @@ mod endpoint;
 mod events;
 mod post;
 mod service;
-pub mod storage;
+mod storage;
 mod view;
 
 use voting_api::codes;

@@ -336,14 +336,13 @@ mod tests {
     use futures_util::FutureExt as _;
     use voting_cluster::{Embedded, EmbeddedConfig};
     use voting_core::ids::ElectionId;
-    use voting_core::seams::{Condition, KeyClass, StoreKey};
+    use voting_core::seams::Condition;
     use voting_gateway_ledger::ledger::copy_progress::CopyProgress as _;
 
     use super::*;
     use crate::backend::Backend;
     use crate::copy::RecoveryKey;
     use crate::copy::folder::Folder;
-    use crate::teams;
 
     #[tokio::test]
     async fn only_a_round_that_begins_after_a_request_secures_the_store() {

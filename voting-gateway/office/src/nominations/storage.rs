@@ -85,6 +85,16 @@ pub(super) async fn write(
     Ok(was_written(store.batch(ops).await)?)
 }
 
+/// Deletes an election's call and its nominations.
+pub(super) async fn erase(store: &dyn Store, election: ElectionId) -> Result<(), StoreError> {
+    use RecordKind::{Nomination, NominationCall, NomineePhoto};
+    // The call stays until the rest is gone, so that an interruption leaves nothing behind. Nobody can write after it has gone.
+    for kind in [NomineePhoto, Nomination, NominationCall, NomineePhoto, Nomination] {
+        kind.delete_all(store, &[&election]).await?;
+    }
+    Ok(())
+}
+
 /// Returns a member's part in an election's nominations.
 pub async fn of_member(store: &dyn Store, election: &ElectionState, label: &str) -> Result<Vec<MemberNomination>, StoreError> {
     let Some((book, _)) = read(store, election.id()).await? else { return Ok(Vec::new()) };

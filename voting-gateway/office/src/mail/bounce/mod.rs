@@ -19,7 +19,9 @@ use tokio::time::sleep;
 use tracing::info;
 use voting_cluster::shutdown;
 use voting_core::seams::{StoreError, StoreKey};
+use voting_gateway_mail::bounce::BATCH_LEN;
 #[cfg(feature = "smtp")]
+use voting_gateway_mail::bounce::imap;
 pub use voting_gateway_mail::bounce::report;
 
 pub(super) use self::id::MailId;
