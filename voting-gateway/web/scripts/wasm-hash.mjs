@@ -21,6 +21,7 @@ const TEST_FILE = /\/(tests|workbooks)\.rs$/;
 const RUST = /(\bb?r(#*)".*?"\2|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])')|(?:\/\/[^\n]*|\/\*.*?\*\/|\s)+/gs;
 const TOML = /("(?:\\.|[^"\\])*"|'[^']*')|(?:#[^\n]*|\s)+/g;
 const TEST_MODULE = /^#\[cfg\(test\)\]\nmod \w+ \{$.*?^\}$/gms;
+const CONDITIONAL_LINT = /^#\[cfg_attr\([^,\n]+, allow\([^()\n]*\)\)\]$/gm;
 
 /**
  * Returns the part of a file that can change what a program does.
@@ -30,7 +31,7 @@ const TEST_MODULE = /^#\[cfg\(test\)\]\nmod \w+ \{$.*?^\}$/gms;
 export function codeOf(path, text) {
   /** @type {(code: string, pattern: RegExp) => string} */
   const bare = (code, pattern) => code.replace(pattern, (_, literal) => literal ?? ' ').trim();
-  if (path.endsWith('.rs')) return bare(text.replace(TEST_MODULE, ''), RUST);
+  if (path.endsWith('.rs')) return bare(text.replace(TEST_MODULE, '').replace(CONDITIONAL_LINT, ''), RUST);
   return path.endsWith('.toml') ? bare(text, TOML) : text;
 }
 

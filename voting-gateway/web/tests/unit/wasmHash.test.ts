@@ -10,6 +10,8 @@ it('ignores comments, but not what looks like one inside a literal', () => {
   for (const code of ['a("// b  c");', 'a(r#"b" // c"#);', `a('"', "//");`, 'a("\\" // b");']) {
     expect(rust(`${code} // why`)).toBe(code);
   }
+  expect(rust('#[cfg_attr(not(feature = "a"), allow(dead_code))]\nmod b;')).toBe('mod b;');
+  expect(rust('#[cfg_attr(not(feature = "a"), path = "c.rs")]\nmod b;')).toContain('c.rs');
   expect(codeOf('Cargo.toml', '# Why.\na = "#b" # c\n')).toBe('a = "#b"');
 });
 
