@@ -59,7 +59,7 @@ export class CastRun {
     this.state = state;
     if (state !== before) {
       if (state.at !== before.at || isUnderWay(state) !== isUnderWay(before)) this.startTimers();
-      if (!effects.some((effect) => effect.do === 'clear')) this.show();
+      if (!effects.some((effect) => effect.do === 'clear')) this.publish();
     }
     for (const effect of effects) this.perform(effect);
   };
@@ -76,18 +76,18 @@ export class CastRun {
     this.stop();
   }
 
-  private readonly show = (): void => {
+  private readonly publish = (): void => {
     if (this.isAbandoned || this.shown === this.state) return;
     this.shown = this.state;
     for (const listener of this.listeners) listener();
   };
 
   /** A voter may leave as soon as they see the outcome. A ballot that is still stored would then resume at their next visit. */
-  private async clearAndShow(ballot: SignedBallot): Promise<void> {
-    const timer = setTimeout(this.show, CLEAR_MS);
+  private async clearAndPublish(ballot: SignedBallot): Promise<void> {
+    const timer = setTimeout(this.publish, CLEAR_MS);
     await this.seams.clear(ballot).catch(() => undefined);
     clearTimeout(timer);
-    this.show();
+    this.publish();
   }
 
   /** Starts the timers of the current state. */
@@ -131,7 +131,7 @@ export class CastRun {
         // Cast the ballot even if it cannot be stored.
         return void seams.save(effect.ballot).catch(() => undefined);
       case 'clear':
-        return void this.clearAndShow(effect.ballot);
+        return void this.clearAndPublish(effect.ballot);
       case 'send':
         return this.dispatchResult(seams.send(effect.ballot), (cast) => ({ type: 'answered', cast }), (problem) => ({ type: 'sendFailed', problem }));
       case 'askStatus':
