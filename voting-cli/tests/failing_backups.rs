@@ -67,9 +67,10 @@ fn a_server_with_saved_rules_is_backed_up_before_during_and_after_a_move() {
     let config = server.config.clone();
     let data = config.with_file_name("data");
     let file = admin.path("a.backup");
+    std::fs::write(&file, "").unwrap();
     let create = ["backup", "create", "--data", text(&data), "-o", text(&file), "--force"];
     assert_eq!(admin.json(&create)["voters"], 1);
-    let key = admin.write("pseudonyms.key", "secret");
+    let key = admin.write("mail.password", "secret");
     for own in [data.join("identity.json"), data.join("store.redb"), config.clone(), key.into()] {
         admin.run(&["backup", "create", "--data", text(&data), "-o", text(&own), "--force"]).exits(2).says("own files");
     }

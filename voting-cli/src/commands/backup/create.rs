@@ -1,5 +1,7 @@
 //! `voting backup create` and `voting backup verify`.
 
+use std::fs::File;
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -32,7 +34,7 @@ pub(super) struct Create {
     /// The file to write
     #[arg(long, short = 'o', value_name = "BACKUP")]
     out: PathBuf,
-    /// Overwrite an existing file
+    /// Overwrite an existing backup
     #[arg(long)]
     force: bool,
 }
@@ -59,8 +61,8 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
         return Err(state::exists_error(&out));
     }
     let location = place.locate()?;
-    if is_servers_file(&out, &location) {
-        let what = format!("{} looks like one of the server's own files, and is not an intact backup", out.display());
+    if out.exists() && !may_replace(&out, &location) {
+        let what = format!("{} cannot be read as a backup, and may be one of the server's own files", out.display());
         return Err(CliError::usage(what, "choose another file, or delete this one first if you are sure"));
     }
     #[cfg(unix)]
@@ -83,14 +85,14 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
     show(&out, &made, context)
 }
 
-/// Whether this is a key, a settings file, a list of erasures or anything in the data folder, unless it holds a backup.
-fn is_servers_file(file: &Path, location: &Location) -> bool {
-    if !file.exists() {
-        return false;
+/// Only a backup is replaced, or an empty file such as `mktemp` makes. Keys, ledgers and logs can have any name.
+fn may_replace(file: &Path, location: &Location) -> bool {
+    if file.metadata().is_ok_and(|metadata| metadata.len() == 0) {
+        return !matches!(location, Location::Folder(data) if is_within(file, data));
     }
-    let has_ending = ["key", "toml", "erased"].iter().any(|ending| file.extension().is_some_and(|found| found == *ending));
-    let is_data = matches!(location, Location::Folder(data) if is_within(file, data));
-    (has_ending || is_data || file.ends_with("genesis.json")) && backup::verify(file).is_err()
+    let header = format!(r#"{{"format":"{}""#, backup::FORMAT);
+    let mut start = vec![0; header.len()];
+    File::open(file).and_then(|mut file| file.read_exact(&mut start)).is_ok() && start == header.as_bytes()
 }
 
 /// The file itself may be a link to another place.
