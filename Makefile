@@ -355,7 +355,7 @@ pictures: web-tools program ## Take the manual's pictures again
 .PHONY: book
 book: book-tools ## The manual as a book with search, in target/book
 	mkdir -p target/mermaid && touch target/mermaid/book.toml && RUST_LOG=warn mdbook-mermaid install target/mermaid
-	mdbook build
+	MDBOOK_OUTPUT__HTML__REDIRECT="$$(cat docs/moved.json)" mdbook build
 
 .PHONY: book-test
 book-test: book web-tools ## The book's links, search and diagrams, in a browser

@@ -259,13 +259,13 @@ Returning officer                   Witness                             Date
 
 #[test]
 fn the_documented_report_is_what_is_printed() {
-    let documented = include_str!("../../docs/guides/counting-files.md")
+    let documented = include_str!("../../docs/start/counting-files.md")
         .split("$ voting count council.blt --method scottish-stv\n")
         .nth(1)
         .unwrap();
     let excerpt = documented.split("…\n").nth(1).unwrap();
     let whole = include_str!("reports/council.txt");
-    assert!(whole.contains(excerpt), "docs/guides/counting-files.md quotes the report that it links to");
+    assert!(whole.contains(excerpt), "docs/start/counting-files.md quotes the report that it links to");
     let printed = person().run(&["count", &data("council.blt"), "--method", "scottish-stv"]).exits(0).stdout;
     assert_eq!(printed.lines().map(str::trim_end).collect::<Vec<_>>(), whole.lines().collect::<Vec<_>>());
 }

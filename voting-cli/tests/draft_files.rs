@@ -10,7 +10,7 @@ use crate::support::{Person, nobody};
 
 /// Returns the first example of the manual's page.
 fn example() -> String {
-    let page = include_str!("../../docs/guides/draft-files.md");
+    let page = include_str!("../../docs/reference/draft-files.md");
     page.split("```toml\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap().to_owned()
 }
 

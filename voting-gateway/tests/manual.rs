@@ -1,6 +1,7 @@
 //! The manual that the gateway carries.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use url::Url;
 use voting_gateway::mail::Post;
@@ -38,6 +39,30 @@ async fn every_link_of_the_manual_leads_somewhere_also_below_a_path() {
     }
     assert!(pages["/voting/manual/guides/organiser.html"].contains("<title>Running an election</title>"));
     assert!(pages.contains_key("/voting/manual/images/receipt.png") && pages.contains_key("/voting/style.css"));
+    gateway.stop().await;
+}
+
+#[tokio::test]
+async fn the_old_address_of_a_page_leads_to_its_successor_also_below_a_path() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("manual");
+    let list = std::fs::read(folder.join("moved.json")).unwrap();
+    let moved: BTreeMap<String, String> = serde_json::from_slice(&list).unwrap();
+    assert!(moved.contains_key("/guides/draft-files.html"));
+
+    let post = Post::new(Some("https://example.org/voting".to_owned()), None, 0);
+    let gateway = Gateway::with_post(roomy(), post, |_| {}).await;
+    for (path, successor) in &moved {
+        let source = folder.join(path.trim_start_matches('/')).with_extension("md");
+        assert!(!source.exists(), "the redirect hides the page {path}");
+
+        let old = Url::parse(&gateway.url(&format!("/voting/manual{path}"))).unwrap();
+        let new = old.join(successor).unwrap();
+        let answer = gateway.http.get(old).send().await.unwrap();
+        assert_eq!(answer.status(), 200, "{path}");
+        assert_eq!(answer.url().path(), new.path());
+        let html = answer.text().await.unwrap();
+        assert!(new.fragment().is_none_or(|anchor| values(&html, "id").contains(&anchor)), "{new} has no such heading");
+    }
     gateway.stop().await;
 }
 

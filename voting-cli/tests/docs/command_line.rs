@@ -13,7 +13,7 @@ use crate::support::Person;
 use crate::support::server::Server;
 use crate::support::terminal::typed;
 
-const GUIDE: &str = "docs/guides/command-line.md";
+const GUIDE: &str = "docs/start/command-line.md";
 const SECRETARY: &str = "secretary@example.org";
 /// Types the password.
 const PRELUDE: &str = "voting() { command voting \"$@\" <<<'correct horse battery staple'; }\n";

@@ -58,11 +58,7 @@ fn sections() -> Vec<Section> {
             "",
             "For servers and gateways; see [the API](../embedding/api.md#short-links).",
         ),
-        section::<TrusteesSettings>(
-            "Trustees",
-            "trustees.",
-            "For servers and gateways; see [Sealed elections](../guides/sealed.md).",
-        ),
+        section::<TrusteesSettings>("Trustees", "trustees.", "For servers and gateways; see [Sealed elections](sealed.md)."),
         section::<WebhookSettings>(
             "Webhooks",
             "",

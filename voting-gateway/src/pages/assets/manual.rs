@@ -2,6 +2,8 @@
 //!
 //! The crate's folder `manual` is a link to the repository's `docs`, and `cargo package` copies what it leads to. The binary holds
 //! the Markdown, so no generated page is committed and no build needs mdBook. All links are relative, so they work below any path.
+//!
+//! The address of a page that has moved redirects to its successor.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -9,6 +11,7 @@ use std::sync::LazyLock;
 use poem::http::{HeaderMap, Uri};
 use poem::web::Redirect;
 use poem::{IntoResponse as _, Response, handler};
+use tracing::error;
 
 use super::asset::Asset;
 use super::folders::Folder;
@@ -20,6 +23,12 @@ use crate::problem::Problem;
 static FILES: LazyLock<BTreeMap<String, Asset>> =
     LazyLock::new(|| Folder::Manual.paths().iter().filter_map(|source| built(source)).collect());
 
+/// The list of pages that have moved. It has the form of mdBook's `output.html.redirect`, because `make book` reads it too.
+const MOVED_LIST: &str = "moved.json";
+
+/// The new address of each page that has moved, by its old path with a leading slash. The new address is relative to the old one.
+static MOVED: LazyLock<BTreeMap<String, String>> = LazyLock::new(moved);
+
 /// Serves a page or a picture.
 #[handler]
 pub(crate) fn file(uri: &Uri, headers: &HeaderMap) -> Result<Response, Problem> {
@@ -29,8 +38,19 @@ pub(crate) fn file(uri: &Uri, headers: &HeaderMap) -> Result<Response, Problem> 
         Some("") => markdown::INDEX,
         Some(path) => path,
     };
+    if let Some(successor) = MOVED.get(&format!("/{path}")) {
+        return Ok(Redirect::permanent(successor).into_response());
+    }
     let found = FILES.get(path).ok_or_else(|| Problem::new(Code::NoSuchRoute, "the manual has no such page; see /manual/"))?;
     Ok(found.response("no-cache", headers))
+}
+
+fn moved() -> BTreeMap<String, String> {
+    let list = Folder::Manual.read(MOVED_LIST).unwrap_or_default();
+    serde_json::from_slice(&list).unwrap_or_else(|error| {
+        error!(%error, "the manual's {MOVED_LIST} cannot be read, so its old addresses do not redirect");
+        BTreeMap::new()
+    })
 }
 
 /// Returns the path and the content that a source file is served with.
