@@ -50,7 +50,7 @@ describe('the book', () => {
   });
 
   it('finds a page by its words', async () => {
-    await page.goto(new URL('index.html?search=casting+vote+abstentions', BOOK).href);
-    await page.getByRole('link', { name: /Chairing a vote » Before the vote/ }).waitFor();
+    await page.goto(new URL('index.html?search=casting+vote+tied', BOOK).href);
+    await page.getByRole('link', { name: /During the meeting » The casting vote/ }).waitFor();
   });
 });
