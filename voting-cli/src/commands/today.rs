@@ -23,6 +23,8 @@ pub(crate) async fn run(_: Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     let today = client.office().today().await?;
     let mut lines: Vec<_> = today.needs.iter().filter_map(|item| item.detail.clone()).collect();
+    // An administrator hears of a single loss twice: as a trouble, and with its election.
+    lines.dedup();
     lines.extend(ways_out(&client, &today).await);
     let advice: String = lines.iter().map(|line| format!("\n\n{line}")).collect();
     context.out.result(&today, || describe(&today, &format!("{}/app/admin", client.address())) + &advice)
@@ -75,6 +77,8 @@ fn command(item: &TodayItem, id: &str) -> Option<String> {
         TodayKind::ServerTrouble if matches!(item.trouble.as_deref(), Some("partner" | "guarding")) => {
             return Some("voting partner list".to_owned());
         }
+        TodayKind::ServerTrouble if item.trouble.as_deref() == Some("outdated") => return Some("voting repair".to_owned()),
+        TodayKind::Outdated => return Some("voting repair".to_owned()),
         _ if item.meeting => return None,
         TodayKind::PartnerStopped | TodayKind::PartnerAwaited => "elections show",
         TodayKind::ApproveLateVoters => "voters late",
@@ -115,8 +119,11 @@ fn sentence(item: &TodayItem) -> String {
             Some("guarding") => "This server cannot do its part as a partner".to_owned(),
             Some("backup") => "The server cannot make backups".to_owned(),
             Some("old-backups") => "Old backups still hold erased data".to_owned(),
+            Some("redis") => "Redis needs attention".to_owned(),
+            Some("outdated") => "The server has lost recent changes".to_owned(),
             trouble => format!("Check the server's {}", trouble.unwrap_or("state")),
         },
+        TodayKind::Outdated => "Repair what the server has lost".to_owned(),
         TodayKind::MeetingInSession => "The meeting is in session".to_owned(),
         TodayKind::ApproveLateVoters => with_count("Answer requests to add voters"),
         TodayKind::ApproveWithdrawal => with_count("Answer requests to withdraw a candidate"),

@@ -24,7 +24,8 @@ impl ServerTroubles {
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[non_exhaustive]
 pub struct ServerTrouble {
-    /// `copy`, `disk`, `clock`, `certificate`, `webhook`, `partner`, `guarding`, `backup` or `old-backups`. Later versions may add kinds.
+    /// `copy`, `disk`, `clock`, `certificate`, `webhook`, `partner`, `guarding`, `backup`, `old-backups`, `redis` or `outdated`.
+    /// Later versions may add kinds.
     pub kind: String,
     /// The cause, in English, for whoever runs the server.
     pub detail: String,

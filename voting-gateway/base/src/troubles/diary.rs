@@ -6,7 +6,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use voting_core::seams::{Condition, Store, StoreError, StoreKey};
+use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::service::Trouble;
@@ -14,7 +14,14 @@ use crate::store::{RecordKind, from_json, to_json};
 
 const FILE: &str = "troubles.json";
 /// The file is padded to this length, which is enough for every trouble and 35 administrators.
-const FILE_BYTES: usize = 16 * 1024;
+const FILE_BYTES: usize = 24 * 1024;
+/// Released gateways discard a record that names any other trouble, and would repeat its mails during an upgrade.
+const FIRST_TROUBLES: [Trouble; 7] =
+    [Trouble::Copy, Trouble::Disk, Trouble::Clock, Trouble::Certificate, Trouble::Webhook, Trouble::Partner, Trouble::Guarding];
+/// The record in the store for those troubles.
+const FIRST_RECORD: &str = "told";
+/// The record for all others.
+const LATER_RECORD: &str = "told-later";
 
 /// When each account, by its id, was last told of each trouble.
 pub(super) type Entries = BTreeMap<Trouble, BTreeMap<String, Timestamp>>;
@@ -34,36 +41,63 @@ impl Diary {
 
     /// Returns the entries. Losing them costs only a repeated mail, so there are none if they cannot be read.
     pub async fn read(&self) -> Entries {
-        let bytes = match self {
-            Self::File(path) => {
-                let path = path.clone();
-                tokio::task::spawn_blocking(move || read_or_reserve(&path)).await.ok().flatten()
-            }
-            Self::Store(store) => match key() {
-                Ok(key) => store.get(&key).await.ok().flatten().map(|found| found.value),
-                Err(_) => None,
-            },
-        };
-        bytes.and_then(|bytes| from_json(&bytes).ok()).unwrap_or_default()
-    }
-
-    pub async fn write(&self, entries: &Entries) -> Result<(), StoreError> {
-        let bytes = to_json(entries)?;
+        let mut entries = Entries::new();
         match self {
             Self::File(path) => {
                 let path = path.clone();
+                if let Ok(Some(bytes)) = tokio::task::spawn_blocking(move || read_or_reserve(&path)).await {
+                    entries = known_entries(&bytes);
+                }
+            }
+            Self::Store(store) => {
+                for record in [FIRST_RECORD, LATER_RECORD] {
+                    if let Ok(key) = key(record)
+                        && let Ok(Some(found)) = store.get(&key).await
+                    {
+                        entries.extend(known_entries(&found.value));
+                    }
+                }
+            }
+        }
+        entries
+    }
+
+    pub async fn write(&self, entries: &Entries) -> Result<(), StoreError> {
+        match self {
+            Self::File(path) => {
+                let path = path.clone();
+                let bytes = to_json(entries)?;
                 let written = tokio::task::spawn_blocking(move || overwrite(&path, bytes)).await;
                 written
                     .unwrap_or_else(|error| Err(io::Error::other(error)))
                     .map_err(|error| StoreError::Unavailable(error.to_string()))
             }
-            Self::Store(store) => store.put(key()?, bytes, Condition::Any, None).await,
+            Self::Store(store) => {
+                let (first, later) = entries.clone().into_iter().partition(|(trouble, _)| FIRST_TROUBLES.contains(trouble));
+                store.batch(vec![put(FIRST_RECORD, &first)?, put(LATER_RECORD, &later)?]).await
+            }
         }
     }
 }
 
-fn key() -> Result<StoreKey, StoreError> {
-    RecordKind::TroubleNote.key(&[&"told"])
+fn key(record: &str) -> Result<StoreKey, StoreError> {
+    RecordKind::TroubleNote.key(&[&record])
+}
+
+fn put(record: &str, entries: &Entries) -> Result<Op, StoreError> {
+    Ok(Op::Put { key: key(record)?, value: to_json(entries)?, condition: Condition::Any, expires_in: None })
+}
+
+/// Leaves out the troubles that only a later version knows.
+fn known_entries(bytes: &[u8]) -> Entries {
+    let all: BTreeMap<String, BTreeMap<String, Timestamp>> = from_json(bytes).unwrap_or_default();
+    let mut entries = Entries::new();
+    for (name, told) in all {
+        if let Ok(trouble) = serde_json::from_value(name.into()) {
+            entries.insert(trouble, told);
+        }
+    }
+    entries
 }
 
 fn read_or_reserve(path: &Path) -> Option<Vec<u8>> {
@@ -85,7 +119,28 @@ fn overwrite(path: &Path, mut bytes: Vec<u8>) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
+    use voting_cluster::store::MemoryStore;
+    use voting_core::seams::ManualClock;
+
     use super::*;
+
+    #[tokio::test]
+    async fn gateways_of_other_versions_share_the_diary() {
+        let store = Arc::new(MemoryStore::new(Arc::new(ManualClock::default())));
+        let diary = Diary::Store(store.clone());
+        let told = BTreeMap::from([("ann".to_owned(), Timestamp::default())]);
+        let entries = Entries::from(Trouble::ALL.map(|trouble| (trouble, told.clone())));
+        diary.write(&entries).await.unwrap();
+        assert_eq!(diary.read().await, entries);
+
+        let released = store.get(&key("told").unwrap()).await.unwrap().unwrap();
+        let released: BTreeMap<String, serde_json::Value> = from_json(&released.value).unwrap();
+        assert!(released.keys().eq(["certificate", "clock", "copy", "disk", "guarding", "partner", "webhook"]), "{released:?}");
+
+        let newer = to_json(&BTreeMap::from([("redis", &told), ("not-invented-yet", &told)])).unwrap();
+        store.put(key(LATER_RECORD).unwrap(), newer, Condition::Any, None).await.unwrap();
+        assert_eq!(diary.read().await.get(&Trouble::Redis), Some(&told));
+    }
 
     #[tokio::test]
     async fn the_file_takes_its_room_before_there_is_any_trouble() {

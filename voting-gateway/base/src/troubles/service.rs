@@ -23,14 +23,18 @@ pub enum Trouble {
     Partner,
     /// This server cannot do its part as another's partner.
     Guarding,
-    /// The last scheduled backup failed.
+    /// The last scheduled backup failed, or none is scheduled.
     Backup,
     /// Backups still hold data that was erased more than a month ago.
     OldBackups,
+    /// Redis may lose data, or cannot take any.
+    Redis,
+    /// The store has lost recent changes.
+    Outdated,
 }
 
 impl Trouble {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 11] = [
         Self::Copy,
         Self::Disk,
         Self::Clock,
@@ -40,6 +44,8 @@ impl Trouble {
         Self::Guarding,
         Self::Backup,
         Self::OldBackups,
+        Self::Redis,
+        Self::Outdated,
     ];
 }
 

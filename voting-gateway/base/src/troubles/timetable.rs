@@ -69,7 +69,7 @@ impl Timetable {
 
     pub fn entries(&self) -> Entries {
         let dates = |course: &Course| course.told.iter().map(|(id, told)| (id.clone(), told.date)).collect();
-        // An older gateway cannot read a diary that names a newer kind of trouble, so name no more than necessary.
+        // An older version cannot read a file that names a newer kind of trouble, so name no more than necessary.
         self.0.iter().filter(|(_, course)| !course.told.is_empty()).map(|(trouble, course)| (*trouble, dates(course))).collect()
     }
 

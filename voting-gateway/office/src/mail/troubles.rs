@@ -84,6 +84,8 @@ impl Mail {
             Trouble::Guarding => "mail-troubles-guarding",
             Trouble::Backup => "mail-troubles-backup",
             Trouble::OldBackups => "mail-troubles-old-backups",
+            Trouble::Redis => "mail-troubles-redis",
+            Trouble::Outdated => "mail-troubles-outdated",
         };
         let text = |key: &str| language.text(&format!("{section}-{key}"));
         let ballots_wait = trouble == Trouble::Copy && self.ledgers.copy_report().is_some_and(|copy| copy.waits);

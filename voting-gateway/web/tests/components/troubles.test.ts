@@ -34,3 +34,16 @@ it('says why backups fail, and that old ones still hold erased data', async () =
   await sees('Old backups still hold erased data');
   expect(document.body.textContent).toContain('/srv/backups: Permission denied');
 });
+
+it('says what is wrong with Redis, and that changes were lost', async () => {
+  const troubles = [
+    { kind: 'redis', detail: 'Redis at 10.0.0.1:6379 has evicted 405 keys.' },
+    { kind: 'outdated', detail: 'The voter list of Board is outdated.' },
+  ];
+  alter<Schemas['ServerTroubles']>('/network/troubles', () => ({ troubles }));
+  await signIn('admin');
+  await visit('/app/admin');
+  await sees('The server’s database needs attention');
+  await sees('The server has lost recent changes');
+  expect(document.body.textContent).toContain('has evicted 405 keys');
+});

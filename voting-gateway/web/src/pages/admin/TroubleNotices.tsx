@@ -7,7 +7,7 @@ import { Notice } from '../../ui/Notice';
 
 const POLL_MS = 30_000;
 /** The copy and the clock have notices of their own. */
-const KINDS = ['disk', 'backup', 'old-backups', 'certificate', 'webhook', 'partner', 'guarding'] as const;
+const KINDS = ['outdated', 'redis', 'disk', 'backup', 'old-backups', 'certificate', 'webhook', 'partner', 'guarding'] as const;
 
 /** Warns an administrator of what the server cannot put right by itself, such as a full disk or failing backups. */
 export function TroubleNotices(): ReactNode {
