@@ -1,5 +1,7 @@
 //! Kills the processes of a deployed network: four authorities, two gateways and six Redis servers.
 
+mod redis;
+
 use std::path::Path;
 use std::time::{Duration, Instant};
 

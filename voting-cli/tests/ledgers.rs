@@ -1,5 +1,6 @@
 //! What the operator of `voting serve` is told about lost and damaged files, and that following it works.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
@@ -44,6 +45,41 @@ impl Folder {
     fn refusal(&self) -> Ended {
         self.operator.run(&self.serve()).exits(1)
     }
+}
+
+#[test]
+fn the_doctor_finds_damage_in_a_stopped_server_and_changes_nothing() {
+    let folder = Folder::new();
+    let files = || -> BTreeMap<_, _> {
+        let paths = fs::read_dir(folder.path("")).unwrap().map(|entry| entry.unwrap().path());
+        paths.map(|path| (path.clone(), fs::read(path).ok())).collect()
+    };
+    // Its own port, so that the doctor asks no other server.
+    let doctor = Person::at(&nobody()).with_env("VOTING__LISTEN", &nobody().replace("http://", ""));
+    let examine = || {
+        let before = files();
+        let finding = doctor.finding("ledgers", &["--config", &folder.config]);
+        assert!(files() == before, "the doctor has changed a file");
+        finding
+    };
+    assert_eq!(examine()["ok"], true);
+
+    let mut server = Running::start(&folder.operator, &folder.serve());
+    server.started();
+    assert!(doctor.finding("ledgers", &["--config", &folder.config]).is_null(), "files in use are left alone");
+    server.signal("KILL");
+    server.end();
+    assert_eq!(examine()["ok"], true, "a crash is no damage");
+
+    folder.damage("authority-0.redb");
+    fs::remove_file(folder.path("authority-1.redb")).unwrap();
+    fs::write(folder.path("authority-2.chain-1.redb"), "").unwrap();
+    let finding = examine();
+    let detail = finding["detail"].as_str().unwrap();
+    for named in ["authority-0.redb", "authority-1.redb is missing", "authority-2.chain-1.redb"] {
+        assert!(finding["ok"] == false && detail.contains(named), "{finding}");
+    }
+    assert!(!detail.contains("authority-3") && !detail.contains("store.redb"), "{finding}");
 }
 
 #[test]

@@ -17,7 +17,7 @@ use crate::clock::{ClockReport, SyncedClock};
 use crate::deploy::coordinator_of;
 use crate::inquiry::{Authorities, MAX_INQUIRY};
 use crate::membership::{Health, Member};
-use crate::redis::{Redis, RedisError, Topology};
+use crate::redis::{Redis, RedisError, RedisHealth, Topology};
 use crate::replica::Replica;
 
 /// The status of the authorities and Redis, as seen from this process. Do not base decisions on it.
@@ -227,6 +227,20 @@ impl NetworkView {
     /// [`RedisError`] if none answers within the timeout.
     pub async fn topology(&self) -> Option<Result<Topology, RedisError>> {
         Some(self.redis.as_ref()?.topology().await)
+    }
+
+    /// Examines Redis, if the network has one.
+    #[doc(hidden)]
+    pub async fn redis_health(&self) -> Option<Result<RedisHealth, RedisError>> {
+        Some(self.redis.as_ref()?.health().await)
+    }
+
+    /// Makes this process wait for a replica of Redis after it writes a key for which `rule` holds.
+    #[doc(hidden)]
+    pub fn await_replicas_for(&self, rule: fn(&voting_core::seams::StoreKey) -> bool) {
+        if let Some(redis) = &self.redis {
+            redis.await_replicas_for(rule);
+        }
     }
 }
 

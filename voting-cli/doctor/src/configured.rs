@@ -1,7 +1,7 @@
-//! Checks that need a server's configuration: disk, keys, Redis, public URL, mail, backups and providers.
+//! Checks that need a server's configuration: disk, keys, public URL, mail and providers.
 
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use reqwest::Url;
 use serde::Serialize;
@@ -10,10 +10,8 @@ use voting_cluster::deploy::{
     BackupSettings, ChainSettings, ConfigError, GatewaySettings, NodeSettings, Overrides, PartnerSettings, RedisSettings,
     ServeSettings, ShortLinkSettings, SmtpSettings, WebhookSettings, read_key,
 };
-use voting_cluster::redis::Redis;
 use voting_gateway::mail::{MailAccountSettings, Post, SmtpPostman};
 use voting_gateway::{SignIn, local_url};
-use voting_gateway_backup::file::Reader;
 use voting_gateway_base::troubles::Space;
 
 use crate::finding::Finding;
@@ -112,15 +110,12 @@ impl Settings {
         }
     }
 
-    /// Checks every resource that the settings in the file at `path` name.
+    /// Checks the disk, the keys, the address and the mail server that the settings in the file at `path` name.
     pub(crate) async fn check_all(&self, path: &Path) -> Vec<Finding> {
-        let (public_url, _, backup) = self.web_settings();
+        let (public_url, ..) = self.web_settings();
         let mut findings = vec![check_disk(self.data())];
         if !self.keys().is_empty() {
             findings.push(keys(&self.keys()));
-        }
-        if let Some(settings) = self.redis() {
-            findings.push(redis(settings).await);
         }
         let has_https = matches!(self, Self::Serve(settings) if settings.https.is_some());
         if has_https {
@@ -130,9 +125,6 @@ impl Settings {
             findings.push(check_public_url(url, has_https).await);
         }
         findings.extend(self.check_mail(path).await);
-        if let Some(settings) = backup {
-            findings.push(check_backups(settings));
-        }
         findings
     }
 
@@ -202,39 +194,6 @@ fn keys(paths: &[&PathBuf]) -> Finding {
     }
 }
 
-async fn redis(settings: &RedisSettings) -> Finding {
-    let away = |reason: String| {
-        Finding::bad("redis", reason, "start it, or correct redis.servers; ballots that were taken become final all the same")
-    };
-    let config = match settings.to_config() {
-        Ok(config) => config.with_patience(TIMEOUT),
-        Err(error) => return away(error.to_string()),
-    };
-    let topology = match Redis::connect(config).await {
-        Ok(redis) => redis.topology().await,
-        Err(error) => Err(error),
-    };
-    match topology {
-        Err(error) => away(error.to_string()),
-        Ok(topology) => {
-            let servers = topology.shards.iter().flat_map(|shard| &shard.servers);
-            let failed: Vec<_> = servers
-                .clone()
-                .filter(|server| server.health != "online")
-                .map(|server| format!("{}:{}", server.host, server.port))
-                .collect();
-            match failed.as_slice() {
-                [] => Finding::good("redis", format!("{} servers are online", servers.count())),
-                failed => Finding::bad(
-                    "redis",
-                    format!("not online: {}", failed.join(", ")),
-                    "start them: another failure can stop the service",
-                ),
-            }
-        }
-    }
-}
-
 /// Checks that the public URL responds and that its certificate does not expire soon.
 async fn check_public_url(url: &str, has_https: bool) -> Finding {
     let fix = if has_https {
@@ -288,31 +247,6 @@ async fn check_mail_server(settings: &SmtpSettings, account: &MailAccountSetting
         Ok(()) => Finding::good("mail", format!("{} lets this server in", settings.server)),
         Err(reason) => Finding::bad("mail", reason, "correct [mail], or ask whoever runs the mail server; mails wait meanwhile"),
     }
-}
-
-/// Copying a file changes its time, so that counts only where the header cannot be read.
-fn made_at(backup: &Path) -> Option<SystemTime> {
-    match Reader::open(backup) {
-        Ok(reader) => SystemTime::UNIX_EPOCH.checked_add(Duration::from_millis(reader.metadata().created_at.as_millis())),
-        Err(_) => backup.metadata().ok()?.modified().ok(),
-    }
-}
-
-fn check_backups(settings: &BackupSettings) -> Finding {
-    let folder = settings.folder.display();
-    let written = std::fs::read_dir(&settings.folder).into_iter().flatten().flatten();
-    let written = written.filter(|entry| entry.path().extension().is_some_and(|ending| ending == "backup"));
-    let newest = written.filter_map(|entry| Some((made_at(&entry.path())?, entry.path()))).max();
-    let fix = "look for `backup` in the server's log; meanwhile make one by hand: voting backup create";
-    let Some((made, newest)) = newest else {
-        return Finding::bad("backups", format!("there is none in {folder}"), fix);
-    };
-    if let Err(error) = Reader::open(&newest).and_then(Reader::check_sum) {
-        return Finding::bad("backups", format!("the newest cannot be used: {error}"), fix);
-    }
-    let hours = SystemTime::now().duration_since(made).unwrap_or_default().as_secs() / 3_600;
-    let found = format!("the newest in {folder} is {hours} hours old");
-    if hours > 2 * u64::from(settings.every_hours) { Finding::bad("backups", found, fix) } else { Finding::good("backups", found) }
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use crate::finding::Finding;
 use crate::frontend::{Frontend, Plain};
 use crate::network::Processes;
 use crate::server::ServerChecks;
-use crate::{backups, copy, wallet};
+use crate::{backups, copy, ledgers, wallet};
 
 /// What to examine.
 pub struct Doctor<'a> {
@@ -71,6 +71,11 @@ impl<'a> Doctor<'a> {
             }
             diagnosis.findings.push(trouble);
         }
+        if let Some(path) = self.config
+            && diagnosis.client.is_some()
+        {
+            diagnosis.findings.extend(crate::outdated::losses(path, self.frontend).await);
+        }
         if let (Some(path), Some(Settings::Serve(settings))) = (self.config, &diagnosis.settings) {
             diagnosis.findings.push(copy::check(path, settings, self.frontend).await);
         }
@@ -93,15 +98,22 @@ impl Diagnosis {
         };
         self.findings.push(Finding::good("settings", format!("{} can be used", path.display())));
         self.findings.extend(settings.check_all(path).await);
+        self.findings.extend(ledgers::check(settings).await);
         self.findings.extend(settings.check_providers(path, frontend).await);
-        if settings.redis().is_some() {
+        let mut has_redis = false;
+        if let Some(redis) = settings.redis() {
+            let health = crate::redis::ask(redis).await;
+            self.findings.extend(crate::redis::findings(&health));
+            has_redis = health.is_ok();
+            let may_refuse_writes = health.is_ok_and(|health| health.faults.iter().any(|fault| fault.blocks_writes));
             let is_reported = self.findings.iter().any(|finding| finding.check == "redis" && !finding.ok);
-            match self.processes.ask_redis(path).await {
+            match self.processes.ask_redis(path, may_refuse_writes).await {
                 Ok(found) => self.findings.push(found),
                 Err(SurveyError::Redis(_)) if is_reported => {}
                 Err(error) => self.findings.push(frontend.failed("authorities", error)),
             }
         }
+        self.findings.extend(backups::newest(settings, has_redis).await);
     }
 
     async fn server(&mut self, url: String, doctor: &Doctor<'_>) {

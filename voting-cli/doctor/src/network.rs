@@ -28,7 +28,7 @@ impl Processes {
     }
 
     /// Reads heartbeats and versions from Redis, and checks that all authorities are present.
-    pub(crate) async fn ask_redis(&mut self, config: &Path) -> Result<Finding, SurveyError> {
+    pub(crate) async fn ask_redis(&mut self, config: &Path, may_refuse_writes: bool) -> Result<Finding, SurveyError> {
         let network = Survey::read(&ClusterSettings::load(config, &Overrides::default())?).await?;
         for announcement in network.announcements().await? {
             self.versions.note(&announcement.name, Some(announcement.build));
@@ -47,6 +47,10 @@ impl Processes {
             format!("{} of {} are heard of, a quorum is {}", self.heartbeats.len(), network.epoch.len(), network.epoch.quorum);
         if absent.is_empty() {
             return Ok(Finding::good("authorities", found));
+        }
+        if may_refuse_writes {
+            let fix = "fix Redis first, and then look again: it may be refusing the heartbeats of authorities that are running";
+            return Ok(Finding::bad("authorities", found, fix));
         }
         Ok(Finding::bad("authorities", found, format!("start {}, or run `voting doctor --config FILE` there", absent.join(", "))))
     }

@@ -21,7 +21,9 @@ use crate::{copy, state};
 /// With --config, it also checks settings, keys and their permissions, Redis, the authorities, the public address, the mail login
 /// and sign-in providers. It reports a disk with less than 2 GB and less than 10 % free, a certificate that expires within 14 days, a newest
 /// backup older than twice `backup.every_hours`, backups that fail or still hold erased data,
-/// a continuous copy that fails or lags, and machines that differ in version or commit, or report none.
+/// a continuous copy that fails or lags, and machines that differ in version or commit, or report none. It reports a Redis that evicts
+/// keys, has no append-only file, is short of memory or has a slot stuck in migration. If the server is stopped, it reads its ledgers
+/// for damage, without changing them.
 ///
 /// --report works even when the server is down, and sends nothing. Its file includes the last 2,000 lines of each log. Passwords
 /// and sensitive settings are removed. Keys, tokens, codes, and mail and IP addresses become placeholders such as `[hex 1]`; equal

@@ -52,7 +52,9 @@ pub enum RedisConfigError {
     #[error("no address of a Redis server is given; write at least one, as redis://HOST:PORT")]
     NoServer,
     /// An address cannot be parsed.
-    #[error("`{url}` is not the address of a Redis server ({reason}); write redis://[USER:PASSWORD@]HOST:PORT")]
+    #[error(
+        "`{url}` is not the address of a Redis server ({reason}); write redis://[USER:PASSWORD@]HOST:PORT, or rediss://… for TLS"
+    )]
     Url {
         /// The address, without its password.
         url: String,

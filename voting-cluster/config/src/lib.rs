@@ -2,6 +2,7 @@
 
 mod error;
 mod loader;
+mod passwords;
 mod unknown;
 
 pub use error::{ConfigError, MAX_NAMESPACE_BYTES, RedisConfigError};

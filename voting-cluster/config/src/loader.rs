@@ -8,6 +8,7 @@ use config::{Config, Environment, File, FileFormat, Map, Source as _, Value};
 use serde::de::DeserializeOwned;
 
 use crate::error::ConfigError;
+use crate::passwords::hide_passwords;
 
 /// Prefix and separator of variables in the environment.
 const PREFIX: &str = "VOTING";
@@ -28,7 +29,7 @@ impl Overrides {
         let split = |pair: S| {
             let pair = pair.as_ref();
             let found = pair.split_once('=').filter(|(key, _)| !key.trim().is_empty());
-            let (key, value) = found.ok_or_else(|| ConfigError::Override(pair.chars().take(60).collect()))?;
+            let (key, value) = found.ok_or_else(|| ConfigError::Override(hide_passwords(pair).chars().take(60).collect()))?;
             Ok((key.trim().to_owned(), value.trim().to_owned()))
         };
         pairs.into_iter().map(split).collect::<Result<_, _>>().map(Self)
@@ -53,7 +54,7 @@ pub fn parse<T: DeserializeOwned>(path: &Path, table: Map<String, Value>) -> Res
 
 /// Returns a function that attributes an error to the file at `path`.
 pub fn invalid(path: &Path) -> impl Fn(config::ConfigError) -> ConfigError + Copy {
-    move |error| ConfigError::Setting { path: path.to_owned(), reason: error.to_string() }
+    move |error| ConfigError::Setting { path: path.to_owned(), reason: hide_passwords(&error.to_string()) }
 }
 
 /// Returns the text of a settings file.

@@ -3,6 +3,7 @@
 //! Secrets live in separate files; the settings hold only their paths.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -15,13 +16,14 @@ use voting_core::epoch::Genesis;
 
 use super::defaults;
 use crate::clock::ClockConfig;
-use crate::redis::{Namespace, RedisConfig};
+use crate::redis::{Namespace, RedisConfig, without_password};
 
 /// The `[redis]` section of a configuration.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RedisSettings {
-    /// Some or all servers, as `redis://[USER:PASSWORD@]HOST:PORT`.
+    /// Some or all servers, as `redis://[USER:PASSWORD@]HOST:PORT`. For TLS, write `rediss://`, and add `?ca_file=/PATH` for your own
+    /// certificate authority.
     pub servers: Vec<String>,
     /// The prefix of every key, so that several networks can share one Redis.
     #[serde(default = "defaults::redis_namespace")]
@@ -39,6 +41,17 @@ impl RedisSettings {
     pub fn to_config(&self) -> Result<RedisConfig, ConfigError> {
         let config = RedisConfig::new(&self.servers, Namespace::new(self.namespace.as_str())?)?;
         Ok(config.with_patience(Duration::from_millis(self.patience_ms)))
+    }
+}
+
+impl fmt::Debug for RedisSettings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let servers: Vec<_> = self.servers.iter().map(|url| without_password(url)).collect();
+        f.debug_struct("RedisSettings")
+            .field("servers", &servers)
+            .field("namespace", &self.namespace)
+            .field("patience_ms", &self.patience_ms)
+            .finish()
     }
 }
 
@@ -220,6 +233,23 @@ mod tests {
         assert_eq!(settings.redis.namespace, "other");
         assert_eq!(settings.redis.servers, ["three:1", "four:2"]);
         assert_eq!(settings.redis.patience_ms, 5);
+    }
+
+    #[test]
+    fn no_message_quotes_a_password() {
+        let load = |servers: &str| {
+            let (_folder, path) = written(&NODE.replace(r#"["redis://one:7000", "redis://two:7000"]"#, servers));
+            NodeSettings::load(&path, &Overrides::default())
+        };
+        let messages = [
+            format!("{:?}", load(r#"["rediss://voting:hunter2@one:7000"]"#).unwrap()),
+            load(r#""rediss://voting:hunter2@one:7000""#).unwrap_err().to_string(),
+            load(r#"[rediss://voting:hunter2@one:7000]"#).unwrap_err().to_string(),
+            Overrides::parse(["rediss://voting:hunter2@one:7000"]).unwrap_err().to_string(),
+        ];
+        for message in messages {
+            assert!(message.contains("@one:7000") && !message.contains("hunter2"), "{message}");
+        }
     }
 
     #[test]

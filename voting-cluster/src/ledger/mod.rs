@@ -5,16 +5,20 @@ pub(crate) mod checksum;
 mod copy;
 pub(crate) mod disk;
 pub(crate) mod error;
+mod examine;
 pub(crate) mod file;
 mod identity;
 pub(crate) mod log;
 mod memory;
+mod read_only;
 mod redb;
 mod rules;
 mod tables;
 mod writer;
 
 pub(crate) use self::copy::copy_missing_blocks;
+#[doc(hidden)]
+pub use self::examine::find_damage;
 pub use self::redb::RedbLedger;
 pub use memory::MemoryLedger;
 

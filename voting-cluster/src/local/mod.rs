@@ -6,6 +6,7 @@ mod ports;
 mod process;
 mod redis;
 mod spread;
+mod tls;
 
 pub use part::start_part;
 pub use ports::free_ports;

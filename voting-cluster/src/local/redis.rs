@@ -8,6 +8,7 @@ use ::redis::{Client, Cmd, FromRedisValue, RedisResult, Value, cmd};
 use tempfile::TempDir;
 
 use super::bus::Bus;
+use super::tls::Tls;
 use super::{Process, Spawn, free_ports};
 use crate::redis::{Namespace, RedisConfig, Topology};
 
@@ -30,6 +31,7 @@ pub struct RedisServers {
     servers: Vec<Server>,
     is_cluster: bool,
     bus: Bus,
+    tls: Option<Tls>,
 }
 
 #[derive(Debug)]
@@ -75,6 +77,28 @@ impl RedisServers {
         Self::start(1, false)
     }
 
+    /// Like [`Self::cluster`], but clients need TLS, and sign in as the user that `acl` describes: `NAME on >PASSWORD RULES…`.
+    ///
+    /// # Panics
+    /// As [`Self::cluster`].
+    #[cfg(feature = "testing")]
+    #[must_use]
+    pub fn cluster_with_tls(masters: usize, acl: &str) -> Self {
+        let mut servers = Self::start_with(2 * masters, true, |folder| Some(Tls::create(folder, acl)));
+        servers.form(masters);
+        servers
+    }
+
+    /// Like [`Self::cluster_with_tls`], for one standalone server.
+    ///
+    /// # Panics
+    /// As [`Self::single`].
+    #[cfg(feature = "testing")]
+    #[must_use]
+    pub fn single_with_tls(acl: &str) -> Self {
+        Self::start_with(1, false, |folder| Some(Tls::create(folder, acl)))
+    }
+
     /// Returns a placeholder without servers.
     ///
     /// # Panics
@@ -85,7 +109,12 @@ impl RedisServers {
     }
 
     fn start(count: usize, is_cluster: bool) -> Self {
+        Self::start_with(count, is_cluster, |_| None)
+    }
+
+    fn start_with(count: usize, is_cluster: bool, tls: impl FnOnce(&Path) -> Option<Tls>) -> Self {
         let folder = tempfile::tempdir().expect("a temporary folder");
+        let tls = tls(folder.path());
         let bus = Bus::default();
         let server = |id: usize| {
             let (own, bus_port) = (free_ports(1), free_ports(1));
@@ -97,7 +126,7 @@ impl RedisServers {
             Server { port: own, bus: bus_port, relay, process: None }
         };
         let servers = (0..count).map(server).collect();
-        let mut servers = Self { folder, servers, is_cluster, bus };
+        let mut servers = Self { folder, servers, is_cluster, bus, tls };
         for id in 0..count {
             servers.restart(id);
         }
@@ -147,10 +176,14 @@ impl RedisServers {
             args.extend(["--cluster-enabled", "yes", "--cluster-node-timeout", &timeout]);
             args.extend(["--cluster-require-full-coverage", "no", "--cluster-config-file", "nodes.conf"]);
         }
+        let mut args: Vec<_> = args.into_iter().map(str::to_owned).collect();
+        if let Some(tls) = &self.tls {
+            args.extend(tls.args(server.port, &folder));
+        }
         let spawn = Spawn {
             name: format!("redis-server {id}"),
             program: &program(),
-            args: args.into_iter().map(str::to_owned).collect(),
+            args,
             env: Vec::new(),
             log: &folder.join("server.log"),
         };
@@ -227,7 +260,11 @@ impl RedisServers {
     /// Addresses of all servers.
     #[must_use]
     pub fn urls(&self) -> Vec<String> {
-        self.servers.iter().map(|server| format!("redis://127.0.0.1:{}", server.port)).collect()
+        let url = |server: &Server| match &self.tls {
+            Some(tls) => tls.url(server.port),
+            None => format!("redis://127.0.0.1:{}", server.port),
+        };
+        self.servers.iter().map(url).collect()
     }
 
     /// A configuration for clients.
@@ -293,7 +330,19 @@ impl RedisServers {
     #[must_use]
     pub fn topology(&self) -> Topology {
         let id = *self.running().first().expect("a server runs");
-        Topology::parse(self.ask(id, cmd("CLUSTER").arg("SHARDS"))).expect("the shards can be read")
+        Topology::parse(self.ask(id, cmd("CLUSTER").arg("SHARDS")), self.tls.is_some()).expect("the shards can be read")
+    }
+
+    /// Returns the replica of a master.
+    ///
+    /// # Panics
+    /// If it has none.
+    #[cfg(feature = "testing")]
+    #[must_use]
+    pub fn replica_of(&self, master: ServerId) -> ServerId {
+        let line = format!("master_port:{}\r", self.servers[master].port);
+        let follows = |id: &ServerId| self.ask::<String>(*id, cmd("INFO").arg("replication")).contains(&line);
+        self.running().into_iter().find(follows).expect("the master has a replica")
     }
 
     /// Kills a server with SIGKILL.
@@ -399,7 +448,10 @@ impl RedisServers {
     /// The server's error, or a timeout.
     pub fn try_ask<T: FromRedisValue>(&self, id: ServerId, command: &Cmd) -> RedisResult<T> {
         let second = Duration::from_secs(1);
-        let client = Client::open(format!("redis://127.0.0.1:{}", self.servers[id].port))?;
+        let client = Client::open(match self.tls {
+            Some(_) => Tls::admin_url(&self.folder.path().join(id.to_string())),
+            None => format!("redis://127.0.0.1:{}", self.servers[id].port),
+        })?;
         let mut connection = client.get_connection_with_timeout(second)?;
         connection.set_read_timeout(Some(5 * second))?;
         connection.set_write_timeout(Some(second))?;

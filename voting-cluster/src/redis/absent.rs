@@ -6,9 +6,9 @@ use std::convert::Infallible;
 
 use voting_config::RedisConfigError;
 use voting_core::ids::PartitionId;
-use voting_core::seams::NodeName;
+use voting_core::seams::{NodeName, StoreKey};
 
-use super::{RedisConfig, RedisError, Topology};
+use super::{RedisConfig, RedisError, RedisHealth, Topology};
 use crate::lock::MemoryLocks;
 use crate::queue::{MemoryQueue, QueueLayout, Share};
 use crate::store::MemoryStore;
@@ -18,6 +18,14 @@ use crate::transport::MemoryTransport;
 pub(crate) struct Redis(Infallible);
 
 impl Redis {
+    pub(crate) async fn health(&self) -> Result<RedisHealth, RedisError> {
+        match self.0 {}
+    }
+
+    pub(crate) fn await_replicas_for(&self, _: fn(&StoreKey) -> bool) {
+        match self.0 {}
+    }
+
     pub(crate) async fn topology(&self) -> Result<Topology, RedisError> {
         match self.0 {}
     }

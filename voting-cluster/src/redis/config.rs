@@ -4,7 +4,7 @@ use std::fmt;
 use std::time::Duration;
 
 #[cfg(feature = "redis")]
-use ::redis::{ConnectionInfo, IntoConnectionInfo};
+use ::redis::{ConnectionInfo, TlsCertificates};
 use voting_config::{MAX_NAMESPACE_BYTES, RedisConfigError};
 
 /// The default timeout of a call, including retries. It outlasts a failover with a node timeout of two seconds.
@@ -48,6 +48,9 @@ pub struct RedisConfig {
     pub(super) servers: Vec<ConnectionInfo>,
     #[cfg(not(feature = "redis"))]
     servers: Vec<std::convert::Infallible>,
+    /// The certificate authority that replaces the system's.
+    #[cfg(feature = "redis")]
+    pub(super) certificates: Option<TlsCertificates>,
     /// The prefix of every key and channel.
     pub namespace: Namespace,
     /// The timeout of a call, including retries.
@@ -57,14 +60,27 @@ pub struct RedisConfig {
 impl RedisConfig {
     /// Parses the URLs of a single server, or of some or all servers of a cluster. Cluster mode is detected on connecting.
     ///
+    /// `rediss://` uses TLS with the system's certificate authorities, or with the one in `?ca_file=/PATH`, which is read now.
+    ///
     /// # Errors
     /// [`RedisConfigError`] naming the address that cannot be read.
     pub fn new<S: AsRef<str>>(urls: impl IntoIterator<Item = S>, namespace: Namespace) -> Result<Self, RedisConfigError> {
-        let servers = urls.into_iter().map(|url| parse(url.as_ref())).collect::<Result<Vec<_>, _>>()?;
-        if servers.is_empty() {
+        let urls: Vec<_> = urls.into_iter().map(|url| url.as_ref().to_owned()).collect();
+        if urls.is_empty() {
             return Err(RedisConfigError::NoServer);
         }
-        Ok(Self { servers, namespace, patience: DEFAULT_PATIENCE })
+        Self::parse(&urls, namespace)
+    }
+
+    #[cfg(feature = "redis")]
+    fn parse(urls: &[String], namespace: Namespace) -> Result<Self, RedisConfigError> {
+        let (servers, certificates) = super::address::parse_all(urls)?;
+        Ok(Self { servers, certificates, namespace, patience: DEFAULT_PATIENCE })
+    }
+
+    #[cfg(not(feature = "redis"))]
+    fn parse(_: &[String], _: Namespace) -> Result<Self, RedisConfigError> {
+        Err(RedisConfigError::NotBuilt)
     }
 
     /// Sets the timeout of a call.
@@ -89,28 +105,6 @@ impl RedisConfig {
         #[cfg(not(feature = "redis"))]
         Vec::new()
     }
-}
-
-#[cfg(feature = "redis")]
-fn parse(url: &str) -> Result<ConnectionInfo, RedisConfigError> {
-    let with_scheme = if url.contains("://") { url.to_owned() } else { format!("redis://{url}") };
-    let refuse = |reason: String| RedisConfigError::Url { url: without_password(url), reason };
-    with_scheme.into_connection_info().map_err(|error| refuse(error.to_string()))
-}
-
-#[cfg(not(feature = "redis"))]
-fn parse(_: &str) -> Result<std::convert::Infallible, RedisConfigError> {
-    Err(RedisConfigError::NotBuilt)
-}
-
-/// Redacts the text before an `@`, which may be a password.
-fn without_password(url: &str) -> String {
-    let shown: String = match (url.find("://"), url.rfind('@')) {
-        (Some(scheme), Some(at)) if at > scheme => format!("{}…{}", &url[..scheme + 3], &url[at..]),
-        (None, Some(at)) => format!("…{}", &url[at..]),
-        _ => url.to_owned(),
-    };
-    shown.chars().take(100).collect()
 }
 
 impl fmt::Debug for RedisConfig {

@@ -3,7 +3,9 @@
 //! Calls are retried within [`RedisConfig::patience`], so a failover causes a delay rather than an error. A retried write may run
 //! twice, so every write must be safe to repeat. A connection that keeps failing is rebuilt from all known servers.
 
-use std::collections::BTreeSet;
+mod replicas;
+
+use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -12,9 +14,9 @@ use std::time::Duration;
 use ::redis::aio::{AsyncPushSender, ConnectionLike, MultiplexedConnection};
 use ::redis::cluster::ClusterClientBuilder;
 use ::redis::cluster_async::ClusterConnection;
+use ::redis::cluster_routing::{RoutingInfo, SingleNodeRoutingInfo};
 use ::redis::{
-    AsyncConnectionConfig, Client, Cmd, ConnectionAddr, ConnectionInfo, ErrorKind, FromRedisValue, IntoConnectionInfo,
-    ProtocolVersion, ServerErrorKind, Value,
+    Arg, AsyncConnectionConfig, Client, Cmd, ConnectionInfo, ErrorKind, FromRedisValue, ProtocolVersion, ServerErrorKind, Value,
 };
 use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
@@ -22,6 +24,9 @@ use tokio::sync::RwLock;
 use tokio::time::{Instant, timeout, timeout_at};
 use tracing::{debug, warn};
 
+use self::replicas::Replicas;
+use super::address::{sibling, uses_tls};
+use super::info::info;
 use super::topology::{ServerStatus, Topology, Usage};
 use super::{Keys, RedisConfig, RedisError};
 
@@ -54,6 +59,10 @@ pub(super) enum Link {
 impl Link {
     pub(super) async fn send(&mut self, command: &Cmd) -> ::redis::RedisResult<Value> {
         match self {
+            // The driver would pick any server, and a replica that hangs would cost every caller this connection.
+            Self::Cluster(link) if asks_for_shards(command) => {
+                link.route_command(command.clone(), RoutingInfo::SingleNode(SingleNodeRoutingInfo::RandomPrimary)).await
+            }
             Self::Cluster(link) => link.req_packed_command(command).await,
             Self::Single(link) => link.req_packed_command(command).await,
         }
@@ -88,6 +97,9 @@ struct Inner {
     current: RwLock<Option<(u64, Link)>>,
     /// Servers discovered from the cluster's topology.
     discovered: Mutex<BTreeSet<(String, u16)>>,
+    replicas: Replicas,
+    /// By the server's address.
+    inspecting: Mutex<HashMap<String, MultiplexedConnection>>,
 }
 
 impl fmt::Debug for Redis {
@@ -108,6 +120,8 @@ impl Redis {
             is_down: AtomicBool::new(false),
             current: RwLock::new(None),
             discovered: Mutex::default(),
+            replicas: Replicas::default(),
+            inspecting: Mutex::default(),
         }))
     }
 
@@ -144,6 +158,11 @@ impl Redis {
 
     pub(crate) fn keys(&self) -> &Keys {
         &self.0.keys
+    }
+
+    /// The connections that examine the servers. They are kept, because the driver reads all of the system's certificates for each new one.
+    pub(super) fn inspecting(&self) -> &Mutex<HashMap<String, MultiplexedConnection>> {
+        &self.0.inspecting
     }
 
     /// Sends a command, and retries transient failures until the timeout.
@@ -250,6 +269,9 @@ impl Redis {
                     .retries(DRIVER_RETRIES)
                     .min_retry_wait(20)
                     .max_retry_wait(200);
+                if let Some(certificates) = &self.0.config.certificates {
+                    builder = builder.certs(certificates.clone());
+                }
                 if let Some(pushes) = pushes {
                     let deliver = move |push| pushes.send(push);
                     builder = builder.use_protocol(ProtocolVersion::RESP3).push_sender(deliver);
@@ -258,28 +280,18 @@ impl Redis {
                 let link = timeout(3 * CONNECT_TIMEOUT, connecting).await.map_err(|_| timed_out())??;
                 return Ok(Link::Cluster(link));
             }
-            let mut last = None;
-            for server in self.servers() {
-                match open_single(server, pushes.clone()).await {
-                    Ok(link) => return Ok(Link::Single(link)),
-                    Err(error) => last = Some(error),
-                }
-            }
-            Err(last.unwrap_or_else(timed_out))
+            open_first(&self.0.config.servers, pushes).await.map(Link::Single)
         })
     }
 
     /// Returns the configured servers, followed by the discovered ones.
     fn servers(&self) -> Vec<ConnectionInfo> {
-        let configured = &self.0.config.servers;
-        let mut servers = configured.clone();
-        let discovered = self.0.discovered.lock();
-        for (host, port) in discovered.iter() {
-            let addr = ConnectionAddr::Tcp(host.clone(), *port);
-            if !servers.iter().any(|server| *server.addr() == addr)
-                && let Some(first) = configured.first()
-            {
-                servers.push(first.clone().set_addr(addr));
+        let mut servers = self.0.config.servers.clone();
+        let Some(first) = self.0.config.servers.first() else { return servers };
+        for (host, port) in self.0.discovered.lock().iter() {
+            let discovered = sibling(first, host, *port);
+            if !servers.iter().any(|server| server.addr() == discovered.addr()) {
+                servers.push(discovered);
             }
         }
         servers
@@ -296,7 +308,8 @@ impl Redis {
             reason: error.to_string(),
         })?;
         let topology = if is_cluster {
-            Topology::parse(self.ask(::redis::cmd("CLUSTER").arg("SHARDS")).await?)?
+            let shards = self.ask(::redis::cmd("CLUSTER").arg("SHARDS")).await?;
+            Topology::parse(shards, self.0.config.servers.iter().any(uses_tls))?
         } else {
             Topology::single(&self.0.config)
         };
@@ -324,16 +337,29 @@ impl Redis {
             let mut link = self.open_server(master).await.map_err(unavailable)?;
             let info = ::redis::cmd("INFO").arg("everything").clone();
             let info: String = convert(link.send_packed_command(&info).await.map_err(unavailable)?)?;
-            usages.push(Usage::parse(format!("{}:{}", master.host, master.port), &info));
+            usages.push(Usage::parse(master.address(), &info));
         }
         Ok(usages)
     }
 
     /// Connects to one server of the topology.
     pub(super) async fn open_server(&self, server: &ServerStatus) -> ::redis::RedisResult<MultiplexedConnection> {
-        let like = self.0.config.servers.first().cloned().ok_or_else(timed_out)?;
-        open_single(like.set_addr(ConnectionAddr::Tcp(server.host.clone(), server.port)), None).await
+        open_first(&self.addresses_of(server), None).await
     }
+
+    /// Returns the addresses at which to try a server of the topology.
+    fn addresses_of(&self, server: &ServerStatus) -> Vec<ConnectionInfo> {
+        let configured = &self.0.config.servers;
+        match configured.first() {
+            Some(first) if self.is_cluster() == Some(true) => vec![sibling(first, &server.host, server.port)],
+            _ => configured.clone(),
+        }
+    }
+}
+
+fn asks_for_shards(command: &Cmd) -> bool {
+    let mut args = command.args_iter();
+    matches!(args.next(), Some(Arg::Simple(b"CLUSTER"))) && matches!(args.next(), Some(Arg::Simple(b"SHARDS")))
 }
 
 pub(crate) fn convert<T: FromRedisValue>(value: Value) -> Result<T, RedisError> {
@@ -369,6 +395,21 @@ fn is_transient(error: &::redis::RedisError) -> bool {
     }
 }
 
+/// Connects to the first server that answers.
+async fn open_first(
+    servers: &[ConnectionInfo],
+    pushes: Option<Arc<dyn AsyncPushSender>>,
+) -> ::redis::RedisResult<MultiplexedConnection> {
+    let mut last = None;
+    for server in servers {
+        match open_single(server.clone(), pushes.clone()).await {
+            Ok(link) => return Ok(link),
+            Err(error) => last = Some(error),
+        }
+    }
+    Err(last.unwrap_or_else(timed_out))
+}
+
 async fn open_single(
     server: ConnectionInfo,
     pushes: Option<Arc<dyn AsyncPushSender>>,
@@ -389,9 +430,8 @@ async fn ask_whether_cluster(config: &RedisConfig) -> ::redis::RedisResult<bool>
     let mut last = None;
     for server in &config.servers {
         let asked = async {
-            let mut link = open_single(server.clone().into_connection_info()?, None).await?;
-            let info: String = String::from_redis_value(link.send_packed_command(::redis::cmd("INFO").arg("cluster")).await?)?;
-            Ok::<_, ::redis::RedisError>(info.lines().any(|line| line.trim() == "cluster_enabled:1"))
+            let mut link = open_single(server.clone(), None).await?;
+            Ok::<_, ::redis::RedisError>(info(&mut link, "cluster").await?.number("cluster_enabled") == 1)
         };
         match asked.await {
             Ok(is_cluster) => return Ok(is_cluster),

@@ -9,19 +9,28 @@
 //!  RedisStore ─┐
 //!  RedisQueue ─┤─▶ Redis (retries, reconnects) ─▶ ClusterConnection | MultiplexedConnection
 //!  RedisLocks ─┤
+//!  RedisStore ─▶ Replicas (`WAIT`) ─▶ a separate connection to each master
 //!  RedisTransport ─▶ Subscriber (RESP3 pushes, monitored by echoes) ─▶ a separate connection
 //! ```
 
 #[cfg(not(feature = "redis"))]
 mod absent;
 #[cfg(feature = "redis")]
+mod address;
+#[cfg(feature = "redis")]
 mod backends;
 mod config;
 #[cfg(feature = "redis")]
 mod connection;
 mod error;
+mod health;
+#[cfg(feature = "redis")]
+mod info;
+#[cfg(feature = "redis")]
+mod inspect;
 #[cfg(feature = "redis")]
 mod keys;
+mod password;
 #[cfg(feature = "redis")]
 mod purge;
 #[cfg(feature = "redis")]
@@ -38,6 +47,8 @@ pub use config::{DEFAULT_PATIENCE, Namespace, RedisConfig};
 #[cfg(feature = "redis")]
 pub use connection::Redis;
 pub use error::RedisError;
+#[doc(hidden)]
+pub use health::{RedisFault, RedisHealth};
 #[cfg(feature = "redis")]
 pub use keys::slot_of;
 pub use topology::{ServerStatus, ShardStatus, Topology, Usage};
@@ -47,6 +58,7 @@ pub use voting_config::{MAX_NAMESPACE_BYTES, RedisConfigError};
 pub(crate) use connection::convert;
 #[cfg(feature = "redis")]
 pub(crate) use keys::Keys;
+pub(crate) use password::without_password;
 #[cfg(feature = "redis")]
 pub(crate) use script::Script;
 #[cfg(feature = "redis")]

@@ -7,6 +7,7 @@ use ::redis::{RedisResult, cmd};
 use tokio::time::{sleep, timeout};
 use tracing::warn;
 
+use super::info::{Info, info};
 use super::{Redis, RedisError, ShardStatus};
 
 /// Redis only reports on its background work when asked.
@@ -70,22 +71,5 @@ async fn when_idle(link: &mut MultiplexedConnection) -> RedisResult<Info> {
             return Ok(now);
         }
         sleep(POLL_INTERVAL).await;
-    }
-}
-
-async fn info(link: &mut MultiplexedConnection, section: &str) -> RedisResult<Info> {
-    cmd("INFO").arg(section).query_async(link).await.map(Info)
-}
-
-/// The response to `INFO`.
-struct Info(String);
-
-impl Info {
-    fn field(&self, name: &str) -> Option<&str> {
-        self.0.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))
-    }
-
-    fn number(&self, name: &str) -> u64 {
-        self.field(name).and_then(|value| value.parse().ok()).unwrap_or(0)
     }
 }

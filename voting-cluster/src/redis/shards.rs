@@ -18,9 +18,9 @@ impl Topology {
         Self { shards: vec![ShardStatus { slots: vec![(0, 16_383)], servers: servers.collect() }] }
     }
 
-    /// Reads the answer to `CLUSTER SHARDS`.
-    pub(crate) fn parse(answer: Value) -> Result<Self, RedisError> {
-        let mut shards = sequence(answer)?.into_iter().map(shard).collect::<Result<Vec<_>, _>>()?;
+    /// Reads the answer to `CLUSTER SHARDS`. A server may have one port with TLS and one without.
+    pub(crate) fn parse(answer: Value, uses_tls: bool) -> Result<Self, RedisError> {
+        let mut shards = sequence(answer)?.into_iter().map(|value| shard(value, uses_tls)).collect::<Result<Vec<_>, _>>()?;
         shards.sort_by_key(|shard| shard.slots.first().copied());
         Ok(Self { shards })
     }
@@ -52,7 +52,7 @@ fn port(value: &Value) -> Result<u16, RedisError> {
     number(value)?.try_into().map_err(|_| unexpected("a slot or port is out of range"))
 }
 
-fn shard(value: Value) -> Result<ShardStatus, RedisError> {
+fn shard(value: Value, uses_tls: bool) -> Result<ShardStatus, RedisError> {
     let mut shard = ShardStatus { slots: Vec::new(), servers: Vec::new() };
     for (name, value) in fields(value)? {
         match name.as_str() {
@@ -60,14 +60,16 @@ fn shard(value: Value) -> Result<ShardStatus, RedisError> {
                 let slots = sequence(value)?.iter().map(port).collect::<Result<Vec<_>, _>>()?;
                 shard.slots = slots.chunks_exact(2).map(|range| (range[0], range[1])).collect();
             }
-            "nodes" => shard.servers = sequence(value)?.into_iter().map(server).collect::<Result<_, _>>()?,
+            "nodes" => {
+                shard.servers = sequence(value)?.into_iter().map(|value| server(value, uses_tls)).collect::<Result<_, _>>()?
+            }
             _ => {}
         }
     }
     Ok(shard)
 }
 
-fn server(value: Value) -> Result<ServerStatus, RedisError> {
+fn server(value: Value, uses_tls: bool) -> Result<ServerStatus, RedisError> {
     let mut server =
         ServerStatus { id: String::new(), host: String::new(), port: 0, role: String::new(), health: String::new(), offset: 0 };
     for (name, value) in fields(value)? {
@@ -81,7 +83,8 @@ fn server(value: Value) -> Result<ServerStatus, RedisError> {
                     server.host = endpoint;
                 }
             }
-            "port" => server.port = port(&value)?,
+            "port" if !uses_tls || server.port == 0 => server.port = port(&value)?,
+            "tls-port" if uses_tls || server.port == 0 => server.port = port(&value)?,
             "role" => server.role = text(&value)?,
             "health" => server.health = text(&value)?,
             "replication-offset" => server.offset = number(&value)?,

@@ -21,6 +21,12 @@ pub struct ServerStatus {
     pub offset: i64,
 }
 
+impl ServerStatus {
+    pub(super) fn address(&self) -> String {
+        format!("{}:{}", self.host, self.port)
+    }
+}
+
 /// A master with its replicas.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ShardStatus {

@@ -13,6 +13,10 @@
 //! A batch whose response was lost is sent again. It recognises its random `writer` id in a value and only repeats the response.
 //! That id may have been overwritten, and a deletion leaves none. So a batch that could conflict with itself or restore an old
 //! account also writes a short-lived marker key. If that key is lost, the retry may report a conflict.
+//!
+//! A batch waits while its slot migrates, because it names keys that do not exist. Naming fewer would not help. The old server
+//! refuses to create a key, and the new one cannot tell a key that is absent from one that has yet to arrive, so it would misjudge
+//! conditions and start a second index. Only a layout with one key for each tag could write meanwhile.
 
 use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -179,7 +183,11 @@ impl Store for RedisStore {
         getrandom::fill(&mut writer).map_err(|error| StoreError::Unavailable(format!("no randomness: {error}")))?;
         let (keys, args) = self.invocation(&tag, &ops, writer);
         let answer = BATCH.run(&self.redis, &keys, &args).await?;
-        verdict(&ops, answer)
+        verdict(&ops, answer)?;
+        if ops.iter().any(|op| must_not_repeat(op) && self.redis.awaits_replicas_for(op.key())) {
+            self.redis.replicate(&self.marker(&tag, writer), BATCH_MARKER_TTL).await?;
+        }
+        Ok(())
     }
 
     async fn list(
@@ -226,13 +234,17 @@ impl Store for RedisStore {
 }
 
 impl RedisStore {
+    fn marker(&self, tag: &str, writer: [u8; 8]) -> String {
+        self.redis.keys().done(tag, &u64::from_be_bytes(writer).to_string())
+    }
+
     fn invocation(&self, tag: &str, ops: &[Op], writer: [u8; 8]) -> (Vec<String>, Vec<Vec<u8>>) {
         let names = self.redis.keys();
         let mut keys: Vec<String> = ops.iter().map(|op| names.value(op.key())).collect();
         for class in CLASSES {
             keys.extend([names.paths(tag, class), names.ends(tag, class)]);
         }
-        keys.push(names.done(tag, &u64::from_be_bytes(writer).to_string()));
+        keys.push(self.marker(tag, writer));
         let remember = if ops.iter().any(must_not_repeat) { BATCH_MARKER_TTL.as_millis().to_string() } else { String::new() };
         let mut args = vec![writer.to_vec(), remember.into_bytes(), ops.len().to_string().into_bytes()];
         for op in ops {
@@ -305,6 +317,14 @@ impl fmt::Debug for RedisStore {
 mod tests {
     use super::*;
     use crate::local::RedisServers;
+
+    #[tokio::test]
+    async fn a_write_whose_marker_the_master_lacks_is_reported_as_lost() {
+        let servers = RedisServers::single();
+        let store = RedisStore::new(Redis::lazy(servers.config("lost")));
+        let replicated = store.redis.replicate(&store.marker("tag", [0; 8]), BATCH_MARKER_TTL).await;
+        assert!(matches!(replicated, Err(StoreError::Unavailable(_))), "{replicated:?}");
+    }
 
     #[tokio::test]
     async fn a_batch_that_is_sent_again_takes_place_once_whatever_happened_between() {

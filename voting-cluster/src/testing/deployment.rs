@@ -71,6 +71,15 @@ impl Deployment {
         Self::start_prepared(program, authorities, gateways, init_args, |_| {})
     }
 
+    /// Like [`Deployment::start`] for four authorities, on the given servers.
+    ///
+    /// # Panics
+    /// If something cannot be started.
+    #[must_use]
+    pub fn start_on_redis(program: &Path, servers: RedisServers, gateways: u16) -> Self {
+        Self::start_on_ports(program, servers, (4, 4), gateways, &["--demo", "--authorities", "4"], |_| {})
+    }
+
     /// Like [`Deployment::start_with`], with one clock offset in milliseconds per authority.
     ///
     /// # Panics
@@ -118,24 +127,31 @@ impl Deployment {
     #[must_use]
     pub fn start_for_chains(program: &Path, gateways: u16, chains: u16, init_args: &[&str], prepare: impl FnOnce(&Path)) -> Self {
         let founding = [&["--demo", "--authorities", "4"], init_args].concat();
-        Self::start_on_ports(program, (4, chains * Self::CHAIN_PORT_STEP), gateways, &founding, prepare)
+        Self::start_on_ports(
+            program,
+            RedisServers::cluster(MASTERS),
+            (4, chains * Self::CHAIN_PORT_STEP),
+            gateways,
+            &founding,
+            prepare,
+        )
     }
 
     /// `chains.port_step` of [`Deployment::start_for_chains`]. It leaves a port for a fifth authority.
     pub const CHAIN_PORT_STEP: u16 = 5;
 
     fn start_founded(program: &Path, authorities: u16, gateways: u16, founding: &[&str], prepare: impl FnOnce(&Path)) -> Self {
-        Self::start_on_ports(program, (authorities, authorities), gateways, founding, prepare)
+        Self::start_on_ports(program, RedisServers::cluster(MASTERS), (authorities, authorities), gateways, founding, prepare)
     }
 
     fn start_on_ports(
         program: &Path,
+        servers: RedisServers,
         (authorities, link_ports): (u16, u16),
         gateways: u16,
         founding: &[&str],
         prepare: impl FnOnce(&Path),
     ) -> Self {
-        let servers = RedisServers::cluster(MASTERS);
         let folder = tempfile::tempdir().expect("a temporary folder");
         let dir = folder.path().join("network");
         let (port, link_port) = (free_ports(gateways), free_ports(link_ports));

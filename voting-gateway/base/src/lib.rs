@@ -14,6 +14,7 @@ pub mod limits;
 pub mod log_text;
 pub mod outbound;
 pub mod problem;
+pub mod replication;
 pub mod secrets;
 pub mod store;
 pub mod table;

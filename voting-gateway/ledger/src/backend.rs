@@ -9,6 +9,7 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
 use voting_core::seams::{BallotQueue, Clock, Ledger, Store};
+use voting_gateway_base::replication::needs_replica;
 
 use crate::audit::Trail;
 
@@ -66,6 +67,7 @@ impl Backend {
 
     #[doc(hidden)]
     pub fn embedded(network: &Embedded, audit: Trail) -> Self {
+        network.view().await_replicas_for(needs_replica);
         let identity = network.identity();
         Self {
             genesis: Arc::new(identity.genesis.clone()),
@@ -86,6 +88,7 @@ impl Backend {
 
     #[doc(hidden)]
     pub fn following(parts: &GatewayParts, audit: Trail) -> Self {
+        parts.view().await_replicas_for(needs_replica);
         Self {
             genesis: Arc::clone(&parts.genesis),
             partition: parts.partition,

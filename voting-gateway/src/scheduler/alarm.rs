@@ -1,6 +1,7 @@
 //! Watches the copy, the disk and the partner, and mails the administrators about every [trouble](crate::troubles).
 
 mod partner;
+pub(crate) mod redis;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -118,10 +119,12 @@ impl Alarm {
         self.state.troubles.set(Trouble::Disk, shortage);
     }
 
-    /// If the store fails, the last list stays.
+    /// If the store fails or has lost the accounts, the last list stays.
     async fn read_readers(&mut self, now: Moment) {
         self.readers_due = now.monotonic + READERS_INTERVAL;
-        if let Ok(readers) = self.state.mail.readers().await {
+        if let Ok(readers) = self.state.mail.readers().await
+            && !readers.accounts.is_empty()
+        {
             self.timetable.keep_only(|id| readers.accounts.iter().any(|account| account.id == id));
             self.readers = readers;
         }
