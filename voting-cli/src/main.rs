@@ -33,6 +33,7 @@ mod heartbeats;
 mod help;
 mod journey;
 mod keys;
+mod link_advice;
 mod lists;
 mod local;
 mod local_time;

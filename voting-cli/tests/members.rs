@@ -72,3 +72,23 @@ fn gateways_on_redis_cluster_share_the_list() {
     import_twice(&first, &second);
     fill_and_remove(&first);
 }
+
+#[test]
+fn a_changed_address_is_pointed_out_and_a_new_link_is_offered() {
+    let server = Server::start("");
+    let admin = server.administrator("secretary@example.org");
+    let list = "Member no;Name;Email\n1;Ann Lee;ann@example.org\n2;Ben Ott;stranger@example.org\n3;Cy Fox;\n";
+    admin.with_stdin(list, &["members", "import", "-"]).exits(0);
+    admin.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
+    admin.line("voters fill Board --members").exits(0);
+    admin.with_stdin(&list.replace("stranger", "ben"), &["members", "import", "-"]).exits(0).says("keep the old addresses");
+    admin.line("elections announce Board").exits(0).says("2 Ben Ott: email `stranger@example.org` → `ben@example.org`");
+    admin.line("elections open Board").exits(0);
+    let astray = admin.json(&["members", "code", "2", "--election", "Board"]);
+    Person::at(&server.url).run(&["vote", astray["link"].as_str().unwrap(), "--choice", "Bob"]).exits(0);
+
+    admin.line("members edit 2 --update-rolls").exits(0).says("their link has not changed").says("--new-link");
+    admin.line("members code 2 --election Board --new-link").exits(0).says("already been cast").says("voting elections replace");
+    admin.line("voters edit Board 3 --name Eve").exits(0).says("--new-link");
+    admin.line("voters edit Board 1 --name Di --email di@example.org").exits(0).says("their link was replaced");
+}

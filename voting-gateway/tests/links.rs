@@ -1,5 +1,7 @@
 //! A voting link gives access to one ballot and nothing else.
 
+mod personal;
+
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_gateway::mail::Post;

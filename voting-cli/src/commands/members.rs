@@ -77,7 +77,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match args.command {
         Command::Import(args) => import::run(*args, &members, context).await,
         Command::Add(args) => edit::add(*args, &members, out).await,
-        Command::Edit(args) => edit::edit(*args, &members, out).await,
+        Command::Edit(args) => edit::edit(*args, &members, context).await,
         Command::Remove(args) => edit::remove(args, &members, out).await,
         Command::Card(args) => card::card(args, &members, context).await,
         Command::Send(args) => card::send(args, context).await,

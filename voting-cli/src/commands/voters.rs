@@ -221,6 +221,7 @@ async fn follow_up(election: &Election, context: &Context) {
     if shown.election.full.weights_may_reveal == Some(true) {
         context.out.warn(REVEALING_ROLL);
     }
+    crate::link_advice::warn_of_addresses(election, &context.out).await;
     journey::lead_on(election, &shown.election, &context.out).await;
 }
 

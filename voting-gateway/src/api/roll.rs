@@ -8,8 +8,8 @@ use poem_openapi::payload::Json;
 use super::links::link_model;
 use super::models::full::ListReview;
 use super::models::{
-    FactCorrection, ImportProgress, ListColumn, ListFinding, ListNote, ListPreview, RowWindow, Scale, VoterCorrection, VoterFacts,
-    VoterItem, VoterStruckOut, VotingLink,
+    AddressCheck, FactCorrection, ImportProgress, ListColumn, ListFinding, ListNote, ListPreview, RowWindow, Scale,
+    VoterCorrection, VoterFacts, VoterItem, VoterStruckOut, VotingLink,
 };
 use super::upload::{VoterList, describe_list, read_list};
 use super::voters::voter_model;
@@ -53,9 +53,21 @@ impl RollApi {
         Ok(Json(ImportProgress { done, of }))
     }
 
+    /// Check a roll's addresses
+    ///
+    /// For those who run the election. Names the voters for whom the member list has another address, and those whose link was
+    /// mailed to an earlier address. Ask before announcing, and after an import. It finds nobody once voting is over.
+    #[oai(path = "/elections/:id/addresses", method = "get", operation_id = "checkAddresses")]
+    async fn addresses(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<AddressCheck>, Problem> {
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
+        Ok(Json(self.0.helpdesk.check_addresses(&election).await?))
+    }
+
     /// Correct a voter
     ///
     /// For those who run the election. The weight can change until the roll is fixed; the other fields can change at any time.
+    /// Once the name and the address have both changed, in one request or in several, the entry is another person's: its link is
+    /// replaced. After a change of the address alone, a link that went to the old one still works.
     #[oai(path = "/elections/:id/voters/:label", method = "put", operation_id = "correctVoter")]
     async fn correct(
         &self,
@@ -67,13 +79,13 @@ impl RollApi {
         decimals: Query<Option<u8>>,
         body: Json<VoterFacts>,
     ) -> Result<Json<VoterItem>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         note_voter(&self.0.rolls.audit_id(election.id(), &label).await?);
         let VoterFacts { name, weight, email, language, postal, undeliverable } = body.0;
         let too_fine = || Problem::new(Code::InvalidWeight, "a weight can have at most four decimals");
         let scale = decimals.0.map(|decimals| Scale::new(decimals).ok_or_else(too_fine)).transpose()?;
         let correction = Correction { name, weight, scale, email, language, postal, undeliverable, has_new_link: false };
-        let voter = self.0.rolls.correct_voter(election.id(), &label, &correction).await?;
+        let voter = self.0.helpdesk.correct(&election, &label, &correction, &caller.account).await?;
         Ok(Json(voter_model(&self.0, &election, voter)?))
     }
 
@@ -95,7 +107,8 @@ impl RollApi {
 
     /// Replace a voting link
     ///
-    /// For those who run the election. The voter's earlier links stop working.
+    /// For those who run the election. The voter's earlier links stop working, and their key casts no further ballot. Ballots and
+    /// proxies stay: `link_use` on the voter's card tells of them, and of the remedy.
     #[oai(path = "/elections/:id/voters/:label/link", method = "post", operation_id = "replaceLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>, label: Path<String>) -> Result<Json<VotingLink>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
@@ -115,6 +128,9 @@ async fn review(mut list: ParsedList, window: Option<RowWindow>, difference: Dif
     if difference.decimals > 0 && has_weights {
         let at = reading.findings.partition_point(|finding| finding.is_warning);
         reading.findings.insert(at, weights_in_parts(difference.decimals));
+    }
+    if difference.renewed > 0 {
+        reading.findings.insert(0, links_renewed(difference.renewed));
     }
     let columns = reading.columns.iter().cloned();
     let notes = reading.findings.iter().cloned();
@@ -150,6 +166,21 @@ fn weights_in_parts(decimals: u8) -> ListFinding {
         other: String::new(),
         count: decimals.into(),
         message: format!("weights have decimals, so votes are counted exactly, in steps of {}", scale.format(1_u64)),
+        remedy: None,
+    }
+}
+
+fn links_renewed(count: u64) -> ListFinding {
+    let who = if count == 1 { "1 voter gets".to_owned() } else { format!("{count} voters get") };
+    ListFinding {
+        code: "links_renewed".to_owned(),
+        is_warning: true,
+        value: String::new(),
+        other: String::new(),
+        count,
+        message: format!(
+            "{who} a new link, because both their name and their address have changed; any earlier link stops working"
+        ),
         remedy: None,
     }
 }

@@ -9,7 +9,7 @@ use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::crypto::PublicKey;
 use voting_core::election::Entitlement;
 use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
-use voting_core::ids::Pseudonym;
+use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 
 use super::models::full::VotersAdded;
@@ -138,7 +138,8 @@ impl VotersApi {
     /// For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
     /// new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again. After 409
     /// `key_replaced`, generate a new key. A key that is certified for a meeting signs the ballots of all its votes. A meeting's
-    /// representatives get their keys here too, with the weight 0.
+    /// representatives get their keys here too, with the weight 0. Replacing a voting link revokes the voter's key. If the ledger
+    /// cannot replace that key, sending it here with the new link lets it vote again.
     #[oai(path = "/elections/:id/key", method = "post", operation_id = "certifyKey")]
     async fn key(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewKey>) -> Result<KeyResponse, Problem> {
         let caller = self.0.access.signed_in(headers).await?;
@@ -148,19 +149,61 @@ impl VotersApi {
             && self.0.rolls.representative(&election, label).await?.is_some()
         {
             let pseudonym = self.0.rolls.pseudonym(election.id(), label)?;
+            self.0.rolls.check_key(&election, label, key).await?;
             self.0.elections.certify_representative(election.id(), pseudonym, key).await?;
             let answer = Json(CertifiedKey { pseudonym: pseudonym.to_string(), key: key.to_string(), weight: 0 });
             let is_new = own_key(&election, &pseudonym) != Some(key);
+            Box::pin(self.vouch_for_key(headers, election.id(), label, key, is_new)).await?;
             return Ok(if is_new { KeyResponse::Created(answer) } else { KeyResponse::Existing(answer) });
         }
-        let Enrolled { label, pseudonym, entitlement } = enrolled(&self.0, caller.account, &election).await?;
+        let Enrolled { label, pseudonym, entitlement } = enrolled(&self.0, caller.account, &election, key).await?;
         let certified = self.0.elections.certify_voter_key(election.id(), pseudonym, key, entitlement).await?;
+        Box::pin(self.vouch_for_key(headers, election.id(), &label, key, certified.is_new)).await?;
         let answer = Json(CertifiedKey { pseudonym: pseudonym.to_string(), key: key.to_string(), weight: certified.weight });
         if !certified.is_new {
             return Ok(KeyResponse::Existing(answer));
         }
         self.0.mail.note_certified(election.id(), &label, pseudonym).await?;
         Ok(KeyResponse::Created(answer))
+    }
+}
+
+impl VotersApi {
+    /// Makes a key that the caller has sent as good as their session is now.
+    async fn vouch_for_key(
+        &self,
+        headers: &HeaderMap,
+        election: ElectionId,
+        label: &str,
+        key: PublicKey,
+        is_new: bool,
+    ) -> Result<(), Problem> {
+        if is_new {
+            return revoke_key_if_signed_out(&self.0, headers, election, label).await;
+        }
+        if self.0.elections.is_key_revoked(election, &key).await {
+            // A link is replaced before its key is marked, so from here on the old one cannot pass.
+            self.0.access.signed_in(headers).await?;
+            self.0.rolls.check_entry(election, label).await?;
+            self.0.rolls.unmark_key(election, &key).await?;
+        }
+        Ok(())
+    }
+}
+
+/// Revokes a key that has just been certified if the caller's link was replaced meanwhile. The replacement may not have seen it.
+pub(super) async fn revoke_key_if_signed_out(
+    state: &GatewayState,
+    headers: &HeaderMap,
+    election: ElectionId,
+    label: &str,
+) -> Result<(), Problem> {
+    match state.access.signed_in(headers).await {
+        Err(problem) if problem.status() == 401 => {
+            state.rolls.revoke_key(election, label).await?;
+            Err(problem)
+        }
+        other => other.map(drop),
     }
 }
 
@@ -171,10 +214,16 @@ pub(super) struct Enrolled {
     pub(super) entitlement: Entitlement,
 }
 
-/// Finds the voter whose key an account may have certified, and binds the account to that voter.
-pub(super) async fn enrolled(state: &GatewayState, mut account: Account, election: &ElectionState) -> Result<Enrolled, Problem> {
+/// Finds the voter for whom an account may have `key` certified, and binds the account to that voter.
+pub(super) async fn enrolled(
+    state: &GatewayState,
+    mut account: Account,
+    election: &ElectionState,
+    key: PublicKey,
+) -> Result<Enrolled, Problem> {
     state.access.identify(&mut account, election).await?;
     let label = account.label_in(election.id()).ok_or(Code::NotOnRoll)?;
+    state.rolls.check_key(election, label, key).await?;
     let voter = state.rolls.voter(election.id(), label).await?.ok_or(Code::NotOnRoll)?;
     let pseudonym = state.rolls.pseudonym(election.id(), label)?;
     state.access.bind_label(&account, election.id(), label).await?;

@@ -12,11 +12,12 @@ use voting_api::full::{BallotStatus, ReceiptModel};
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::codec::Canonical;
+use voting_core::election::RevoteRule;
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Position};
 
 use super::models::{CastBallot, PendingBallot};
-use super::voters::{Enrolled, enrolled};
+use super::voters::{Enrolled, enrolled, revoke_key_if_signed_out};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::elections::Cast;
@@ -78,7 +79,7 @@ impl VotesApi {
             admitted = admit().await;
         }
         let Admitted { election, signed, caller } = admitted?;
-        self.record(&election, &body, &signed, caller.as_deref()).await
+        self.record(headers, &election, &body, &signed, caller.as_deref()).await
     }
 
     /// Get a ballot's status
@@ -143,6 +144,7 @@ impl VotesApi {
 
     async fn record(
         &self,
+        headers: &HeaderMap,
         election: &Arc<ElectionState>,
         request: &CastBallot,
         signed: &SignedBallot,
@@ -161,14 +163,27 @@ impl VotesApi {
                           vote on the new wording when the chair puts it to the meeting";
             return Err(Problem::new(Code::OutOfOrder, detail));
         }
-        let (roll, mut voter) = (self.0.ledgers.meeting_of(election), None);
+        let roll = self.0.ledgers.meeting_of(election);
+        let mut voter = None;
+        let mut lasting_key_of = None;
         if let Some(caller) = caller.filter(|_| signer_of(&roll, &signed.ballot.voter).is_none()) {
-            let Enrolled { label, pseudonym, entitlement } = Box::pin(enrolled(&self.0, caller.account.clone(), &roll)).await?;
+            let Enrolled { label, pseudonym, entitlement } =
+                Box::pin(enrolled(&self.0, caller.account.clone(), &roll, signed.ballot.voter)).await?;
             // Before the cast, because the ballot may be recorded after this request has ended.
             self.0.mail.note_certified(roll.id(), &label, pseudonym).await?;
             voter = Some((pseudonym, entitlement));
+            if roll.terms().have_attendance() || roll.definition().revote == RevoteRule::LastCounts {
+                lasting_key_of = Some(label);
+            }
         }
-        Ok(match self.0.elections.cast(election, (hash, signed), voter).await? {
+        let cast = self.0.elections.cast(election, (hash, signed), voter).await?;
+        // The ballot is cast, so its sender must get the receipt in any case.
+        if let Some(label) = lasting_key_of
+            && let Err(problem) = Box::pin(revoke_key_if_signed_out(&self.0, headers, roll.id(), &label)).await
+        {
+            tracing::warn!(election = %id, code = problem.code(), "a voter's session did not outlast their first ballot");
+        }
+        Ok(match cast {
             Cast::Recorded(position) => CastResponse::Recorded(self.receipt_of(id, hash, position).await?),
             Cast::AlreadyRecorded(position) => CastResponse::AlreadyRecorded(self.receipt_of(id, hash, position).await?),
             Cast::Pending => self.pending(hash),

@@ -155,6 +155,9 @@ async fn new_code(args: &NewCodeArgs, client: &Client, context: &Context) -> Res
         "the code stays as it is",
     )?;
     let to = meeting.replace_representative_link(&label).await?;
+    context.out.note(
+        "Any ballots cast with the old code still count. While a vote is open, members can replace them by voting themselves.",
+    );
     let link = to.url.unwrap_or_else(|| format!("/vote/{}#{}", meeting.id(), to.code));
     Access { label, name, code: to.code, link }.print(client, &context.out)
 }

@@ -62,6 +62,7 @@ pub(super) async fn open(args: &StepArgs, context: &Context) -> Result<Meeting> 
     }
     if shown.as_ref().is_ok_and(|shown| shown.phase() == Ok(Phase::Draft)) {
         warn_of_proxy_risks(&meeting, None, &context.out).await;
+        crate::link_advice::warn_of_addresses(&meeting.roll(), &context.out).await;
     }
     if args.consent.needs_prompt(&context.out) {
         let shown = shown?;

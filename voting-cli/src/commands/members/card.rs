@@ -1,13 +1,14 @@
 //! `voting members card`, `send`, `code` and `enrol`: help for a member who cannot vote.
 
 use serde_json::json;
-use voting_client::office::{Election, Members};
+use voting_client::office::{Election, Invitation, Members};
 use voting_gateway::api::{
     CardElection, CardEvent, CardEventKind, CardLink, CardMissing, CardVoter, MemberCard, MemberRecord, RollAddition, VoterFacts,
 };
 
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
+use crate::link_advice;
 use crate::local_time::format_field;
 use crate::naming::managed;
 use crate::output::{fields, sanitize};
@@ -113,9 +114,12 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
     let (election, voter) = args.who.find(context).await?;
     if args.email.is_some() {
         election.correct_voter(&voter.label, &VoterFacts { email: args.email, ..VoterFacts::default() }).await?;
+        if !args.new_link {
+            link_advice::after_correction(&election, Some(&voter), &context.out).await;
+        }
     }
     if args.new_link {
-        election.replace_link(&voter.label).await?;
+        replace_link(&election, &voter, context).await?;
     }
     let queued = election.mail_link(&voter.label).await?;
     let address = queued.email.as_deref().unwrap_or_default();
@@ -124,13 +128,23 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
 
 pub(super) async fn code(args: CodeArgs, context: &Context) -> Result<()> {
     let (election, voter) = args.who.find(context).await?;
-    let to = if args.new_link { election.replace_link(&voter.label).await? } else { election.hand_out_link(&voter.label).await? };
+    let to =
+        if args.new_link { replace_link(&election, &voter, context).await? } else { election.hand_out_link(&voter.label).await? };
     // A gateway without a public URL gives only the path.
     let link = if to.link.starts_with('/') { format!("{}{}", election.client().address(), to.link) } else { to.link.clone() };
     context.out.note("Give this to nobody else: anyone who has it can vote in this person's place.");
     context.out.result(&json!({ "label": to.label, "name": to.name, "code": to.code, "link": link }), || {
         fields(&[("for", who(&to.label, &to.name)), ("code", to.code.clone()), ("link", link.clone())])
     })
+}
+
+/// Replaces a voter's link, and warns of what that does not undo.
+async fn replace_link(election: &Election, voter: &CardVoter, context: &Context) -> Result<Invitation> {
+    let new = election.replace_link(&voter.label).await?;
+    // The old link may have been used until this moment.
+    let now = link_advice::entry(election, &voter.label).await;
+    link_advice::warn_of_use(election, now.as_ref().unwrap_or(voter), &context.out);
+    Ok(new)
 }
 
 pub(super) async fn enrol(args: EnrolArgs, context: &Context) -> Result<()> {
@@ -212,6 +226,9 @@ fn standing(voter: &CardVoter) -> Vec<String> {
     let facts: Vec<_> = facts.into_iter().flatten().collect();
     let mut lines = vec![format!("On the roll as {}. {}", who(&voter.label, &voter.name), facts.join(" ")).trim_end().to_owned()];
     lines.extend(voter.undeliverable.iter().map(|reason| format!("Mail does not reach them: {reason}")));
+    lines.extend(
+        voter.link_also_at.iter().map(|address| format!("Their link was also mailed to {address}, and still works there.")),
+    );
     lines
         .extend(voter.outdated.iter().map(|fact| format!("The member list has another address: {}", fact.new.replace('\n', ", "))));
     lines

@@ -6,7 +6,10 @@ use voting_gateway::api::{MemberDetails, MemberGroup, MemberRecord, MemberSaved,
 
 use super::card::describe_member;
 use crate::consent::Consent;
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
+use crate::link_advice;
+use crate::naming::managed;
 use crate::output::{Output, sanitize};
 
 const NEXT_IMPORT: &str = "The next import replaces the whole list, so make this change in your own file too.";
@@ -124,7 +127,8 @@ async fn with_other_zeros(members: &Members, number: &str) -> Option<MemberRecor
     None
 }
 
-pub(super) async fn edit(args: EditArgs, members: &Members, out: &Output) -> Result<()> {
+pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -> Result<()> {
+    let out = &context.out;
     let read = members.get(&args.member).await?.ok_or_else(|| unknown(&args.member))?;
     let mut details = args.details.over(read.clone().into());
     details.number = args.number.or(details.number);
@@ -132,8 +136,11 @@ pub(super) async fn edit(args: EditArgs, members: &Members, out: &Output) -> Res
     if args.update_rolls {
         let rolls = if saved.has_changed { std::mem::take(&mut saved.outdated_rolls) } else { differing(members, &read).await? };
         for roll in rolls {
+            let election = managed(&context.client()?, &roll.election).await?;
+            let before = link_advice::entry(&election, &roll.label).await;
             members.update_roll(&roll).await?;
             out.note(format!("`{}` has the new address now.", roll.title));
+            link_advice::after_correction(&election, before.as_ref(), out).await;
         }
     }
     for roll in &saved.outdated_rolls {

@@ -92,6 +92,13 @@ pub(super) async fn run(args: ImportArgs, members: &Members, Context { out, .. }
         error => error,
     })?;
     bar.finish_and_clear();
+    let is_address = |fact: &FactCorrection| matches!(fact.fact.as_str(), "email" | "postal");
+    if done.changed.first.iter().any(|member| member.facts.iter().any(is_address)) {
+        out.note(
+            "current elections keep the old addresses. To update them, and see whether a link needs replacing: \
+             voting members edit MEMBER --update-rolls",
+        );
+    }
     out.result(&done, || {
         if asks {
             format!("The list now has {}.", pluralize(done.total, "member", "members"))

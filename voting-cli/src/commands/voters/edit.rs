@@ -3,18 +3,18 @@
 use serde_json::json;
 use voting_client::office::Election;
 use voting_core::election::Phase;
-use voting_gateway::api::VoterFacts;
+use voting_gateway::api::{CardLink, VoterFacts};
 
 use crate::context::Context;
 use crate::exit::Result;
-use crate::lists::quoted;
+use crate::link_advice;
 use crate::naming::managed;
 use crate::output::{Output, fields};
 
 /// Correct one voter's name, addresses or language, even after the announcement (organisers).
 ///
-/// Their link stays the same, and the member list does not change. If the link went to somebody else, replace it:
-/// `voting members send --new-link`.
+/// The member list does not change. Their link stays the same until both their name and their address have changed: then it is
+/// another person's entry, and gets a new link. If the link went to somebody else, replace it: `voting members send --new-link`.
 #[derive(Debug, clap::Args)]
 #[command(group = clap::ArgGroup::new("details").required(true).multiple(true), after_long_help = "\
 Examples:
@@ -43,6 +43,7 @@ pub(super) async fn run(args: EditArgs, context: &Context) -> Result<()> {
     let EditArgs { election, voter, name, email, postal, language } = args;
     let election = managed(&context.client()?, &election).await?;
     let address = email.as_deref().map(|address| address.trim().to_owned());
+    let before = link_advice::entry(&election, &voter).await;
     let now = election.correct_voter(&voter, &VoterFacts { name, email, language, postal, ..VoterFacts::default() }).await?;
     let label = now.label.clone();
     let shown = json!({ "label": now.label, "name": now.name, "email": now.email, "postal": now.postal, "language": now.language });
@@ -57,9 +58,16 @@ pub(super) async fn run(args: EditArgs, context: &Context) -> Result<()> {
         rows.retain(|(_, value)| !value.is_empty());
         fields(&rows)
     })?;
-    if let Some(address) = address {
-        warn_if_shared(&election, &label, &address, &context.out).await;
-        explain_link(&election, &label, &address, &context.out).await;
+    if let Some(address) = &address {
+        warn_if_shared(&election, &label, address, &context.out).await;
+    }
+    let entry = link_advice::after_correction(&election, before.as_ref(), &context.out).await;
+    let is_sendable = entry.is_some_and(|entry| matches!(entry.link, CardLink::Mailable | CardLink::NoMailServer));
+    if is_sendable
+        && address.is_some_and(|address| !address.is_empty())
+        && election.show().await.is_ok_and(|shown| shown.election.phase >= Phase::Scheduled)
+    {
+        context.out.next(&[format!("send their link to the new address: voting voters invite {}", election.id())]);
     }
     Ok(())
 }
@@ -73,19 +81,5 @@ async fn warn_if_shared(election: &Election, label: &str, address: &str, out: &O
     let voters = election.voters(Some(address)).await.unwrap_or_default();
     if let Some(other) = voters.iter().find(|voter| voter.label != label && voter.email.as_deref().is_some_and(is_same)) {
         out.warn(format!("voter {} has this address too, so whoever reads its mail gets both links", other.label));
-    }
-}
-
-/// Says that the link in the old mailbox still works, if it may have been sent.
-async fn explain_link(election: &Election, label: &str, address: &str, out: &Output) {
-    if !election.show().await.is_ok_and(|shown| matches!(shown.election.phase, Phase::Scheduled | Phase::Open)) {
-        return;
-    }
-    let (id, label) = (election.id(), quoted(label));
-    out.note(format!(
-        "their link has not changed; if somebody else may have it, replace it: voting members send {label} --election {id} --new-link"
-    ));
-    if !address.is_empty() {
-        out.next(&[format!("send their link to the new address: voting voters invite {id}")]);
     }
 }

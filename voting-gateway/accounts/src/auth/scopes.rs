@@ -13,7 +13,7 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "fillRoll" | "previewFill" | "removeVoters" | "listAudiences" => TokenScope::Rolls,
         "getMemberSummary" | "listMembers" | "previewMembers" | "importMembers" | "deleteMembers" => TokenScope::Members,
         "getMember" | "putMember" | "removeMember" => TokenScope::Members,
-        "getMemberCard" | "addMemberToRoll" => TokenScope::Rolls,
+        "getMemberCard" | "addMemberToRoll" | "checkAddresses" => TokenScope::Rolls,
         "mailLink" => TokenScope::Mail,
         "listLinks" | "handOutLink" | "replaceLink" | "noteLetters" => TokenScope::Links,
         "copyMeeting" | "startPractice" | "findPractice" | "endPractice" => TokenScope::Drafts,

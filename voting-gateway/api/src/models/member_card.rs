@@ -9,6 +9,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::fields::invalid_as_default;
+use super::link_checks::LinkUse;
 use super::member_record::MemberRecord;
 use super::roll::FactCorrection;
 
@@ -76,6 +77,12 @@ pub struct CardVoter {
     /// How their link can get to them.
     #[serde(deserialize_with = "invalid_as_default")]
     pub link: CardLink,
+    /// An earlier address to which a link was mailed that still works. Whoever reads its mail can vote in their place.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub link_also_at: Option<String>,
+    /// What replacing their link does not undo. Omitted if there is nothing, or if voting is over.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub link_use: Option<LinkUse>,
     /// Whether a device of theirs has a certified key.
     pub has_key: bool,
     /// Whether a ballot was cast for them, online or on paper. Omitted until voting opens, after a cancellation, and for a meeting.

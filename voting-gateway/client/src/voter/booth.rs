@@ -304,6 +304,12 @@ impl Signed {
                 })?;
                 caster.cast(&self.ballot, notify).await
             }
+            Err(CastError::Refused(problem)) if problem.code == KEY_REPLACED => {
+                if !keyring.reinstate(self.ballot.ballot.voter).await {
+                    return Err(CastError::Refused(problem));
+                }
+                caster.cast(&self.ballot, notify).await
+            }
             outcome => outcome,
         }
     }

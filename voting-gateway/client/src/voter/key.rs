@@ -59,6 +59,22 @@ impl Keyring {
         if self.current == Some(key.public()) {
             return Ok(());
         }
+        self.send(key).await
+    }
+
+    /// Whether the gateway takes this key again, now that it comes with the voter's new link. It refuses the key of a replaced
+    /// link until then, even if the ledger still has it.
+    pub(super) async fn reinstate(&self, public: PublicKey) -> bool {
+        if self.voter.credential.is_some() || self.current != Some(public) {
+            return false;
+        }
+        match self.key() {
+            Ok(key) if key.public() == public => self.send(&key).await.is_ok(),
+            _ => false,
+        }
+    }
+
+    async fn send(&self, key: &SigningKey) -> Result<()> {
         let (client, request) = (&self.voter.client, NewKey { key: key.public().to_string() });
         let answer: CertifiedKey = client.post(&format!("/elections/{}/key", self.election), &request).await?;
         if answer.key != request.key {

@@ -34,7 +34,7 @@ enum Checked {
         election: Arc<ElectionState>,
         certification: Option<EntryBytes>,
     },
-    /// Its key could not be certified. Another attempt would only submit the same certification again.
+    /// Its key is revoked, or could not be certified. Another attempt would only submit the same certification again.
     KeyRefused(Problem),
 }
 
@@ -104,7 +104,12 @@ impl Elections {
                 return Ok(Checked::KeyRefused(problem));
             }
         }
-        Ok(Checked::New { election: self.ledgers.check_ballot(ballot)?, certification: None })
+        let election = self.ledgers.check_ballot(ballot)?;
+        if Box::pin(self.is_key_revoked(roll.id(), &ballot.voter)).await {
+            let detail = "this key came with a voting link that has been replaced: open the new link to vote";
+            return Ok(Checked::KeyRefused(Problem::new(Code::KeyReplaced, detail)));
+        }
+        Ok(Checked::New { election, certification: None })
     }
 
     /// Like [`Self::check`], once the replica has caught up with the authorities.

@@ -20,6 +20,7 @@ pub mod preconditions;
 mod proceedings;
 pub mod replacement;
 mod representatives;
+mod revoked_keys;
 pub mod run_off;
 mod server_trustee;
 mod service;

@@ -10,6 +10,7 @@ use voting_core::seams::{Clock, Store};
 use super::custody::Custody;
 use super::open_ties::OpenTies;
 use super::opened::OpenedBallots;
+use super::revoked_keys::RevokedKeys;
 use crate::buckets::{Buckets, per_hour, per_minute};
 use crate::files::Files;
 use crate::ledger::Ledgers;
@@ -42,6 +43,7 @@ pub struct Elections {
     /// Ballots that replace another where a partner keeps them all, by election and voter.
     pub(super) replacement_rates: Buckets<(ElectionId, Pseudonym)>,
     pub(super) opened_ballots: OpenedBallots,
+    pub(super) revoked_keys: RevokedKeys,
     pub(super) open_ties: OpenTies,
     pub(super) custody: Custody,
     /// Wakes the server's work as a trustee, if this gateway is on duty.
@@ -77,6 +79,7 @@ impl Elections {
             first_ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
             replacement_rates: Buckets::new(per_hour(1, MAX_REPLACEMENTS_AT_ONCE)),
             opened_ballots: OpenedBallots::default(),
+            revoked_keys: RevokedKeys::default(),
             open_ties: OpenTies::default(),
             custody: Custody::new(store, secret),
             work_for_server: Notify::new(),

@@ -70,6 +70,11 @@ impl Elections {
         }
     }
 
+    /// Whether a key of this election or meeting came with a link that was replaced, although the ledger still takes it.
+    pub async fn is_key_revoked(&self, election: ElectionId, key: &PublicKey) -> bool {
+        self.revoked_keys.contains(&self.rolls, election, key).await
+    }
+
     /// Puts voters who have made their keys offline on the roll, and certifies those keys.
     pub async fn enrol_credentials(&self, election: &ElectionState, voters: Vec<ListedVoter>) -> Result<ImportSummary, Problem> {
         let secret = self.rolls.secret(election.id()).await?;

@@ -109,10 +109,14 @@ impl Helpdesk {
             entry.has_voted = (has_ballots && !election.is_meeting()).then_some(standing.voted.is_some());
             entry.is_present =
                 (phase == Phase::Open && election.is_meeting()).then(|| election.attendance().is_present(&pseudonym));
+            entry.link_use = if voter.key.is_none() { self.rolls.link_use(election, &pseudonym) } else { None };
             entry.has_no_question = !election.is_meeting() && standing.status == VotingStatus::NoQuestion;
             entry.audit_id = Some(self.rolls.audit_id(id, &voter.label).await?);
         }
         entry.link = self.way_to(election, &voter).await?;
+        if !matches!(entry.link, CardLink::Over | CardLink::Struck | CardLink::OwnKey) {
+            entry.link_also_at = self.link_also_at(id, &voter).await?;
+        }
         entry.is_letter_out = self.rolls.is_letter_out(id, &voter).await?;
         entry.history = self.events(id, &voter).await?;
         if let Some(member) = member {

@@ -15,6 +15,7 @@ impl Helpdesk {
     /// Mails a voter their link, in the words of the last invitation. It also tries an address that has failed before.
     pub async fn send_link(&self, election: &ElectionState, label: &str, account: &Account) -> Result<CardEvent, Problem> {
         let voter = self.rolls.voter_with_link(election, label).await?;
+        self.rolls.check_entry(election.id(), &voter.label).await?;
         match self.way_to(election, &voter).await? {
             CardLink::Mailable => Ok(of_help(&self.mail.mail_link(election.id(), &voter, Some(name_of(account))).await?)),
             CardLink::NoMailServer => Err(Code::NoMailServer.into()),
@@ -59,14 +60,31 @@ impl Helpdesk {
         Ok((link, is_new.then_some(audit_id)))
     }
 
-    /// Gives a voter a new link. Their earlier ones stop working.
+    /// Gives a voter a new link. Their earlier ones stop working, and so does the key that came with them.
     pub async fn replace_link(&self, election: &ElectionState, label: &str, account: &Account) -> Result<Voter, Problem> {
         if self.rolls.is_struck(election, &typed_label(label)).await? {
             return Err(Code::VoterStruck.into());
         }
-        let correction = Correction { has_new_link: true, ..Correction::default() };
-        let voter = self.rolls.correct_voter(election.id(), label, &correction).await?;
-        self.mail.note_help(election.id(), &voter.label, Some(name_of(account)), Deed::LinkReplaced).await?;
+        self.correct(election, label, &Correction { has_new_link: true, ..Correction::default() }, account).await
+    }
+
+    /// Corrects a voter. If that gives them a new link, it also revokes the old one's key, and says so in their history.
+    pub async fn correct(
+        &self,
+        election: &ElectionState,
+        label: &str,
+        correction: &Correction,
+        account: &Account,
+    ) -> Result<Voter, Problem> {
+        let id = election.id();
+        let before = self.rolls.voter(id, label).await?;
+        let voter = self.rolls.correct_voter(id, label, correction).await?;
+        if before.is_some_and(|before| before.has_link_of(&voter)) {
+            return Ok(voter);
+        }
+        let revoked = self.rolls.revoke_key(id, &voter.label).await;
+        let noted = self.mail.note_help(id, &voter.label, Some(name_of(account)), Deed::LinkReplaced).await;
+        revoked.and(noted)?;
         Ok(voter)
     }
 }

@@ -95,6 +95,7 @@ impl Helpdesk {
         addition: &RollAddition,
         account: &Account,
     ) -> Result<CardElection, Problem> {
+        self.members.check_current().await?;
         let member = self.members.known(&typed_label(&addition.member)).await?.ok_or(Code::UnknownMember)?;
         if self.on_roll(election, &member).await?.is_none() && self.missing(election, &member).await?.request.is_none() {
             let mut list = List::default();
@@ -122,10 +123,12 @@ impl Helpdesk {
         let id = election.id();
         let request = self.rolls.answer_late_voters(id, account, number, agrees).await?;
         if agrees && request.proposal.are_invited && self.mail.has_mailed_links(id).await? {
-            for voter in &request.proposal.voters {
+            for proposed in &request.proposal.voters {
+                // Only the entry on the roll has their link.
+                let Some(voter) = self.rolls.voter(id, &proposed.label).await? else { continue };
                 let is_due = self.mail.deliveries_to(id, &voter.label).await?.is_empty();
-                if is_due && self.way_to(election, voter).await? == CardLink::Mailable {
-                    self.mail.mail_link(id, voter, Some(name_of(account))).await?;
+                if is_due && self.way_to(election, &voter).await? == CardLink::Mailable {
+                    self.mail.mail_link(id, &voter, Some(name_of(account))).await?;
                 }
             }
         }

@@ -6,6 +6,7 @@
 //!
 //! It stores nothing itself. A roll is a copy, so a change of the list reaches it only when an organiser says so.
 
+mod addresses;
 mod card;
 mod history;
 mod links;

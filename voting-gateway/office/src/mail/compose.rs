@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use voting_api::{RollPlace, VoterStanding};
+use voting_api::{LinkRemedy, LinkUse, RollPlace, VoterStanding};
 use voting_core::election::{Phase, Timing};
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
@@ -67,13 +67,47 @@ pub(super) async fn letter(
     };
     let access_code = voter.key.is_none().then(|| voter.code(secret).to_string());
     let mut draft = with_link(mail, election, voter, kind, words, language, (link, access_code)).await?;
-    // The invitation to a replacement asks its reader to vote again, and so may the organiser's own text.
-    if kind == Kind::Invitation && mail.asks_again(election) && standing(mail, election, voter).voted.is_some() {
-        let Draft { language, values, notice, addressee, .. } = draft;
-        let remarks = mail.remarks_on_wording(election, None, language);
-        draft = Draft { notice, remarks, addressee, ..Draft::new("mail-voted", language, values) };
+    let has_new_link = matches!(kind, Kind::Invitation | Kind::Correction) && mail.awaits_new_link(election.id(), voter).await?;
+    let used = if has_new_link { mail.rolls.link_use(election, &secret.pseudonym(&voter.label)) } else { None };
+    // An invitation asks its reader to vote, and so may the organiser's own text.
+    if !election.is_meeting() && used.as_ref().is_some_and(|used| used.has_voted) {
+        draft = reworded(mail, election, draft, Kind::Correction.section());
+    } else if kind == Kind::Invitation && mail.asks_again(election) && standing(mail, election, voter).voted.is_some() {
+        draft = reworded(mail, election, draft, "mail-voted");
+    }
+    if let Some(used) = &used {
+        draft.remarks.extend(remarks_on_use(used, draft.language));
     }
     signed(mail, draft, (&voter.name, voter.mail_address().unwrap_or_default())).await
+}
+
+/// Returns the same mail in the default words of another section.
+fn reworded(mail: &Mail, election: &ElectionState, draft: Draft, section: &str) -> Draft {
+    let Draft { language, values, notice, addressee, .. } = draft;
+    let remarks = mail.remarks_on_wording(election, None, language);
+    Draft { notice, remarks, addressee, ..Draft::new(section, language, values) }
+}
+
+/// Tells a voter whose link was replaced what has been done in their name, and what to do if that was somebody else.
+fn remarks_on_use(used: &LinkUse, language: Language) -> Vec<String> {
+    let mut ids = Vec::new();
+    if used.has_voted {
+        ids.push(match used.remedy {
+            Some(LinkRemedy::VoteAgain) => "mail-link-voted-again",
+            Some(LinkRemedy::Paper) => "mail-link-voted-paper",
+            _ => "mail-link-voted",
+        });
+    }
+    if used.has_given_proxy {
+        ids.push("mail-link-gave-proxy");
+    }
+    if used.has_voted_as_proxy {
+        ids.push("mail-link-voted-as-proxy");
+    }
+    if used.is_tied_to_device {
+        ids.push("mail-link-tied");
+    }
+    ids.into_iter().map(|id| language.text(id)).collect()
 }
 
 fn public_path(election: &ElectionState) -> String {

@@ -109,7 +109,7 @@ impl Mail {
                     continue;
                 }
                 let Some(voter) = self.rolls.voter(election, &last.label).await? else { continue };
-                let is_current = voter.link == last.link && voter.mail_address() == last.address.as_deref();
+                let is_current = last.is_for_link_of(&voter) && voter.mail_address() == last.address.as_deref();
                 count += u64::from(is_current && voter.undeliverable.is_none());
             }
         }
@@ -194,7 +194,17 @@ mod tests {
 
     fn mailed(by: Option<&str>) -> Help {
         let (at, became) = (Timestamp::default(), DeliveryStatus::Sent);
-        let delivery = Delivery { label: "1".to_owned(), name: String::new(), address: None, link: 0, tries: 0, at, became };
+        let delivery = Delivery {
+            label: "1".to_owned(),
+            name: String::new(),
+            address: None,
+            link: 0,
+            seed: None,
+            also_at: None,
+            tries: 0,
+            at,
+            became,
+        };
         Help { at, by: by.map(str::to_owned), deed: Deed::Mailed { ticket: 0, delivery } }
     }
 

@@ -8,6 +8,7 @@ use super::bounce::MailId;
 use super::history::{Deed, Help};
 use super::queue::{Delivery, DeliveryStatus, truncate_reason};
 use super::service::Mail;
+use super::template::Kind;
 use super::{Letter, PostError};
 use crate::problem::Problem;
 use crate::roll::Voter;
@@ -16,7 +17,7 @@ use crate::secrets::random_bytes;
 /// Stands for the mailing's number in the id of such a mail. No mailing has it.
 pub(super) const BOUNCE_NUMBER: u32 = u32::MAX;
 /// What the organiser reads about a mail that was of no use any more when its turn came.
-const DROPPED: &str = "it was not sent, because voting was over or the address could not be used";
+const DROPPED: &str = "it was not sent, because voting was over, the address could not be used, or the roll needed a repair";
 
 /// A voter's link on the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +33,20 @@ pub(super) struct LinkMail {
 }
 
 impl Mail {
+    /// Whether a voter's link was replaced, and no mail has brought them the new one yet.
+    pub(super) async fn awaits_new_link(&self, election: ElectionId, voter: &Voter) -> Result<bool, StoreError> {
+        if voter.link == 0 {
+            return Ok(false);
+        }
+        let has_brought_it = |(kind, delivery): &(Kind, Delivery)| {
+            matches!(kind, Kind::Invitation | Kind::Correction)
+                && delivery.became == DeliveryStatus::Sent
+                && delivery.is_for_link_of(voter)
+                && delivery.address.as_deref() == voter.mail_address()
+        };
+        Ok(!self.deliveries_to(election, &voter.label).await?.iter().any(has_brought_it))
+    }
+
     /// Queues a voter's invitation. `by` names the organiser, unless anybody may have asked for it.
     pub(crate) async fn mail_link(&self, election: ElectionId, voter: &Voter, by: Option<&str>) -> Result<Help, Problem> {
         let ticket = u32::from_be_bytes(random_bytes::<4>().map_err(Problem::internal)?);

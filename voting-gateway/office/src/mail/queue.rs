@@ -149,6 +149,12 @@ pub struct Delivery {
     pub address: Option<String>,
     /// The number of the link that the mail carried.
     pub link: u32,
+    /// The seed of that link, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seed: Option<u64>,
+    /// Another address to which this mailing has sent the same link. Sending again overwrites the record of that mail.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub also_at: Option<String>,
     pub tries: u32,
     pub at: Timestamp,
     pub became: DeliveryStatus,
@@ -158,7 +164,19 @@ impl Delivery {
     /// Returns the record of a mail that has been on the queue since this time, and was not tried yet.
     pub(super) fn waiting(voter: &Voter, at: Timestamp) -> Self {
         let (label, name, address) = (voter.label.clone(), voter.name.clone(), voter.mail_address().map(str::to_owned));
-        Self { label, name, address, link: voter.link, tries: 0, at, became: DeliveryStatus::Later(at, String::new()) }
+        let (link, seed) = voter.link_id();
+        Self { label, name, address, link, seed, also_at: None, tries: 0, at, became: DeliveryStatus::Later(at, String::new()) }
+    }
+
+    /// Returns an address other than `current` that has got this mail's link.
+    pub(crate) fn sent_elsewhere(&self, current: Option<&str>) -> Option<&str> {
+        let sent_to = self.address.as_deref().filter(|_| self.became == DeliveryStatus::Sent);
+        [sent_to, self.also_at.as_deref()].into_iter().flatten().find(|address| Some(*address) != current)
+    }
+
+    /// Whether the voter's link is still the one that they had at the time of this mail.
+    pub(crate) fn is_for_link_of(&self, voter: &Voter) -> bool {
+        (self.link, self.seed) == voter.link_id()
     }
 }
 

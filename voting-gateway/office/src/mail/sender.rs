@@ -294,6 +294,10 @@ impl Sender {
         }
         // Without the secret, the mails would have no links. They wait for a restore.
         let Some(secret) = self.mail.rolls.keyring().load(id.0).await? else { return Ok(SliceOutcome::Idle) };
+        // An outdated roll has people who must not be mailed, and lacks others. The mailing waits for the repair.
+        if self.mail.rolls.holds_mailings(id.0).await? {
+            return Ok(SliceOutcome::Idle);
+        }
         let mut round = Round { id, secret, mailing, version, outcome: None, roll: VecDeque::new(), doubts: Doubts::default() };
         let (end, mut outcome) = (Instant::now() + TIME_SLICE, SliceOutcome::Idle);
         while !*stop.borrow() && (Instant::now() < end || !round.doubts.is_empty()) && !self.is_paused() {
@@ -553,19 +557,17 @@ impl Sender {
         let store = self.mail.store.clone();
         // Looked up at the last moment: addresses are corrected while mails go out.
         let voter = self.mail.rolls.voter(round.id.0, label).await?;
+        if self.mail.rolls.is_entry_outdated(round.id.0, label).await? && self.mail.rolls.holds_mailings(round.id.0).await? {
+            return Err(StoreError::Unavailable("it has lost recent changes to the roll".to_owned()));
+        }
         let before = queue::delivery(store.as_ref(), round.id.0, round.id.1, label).await?;
         let now = self.mail.clock.now();
         let known = voter.clone().unwrap_or_else(|| Voter::new(label));
-        let delivery = |became| Delivery {
-            label: label.to_owned(),
-            name: known.name.clone(),
-            address: known.mail_address().map(str::to_owned),
-            link: known.link,
-            tries,
-            at: now,
-            became,
-        };
-        let mut plan = self.plan(round, election, voter.as_ref(), before.as_ref());
+        let same_link = before.as_ref().filter(|before| before.is_for_link_of(&known));
+        let also_at = same_link.and_then(|before| before.sent_elsewhere(known.mail_address())).map(str::to_owned);
+        let delivery = |became| Delivery { tries, became, also_at: also_at.clone(), ..Delivery::waiting(&known, now) };
+        let awaits_new_link = self.mail.awaits_new_link(round.id.0, &known).await?;
+        let mut plan = self.plan(round, election, voter.as_ref(), before.as_ref(), awaits_new_link);
         if matches!(plan, Plan::Write(Kind::Moved | Kind::Adjourned)) && !self.mail.was_invited(election, label).await? {
             plan = Plan::LeaveOut(SkipReason::NotInvited);
         }
@@ -593,7 +595,14 @@ impl Sender {
         }
     }
 
-    fn plan(&self, round: &Round, election: &ElectionState, voter: Option<&Voter>, before: Option<&Delivery>) -> Plan {
+    fn plan(
+        &self,
+        round: &Round,
+        election: &ElectionState,
+        voter: Option<&Voter>,
+        before: Option<&Delivery>,
+        awaits_new_link: bool,
+    ) -> Plan {
         let mailing = &round.mailing;
         let Some(voter) = voter else { return Plan::LeaveOut(SkipReason::StruckOut) };
         let Some(address) = voter.mail_address() else { return Plan::LeaveOut(SkipReason::NoAddress) };
@@ -609,11 +618,11 @@ impl Sender {
         }
         let mut kind = mailing.change.map_or(mailing.kind, queue::Change::kind);
         if let Some(before) = before {
-            let is_same = before.address.as_deref() == Some(address) && before.link == voter.link;
+            let is_same = before.address.as_deref() == Some(address) && before.is_for_link_of(voter);
             match &before.became {
                 DeliveryStatus::Sent if is_same => return Plan::Keep,
                 DeliveryStatus::Refused(_) if is_same && !mailing.retries_refused => return Plan::Keep,
-                DeliveryStatus::Sent if before.link != voter.link && kind == Kind::Invitation => kind = Kind::Correction,
+                DeliveryStatus::Sent if !before.is_for_link_of(voter) && kind == Kind::Invitation => kind = Kind::Correction,
                 _ => {}
             }
         }
@@ -628,6 +637,8 @@ impl Sender {
             // The mailing's own text may say that the reader has not voted.
             (Outstanding::Proxies, Kind::Reminder) => return Plan::Write(Kind::Proxies),
             (Outstanding::NoQuestion, Kind::Reminder) => SkipReason::NoQuestion,
+            // Somebody else may have voted with the link that was replaced, and this mail says so.
+            (Outstanding::Voted, Kind::Invitation | Kind::Correction) if awaits_new_link => return Plan::Write(kind),
             (Outstanding::Voted, _) => SkipReason::Voted,
             // Those without a question get their link too: they may yet be given a proxy.
             (Outstanding::OwnBallot | Outstanding::Proxies | Outstanding::NoQuestion, _) => return Plan::Write(kind),

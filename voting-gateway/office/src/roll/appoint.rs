@@ -12,6 +12,7 @@ use super::participant::Participant;
 use super::search::plain_spelling;
 use super::service::Rolls;
 use super::voter::Voter;
+use super::voter::origin::LinkOrigin;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::random_code;
@@ -41,7 +42,7 @@ impl Rolls {
 
     /// Replaces a representative's details. If an address is changed, the link that went there stops working.
     ///
-    /// Returns them, and whether their address has changed.
+    /// Returns them, and whether their address or their link has changed.
     pub async fn correct_representative(
         &self,
         meeting: &ElectionState,
@@ -51,22 +52,30 @@ impl Rolls {
         let new = checked(id.to_owned(), new)?;
         let correct = |all: &mut Appointments| {
             let stored = with_id(all, id)?;
-            let has_moved = stored.email != new.email;
-            stored.link += u32::from(has_moved && stored.email.is_some());
+            let before = stored.clone();
             (stored.name, stored.email, stored.language) = (new.name.clone(), new.email.clone(), new.language.clone());
-            Ok((stored.clone(), has_moved))
+            stored.renew_link_if_moved(&before);
+            Ok((before, stored.clone()))
         };
-        self.change_appointments(meeting, correct).await
+        let (before, corrected) = self.change_appointments(meeting, correct).await?;
+        let has_new_link = corrected.link != before.link;
+        if has_new_link {
+            self.revoke_key(meeting.id(), &corrected.label()).await?;
+        }
+        let has_moved = corrected.email != before.email;
+        Ok((corrected, has_moved || has_new_link))
     }
 
     /// Gives a representative another link.
     pub async fn replace_link_of_representative(&self, meeting: &ElectionState, id: &str) -> Result<Representative, Problem> {
         let replace = |all: &mut Appointments| {
             let stored = with_id(all, id)?;
-            stored.link += 1;
+            stored.renew_link();
             Ok(stored.clone())
         };
-        self.change_appointments(meeting, replace).await
+        let representative = self.change_appointments(meeting, replace).await?;
+        self.revoke_key(meeting.id(), &representative.label()).await?;
+        Ok(representative)
     }
 
     /// Returns a meeting's representatives, sorted by name.
@@ -115,7 +124,7 @@ fn checked(id: String, new: &NewRepresentative) -> Result<Representative, Proble
     if name.is_empty() {
         return Err(Problem::new(Code::InvalidVoter, "a representative needs a name"));
     }
-    Ok(Representative { id, name, email, language, link: 0, named_by: None })
+    Ok(Representative { id, name, email, language, link: 0, origin: LinkOrigin::default(), named_by: None })
 }
 
 fn add(all: &mut Appointments, new: &Representative) -> Result<Representative, Problem> {

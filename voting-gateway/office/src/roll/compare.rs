@@ -26,6 +26,8 @@ pub struct Difference {
     pub added: u64,
     /// The number of voters whose details differ.
     pub corrected: u64,
+    /// The number of those whose entry passes to another person, and gets a new link.
+    pub renewed: u64,
     /// The details of the first corrections.
     pub corrections: Vec<CorrectedVoter>,
     /// The number of voters who are on the roll, but not on a list that fills it.
@@ -107,6 +109,8 @@ impl Difference {
         // A credential cannot change: its weight is certified with its key.
         if listed.key.is_none() {
             apply_listed(&mut voter, listed);
+            voter.renew_link_if_passed_on(&before);
+            self.renewed += u64::from(!voter.has_link_of(&before));
         }
         let facts = differences(&before, &voter);
         if !facts.is_empty() {
@@ -170,7 +174,7 @@ fn new(listed: &ListedVoter, decimals: u8) -> Voter {
     let weight = Weight::whole(1).in_parts(decimals);
     let mut voter = Voter { weight, decimals, key: listed.key, ..Voter::new(listed.label.clone()) };
     apply_listed(&mut voter, listed);
-    voter
+    voter.with_new_link()
 }
 
 /// Copies the fields that the list provides into `voter`.

@@ -34,13 +34,16 @@ impl ContactMethod {
     }
 }
 
-/// A short hash of a voter's label and link number.
+/// A short hash of a voter's label and link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct LetterMark(pub(super) [u8; MARK_BYTES]);
 
 impl LetterMark {
     pub(super) fn of(voter: &Voter) -> Self {
-        let Digest(digest) = Digest::of_parts("voting/letter/v1", &[&voter.link.to_be_bytes(), voter.label.as_bytes()]);
+        let Digest(digest) = match voter.link_id() {
+            (_, Some(seed)) => Digest::of_parts("voting/letter/v2", &[&seed.to_be_bytes(), voter.label.as_bytes()]),
+            (counter, None) => Digest::of_parts("voting/letter/v1", &[&counter.to_be_bytes(), voter.label.as_bytes()]),
+        };
         let mut mark = [0; MARK_BYTES];
         mark.copy_from_slice(&digest[..MARK_BYTES]);
         Self(mark)

@@ -80,7 +80,10 @@ impl Correction {
             voter.postal = non_empty(lines.join("\n"));
             check_paragraph(&lines.join("\n"), MAX_POSTAL_BYTES).map_err(|error| wrong("postal address", error.to_string()))?;
         }
-        voter.link += u32::from(self.has_new_link);
+        voter.renew_link_if_passed_on(stored);
+        if self.has_new_link {
+            voter.renew_link();
+        }
         Ok(voter)
     }
 }

@@ -11,6 +11,7 @@ use voting_core::state::ElectionState;
 use super::register;
 use super::service::Rolls;
 use super::voter::is_default;
+use super::voter::origin::{Details, LinkId, LinkOrigin};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::store::{RecordKind, Stored};
@@ -32,6 +33,9 @@ pub struct Representative {
     /// How often their link was replaced.
     #[serde(default, skip_serializing_if = "is_default")]
     pub link: u32,
+    /// Their first link needs no seed, because their id is random.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub origin: LinkOrigin,
     /// The label of the member who named them, unless the office added them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub named_by: Option<String>,
@@ -41,6 +45,27 @@ impl Representative {
     /// Returns what their pseudonym and their access code derive from. People never see it.
     pub fn label(&self) -> String {
         format!("{LABEL_PREFIX}{}", self.id)
+    }
+
+    pub(super) const fn link_id(&self) -> LinkId {
+        (self.link, self.origin.seed())
+    }
+
+    pub(super) fn renew_link(&mut self) {
+        self.link = self.link.saturating_add(1);
+        self.origin.renew();
+    }
+
+    /// Renews the link if it went to an address that has changed, or if the entry has passed to another person.
+    pub(super) fn renew_link_if_moved(&mut self, before: &Self) {
+        let has_left_address = before.email.is_some() && before.email != self.email;
+        if has_left_address || self.origin.passes_on(before.details(), self.details()) {
+            self.renew_link();
+        }
+    }
+
+    fn details(&self) -> Option<Details> {
+        Details::of(&self.name, self.email.as_deref())
     }
 
     pub(super) fn has_id(&self, typed: &str) -> bool {

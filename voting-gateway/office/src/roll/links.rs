@@ -1,7 +1,7 @@
 //! Voting links: an access code admits a voter to one election without an account.
 //!
-//! A code is derived from its election's secret and never stored, so a reminder carries the same one. It has twenty digits in
-//! Crockford's base 32:
+//! A code is derived from its election's secret and [a seed in the voter's entry](super::voter::origin). It is never stored, and a reminder carries
+//! the same one. It has twenty digits in Crockford's base 32:
 //!
 //! ```text
 //!   3 digits   locator: the start of the hash of the voter's label
@@ -12,6 +12,9 @@
 //! In a link the code follows the `#`. Browsers do not send that part, so it appears in no log and no `Referer`. Some mail programs
 //! turn the `#` into `%23`, so the gateway must never log the path of a page. A link can be used any number of times.
 
+mod revocation;
+mod usage;
+
 use std::fmt;
 use std::str::FromStr;
 
@@ -21,6 +24,7 @@ use voting_core::seams::{Store, StoreError};
 
 use super::holders::Representative;
 use super::service::Rolls;
+use super::voter::origin::LinkId;
 use super::{PATH_PREFIX, Voter, page_by_hash_prefix};
 use crate::keyring::ElectionSecret;
 use crate::secrets::sha256_hex;
@@ -64,7 +68,7 @@ pub enum CodeOwner {
 impl AccessCode {
     /// Derives a voter's current code.
     pub fn of(secret: &[u8; 32], election: ElectionId, voter: &Voter) -> Self {
-        Self::numbered(secret, election, &voter.label, voter.link)
+        Self::derive(secret, election, &voter.label, voter.link_id())
     }
 
     /// Returns the codes that a scanner's or a clerk's input can mean. It may be a whole link, which ends with the code.
@@ -84,10 +88,12 @@ impl AccessCode {
         codes
     }
 
-    /// Derives a voter's code after `number` replacements.
-    fn numbered(secret: &[u8; 32], election: ElectionId, label: &str, number: u32) -> Self {
-        let parts: [&[u8]; 4] = [secret, &election.0, label.as_bytes(), &number.to_le_bytes()];
-        let digest = Digest::of_parts("voting/access-code/v1", &parts).0;
+    /// Derives the code of one of an entry's links.
+    fn derive(secret: &[u8; 32], election: ElectionId, label: &str, (counter, seed): LinkId) -> Self {
+        let Digest(digest) = match seed {
+            Some(seed) => Digest::of_parts("voting/access-code/v2", &[secret, &election.0, label.as_bytes(), &seed.to_le_bytes()]),
+            None => Digest::of_parts("voting/access-code/v1", &[secret, &election.0, label.as_bytes(), &counter.to_le_bytes()]),
+        };
         let bits = digest.iter().take(SECRET_DIGITS * 5 / 8).fold(0u128, |bits, byte| (bits << 8) | u128::from(*byte));
         let mut digits = [0; DIGITS];
         let locator = locator_of(&sha256_hex(label));
@@ -113,7 +119,7 @@ impl AccessCode {
                 if self == Self::of(secret, election, &voter) {
                     return Ok(CodeOwner::Voter(Box::new(voter)));
                 }
-                if (0..voter.link).any(|number| self == Self::numbered(secret, election, &voter.label, number)) {
+                if voter.origin.replaced(voter.link).any(|link| self == Self::derive(secret, election, &voter.label, link)) {
                     return Ok(CodeOwner::Replaced);
                 }
             }
@@ -145,11 +151,11 @@ impl Voter {
 impl Representative {
     /// Returns the representative's current code.
     pub fn code(&self, secret: &ElectionSecret) -> AccessCode {
-        self.numbered_code(secret, self.link)
+        self.code_of(secret, self.link_id())
     }
 
-    fn numbered_code(&self, secret: &ElectionSecret, number: u32) -> AccessCode {
-        AccessCode::numbered(secret.bytes(), secret.election(), &self.label(), number)
+    fn code_of(&self, secret: &ElectionSecret, link: LinkId) -> AccessCode {
+        AccessCode::derive(secret.bytes(), secret.election(), &self.label(), link)
     }
 }
 
@@ -182,10 +188,11 @@ impl Rolls {
             return Ok(CodeOwner::Nobody); // a typed code is tried on hundreds of elections
         }
         for representative in self.appointments(&meeting).await?.representatives {
-            match (0..=representative.link).find(|number| representative.numbered_code(secret, *number) == code) {
-                Some(number) if number == representative.link => return Ok(CodeOwner::Representative(Box::new(representative))),
-                Some(_) => return Ok(CodeOwner::Replaced),
-                None => {}
+            if representative.code(secret) == code {
+                return Ok(CodeOwner::Representative(Box::new(representative)));
+            }
+            if representative.origin.replaced(representative.link).any(|link| representative.code_of(secret, link) == code) {
+                return Ok(CodeOwner::Replaced);
             }
         }
         Ok(CodeOwner::Nobody)
@@ -284,6 +291,29 @@ mod tests {
         assert_eq!("".parse::<AccessCode>(), Err(ParseAccessCodeError::Length(0)));
         assert_eq!("ABCDE-FGHJK".parse::<AccessCode>(), Err(ParseAccessCodeError::Length(10)));
         assert_eq!("ABCDE-FGH!K-MNPQR-STVWX".parse::<AccessCode>(), Err(ParseAccessCodeError::Character('!')));
+    }
+
+    #[test]
+    fn a_code_that_an_earlier_release_has_sent_stays_the_same() {
+        let code = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Voter { link: 1, ..voter("17") });
+        assert_eq!(code.to_string(), "8MH6V-WGMTY-Q79NE-BCSNG");
+    }
+
+    #[tokio::test]
+    async fn every_earlier_code_of_an_entry_is_known_as_replaced() {
+        let store = MemoryStore::new(Arc::new(ManualClock::default()));
+        let mut entry = voter("17");
+        let mut earlier = Vec::new();
+        for _ in 0..3 {
+            earlier.push(AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &entry));
+            entry.renew_link();
+        }
+        roll::add(&store, ELECTION, std::slice::from_ref(&entry)).await.unwrap();
+        for code in earlier {
+            assert_eq!(code.owner(&store, &SECRET_OF_GATEWAYS, ELECTION).await.unwrap(), CodeOwner::Replaced);
+        }
+        let by_counter = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Voter { link: entry.link, ..voter("17") });
+        assert_eq!(by_counter.owner(&store, &SECRET_OF_GATEWAYS, ELECTION).await.unwrap(), CodeOwner::Nobody);
     }
 
     #[tokio::test]

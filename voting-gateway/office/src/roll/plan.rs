@@ -53,7 +53,12 @@ impl Rolls {
             Edit::Fill(list, unlisted) => self.plan_fill(election, list, *unlisted, progress).await?,
             Edit::Correct(label, correction) => self.plan_correction(election, label, correction).await?,
             Edit::Remove(labels) => self.plan_removal(election, labels, progress).await?,
-            Edit::Copy(voters) | Edit::Extend { voters, .. } => self.plan_additions(id, voters).await?,
+            Edit::Copy(voters) => self.plan_additions(id, voters).await?,
+            Edit::Extend { voters, .. } => {
+                // The links are not the request's, because a restore may bring it back after one of them was replaced.
+                let voters: Vec<_> = voters.iter().cloned().map(Voter::with_new_link).collect();
+                self.plan_additions(id, &voters).await?
+            }
         };
         if difference.issues.is_empty() { Ok(difference) } else { Err(refused_list(&difference.issues)) }
     }

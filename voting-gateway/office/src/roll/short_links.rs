@@ -88,11 +88,19 @@ struct Grant {
     label: String,
     /// How often the voter's lasting link had been replaced. Replacing it again revokes this too.
     link: u32,
+    /// The seed of that link, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    seed: Option<u64>,
     until: Timestamp,
     return_to: Option<String>,
 }
 
 impl Grant {
+    fn new(voter: &Voter, until: Timestamp, return_to: Option<String>) -> Self {
+        let (link, seed) = voter.link_id();
+        Self { label: voter.label.clone(), link, seed, until, return_to }
+    }
+
     /// The id comes last, because readers of links drop the `-` or `_` with which the encrypted part may end.
     fn seal(&self, stage: Stage, secret: &ElectionSecret) -> Result<String, Problem> {
         let election = secret.election();
@@ -131,7 +139,7 @@ impl Rolls {
             return Err(Problem::new(Code::OwnKey, detail));
         }
         let until = self.clock.now().saturating_add(LINK_TTL);
-        let grant = Grant { label: voter.label.clone(), link: voter.link, until, return_to };
+        let grant = Grant::new(&voter, until, return_to);
         let code = grant.seal(Stage::Link, &self.secret(id).await?)?;
         let page = if election.was_announced() { "" } else { "/nominations" };
         let mut made = ShortLink::default();
@@ -149,12 +157,15 @@ impl Rolls {
             None => return Err(Code::ElectionSecretMissing.into()),
         };
         let (voter, now) = (self.voter(code.election, &grant.label).await?.ok_or(Code::UnknownAccessCode)?, self.clock.now());
-        if now >= grant.until || voter.link != grant.link {
+        if now >= grant.until || voter.link_id() != (grant.link, grant.seed) {
             return Err(Code::ShortLinkExpired.into());
         }
         let ends_at = if code.is_session() { grant.until } else { now.saturating_add(SESSION_TTL) };
         match self.follow(voter, &later).await? {
-            CodeOwner::Voter(voter) => Ok(Visit { election, voter: *voter, ends_at, return_to: grant.return_to }),
+            CodeOwner::Voter(voter) => {
+                self.check_sign_in(election, &voter.label).await?;
+                Ok(Visit { election, voter: *voter, ends_at, return_to: grant.return_to })
+            }
             CodeOwner::Replaced => Err(Code::AccessCodeReplaced.into()),
             _ => Err(Code::UnknownAccessCode.into()),
         }
@@ -163,7 +174,7 @@ impl Rolls {
     /// Returns a bearer token for the rest of a visit.
     pub async fn token_of(&self, Visit { election, voter, ends_at, return_to }: Visit) -> Result<String, Problem> {
         let secret = self.secret(election).await?;
-        Grant { label: voter.label, link: voter.link, until: ends_at, return_to }.seal(Stage::Session, &secret)
+        Grant::new(&voter, ends_at, return_to).seal(Stage::Session, &secret)
     }
 
     /// Returns the address that a short link leads back to, even if the link admits nobody any more.

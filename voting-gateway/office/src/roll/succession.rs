@@ -1,7 +1,7 @@
 //! Hands a roll on to the election that replaces its own, and lets the old links in there.
 //!
 //! A replacement has its own secret, and so its own codes. An old code is checked against the roll that it was made for. Its voter is
-//! then followed by their label, through every replacement since.
+//! then followed through every replacement since, as long as each has carried over their entry, and it is still theirs.
 
 use futures_util::future::try_join_all;
 use voting_core::ids::ElectionId;
@@ -25,7 +25,11 @@ impl Rolls {
     /// the draft's weights and groups, which may be the very mistake.
     pub(crate) async fn hand_on(&self, earlier: ElectionId, id: ElectionId) -> Result<(), Problem> {
         let mut voters = Vec::new();
-        let mut keep = |voter: Voter| voters.extend(voter.key.is_none().then_some(Voter { link: 0, audiences: 0, ..voter }));
+        let mut keep = |voter: Voter| {
+            if voter.key.is_none() {
+                voters.push(Voter { audiences: 0, ..voter.carried_over() });
+            }
+        };
         self.read_whole(earlier, &mut keep).await?;
         self.edit_roll(id, &Edit::Copy(&voters), &self.imports.begin(id, voters.len())).await.map(drop)
     }
@@ -66,12 +70,28 @@ impl Rolls {
         Ok(self.follow(voter, later).await? != CodeOwner::Nobody)
     }
 
+    /// Returns a voter's entries in the elections that this one replaces, as far as their links admit to it.
+    pub(crate) async fn earlier_entries(&self, election: ElectionId, label: &str) -> Result<Vec<(ElectionId, Voter)>, StoreError> {
+        let mut entries = Vec::new();
+        let mut later = vec![election];
+        for earlier in self.lineage().predecessors(election) {
+            let Some(voter) = self.voter(earlier.id(), label).await? else { break };
+            if matches!(self.follow(voter.clone(), &later).await?, CodeOwner::Voter(_)) {
+                entries.push((earlier.id(), voter));
+            }
+            later.insert(0, earlier.id());
+        }
+        Ok(entries)
+    }
+
     /// Returns whom a voter's link admits to the last of the `later` elections. Replacing their link in any of them revokes it.
     pub(super) async fn follow(&self, mut voter: Voter, later: &[ElectionId]) -> Result<CodeOwner, StoreError> {
         let mut is_revoked = false;
         for id in later {
             let next = self.voter(*id, &voter.label).await?;
-            let Some(next) = next.filter(|next| next.key.is_none() && may_be_same_person(&voter, next)) else {
+            let Some(next) =
+                next.filter(|next| next.key.is_none() && next.may_stem_from(&voter) && may_be_same_person(&voter, next))
+            else {
                 return Ok(CodeOwner::Nobody);
             };
             is_revoked |= next.link > 0 || self.replacement_order(*id).await?.is_none_or(|order| order.has_new_links);
@@ -82,8 +102,12 @@ impl Rolls {
 }
 
 /// A wrong list may be why an election is replaced, and the right one may give a member number to somebody else. So one of name,
-/// email address and postal address must agree, as far as both rolls have any.
+/// email address and postal address must agree, as far as both rolls have any. The buyer of a flat has the seller's postal address,
+/// so that does not outweigh another name and email address.
 fn may_be_same_person(one: &Voter, other: &Voter) -> bool {
+    if one.details().is_some_and(|details| details.is_somebody_else(other.details())) {
+        return false;
+    }
     fn details(voter: &Voter) -> [Option<&str>; 3] {
         [Some(voter.name.as_str()).filter(|name| !name.is_empty()), voter.mail_address(), voter.postal.as_deref()]
     }
@@ -105,5 +129,7 @@ mod tests {
         assert!(may_be_same_person(&member("", None), &ann));
         assert!(!may_be_same_person(&ann, &member("Ben Ott", Some("ben@example.org"))));
         assert!(!may_be_same_person(&ann, &member("Ben Ott", None)));
+        let in_flat = |voter: Voter| Voter { postal: Some("Flat 3".to_owned()), ..voter };
+        assert!(!may_be_same_person(&in_flat(ann), &in_flat(member("Ben Ott", Some("ben@example.org")))));
     }
 }

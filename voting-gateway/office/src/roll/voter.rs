@@ -1,8 +1,12 @@
 //! A voter on a roll.
 
+pub(super) mod origin;
+
 use serde::{Deserialize, Serialize};
 use voting_api::Scale;
 use voting_core::crypto::PublicKey;
+
+use self::origin::LinkOrigin;
 
 /// A voter on the roll. The label never changes; the other fields can.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,6 +31,8 @@ pub struct Voter {
     /// How often their voting link was replaced.
     #[serde(default, skip_serializing_if = "is_default")]
     pub link: u32,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub origin: LinkOrigin,
     /// Decimals of the weight, the same for the whole roll: with one, a weight of 125 stands for 12.5 votes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub decimals: u8,

@@ -1,0 +1,68 @@
+//! Knows the keys of replaced links that the ledger still takes, without a read of the store for each ballot.
+//!
+//! A gateway reads an election's marks at most once in [`Rolls::MARKS_TTL`]. While the store does not answer, it goes by those that
+//! it read last, because ballots must not depend on the store.
+
+use std::collections::HashSet;
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+
+use lru::LruCache;
+use parking_lot::Mutex;
+use tokio::time::{Instant, timeout};
+use tracing::warn;
+use voting_core::crypto::PublicKey;
+use voting_core::ids::ElectionId;
+
+use crate::roll::Rolls;
+
+/// Far more than take ballots at once.
+const MAX_ELECTIONS: NonZeroUsize = NonZeroUsize::new(1_024).expect("it is not zero");
+/// How long ballots wait for the store.
+const MAX_READ_TIME: Duration = Duration::from_millis(500);
+
+/// The marks of each election. Their own lock is held while they are read, so that a burst of ballots reads them once.
+pub(super) struct RevokedKeys(Mutex<LruCache<ElectionId, Arc<tokio::sync::Mutex<Marks>>>>);
+
+#[derive(Default)]
+struct Marks {
+    keys: HashSet<PublicKey>,
+    valid_until: Option<Instant>,
+}
+
+impl Default for RevokedKeys {
+    fn default() -> Self {
+        Self(Mutex::new(LruCache::sparse(MAX_ELECTIONS)))
+    }
+}
+
+impl Marks {
+    async fn refresh(&mut self, rolls: &Rolls, election: ElectionId) {
+        let began = Instant::now();
+        if self.valid_until.is_some_and(|until| began < until) {
+            return;
+        }
+        if let Ok(Ok(keys)) = timeout(MAX_READ_TIME, rolls.marked_keys(election)).await {
+            self.keys = keys.into_iter().collect();
+            self.valid_until = Some(began + Rolls::MARKS_TTL);
+        } else {
+            warn!(%election, "cannot read which keys came with replaced links; going by those that are known");
+            self.valid_until = Some(Instant::now() + Rolls::MARKS_TTL);
+        }
+    }
+}
+
+impl RevokedKeys {
+    pub(super) async fn contains(&self, rolls: &Rolls, election: ElectionId, key: &PublicKey) -> bool {
+        let marks = Arc::clone(self.0.lock().get_or_insert(election, Arc::default));
+        let mut marks = marks.lock().await;
+        marks.refresh(rolls, election).await;
+        if !marks.keys.contains(key) {
+            return false;
+        }
+        drop(marks);
+        // The voter may just have opened their new link on the same device.
+        rolls.is_key_marked(election, key).await.unwrap_or(true)
+    }
+}

@@ -1,0 +1,108 @@
+//! Finds the voters whose link may go, or has gone, to the wrong address.
+
+use std::collections::HashMap;
+
+use voting_api::{AddressCheck, AddressFinding, AddressFindings, FactCorrection};
+use voting_core::election::Phase;
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::service::Helpdesk;
+use crate::codes::Code;
+use crate::limits::MAX_PAGE_LEN;
+use crate::mail::template::Kind;
+use crate::problem::Problem;
+use crate::roll::columns::display_address;
+use crate::roll::search::plain_spelling;
+use crate::roll::{ListedVoter, Voter, differences};
+
+/// Voters who are named for each kind of finding.
+const MAX_NAMED: usize = 20;
+
+impl Helpdesk {
+    /// Compares a roll with the member list, and with the addresses that its links were mailed to. It reads the whole roll.
+    pub async fn check_addresses(&self, election: &ElectionState) -> Result<AddressCheck, Problem> {
+        let id = election.id();
+        let mut check = AddressCheck::default();
+        if election.phase() > Phase::Open {
+            return Ok(check);
+        }
+        let members = match self.voters_for(id, Vec::new()).await {
+            Err(problem) if problem.is(Code::NoMembers) => Vec::new(),
+            list => list?.voters,
+        };
+        let may_have_mailed =
+            election.was_announced() || self.rolls.lineage().predecessor(id).is_some() || !self.mail.mailings(id).await?.is_empty();
+        if members.is_empty() && !may_have_mailed {
+            return Ok(check);
+        }
+        let list_has_emails = members.iter().any(|member| member.email.is_some() || member.label.contains('@'));
+        let members: HashMap<&str, &ListedVoter> = members.iter().map(|member| (member.label.as_str(), member)).collect();
+        let mut after = None::<String>;
+        loop {
+            let page = self.rolls.page(id, after.as_deref(), MAX_PAGE_LEN).await?;
+            let Some((last, _)) = page.last() else { return Ok(check) };
+            after = Some(last.clone());
+            for (_, voter) in page.iter().filter(|(_, voter)| voter.key.is_none()) {
+                if let Some(member) = members.get(voter.label.as_str()) {
+                    note(&mut check.outdated, voter, listed_otherwise(voter, member, list_has_emails));
+                }
+                if may_have_mailed
+                    && voter.has_moved()
+                    && let Some(old) = self.link_also_at(id, voter).await?
+                {
+                    let new = voter.mail_address().map(display_address).unwrap_or_default();
+                    note(&mut check.mailed_elsewhere, voter, vec![FactCorrection { fact: "email".to_owned(), old, new }]);
+                }
+            }
+        }
+    }
+
+    /// Returns an earlier address that has a link which admits this voter. It may be that of an election which this one replaces.
+    pub(super) async fn link_also_at(&self, election: ElectionId, voter: &Voter) -> Result<Option<String>, Problem> {
+        let mut entries = vec![(election, voter.clone())];
+        entries.extend(self.rolls.earlier_entries(election, &voter.label).await?);
+        for (election, entry) in entries {
+            for (kind, delivery) in self.mail.deliveries_to(election, &entry.label).await? {
+                let had_link = !matches!(kind, Kind::Result | Kind::Corrected | Kind::Cancelled) && delivery.is_for_link_of(&entry);
+                if had_link && let Some(address) = delivery.sent_elsewhere(voter.mail_address()) {
+                    return Ok(Some(display_address(address)));
+                }
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// Returns the addresses that the member list has otherwise, and with them the name if that differs too.
+///
+/// A roll from another file may know more than the list. But a list that has email addresses may have dropped a wrong one.
+fn listed_otherwise(voter: &Voter, member: &ListedVoter, list_has_emails: bool) -> Vec<FactCorrection> {
+    let listed = Voter {
+        name: member.name.clone().unwrap_or_else(|| voter.name.clone()),
+        email: if list_has_emails { member.email.clone() } else { voter.email.clone() },
+        postal: member.postal.clone().or_else(|| voter.postal.clone()),
+        ..voter.clone()
+    };
+    // The buyer of a flat gets letters at the seller's address.
+    let may_be_successor =
+        voter.mail_address().is_none() && !voter.name.is_empty() && plain_spelling(&listed.name) != plain_spelling(&voter.name);
+    if listed.mail_address() == voter.mail_address() && listed.postal == voter.postal && !may_be_successor {
+        return Vec::new();
+    }
+    differences(voter, &listed).into_iter().map(|(fact, old, new)| FactCorrection { fact: fact.to_owned(), old, new }).collect()
+}
+
+fn note(findings: &mut AddressFindings, voter: &Voter, facts: Vec<FactCorrection>) {
+    if facts.is_empty() {
+        return;
+    }
+    findings.count += 1;
+    if findings.first.len() < MAX_NAMED {
+        let mut finding = AddressFinding::default();
+        finding.label.clone_from(&voter.label);
+        finding.name.clone_from(&voter.name);
+        finding.facts = facts;
+        findings.first.push(finding);
+    }
+}
