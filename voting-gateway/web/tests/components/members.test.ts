@@ -153,6 +153,49 @@ it('opens the card of a voter who is in no member list from the roll, and correc
   await sees('Emails go to visitor@members.example.');
 });
 
+it('offers a new link when an address that was mailed changes, on the card and in the roll', async () => {
+  await invite();
+  await visit(`/app/admin/${id}/voters`);
+  await press('Change Ann Lee');
+  await answer('Correct the address');
+  await fill('Email address', 'lee@members.example');
+  expect(await find('checkbox', /^Replace their link too/)).toHaveProperty('checked', true);
+  await answer('Cancel');
+
+  await answer('Edit the details');
+  await fill('Email address', 'lee@members.example');
+  await answer('Save');
+  await sees('Their link was emailed to ann@members.example, and still works there.');
+  await sees('1 link was emailed to an old address');
+  await answer('Give them a new link');
+  await answer('Replace the link');
+  await sees('They have no working link yet.');
+  await gone(() => allByText(/still works/));
+});
+
+it('says that a replaced link leaves its ballot standing, and what helps', async () => {
+  const card = await api<Schemas['MemberCard']>('GET', `/members/1/card?election=${id}`);
+  const used = { has_voted: true, has_given_proxy: true, has_voted_as_proxy: false, is_tied_to_device: false, remedy: 'paper' };
+  const elections = card.elections.map((one) => ({ ...one, voter: { ...one.voter, link_use: used } }));
+  intercept('GET', '/members/1/card', async () => Response.json({ ...card, elections }));
+  await visit('/app/members/1');
+  await press('Replace the link', await part());
+  await sees('it still counts. If it was not theirs, have them vote on paper.');
+  await sees('they can take it back with the new link');
+});
+
+it('does not call a draft ready while the member list has another address', async () => {
+  const next = await draft(`Next ${title}`, { timing: 'officer' }, [{ email: 'guest@members.example' }]);
+  await api('POST', `/elections/${next}/roll/fill`, { members: [] });
+  await api('PUT', '/members/1', { name: 'Ann Lee', email: 'lee@members.example' });
+  await visit(`/app/admin/${next}/edit?step=check`);
+  await sees('ann@members.example → lee@members.example');
+  expect(shownText()).not.toContain('Everything is ready');
+  await press('Use the member list’s details');
+  await sees('Everything is ready');
+  await api('DELETE', `/elections/${next}`);
+});
+
 it('mails a lost code from the home page, or says whom to ask', async () => {
   await invite();
   signOut();

@@ -70,3 +70,17 @@ it('lets a holder go on with a second device where the last ballot counts', asyn
   await press(/^Cast /);
   await sees(/^You have voted on behalf of/);
 });
+
+it('lets a holder go on with the same device after their link was replaced', async () => {
+  const id = await openElection('First counts, with a new link', { proxies: { most_held: 1 } });
+  await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });
+  await openBallot('alice', id);
+  await user.click(await find('radio', 'Ada'));
+  await review();
+  await cast();
+  await api('POST', `/elections/${id}/voters/${emailOf('alice')}/link`, {});
+  await visit(`/app/elections/${id}`);
+  await user.click(await find('radio', 'Ada'));
+  await press(/^Cast /);
+  await sees(/^You have voted on behalf of/);
+});

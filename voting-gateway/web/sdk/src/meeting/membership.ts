@@ -78,7 +78,9 @@ export class Membership {
 
   /** Returns the booth for the ballots of one mandate. `certified` is the key in the member's standing. */
   boothFor(proxy: number, certified: string | undefined): Booth {
-    return { ...this.booth, accountId: ownerOf(this.booth.accountId, proxy), ownKey: () => this.key(certified) };
+    const { accountId, gateway, wallet } = this.booth;
+    const reinstateKey = async () => gateway.certifyKey(this.id, (await wallet.voterKey(accountId, this.id)).publicKey);
+    return { ...this.booth, accountId: ownerOf(accountId, proxy), ownKey: () => this.key(certified), reinstateKey };
   }
 
   /** Returns the wallet's key. It asks for a certification only if the ledger has another, or none. */

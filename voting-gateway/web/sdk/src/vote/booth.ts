@@ -15,6 +15,8 @@ export interface Booth {
   isKnownNetwork(genesis: string): boolean;
   /** Returns the certified key, where that is not the account's key for this election: in a meeting, or by proxy. */
   ownKey?(): Promise<VoterKey>;
+  /** Vouches for that key with the voter's session. After their link was replaced, the gateway refuses it until then. */
+  reinstateKey?(): Promise<unknown>;
   /** Whether the voter has no key at the gateway, so that their ballot can bring one along. */
   hasNoKey?(): boolean;
 }

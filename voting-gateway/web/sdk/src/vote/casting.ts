@@ -81,7 +81,14 @@ export function createCasting(given: Booth, paper: Paper): Casting {
           await certify(ballot);
         }
       }
-      return gateway.submit(ballot);
+      try {
+        return await gateway.submit(ballot);
+      } catch (error) {
+        if (!given.reinstateKey || problemFrom(error).code !== 'key_replaced') throw error;
+        // If another device has replaced the key, this is refused in the same way.
+        await given.reinstateKey();
+        return gateway.submit(ballot);
+      }
     },
     status: (ballot) => gateway.status(ballot.hash),
     receipt: (ballot) => gateway.receipt(ballot.hash),

@@ -9,6 +9,7 @@ import { formatDecimal, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { ProblemNotice } from '../../ui/problems';
+import { AddressWarnings } from './AddressWarnings';
 import { StrikeBar } from './decisions';
 import { PagedTable } from './PagedTable';
 import { VOTERS_PAGE, votersQuery } from './service';
@@ -61,6 +62,7 @@ export function Roll({ id, withVotes = false, isChangeable = false, mayStrike = 
         const [from, to, count] = [first + 1, first + voters.length, found].map((value) => formatNumber(value, region));
         return (
           <div className="stack">
+            <AddressWarnings id={id} />
             <Field
               label={t('search')}
               hint={t('searchHint')}

@@ -12,6 +12,8 @@ import { useRegion } from '../../ui/hooks';
 import { Skeleton } from '../../ui/Skeleton';
 import { toast } from '../../ui/toasts';
 import type { VoterCardProps } from '../members/card/Card';
+import { lacksNewLink, mayBeOut } from '../members/card/newLink';
+import { cardQuery } from '../members/service';
 import { AdminProblem } from './AdminProblem';
 import { TextArea } from './fields';
 import { correctVoter, strikeOutVoter } from './service';
@@ -30,6 +32,11 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
   const t = useTranslations('admin.voters');
   const [open, setOpen] = useState(true);
   const [isEditing, setIsEditing] = useState(isChangeable);
+  const [hasMoved, setHasMoved] = useState(false);
+  const showCard = (afterMove: boolean): void => {
+    setHasMoved(afterMove);
+    setIsEditing(false);
+  };
   const leave = (): void => {
     // Closing it first gives the focus back to the button that opened it.
     setOpen(false);
@@ -39,11 +46,11 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
   return (
     <Dialog open={open} title={name ? `${name} (${label})` : label} onDismiss={leave}>
       {isEditing ? (
-        <VoterForm election={election} voter={voter} isChangeable={isChangeable} onCard={() => setIsEditing(false)} onLeave={leave} />
+        <VoterForm election={election} voter={voter} isChangeable={isChangeable} onCard={showCard} onLeave={leave} />
       ) : (
         <>
           <Suspense fallback={<Skeleton blocks={1} />}>
-            <VoterCard election={election} label={label} />
+            <VoterCard election={election} label={label} hasMoved={hasMoved} />
           </Suspense>
           <div className="dialog-actions">
             <Button autoFocus onClick={leave}>
@@ -59,7 +66,7 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
   );
 }
 
-function VoterForm({ election, voter, isChangeable, onCard, onLeave }: VoterDialogProps & { onCard: () => void }) {
+function VoterForm({ election, voter, isChangeable, onCard, onLeave }: VoterDialogProps & { onCard: (hasMoved: boolean) => void }) {
   const t = useTranslations('admin.voters');
   const queries = useQueryClient();
   const mark = decimalSign(useRegion());
@@ -77,9 +84,9 @@ function VoterForm({ election, voter, isChangeable, onCard, onLeave }: VoterDial
   const scale = new Scale(Math.max(voter.decimals ?? 0, Scale.fitting(facts.weight).decimals));
   const weight = scale.parse(facts.weight, mark) || null;
   const canWeigh = isChangeable && !voter.certified;
-  const done = (message: string) => (): void => {
+  const done = (message: string, next = onLeave): void => {
     toast(message);
-    onLeave();
+    next();
     void queries.invalidateQueries({ queryKey: ['voters', election] });
     void queries.invalidateQueries({ queryKey: ['elections'] });
   };
@@ -92,9 +99,16 @@ function VoterForm({ election, voter, isChangeable, onCard, onLeave }: VoterDial
         ...(facts.email === address ? {} : { email: facts.email }),
         ...(canWeigh && weight !== null ? { weight } : {}),
       }, scale.decimals),
-    onSuccess: done(t('correctedSaid')),
+    // The card offers a new link after a move, and says so if the entry has got one by passing to another person.
+    onSuccess: async () => {
+      const card = await queries.fetchQuery({ ...cardQuery(label, election), staleTime: 0 }).catch(() => undefined);
+      const now = card?.elections[0]?.voter;
+      const hasMoved = facts.email !== address || (address === '' && (facts.postal !== (voter.postal ?? '') || facts.name !== voter.name));
+      const needsCard = now !== undefined && mayBeOut(now) && (hasMoved || lacksNewLink(now));
+      done(t('correctedSaid'), needsCard ? () => onCard(hasMoved) : onLeave);
+    },
   });
-  const striking = useMutation({ mutationFn: () => strikeOutVoter(election, label), onSuccess: done(t('struckOutSaid')) });
+  const striking = useMutation({ mutationFn: () => strikeOutVoter(election, label), onSuccess: () => done(t('struckOutSaid')) });
   const error = correcting.error ?? striking.error;
   return (
     <>
@@ -116,7 +130,7 @@ function VoterForm({ election, voter, isChangeable, onCard, onLeave }: VoterDial
           <Field label={t('fields.language')} hint={t('languageHint')} value={facts.language} onChange={(event) => set('language')(event.target.value)} />
           <TextArea label={t('fields.postal')} rows={3} value={facts.postal} onChange={set('postal')} />
           <div className="row">
-            <Button onClick={onCard}>{t('card')}</Button>
+            <Button onClick={() => onCard(false)}>{t('card')}</Button>
             {canWeigh && <Button onClick={() => setIsStriking(true)}>{t('strikeOut')}</Button>}
           </div>
         </div>

@@ -16,6 +16,9 @@ export function Changes({ changes }: { changes: Schemas['MemberChanges'] }): Rea
   const fill = useTranslations('admin.fill');
   const { total, joined, left, undone, dropped_columns: dropped } = changes;
   const kinds = KINDS.filter((kind) => changes[kind].count > 0);
+  const hasNewAddresses = changes.changed.first.some(({ facts }) =>
+    facts.some(({ fact }) => fact === 'email' || fact === 'postal'),
+  );
   const describe = ({ facts, groups }: Schemas['ChangedMember']): string =>
     [...facts.map((fact) => ({ ...fact, fact: field(fact.fact as 'name') })), ...groups]
       .map(({ fact, old, new: now }) => `${fact}: ${old || '–'} → ${now || '–'}`)
@@ -41,6 +44,7 @@ export function Changes({ changes }: { changes: Schemas['MemberChanges'] }): Rea
           <p>{t('undoneAdvice')}</p>
         </Notice>
       )}
+      {hasNewAddresses && <Notice>{t('oldAddresses')}</Notice>}
       {dropped.length > 0 && <Notice tone="warning" title={t('dropped', { columns: dropped.join(', ') })} />}
       {changes.columns.map(({ name, groups }) => (
         <p key={name}>

@@ -27,13 +27,16 @@ export default function VotersTab(): ReactNode {
   );
 }
 
+/** The check of the addresses reads the whole roll, and no ballot changes it. */
+const followsTurnout = ({ queryKey }: { queryKey: readonly unknown[] }): boolean => queryKey[2] !== 'addresses';
+
 function Voters({ election }: { election: Election }): ReactNode {
   const t = useTranslations();
   const { id, phase } = election;
   const queries = useQueryClient();
   const { voted } = useTurnout(election);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the roll shows who has voted, so it follows the turnout.
-  useEffect(() => void queries.invalidateQueries({ queryKey: ['voters', id] }), [voted, id, queries]);
+  useEffect(() => void queries.invalidateQueries({ queryKey: ['voters', id], predicate: followsTurnout }), [voted, id, queries]);
   if (useErasedAt(election) !== undefined) return <Notice>{t('desk.voters.erased')}</Notice>;
   const isFrozen = election.frozen_roll !== undefined;
   const takesLate = (phase === 'scheduled' || phase === 'open') && !isFrozen;

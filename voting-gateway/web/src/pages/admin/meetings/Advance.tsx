@@ -9,6 +9,7 @@ import { Button, ButtonLink } from '../../../ui/Button';
 import { hasMinutes, type Meeting } from '../../meeting/api';
 import { hasAwaited, hasTrustees } from '../../sealed/sealing';
 import { ActionDialog } from '../ActionDialog';
+import { AddressWarnings } from '../AddressWarnings';
 import { EarlyStart } from './EarlyStart';
 import { announceMeeting, openMeeting, useRefresh } from './service';
 
@@ -59,6 +60,7 @@ export function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeo
           onLeave={leave}
         >
           {step === 'open' && <EarlyStart meeting={meeting} />}
+          {isDraft(phase) && <AddressWarnings id={id} />}
           {effect && <p>{effect}</p>}
           {step !== 'ceremony' && isDraft(phase) && <p>{t('rollFixed', { count: roll.voters })}</p>}
         </ActionDialog>

@@ -13,6 +13,7 @@ import { toast } from '../../../ui/toasts';
 import { UnusedPartner } from '../../partner/Pending';
 import { OfferPresence } from '../../partner/Presence';
 import { WeakThreshold } from '../../sealed/WeakThreshold';
+import { AddressWarnings, useAddressFindings } from '../AddressWarnings';
 import { AudienceWarnings } from '../AudienceWarnings';
 import { BallotWords } from '../BallotWords';
 import { publishIssues, type Step } from '../checklist';
@@ -71,6 +72,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   const audiences = useAudiences(state);
   const issues = publishIssues(draft, Date.now(), { ...useRollFacts(id), onRoll, waiting, audiences });
   const isReady = issues.length === 0;
+  const hasDoubtfulAddresses = useAddressFindings(id) !== undefined;
   const isNominating = issues.some(({ code }) => code === 'nominations');
   const { data: called } = useNominations(isNominating ? saved : null);
   const guarded = draft.secrecy === 'guarded' ? saved : null;
@@ -118,14 +120,14 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   return (
     <div className="stack">
       {draft.secrecy === 'partner' && <OfferPresence name={partner} />}
-      {isReady ? (
+      {isReady && !hasDoubtfulAddresses && (
         <Notice tone="success" title={t('readyTitle')}>
           <p>{t(hasCeremony ? 'readyBodySealed' : 'readyBody')}</p>
           {guarded && <Visits election={guarded} />}
         </Notice>
-      ) : (
-        <IssueList title={t('missingTitle', { count: issues.length })} issues={issues} current="check" onFix={onGo} />
       )}
+      {!isReady && <IssueList title={t('missingTitle', { count: issues.length })} issues={issues} current="check" onFix={onGo} />}
+      {id !== null && <AddressWarnings id={id} />}
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />

@@ -14,7 +14,8 @@ import { urlOf } from '../../letters/addresses';
 import { CodeSlip } from '../CodeSlip';
 import { type CardVoter, cardPath, handOutLink, type Member, mailLink, refreshMembers } from '../service';
 import { AddressForm } from './AddressForm';
-import { lacksNewLink } from './newLink';
+import { LinkUse } from './LinkUse';
+import { lacksNewLink, mayBeOut } from './newLink';
 
 interface ActionsProps {
   election: string;
@@ -22,6 +23,8 @@ interface ActionsProps {
   member: Member | undefined;
   /** Whether the page's main action is here. */
   isMain: boolean;
+  /** Whether their address has just changed, and their link has not. */
+  hasMoved: boolean;
 }
 
 type Action = 'send' | 'code' | 'letter' | 'address' | 'replace';
@@ -36,7 +39,7 @@ function actionsFor({ link, undeliverable, postal }: CardVoter): Action[] {
   return undeliverable ? ['address', 'send', ...byHand, 'replace'] : ['send', ...byHand, 'address', 'replace'];
 }
 
-export function Actions({ election, voter, member, isMain }: ActionsProps): ReactElement | null {
+export function Actions({ election, voter, member, isMain, hasMoved }: ActionsProps): ReactElement | null {
   const t = useTranslations('members.card');
   const queries = useQueryClient();
   const [, navigate] = useLocation();
@@ -78,6 +81,8 @@ export function Actions({ election, voter, member, isMain }: ActionsProps): Reac
   if (first === undefined) return null;
   const wasSent = voter.history.some(({ state }) => state === 'sent' || state === 'refused' || state === 'waiting');
   const isLockedOut = lacksNewLink(voter);
+  const alsoAt = voter.link_also_at;
+  const isExposed = mayBeOut(voter) && (alsoAt !== undefined || hasMoved);
   const send = isLockedOut ? 'sendNew' : wasSent ? 'send' : 'sendFirst';
   const nameOf = (action: Action): string => t(`actions.${action === 'send' ? send : action}`);
   const isBusy = sending.isPending || showing.isPending;
@@ -100,7 +105,16 @@ export function Actions({ election, voter, member, isMain }: ActionsProps): Reac
       )}
       {step === undefined && (
         <div className="stack-tight">
-          {isLockedOut && <Notice tone="warning">{t('replace.pending')}</Notice>}
+          {isLockedOut && <Notice tone="warning">{t(voter.link_use ? 'replace.pendingUsed' : 'replace.pending')}</Notice>}
+          {isLockedOut && <LinkUse voter={voter} />}
+          {isExposed && (
+            <Notice tone="warning">
+              <p>{alsoAt === undefined ? t('exposed.moved') : t('exposed.mailed', { email: alsoAt })}</p>
+              <div>
+                <Button onClick={() => start('replace')}>{t('exposed.replace')}</Button>
+              </div>
+            </Notice>
+          )}
           <div className="row">
             <Button
               name={first}
@@ -129,12 +143,9 @@ export function Actions({ election, voter, member, isMain }: ActionsProps): Reac
   );
 }
 
-function Replace({
-  election,
-  voter: { label, name },
-  onLeave,
-}: Pick<ActionsProps, 'election' | 'voter'> & { onLeave: () => void }): ReactElement {
+function Replace({ election, voter, onLeave }: Pick<ActionsProps, 'election' | 'voter'> & { onLeave: () => void }): ReactElement {
   const t = useTranslations('members.card.replace');
+  const { label, name } = voter;
   const queries = useQueryClient();
   const replacing = useMutation({
     mutationFn: () => replaceLink(election, label),
@@ -148,6 +159,7 @@ function Replace({
   return (
     <>
       <p>{t('body', { name: name || label })}</p>
+      <LinkUse voter={voter} />
       <div className="row">
         <Button variant="primary" busy={replacing.isPending} onClick={() => replacing.mutate()}>
           {t('confirm')}

@@ -10,6 +10,8 @@ import { AdminProblem } from '../../admin/AdminProblem';
 import { CheckField, TextArea } from '../../admin/fields';
 import { correctVoter, replaceLink } from '../../admin/service';
 import { type CardVoter, changeMember, type Member, mailLink, refreshMembers } from '../service';
+import { LinkUse } from './LinkUse';
+import { mayBeOut } from './newLink';
 
 interface AddressFormProps {
   election: string;
@@ -29,18 +31,21 @@ export function AddressForm({ election, voter, member, onLeave }: AddressFormPro
   const [email, setEmail] = useState(before.email);
   const [postal, setPostal] = useState(before.postal);
   const [alsoInList, setAlsoInList] = useState(true);
-  const [hasNewLink, setHasNewLink] = useState(false);
+  const [isTicked, setIsTicked] = useState<boolean>();
   const changes = {
     ...(email.trim() === before.email ? {} : { email: email.trim() }),
     ...(postal === before.postal ? {} : { postal }),
   };
   const sends = Boolean(changes.email) && (voter.link === 'mailable' || voter.link === 'no-address');
-  const mayHaveArrived = changes.email !== undefined && voter.history.some(({ state }) => state === 'sent');
+  const hasMoved = changes.email !== undefined || (changes.postal !== undefined && before.email === '');
+  const mayHaveArrived = hasMoved && mayBeOut(voter);
+  const wasMailed = voter.history.some(({ state, email: to }) => state === 'sent' && to === before.email);
+  const hasNewLink = mayHaveArrived && (isTicked ?? wasMailed);
   const saving = useMutation({
     mutationFn: async () => {
       await correctVoter(election, voter.label, changes);
       if (listed && alsoInList) await changeMember(listed, changes);
-      if (mayHaveArrived && hasNewLink) await replaceLink(election, voter.label);
+      if (hasNewLink) await replaceLink(election, voter.label);
       if (sends) await mailLink(election, voter.label);
     },
     onSuccess: () => {
@@ -68,7 +73,8 @@ export function AddressForm({ election, voter, member, onLeave }: AddressFormPro
       />
       <TextArea label={words('admin.voters.fields.postal')} rows={3} value={postal} onChange={setPostal} />
       {listed && <CheckField label={t('inList')} checked={alsoInList} onChange={setAlsoInList} />}
-      {mayHaveArrived && <CheckField label={t('newLink')} hint={t('newLinkHint')} checked={hasNewLink} onChange={setHasNewLink} />}
+      {mayHaveArrived && <CheckField label={t('newLink')} hint={t('newLinkHint')} checked={hasNewLink} onChange={setIsTicked} />}
+      {hasNewLink && <LinkUse voter={voter} />}
       {saving.error && !isInvalid && <AdminProblem error={saving.error} />}
       <div className="row">
         <Button type="submit" variant="primary" busy={saving.isPending}>

@@ -1,6 +1,6 @@
 /** A member's card: for each election, why they may be unable to vote, and what to do about it. */
 import { useQuery } from '@tanstack/react-query';
-import { type ReactElement, useId } from 'react';
+import { type ReactElement, useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import { Details } from '../../../ui/Details';
@@ -10,19 +10,22 @@ import { type Card, type CardElection, cardQuery } from '../service';
 import { Actions } from './Actions';
 import { History } from './History';
 import { Missing } from './Missing';
+import { lacksNewLink } from './newLink';
 import { Standing } from './Standing';
 
 export interface VoterCardProps {
   election: string;
   label: string;
+  /** Whether their address has just been changed. */
+  hasMoved?: boolean;
 }
 
 /** The card of one voter, on a page that is already about their election. */
-export default function VoterCard({ election, label }: VoterCardProps): ReactElement {
+export default function VoterCard({ election, label, hasMoved }: VoterCardProps): ReactElement {
   const query = useQuery(cardQuery(label, election));
   return (
     <Loaded query={query} blocks={1}>
-      {(card) => card.elections.map((part) => <Part key={part.id} card={card} election={part} isMain />)}
+      {(card) => card.elections.map((part) => <Part key={part.id} card={card} election={part} isMain hasMoved={hasMoved} />)}
     </Loaded>
   );
 }
@@ -54,6 +57,7 @@ interface PartProps {
   card: Card;
   election: CardElection;
   isMain: boolean;
+  hasMoved?: boolean;
 }
 
 function Titled(part: PartProps): ReactElement {
@@ -72,15 +76,19 @@ function Titled(part: PartProps): ReactElement {
   );
 }
 
-function Part({ card: { label, member }, election, isMain }: PartProps): ReactElement {
+function Part({ card: { label, member }, election, isMain, hasMoved = false }: PartProps): ReactElement {
   const { id, voter, missing } = election;
+  // The offer of a new link stands until the link is replaced.
+  const replacedAt = voter?.history.find(({ kind }) => kind === 'link-replaced')?.at ?? '';
+  const givenLink = voter && !lacksNewLink(voter) ? replacedAt : undefined;
+  const [linkAtMove, setLinkAtMove] = useState(hasMoved ? givenLink : undefined);
   return (
     <div className="stack">
       {missing && <Missing election={election} missing={missing} member={label} isMain={isMain} />}
       {voter && (
         <>
-          <Standing election={id} voter={voter} member={member} />
-          <Actions election={id} voter={voter} member={member} isMain={isMain} />
+          <Standing election={id} voter={voter} member={member} onMoved={() => setLinkAtMove(givenLink)} />
+          <Actions election={id} voter={voter} member={member} isMain={isMain} hasMoved={linkAtMove === replacedAt} />
           <History voter={voter} />
         </>
       )}

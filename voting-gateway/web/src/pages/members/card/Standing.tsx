@@ -12,10 +12,12 @@ interface StandingProps {
   election: string;
   voter: CardVoter;
   member: Member | undefined;
+  /** Called once the roll has the member list's address. */
+  onMoved: () => void;
 }
 
 /** Whether a voter has voted, and whatever keeps them from it. */
-export function Standing({ election, voter, member }: StandingProps): ReactElement {
+export function Standing({ election, voter, member, onMoved }: StandingProps): ReactElement {
   const t = useTranslations('members.card');
   const { label, name, link, has_voted: hasVoted, is_present: isPresent } = voter;
   const isOther = member !== undefined && (member.name !== name || (member.label !== label && !label.includes('@')));
@@ -33,18 +35,21 @@ export function Standing({ election, voter, member }: StandingProps): ReactEleme
         {link === 'mailable' ? t('goesTo', { email: voter.email ?? '' }) : t(`links.${link}`)}
       </p>
       {voter.undeliverable && link !== 'over' && <Notice tone="warning">{t('undeliverable', { email: voter.email ?? '' })}</Notice>}
-      {voter.outdated.length > 0 && link !== 'over' && <Outdated election={election} voter={voter} />}
+      {voter.outdated.length > 0 && link !== 'over' && <Outdated election={election} voter={voter} onMoved={onMoved} />}
     </>
   );
 }
 
 /** Offers the member list's address to a roll that has another. */
-function Outdated({ election, voter: { label, outdated } }: Omit<StandingProps, 'member'>): ReactElement {
+function Outdated({ election, voter: { label, outdated }, onMoved }: Omit<StandingProps, 'member'>): ReactElement {
   const t = useTranslations('members.card.outdated');
   const queries = useQueryClient();
   const updating = useMutation({
     mutationFn: () => correctVoter(election, label, Object.fromEntries(outdated.map(({ fact, new: now }) => [fact, now]))),
-    onSuccess: () => toast(t('done')),
+    onSuccess: () => {
+      toast(t('done'));
+      onMoved();
+    },
     onSettled: () => refreshMembers(queries),
   });
   return (

@@ -17,3 +17,9 @@ export function lacksNewLink({ link, history, is_letter_out: isLetterOut }: Card
   if (isLetterOut || link === 'over' || link === 'frozen' || link === 'own-key') return false;
   return history.find((event) => event.kind === 'link-replaced' || handsOver(event))?.kind === 'link-replaced';
 }
+
+/** Whether a voter has a link that can be replaced, and that somebody may have been given. Links can be exported without a trace. */
+export function mayBeOut({ link, history, link_also_at: alsoAt }: CardVoter): boolean {
+  if (link === 'over' || link === 'frozen' || link === 'own-key' || link === 'struck') return false;
+  return link !== 'not-announced' || alsoAt !== undefined || history.some(({ kind }) => kind !== 'link-replaced');
+}
