@@ -93,7 +93,8 @@ pub struct GatewaySettings {
     /// The outgoing mail server. It requires `public_url`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail: Option<SmtpSettings>,
-    /// Automatic backups of accounts and rolls; off by default.
+    /// Automatic backups of accounts, rolls and elections' keys. `voting cluster init` writes this section. Without it there are none,
+    /// and administrators are warned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupSettings>,
 }

@@ -3,14 +3,16 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use voting_config::Overrides;
 use voting_core::chains::MAX_CHAINS;
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Authority;
 use voting_core::ids::PartitionId;
+use voting_gateway_settings::{ServeSettings, WebhookSettings};
 
 use super::error::PlanError;
 use super::layout::ledger_file;
-use super::plan::{NetworkFiles, NetworkKeys, Plan};
+use super::plan::{GatewayChoices, NetworkFiles, NetworkKeys, Plan};
 use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER, refuse_if_moved};
 use crate::ledger::{RedbLedger, file_name};
 
@@ -26,8 +28,33 @@ impl Plan {
     /// # Errors
     /// [`PlanError`] naming the parameter or the file.
     pub fn write_moved(&self, dir: &Path, data: &Path) -> Result<NetworkFiles, PlanError> {
+        self.migrate(dir, data, &GatewayChoices::default())
+    }
+
+    /// Like [`Self::write_moved`], for the server that has the file `settings`. The gateways get its `private_webhooks`, and its
+    /// interval and number of backups. They get its folder for backups too, unless that is one of the server's own.
+    ///
+    /// # Errors
+    /// [`PlanError`] naming the parameter or the file.
+    pub fn write_moved_with_settings(&self, dir: &Path, settings: &Path) -> Result<NetworkFiles, PlanError> {
+        let file = std::path::absolute(settings).map_err(PlanError::file(settings))?;
+        let server = ServeSettings::load(&file, &Overrides::default())?;
+        let private_webhooks = WebhookSettings::load(&file, &Overrides::default())?.private_webhooks;
+        let mut choices = GatewayChoices { private_webhooks, ..GatewayChoices::default() };
+        if let Some(backup) = server.backup {
+            choices.backup.every_hours = backup.every_hours;
+            choices.backup.keep = backup.keep;
+            let is_own = backup.folder.starts_with(&server.data) || file.parent().is_some_and(|own| backup.folder.starts_with(own));
+            if !is_own {
+                choices.backup.folder = backup.folder;
+            }
+        }
+        self.migrate(dir, &server.data, &choices)
+    }
+
+    fn migrate(&self, dir: &Path, data: &Path, choices: &GatewayChoices) -> Result<NetworkFiles, PlanError> {
         let migration = Migration::begin(data, dir)?;
-        let written = self.write_network(dir, || Ok(migration.network()), |name, to| migration.copy_ledgers(name, to))?;
+        let written = self.write_network(dir, choices, || Ok(migration.network()), |name, to| migration.copy_ledgers(name, to))?;
         migration.finish();
         Ok(written)
     }

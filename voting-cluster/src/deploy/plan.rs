@@ -17,14 +17,15 @@ use std::path::{Path, PathBuf};
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::{Authority, Epoch, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
 use voting_core::seams::Clock;
+use voting_gateway_settings::BackupSettings;
 
-use super::config::{AuthorityLinks, GatewayLinks, NodeSettings, RedisSettings};
+use super::config::{AuthorityLinks, GatewayLinks, NodeSettings, RedisSettings, is_default};
 use super::defaults;
 use super::error::PlanError;
 use super::gateway_settings::GatewaySettings;
 use super::keys::{KeyFileError, generate_key, write_key};
 use super::layout::FIRST_START;
-use super::systemd::Service;
+use super::systemd::{Service, with_writable};
 use crate::clock::ClockConfig;
 
 /// The content of the first-start marker.
@@ -85,7 +86,7 @@ impl Plan {
     /// # Errors
     /// [`PlanError`] naming the parameter or the file.
     pub fn write(&self, dir: &Path, clock: &dyn Clock) -> Result<NetworkFiles, PlanError> {
-        self.write_network(dir, || self.generate_keys(clock), |_, _| Ok(()))
+        self.write_network(dir, &GatewayChoices::default(), || self.generate_keys(clock), |_, _| Ok(()))
     }
 
     /// Generates the keys and the genesis of a new network.
@@ -114,6 +115,7 @@ impl Plan {
     pub(super) fn write_network(
         &self,
         dir: &Path,
+        choices: &GatewayChoices,
         network_keys: impl FnOnce() -> Result<NetworkKeys, PlanError>,
         fill: impl Fn(&str, &Path) -> Result<(), PlanError>,
     ) -> Result<NetworkFiles, PlanError> {
@@ -208,12 +210,43 @@ impl Plan {
                 audit_log: Some(format!("data/audit/{name}.jsonl").into()),
                 public_url: None,
                 mail: None,
-                backup: None,
+                backup: Some(choices.backup.clone()),
             };
-            written.gateways.push(write_settings(dir, name, "gateway", &settings)?);
+            let file = GatewayFile { private_webhooks: choices.private_webhooks, settings };
+            written.gateways.push(write_settings(dir, name, "gateway", &file)?);
+            if choices.backup.folder.is_absolute() {
+                allow_writing(&service_of(dir, name), &choices.backup.folder)?;
+            }
         }
         Ok(written)
     }
+}
+
+/// The gateways' settings that a network takes over from the server that it replaces.
+pub(super) struct GatewayChoices {
+    pub(super) backup: BackupSettings,
+    pub(super) private_webhooks: bool,
+}
+
+impl Default for GatewayChoices {
+    fn default() -> Self {
+        // The services may write only to `data`.
+        let backup = BackupSettings {
+            folder: "data/backups".into(),
+            every_hours: voting_gateway_settings::defaults::BACKUP_EVERY_HOURS,
+            keep: voting_gateway_settings::defaults::BACKUP_KEEP,
+        };
+        Self { backup, private_webhooks: false }
+    }
+}
+
+/// A gateway's file, with the setting that has a type of its own.
+#[derive(serde::Serialize)]
+struct GatewayFile {
+    #[serde(skip_serializing_if = "is_default")]
+    private_webhooks: bool,
+    #[serde(flatten)]
+    settings: GatewaySettings,
 }
 
 /// A network's genesis and all its secret keys.
@@ -246,6 +279,16 @@ pub(super) fn mark_first_start(data: &Path) -> Result<(), PlanError> {
     fs::write(&marker, FIRST_START_TEXT).map_err(|source| PlanError::File { path: marker, source })
 }
 
+fn service_of(dir: &Path, name: &str) -> PathBuf {
+    dir.join("systemd").join(format!("voting-{name}.service"))
+}
+
+/// Lets a service write to one more folder.
+fn allow_writing(service: &Path, folder: &Path) -> Result<(), PlanError> {
+    let unit = fs::read_to_string(service).map_err(PlanError::file(service))?;
+    fs::write(service, with_writable(&unit, &folder.to_string_lossy())).map_err(PlanError::file(service))
+}
+
 /// Writes a configuration and its service; returns the path of the configuration.
 pub(super) fn write_settings<T: serde::Serialize>(
     dir: &Path,
@@ -256,9 +299,15 @@ pub(super) fn write_settings<T: serde::Serialize>(
     let path = dir.join(format!("{name}.toml"));
     let refuse = |path: &Path, source: io::Error| PlanError::File { path: path.to_owned(), source };
     let text = toml::to_string_pretty(settings).map_err(|error| refuse(&path, io::Error::other(error)))?;
-    fs::write(&path, format!("# Every setting can also come from the environment (VOTING__REDIS__NAMESPACE)\n# or from the command line (--set redis.namespace=NAME).\n\n{text}"))
-        .map_err(|source| refuse(&path, source))?;
-    let service = dir.join("systemd").join(format!("voting-{name}.service"));
+    // Only an address of Redis is likely to have this sign, and it then has a password.
+    let has_password = text.contains('@');
+    let text = format!(
+        "# Every setting can also come from the environment (VOTING__REDIS__NAMESPACE)\n\
+         # or from the command line (--set redis.namespace=NAME).\n\n{text}"
+    );
+    let written = if has_password { crate::private::write(&path, text.as_bytes()) } else { fs::write(&path, text) };
+    written.map_err(|source| refuse(&path, source))?;
+    let service = service_of(dir, name);
     let unit = Service {
         description: format!("Voting {name}"),
         command: ["/usr/local/bin/voting", command, "--config", &format!("/etc/voting/{name}.toml")].map(str::to_owned).into(),

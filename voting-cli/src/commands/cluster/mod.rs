@@ -10,7 +10,7 @@ use serde::Serialize;
 use voting_cluster::clock::SystemClock;
 use voting_cluster::deploy::defaults;
 use voting_cluster::deploy::survey::{AuthorityState, ClusterStatus};
-use voting_cluster::deploy::{Messages, NetworkFiles, Newcomer, Plan, PlanError, RedisSettings};
+use voting_cluster::deploy::{Messages, NetworkFiles, Newcomer, Overrides, Plan, PlanError, RedisSettings, ServeSettings};
 use voting_cluster::embedded::EmbeddedError;
 use voting_core::Canonical as _;
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
@@ -19,7 +19,8 @@ use voting_core::seams::Clock as _;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::heartbeats::NetworkArgs;
-use crate::output::{fields, table};
+use crate::output::{Output, fields, table};
+use crate::server::invalid_config;
 
 /// The backup that a move leaves in the old data folder. The network's own folder is handed out to the authorities.
 const MOVE_BACKUP: &str = "for-network.backup";
@@ -44,13 +45,13 @@ enum Command {
 /// Write keys, configurations and services for a new network
 ///
 /// One folder receives the genesis, which names the authorities, and the secret keys, configuration and systemd service of each
-/// authority and gateway. Give each machine only its own key.
+/// authority and gateway. Give each machine only its own key. The gateways make backups in data/backups.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting cluster init ./network --redis redis://10.0.0.1:6379 --redis redis://10.0.0.2:6379
   voting cluster init ./network --authorities 7 --gateways 3 --network \"City of Example 2026\"
-  voting cluster init ./network --from /srv/voting/data --redis redis://10.0.0.1:6379
+  voting cluster init ./network --from /srv/voting/voting.toml --redis redis://10.0.0.1:6379
   voting cluster init ./demo --demo            with demo accounts and elections, for trying out")]
 struct Init {
     /// A new or empty folder
@@ -89,9 +90,9 @@ struct Init {
     /// Set up demo accounts with well-known passwords; never for a real election
     #[arg(long)]
     demo: bool,
-    /// Migrate a network from this data folder of `voting serve`. The server must be stopped, and cannot start from that folder
-    /// again. Its accounts and rolls are first saved to DATA/for-network.backup, for you to restore in the network
-    #[arg(long, value_name = "DATA", conflicts_with_all = ["network", "authorities", "quorum", "leader", "demo"])]
+    /// Migrate a network from `voting serve`: give its settings file or its data folder. The server must be stopped, and cannot
+    /// start again. Its accounts and rolls are first saved to for-network.backup in its data folder, for you to restore in the network
+    #[arg(long, value_name = "SERVER", conflicts_with_all = ["network", "authorities", "quorum", "leader", "demo"])]
     from: Option<PathBuf>,
 }
 
@@ -225,7 +226,7 @@ async fn create_network(init: Init, context: &Context) -> Result<()> {
         demo: init.demo,
     };
     let (written, backup) = match &init.from {
-        Some(data) => move_server(&plan, &init.dir, data).await?,
+        Some(from) => move_server(&plan, &init.dir, from, &context.out).await?,
         None => (plan.write(&init.dir, &SystemClock::new()).map_err(plan_error)?, None),
     };
     if init.from.is_some() && backup.is_none() {
@@ -247,16 +248,50 @@ async fn create_network(init: Init, context: &Context) -> Result<()> {
 }
 
 /// Backs the server up, and then moves it. The move takes only keys and ledgers, and cannot be undone.
-async fn move_server(plan: &Plan, dir: &Path, data: &Path) -> Result<(NetworkFiles, Option<PathBuf>)> {
+async fn move_server(plan: &Plan, dir: &Path, from: &Path, out: &Output) -> Result<(NetworkFiles, Option<PathBuf>)> {
+    let settings = settings_of(from)?;
+    let data = settings.as_ref().filter(|_| from.is_file()).map_or(from, |(_, settings)| settings.data.as_path());
     let backup = data.join(MOVE_BACKUP);
     let is_repeated = backup.exists();
     let saved = super::backup::for_network(data, &backup).await;
     let has_backup = saved.map_err(|error| CliError { what: format!("nothing was moved: {}", error.what), ..error })?;
-    let written = plan.write_moved(dir, data);
+    let written = match &settings {
+        Some((file, _)) => plan.write_moved_with_settings(dir, file),
+        None => plan.write_moved(dir, data),
+    };
     if written.is_err() && !is_repeated {
         let _ = std::fs::remove_file(&backup); // the server stays, and its erasures would miss this file
     }
-    Ok((written.map_err(plan_error)?, has_backup.then_some(backup)))
+    let written = written.map_err(plan_error)?;
+    match &settings {
+        None => out.warn(
+            "the server's settings were not found beside its data folder, so the gateways have the default [backup] and no \
+             private_webhooks. If you had changed either, copy it to each gateway",
+        ),
+        Some((_, settings)) if settings.copy.is_some() => {
+            out.warn("a network has no continuous copy. Copy the gateways' backups to another machine yourself");
+        }
+        Some(_) => {}
+    }
+    Ok((written, has_backup.then_some(backup)))
+}
+
+/// Returns the settings of the server that `--from` names, and their file. Those of a data folder are usually beside it.
+fn settings_of(from: &Path) -> Result<Option<(PathBuf, ServeSettings)>> {
+    let load = |file: &Path| ServeSettings::load(file, &Overrides::default()).map_err(invalid_config);
+    if from.is_file() {
+        return Ok(Some((from.to_owned(), load(from)?)));
+    }
+    let Ok(data) = from.canonicalize() else { return Ok(None) };
+    // The folder may be a link, with the settings beside the link.
+    for file in [from, data.as_path()].map(|folder| folder.with_file_name("voting.toml")) {
+        if let Ok(settings) = load(&file)
+            && settings.data.canonicalize().is_ok_and(|named| named == data)
+        {
+            return Ok(Some((file, settings)));
+        }
+    }
+    Ok(None)
 }
 
 fn plan_error(error: PlanError) -> CliError {
@@ -297,7 +332,7 @@ fn next_steps(dir: &Path, founded: &InitSummary, epoch: &voting_core::epoch::Epo
     let gateway = gateway.display();
     format!(
         "{}\nBefore you start any gateway, bring over the accounts and rolls:\n  voting backup restore {} --config {gateway}\n\
-         The server's settings do not move. Copy those that you use to each gateway, such as public_url, backup.folder and [mail].\n\
+         Of the server's settings, only [backup] and private_webhooks move. Copy others to each gateway, such as public_url and [mail].\n\
          {start}\
          Once they are running, back up the network:\n  voting backup create --config {gateway} -o FILE\n\
          Each gateway begins a new audit log, so keep audit.jsonl and audit.jsonl.head from the old data folder.\n\
