@@ -11,6 +11,10 @@ pub(crate) const REVEALING_ROLL: &str = "the weights on this roll may reveal how
 Every ballot's weight is public, and the totals may add up in only one way. Voters will be told before they cast, and a result \
 that reveals a vote will wait for you to publish it. To avoid this, use a few weights that many voters share";
 
+/// The warning for the organiser of an announced election or meeting that is in no backup of its network.
+pub(crate) const NO_BACKUP: &str = "no backup has its keys and roll yet. If Redis lost its data now, nobody could vote, and secret \
+ballots could not be counted. Ask whoever runs the network to check the backups with `voting doctor --config FILE`";
+
 /// What a [weak threshold](voting_core::election::Secrecy::has_weak_threshold) means.
 pub(crate) const WEAK_THRESHOLD: &str =
     "so few trustees are needed that whoever operates the server could obtain two results, and work out votes by comparing them";

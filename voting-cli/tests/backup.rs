@@ -15,6 +15,12 @@ use crate::support::{Ended, Person};
 /// Matches the Redis keys, in every namespace, of data that exists only in the store.
 const ACCOUNT_KEYS: &str = "*:account:*";
 
+/// Deletes the accounts and rolls, and returns the number of their keys. A gateway keeps writing notes about such a loss.
+fn delete_data(network: &Deployment) -> usize {
+    network.servers.delete("*{troubles}*");
+    network.servers.delete(ACCOUNT_KEYS)
+}
+
 fn login(url: &str, name: &str) -> u16 {
     let body = format!(r#"{{"email":"{name}@example.com","password":"{name}pass"}}"#);
     request(url, "POST /auth/login", &[], &body).unwrap().status
@@ -28,6 +34,11 @@ fn text(path: &Path) -> &str {
 fn numbers(ended: &Ended) -> [u64; 4] {
     let json = ended.json();
     ["restored", "present_same", "present_other", "overwritten"].map(|name| json[name].as_u64().unwrap())
+}
+
+/// Counts the revisions in a backup, which come on top of the data.
+fn revisions_in(file: &Path) -> u64 {
+    std::fs::read_to_string(file).unwrap().matches(r#""path":"@revision"#).count() as u64
 }
 
 /// A draft with a roll of its own.
@@ -88,13 +99,15 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     assert_eq!(admin.run(&["backup", "verify", text(&file), "--output", "json"]).exits(0).json(), made);
 
     let restore = ["backup", "restore", text(&file), "--config", config, "--output", "json"];
-    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, 144, 0, 0], "nothing is missing yet");
+    let records = 144 + revisions_in(&file);
+    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, records, 0, 0], "nothing is missing yet");
     let deleted = network.servers.delete(ACCOUNT_KEYS);
     println!("{deleted} keys of Redis were deleted");
     assert!(deleted >= 144 + 16, "values, and what lists them: {deleted}");
-    assert_eq!(network.servers.delete(ACCOUNT_KEYS), 0);
+    assert_eq!(delete_data(&network), 0);
     assert_eq!(login(&url, "alice"), 401, "the fault took place");
     assert_eq!(admin.run(&["whoami"]).code, 3, "sessions are gone too");
+    admin.run(&[&create[..], &["--force"]].concat()).exits(1).says("the store has lost all accounts and rolls");
 
     // A damaged file is refused with a line number, before anything is written.
     let damaged = admin.path("damaged.backup");
@@ -105,15 +118,15 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     let refused = admin.run(&["backup", "restore", text(&damaged), "--config", config]).exits(5);
     assert!(refused.stderr.contains("damaged.backup: line "), "{}", refused.stderr);
     assert_eq!(admin.run(&["backup", "verify", text(&damaged)]).code, 5);
-    assert_eq!(network.servers.delete(ACCOUNT_KEYS), 0, "nothing was written");
+    assert_eq!(delete_data(&network), 0, "nothing was written");
 
     let dry = admin.run(&[&restore[..], &["--dry-run"]].concat()).exits(0);
-    assert_eq!(numbers(&dry), [144, 0, 0, 0]);
-    assert_eq!(network.servers.delete(ACCOUNT_KEYS), 0, "a dry run writes nothing");
+    assert_eq!(numbers(&dry), [records, 0, 0, 0]);
+    assert_eq!(delete_data(&network), 0, "a dry run writes nothing");
     let restored = admin.run(&restore).exits(0);
     println!("{}", restored.stdout);
-    assert_eq!(numbers(&restored), [144, 0, 0, 0]);
-    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, 144, 0, 0], "a second restore finds everything there");
+    assert_eq!(numbers(&restored), [records, 0, 0, 0]);
+    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, records, 0, 0], "a second restore finds everything there");
     assert_eq!(admin.run(&restore).json()["counts_corrected"], 0);
 
     alice_votes(&person(&network, 0, "alice@example.com", "alicepass"));
@@ -129,27 +142,56 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
 }
 
 #[test]
-fn a_gateway_makes_backups_by_itself_and_they_can_be_restored() {
-    let mut network = Deployment::start(voting(), 4, 1);
-    let (folder, part) = (network.folder().join("backups"), Part::Gateway(0));
-    let path = network.config(part);
-    let settings = std::fs::read_to_string(&path).unwrap();
-    std::fs::write(&path, format!("{settings}\n[backup]\nfolder = \"backups\"\nevery_hours = 1\nkeep = 2\n")).unwrap();
-    network.kill(part);
-    network.restart(part);
-    let complete = || std::fs::read_dir(&folder).into_iter().flatten().map(|entry| entry.unwrap().path());
-    let complete = || complete().find(|path| path.extension().is_some_and(|ending| ending == "backup"));
-    network.until("a backup to be made", |_| complete().is_some());
-    let person = Person::at(&network.urls()[0]);
-    let (file, config) = (complete().unwrap(), text(&path).to_owned());
-    let made = person.run(&["backup", "verify", text(&file), "--output", "json"]).exits(0).json();
-    assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &15.into()), "{made}");
-    let restored = person.run(&["backup", "restore", text(&file), "--config", &config, "--output", "json"]).exits(0);
-    assert_eq!(numbers(&restored), [0, 21, 0, 0]);
+fn a_new_network_backs_up_each_announcement_and_one_without_backups_is_warned() {
+    let mut network = Deployment::start(voting(), 4, 2);
+    let parts = [Part::Gateway(0), Part::Gateway(1)];
+    let paths = parts.map(|part| network.config(part));
+    let config = text(&paths[0]);
+    let admin = person(&network, 1, "admin@example.com", "adminpass");
+    let id = draft(&admin, 7);
+    // On a busy machine, the backup can take longer than an announcement waits.
+    if admin.run(&["elections", "announce", &id]).exits(0).stderr.contains("no backup") {
+        network.until("the announcement to be backed up", |_| admin.json(&["elections", "show", &id])["lacks_backup"].is_null());
+    }
+    let folder = network.folder().join("data/backups");
+    let files = std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path());
+    let file = files.filter(|path| path.extension().is_some_and(|ending| ending == "backup")).max().unwrap();
+    let made = admin.json(&["backup", "verify", text(&file)]);
+    assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &22.into()), "{made}");
+    let [restored, _, other, _] =
+        numbers(&admin.run(&["backup", "restore", text(&file), "--config", config, "--output", "json"]).exits(0));
+    assert_eq!((restored, other), (0, 0));
 
-    std::fs::write(&path, format!("{settings}\n[backup]\nfolder = \"backups\"\nkeep = 0\n")).unwrap();
-    let refused = person.run(&["gateway", "--config", &config]).exits(2);
-    assert!(refused.stderr.contains("backup.keep is 0"), "{}", refused.stderr);
+    // Neither gateway has a file now, as on a machine that has never been on duty.
+    std::fs::rename(&folder, admin.path("moved")).unwrap();
+    let findings = paths.each_ref().map(|path| admin.finding("backups", &["--config", text(path)]));
+    assert!(findings.iter().any(|finding| finding["ok"] == true), "{findings:?}");
+
+    // A command that reaches only Redis knows what the ledger expects.
+    assert!(network.servers.delete("*{secrets}*") > 0);
+    let by_hand = admin.path("by-hand.backup");
+    admin.run(&["backup", "create", "--config", config, "-o", text(&by_hand)]).exits(1).says("the secret of `Draft`");
+    assert!(!by_hand.exists());
+
+    for (part, path) in parts.into_iter().zip(&paths) {
+        let settings = std::fs::read_to_string(path).unwrap();
+        std::fs::write(path, settings.split_once("[backup]").unwrap().0).unwrap();
+        network.kill(part);
+    }
+    for (number, part) in parts.into_iter().enumerate() {
+        network.restart(part);
+        network.until_ready(number);
+    }
+    admin.run(&["elections", "announce", &draft(&admin, 3)]).exits(0).says("no backup has its keys and roll");
+    let meeting = admin.json(&["meetings", "create", "--title", "Assembly"])["id"].as_str().unwrap().to_owned();
+    admin.with_stdin("email\nann@example.org\n", &["voters", "import", "-", "--election", &meeting]).exits(0);
+    admin.run(&["meetings", "announce", &meeting]).exits(0).says("no backup has its keys and roll");
+    admin.run(&["today"]).exits(0).says("Backups are off on gateway-1");
+    let finding = admin.finding("backups", &["--config", config]);
+    assert!(finding["ok"] == false && finding["detail"].as_str().unwrap().contains("Backups are off on gateway-0"), "{finding}");
+
+    let keeps_none = ["gateway", "--config", config, "--set", "backup.folder=backups", "--set", "backup.keep=0"];
+    admin.run(&keeps_none).exits(2).says("backup.keep is 0");
 }
 
 #[test]
@@ -170,8 +212,8 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     }
     alice.run(&[&create[..], &["--force"]].concat()).exits(2); // nothing to back up, and the file stays
     let restore = ["backup", "restore", text(&file), "--data", text(&data), "--output", "json"];
-    assert_eq!(numbers(&alice.run(&restore).exits(0)), [21, 0, 0, 0]);
-    assert_eq!(numbers(&alice.run(&restore).exits(0)), [0, 21, 0, 0]);
+    assert_eq!(numbers(&alice.run(&restore).exits(0)), [21 + revisions_in(&file), 0, 0, 0]);
+    assert_eq!(numbers(&alice.run(&restore).exits(0)), [0, 21 + revisions_in(&file), 0, 0]);
 
     alice.run(&restore[..5]).exits(0).says("erases nothing for the next 24 hours");
 

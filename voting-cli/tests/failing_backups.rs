@@ -4,11 +4,15 @@ use std::path::Path;
 use std::sync::Arc;
 
 use voting_cluster::clock::SystemClock;
-use voting_cluster::store::RedbStore;
-use voting_core::seams::{Condition, KeyClass, Store as _, StoreKey};
+use voting_cluster::deploy::{GatewaySettings, Overrides, WebhookSettings};
+use voting_cluster::store::{MemoryStore, RedbStore};
+use voting_core::ids::{Digest, Height};
+use voting_core::seams::{Clock as _, Condition, KeyClass, Store as _, StoreKey};
+use voting_gateway::backup::{self, Metadata};
 
 use crate::support::club::eventually;
 use crate::support::server::Server;
+use crate::support::{Person, nobody};
 
 const CAUSE: &str = "`{organisation}motto` is not a key that a backup holds";
 
@@ -71,7 +75,12 @@ fn a_server_with_saved_rules_is_backed_up_before_during_and_after_a_move() {
     let create = ["backup", "create", "--data", text(&data), "-o", text(&file), "--force"];
     assert_eq!(admin.json(&create)["voters"], 1);
     let key = admin.write("mail.password", "secret");
-    for own in [data.join("identity.json"), data.join("store.redb"), config.clone(), key.into()] {
+    let marker = data.join("marker");
+    std::fs::write(&marker, "").unwrap();
+    let socket = admin.path("a.sock");
+    let _listener = std::os::unix::net::UnixListener::bind(&socket).unwrap();
+    let alike = admin.write("notes.json", r#"{"format":"voting-backup","notes":"mine"}"#);
+    for own in [data.join("identity.json"), data.join("store.redb"), config.clone(), key.into(), marker, socket, alike.into()] {
         admin.run(&["backup", "create", "--data", text(&data), "-o", text(&own), "--force"]).exits(2).says("own files");
     }
 
@@ -119,4 +128,55 @@ fn a_move_without_a_store_says_that_nothing_was_saved() {
     home.run(&["cluster", "init", text(&home.path("network")), "--from", text(&data)])
         .exits(0)
         .says("no accounts or rolls were saved");
+}
+
+#[test]
+fn a_move_keeps_the_settings_for_backups_and_webhooks() {
+    let elsewhere = tempfile::tempdir().unwrap();
+    for (folder, names_file) in [("backups", false), (text(elsewhere.path()), true)] {
+        let server = Server::start("");
+        let config = server.config.clone();
+        let home = server.stop();
+        let settings = std::fs::read_to_string(&config).unwrap();
+        let settings = settings.replace("# private_webhooks", "private_webhooks").replace("keep = 14", "keep = 30");
+        std::fs::write(&config, settings.replace("folder = \"backups\"", &format!("folder = {folder:?}"))).unwrap();
+        let from = if names_file { config } else { config.with_file_name("data") };
+        let network = home.path("network");
+        home.run(&["cluster", "init", text(&network), "--from", text(&from)]).exits(0);
+
+        let gateway = network.join("gateway-1.toml");
+        assert!(WebhookSettings::load(&gateway, &Overrides::default()).unwrap().private_webhooks);
+        let backup = GatewaySettings::load(&gateway, &Overrides::default()).unwrap().backup.unwrap();
+        assert_eq!((backup.keep, backup.folder), (30, if names_file { folder.into() } else { network.join("data/backups") }));
+        let service = std::fs::read_to_string(network.join("systemd/voting-gateway-1.service")).unwrap();
+        assert_eq!(service.contains(text(elsewhere.path())), names_file, "{service}");
+    }
+}
+
+/// Earlier versions wrote such files.
+#[test]
+fn the_backup_of_an_emptied_store_does_not_pass_for_good() {
+    let person = Person::at(&nobody());
+    for (height, exit) in [(Some(Height(0)), 0), (Some(Height(9)), 5), (None, 5)] {
+        let clock = Arc::new(SystemClock::new());
+        let metadata = Metadata { network: "Club".to_owned(), genesis: Digest::ZERO, created_at: clock.now(), height };
+        let file = person.path("empty.backup");
+        tokio::runtime::Runtime::new()
+            .unwrap()
+            .block_on(backup::create(&MemoryStore::new(clock), &metadata, [], &file, true))
+            .unwrap();
+        let verified = person.run(&["backup", "verify", text(&file)]).exits(exit);
+        assert_eq!(verified.stderr.contains("no accounts and no voters"), exit != 0, "{verified:?}");
+    }
+}
+
+#[test]
+fn a_configuration_with_the_password_of_redis_is_private() {
+    use std::os::unix::fs::PermissionsExt as _;
+    let person = Person::at(&nobody());
+    let network = person.path("network");
+    person.run(&["cluster", "init", text(&network), "--redis", "redis://default:heron@127.0.0.1:6379"]).exits(0);
+    for name in ["authority-0.toml", "gateway-0.toml"] {
+        assert_eq!(network.join(name).metadata().unwrap().permissions().mode() & 0o777, 0o600);
+    }
 }

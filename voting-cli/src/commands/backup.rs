@@ -19,6 +19,8 @@ use crate::server::audit_log_error;
 use crate::state;
 
 /// What `restore` and `recover` say at the end.
+const REPEAT_CHANGES: &str = "if you replaced a voting link, removed an organiser or erased a member after the backup was made, \
+check that this still holds, and do it again if not";
 const ERASURE_WAITS: &str = "if you have set a retention period, it erases nothing for the next 24 hours. Holds that were placed \
 after the backup may be missing: place them again with `voting elections hold`";
 
@@ -75,6 +77,7 @@ fn file_error(error: BackupError) -> CliError {
             error,
             "keep the backups that you have. If a newer version has run on this data, use that version; otherwise report this as a bug",
         ),
+        BackupError::DataLost { remedy, .. } => CliError::failure(format!("no backup was written: {error}"), remedy.clone()),
         BackupError::Server { .. } => CliError::failure(error, "fix that on the server, then run the command again"),
         BackupError::LedgersInTheWay { path, .. } => {
             let next = format!("move the files authority-* out of {}, keep them, and run the command again", path.display());

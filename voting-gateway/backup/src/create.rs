@@ -9,7 +9,7 @@ use voting_core::seams::Store;
 use super::file::Writer;
 use super::item::Item;
 use super::records::{Records, Scope};
-use super::{BackupError, Metadata, RecordKind, Summary, blocking, classify};
+use super::{BackupError, Holdings, Metadata, RecordKind, Summary, blocking, classify};
 use crate::members::storage as members;
 use crate::roll;
 
@@ -30,6 +30,18 @@ pub async fn create(
     to: &Path,
     replace: bool,
 ) -> Result<Summary, BackupError> {
+    create_if(store, metadata, elections, to, replace, |_| Ok(())).await
+}
+
+/// Like [`create`], but the file appears only if `check` accepts what it holds.
+pub async fn create_if(
+    store: &dyn Store,
+    metadata: &Metadata,
+    elections: impl IntoIterator<Item = ElectionId> + Send,
+    to: &Path,
+    replace: bool,
+    check: impl FnOnce(&Holdings) -> Result<(), BackupError> + Send,
+) -> Result<Summary, BackupError> {
     if !replace && to.exists() {
         return Err(BackupError::Exists { path: to.to_owned() });
     }
@@ -43,6 +55,7 @@ pub async fn create(
         if members::version(store).await? != before {
             continue;
         }
+        check(writer.holdings())?;
         for election in with_voters.difference(&listed) {
             roll::register(store, *election).await?;
         }

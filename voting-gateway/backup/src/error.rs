@@ -145,6 +145,14 @@ pub enum BackupError {
         /// The cause, in the server's words.
         reason: String,
     },
+    /// The store lacks data that it should have, so no backup was written.
+    #[error("the store has lost {missing}")]
+    DataLost {
+        /// What it lacks.
+        missing: String,
+        /// What to do about it.
+        remedy: String,
+    },
 }
 
 impl From<EmbeddedError> for BackupError {

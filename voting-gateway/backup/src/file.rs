@@ -31,14 +31,14 @@ use tempfile::NamedTempFile;
 use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical as _;
 use voting_core::epoch::Genesis;
-use voting_core::ids::{Digest, ElectionId, Height, PartitionId};
+use voting_core::ids::{Digest, Height, PartitionId};
 use voting_core::seams::store::{MAX_KEY_BYTES, MAX_VALUE_BYTES};
 use voting_core::seams::{KeyClass, StoreKey, Versioned};
 use voting_core::time::Timestamp;
 
 use super::check::Check;
 use super::item::{Extent, Item};
-use super::{BackupError, Metadata, RecordKind, SERVER_VERSION, ServerSummary, Summary, blocking, classify};
+use super::{BackupError, Holdings, Metadata, RecordKind, SERVER_VERSION, ServerSummary, Summary, blocking, classify};
 use crate::durable::sync_folder;
 
 /// The format name in the first line of every backup.
@@ -116,14 +116,9 @@ struct Totals {
     is_server: bool,
     hasher: Sha256,
     bytes: u64,
-    accounts: u64,
-    rolls: u64,
-    voters: u64,
-    teams: u64,
+    records: u64,
     mailings: u64,
-    /// Delivery records, mail settings, letter marks, the member list and changes to rolls.
-    others: u64,
-    election: Option<ElectionId>,
+    holdings: Holdings,
     last: Option<(String, String)>,
 }
 
@@ -135,19 +130,12 @@ impl Totals {
 
     /// Validates the next key and adds it to the totals.
     fn key(&mut self, tag: &str, path: &str) -> Result<(), String> {
-        match classify(tag, path).filter(|kind| self.is_server || *kind != RecordKind::RollChange) {
-            None => return Err(format!("`{{{tag}}}{path}` is not a key that a backup holds")),
-            Some(RecordKind::Account) => self.accounts += 1,
-            Some(RecordKind::Team) => self.teams += 1,
-            Some(RecordKind::Mailing) => self.mailings += 1,
-            Some(RecordKind::Voter) => {
-                let election = RecordKind::Voter.election_in(tag, path);
-                self.voters += 1;
-                self.rolls += u64::from(self.election != election);
-                self.election = election;
-            }
-            Some(_) => self.others += 1,
-        }
+        let Some(kind) = classify(tag, path).filter(|kind| self.is_server || *kind != RecordKind::RollChange) else {
+            return Err(format!("`{{{tag}}}{path}` is not a key that a backup holds"));
+        };
+        self.records += 1;
+        self.mailings += u64::from(kind == RecordKind::Mailing);
+        self.holdings.add(kind, tag, path);
         let key = (tag.to_owned(), path.to_owned());
         match &self.last {
             Some(last) if *last == key => Err(format!("`{{{tag}}}{path}` comes twice")),
@@ -164,8 +152,7 @@ impl Totals {
     }
 
     fn last_line(&self) -> Trailer {
-        let records = self.accounts + self.voters + self.teams + self.mailings + self.others;
-        Trailer { records, sha256: self.checksum() }
+        Trailer { records: self.records, sha256: self.checksum() }
     }
 
     fn summary(&self, metadata: &Metadata) -> Summary {
@@ -174,9 +161,9 @@ impl Totals {
             genesis: metadata.genesis,
             created_at: metadata.created_at,
             height: metadata.height,
-            accounts: self.accounts,
-            rolls: self.rolls,
-            voters: self.voters,
+            accounts: self.holdings.accounts,
+            rolls: self.holdings.voters.len() as u64,
+            voters: self.holdings.voters.values().sum(),
             mailings: self.mailings,
             bytes: self.bytes,
             sha256: self.checksum(),
@@ -266,6 +253,11 @@ impl<W: Write + Send + 'static> Writer<W> {
         }
     }
 
+    /// Returns what has been written so far.
+    pub(super) const fn holdings(&self) -> &Holdings {
+        &self.totals.holdings
+    }
+
     /// Writes items on a blocking thread.
     pub(super) async fn append(mut self, items: Vec<Item>) -> Result<Self, BackupError> {
         blocking(&self.to.clone(), move || items.into_iter().try_for_each(|item| self.item(item)).map(|()| self)).await
@@ -321,10 +313,10 @@ impl Reader<BufReader<File>> {
     }
 
     /// Reads the rest, and compares the checksum. Unlike [`verify`], it checks no signatures.
-    pub fn check_sum(mut self) -> Result<(), BackupError> {
+    pub fn check_sum(mut self) -> Result<Holdings, BackupError> {
         while self.next_item()?.is_some() {}
         match self.summary {
-            Some(_) => Ok(()),
+            Some(_) => Ok(self.totals.holdings),
             None => Err(BackupError::Truncated { path: self.path, line: self.line }),
         }
     }
@@ -494,6 +486,12 @@ pub fn verify(path: &Path) -> Result<Summary, BackupError> {
 /// [`BackupError`] naming the file and the line that is wrong.
 pub fn verify_server(path: &Path) -> Result<ServerSummary, BackupError> {
     read_to_end(Reader::open(path)?)
+}
+
+/// Whether a file begins like a backup that this program can read.
+#[must_use]
+pub fn is_backup(path: &Path) -> bool {
+    Reader::open(path).is_ok()
 }
 
 /// Like [`verify`], for a file in memory.

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
+use voting_core::ids::ElectionId;
 
 use super::*;
 use crate::secrets::sha256_hex;

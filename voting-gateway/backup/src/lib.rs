@@ -11,13 +11,16 @@ mod create;
 pub mod durable;
 pub mod erased;
 mod error;
+pub mod expected;
 pub mod file;
+mod holdings;
 mod item;
 mod moment;
 pub mod moving;
 mod note;
 mod rebuild;
 mod records;
+pub mod report;
 mod restore;
 #[cfg(feature = "testing")]
 pub mod samples;
@@ -35,11 +38,12 @@ use voting_gateway_ledger::{backend, ledger};
 use voting_gateway_office::{elections, erasure, mail, members, roll};
 
 pub use backend::AUDIT_NAME;
-pub use create::create;
+pub use create::{create, create_if};
 pub use error::{BackupError, blocking};
 #[cfg(feature = "testing")]
 pub use file::verify_bytes;
-pub use file::{FORMAT, VERSION, verify, verify_server};
+pub use file::{FORMAT, VERSION, is_backup, verify, verify_server};
+pub use holdings::Holdings;
 pub use item::ChainEnd;
 pub use moment::{Moment, Source};
 pub use rebuild::{Rebuild, Rebuilt};

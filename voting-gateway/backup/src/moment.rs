@@ -21,7 +21,7 @@ use super::file::Writer;
 use super::item::{ChainEnd, Extent, Item};
 use super::records::{Records, Scope};
 use super::watched::{Changed, WatchedStore, Watcher};
-use super::{AUDIT_FILE, AUDIT_NAME, BackupError, Metadata, ServerSummary, blocking};
+use super::{AUDIT_FILE, AUDIT_NAME, BackupError, Holdings, Metadata, ServerSummary, blocking};
 use crate::audit::{Page, Trail};
 use crate::backend::Backend;
 use crate::roll;
@@ -133,10 +133,22 @@ impl Moment {
     /// # Errors
     /// [`BackupError::Exists`], [`BackupError::File`], or the error of the store, the ledger or the audit log.
     pub async fn write(&self, to: &Path, replace: bool) -> Result<ServerSummary, BackupError> {
+        self.write_if(to, replace, |_| Ok(())).await
+    }
+
+    /// Like [`Self::write`], but the file appears only if `check` accepts what it holds.
+    #[doc(hidden)]
+    pub async fn write_if(
+        &self,
+        to: &Path,
+        replace: bool,
+        check: impl FnOnce(&Holdings) -> Result<(), BackupError> + Send,
+    ) -> Result<ServerSummary, BackupError> {
         if !replace && to.exists() {
             return Err(BackupError::Exists { path: to.to_owned() });
         }
         let writer = self.write_to(Writer::new_file(to)?, to).await?;
+        check(writer.holdings())?;
         let store = blocking(to, move || writer.finish(replace)).await?;
         Ok(ServerSummary::new(store, Some(&self.extent)))
     }

@@ -11,12 +11,14 @@ use voting_cluster::projection::HeadModel;
 use voting_cluster::store::RedbStore;
 use voting_core::codec::Canonical as _;
 use voting_core::epoch::Genesis;
-use voting_core::ids::PartitionId;
+use voting_core::ids::{Height, PartitionId};
 use voting_core::seams::{Store, StoreError};
 use voting_core::time::Timestamp;
 
+use super::expected::finished_restore;
+use super::report::expected_in;
 use super::restore::restore_into;
-use super::{BackupError, IDENTITY_FILE, Metadata, Options, RestoreSummary, ServerSummary, create};
+use super::{BackupError, IDENTITY_FILE, Metadata, Options, RestoreSummary, ServerSummary, create, create_if};
 
 /// Where a store is.
 #[derive(Debug)]
@@ -82,7 +84,9 @@ impl NetworkStore {
             Location::Redis(settings) => {
                 let genesis = voting_cluster::deploy::read_genesis(&settings.genesis)?;
                 let redis = voting_cluster::redis::RedisBackends::connect(settings.redis.to_config()?).await;
-                Ok(Self { store: Arc::new(redis.map_err(|error| OpenError::Redis(error.into()))?.store()), genesis, data: None })
+                let redis = redis.map_err(|error| OpenError::Redis(error.into()))?;
+                redis.redis().await_replicas_for(voting_gateway_base::replication::needs_replica);
+                Ok(Self { store: Arc::new(redis.store()), genesis, data: None })
             }
             #[cfg(not(feature = "redis"))]
             Location::Redis(_) => Err(OpenError::Redis("this gateway was built without the feature `redis`".into())),
@@ -108,7 +112,7 @@ impl NetworkStore {
     /// Writes a backup of the store alone. [`Moment`](super::Moment) writes one of a whole server.
     ///
     /// # Errors
-    /// As [`create()`].
+    /// As [`create()`], or [`BackupError::DataLost`] if a network's store lacks what its ledger expects.
     pub async fn back_up(&self, file: &Path, replace: bool, now: Timestamp) -> Result<ServerSummary, BackupError> {
         let height = match HeadModel::read(self.store.as_ref(), PartitionId::MAIN).await {
             // The height is only a note in the backup, so a damaged read model must not prevent one.
@@ -116,7 +120,16 @@ impl NetworkStore {
             head => head?.map(|head| head.height),
         };
         let about = Metadata { network: self.genesis.network.clone(), genesis: self.genesis.digest(), created_at: now, height };
-        create(self.store.as_ref(), &about, [], file, replace).await.map(Into::into)
+        let store = self.store.as_ref();
+        if self.data.is_some() {
+            return create(store, &about, [], file, replace).await.map(Into::into);
+        }
+        let mut expected = expected_in(store).await?;
+        // A store that has just been emptied has no report yet, and then only an empty ledger explains it.
+        expected.has_elections |= height != Some(Height(0));
+        let restored_at = finished_restore(store, now).await?;
+        let running: Vec<_> = expected.running().collect();
+        create_if(store, &about, running, file, replace, |held| expected.check(held, None, restored_at, now)).await.map(Into::into)
     }
 
     /// Restores accounts and rolls from a backup of this network.

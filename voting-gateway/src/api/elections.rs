@@ -31,6 +31,7 @@ use super::questions::{default_contest, requested_contest, requested_question};
 use super::sealing::{Keys, default_secrecy, name_partner, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
+use crate::backup::announced::{await_backup, lacks_backup};
 use crate::codes::Code;
 use crate::demo;
 use crate::elections::corrections::corrections;
@@ -260,6 +261,8 @@ impl ElectionsApi {
     ///
     /// With a partner, one call does everything, and changes the `context` by adding the partner's key. It may fail with
     /// `no_partner`, `partner_away` or `partner_refuses`, and can always be repeated, also with the same `If-Match`.
+    ///
+    /// In a network, the call waits up to ten seconds for a backup of the election. Without one, the response has `lacks_backup`.
     #[oai(path = "/elections/:id/publish", method = "post", operation_id = "publishElection")]
     async fn publish(
         &self,
@@ -273,6 +276,7 @@ impl ElectionsApi {
         let outcome = self.0.elections.publish(&election, expected_context(if_match.0.as_deref())?).await;
         self.unless_reached(headers, election.id(), Phase::Scheduled, outcome)?;
         self.0.door.carry_proxies_over(election.id()).await?;
+        await_backup(&self.0, election.id()).await;
         self.show(election.id(), Some(&caller)).await
     }
 
@@ -573,6 +577,10 @@ impl ElectionsApi {
         shown.standing = (!election.is_meeting()).then_some(status.standing);
         shown.weights_may_reveal = self.weights_may_reveal(election).await.then_some(true);
         shown.lacks_voters = (managed && lacks_voters(election)).then_some(true);
+        shown.lacks_backup = (managed && lacks_backup(&self.0, election).await?).then_some(true);
+        let roll = crate::ledger::members::roll_id(election);
+        shown.roll_outdated = self.0.rolls.seems_outdated(roll).then_some(true);
+        shown.roll_repairs = self.0.rolls.repairs(roll).await?;
         shown.units = self.0.rolls.units(election).await;
         shown.corrections = corrections(&state, id);
         Box::pin(self.add_lineage(&mut shown, election, caller)).await?;

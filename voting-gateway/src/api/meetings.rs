@@ -26,6 +26,7 @@ use super::own_rules::Venue;
 use super::paging::{Paging, chronological};
 use super::sealing::name_partner;
 use crate::accounts::Role;
+use crate::backup::announced::await_backup;
 use crate::codes::Code;
 use crate::idempotency::Key;
 use crate::ledger::visibility::is_visible;
@@ -188,10 +189,13 @@ impl MeetingsApi {
     /// For those who run the meeting. Fixes its rules and its roll. Links then work, proxies can be granted, and votes can be opened
     /// ahead. If it has trustees, the first call starts their key ceremony, and a second call after it announces the meeting.
     /// With a partner, one call does both, as when publishing an election.
+    ///
+    /// In a network, the call waits up to ten seconds for a backup. Without one, `GET /elections/{id}` has `lacks_backup`.
     #[oai(path = "/meetings/:id/announce", method = "post", operation_id = "announceMeeting")]
     async fn announce(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
         let id = self.confirmed(headers, &id).await?;
         self.0.meetings.announce(id).await?;
+        await_backup(&self.0, id).await;
         self.show(id).await
     }
 
@@ -202,7 +206,11 @@ impl MeetingsApi {
     #[oai(path = "/meetings/:id/open", method = "post", operation_id = "openMeeting")]
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
         let id = self.confirmed(headers, &id).await?;
+        let was_announced = self.0.meetings.current(id)?.was_announced();
         self.0.meetings.open(id).await?;
+        if !was_announced {
+            await_backup(&self.0, id).await;
+        }
         self.show(id).await
     }
 

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use futures_util::FutureExt as _;
 use tokio::sync::watch;
@@ -11,7 +12,7 @@ use voting_cluster::shutdown;
 use voting_core::seams::LockManager;
 
 use crate::backup::schedule::{Plan, Schedule};
-use crate::backup::{Source, erased};
+use crate::backup::{Source, announced, erased};
 use crate::state::GatewayState;
 use crate::{demo, scheduler};
 
@@ -69,6 +70,8 @@ impl Duties {
                 None => Schedule::new(plan),
             };
             tasks.spawn(schedule.run(state.clone(), stop).boxed());
+        } else if state.is_in_network.load(Ordering::Relaxed) {
+            tasks.spawn(announced::report_no_backups(state.clone(), stop).boxed());
         }
         // A panic of one task must not end the others, so it is passed on only when all have stopped.
         let mut panic = None;

@@ -27,7 +27,7 @@ use super::running::Server;
 use crate::accounts::welcome::Welcome;
 use crate::backup::copy::Copier;
 use crate::backup::copy::setup::Keeper;
-use crate::backup::{AUDIT_FILE, Source};
+use crate::backup::{AUDIT_FILE, Source, announced};
 use crate::demo;
 use crate::mail::Post;
 use crate::server::door::Door;
@@ -190,6 +190,9 @@ impl ServerBuilder {
             let build = Build { version: env!("CARGO_PKG_VERSION").to_owned(), commit: self.config.commit.map(str::to_owned) };
             let announcement = Announcement { name: self.config.name.clone(), build };
             let state = GatewayState::with_sign_in(backend, self.config, self.post, self.sign_in);
+            if let Some(data) = self.deployed.as_deref().map(|(settings, _)| &settings.data).or(self.network.data.as_ref()) {
+                state.rolls.revisions().keep_notebook(data);
+            }
             state.sites.get_or_init(|| sites);
             let watched = guard.map(|guard| {
                 state.auth.set_machine_clock(Arc::clone(guard.machine()));
@@ -200,6 +203,9 @@ impl ServerBuilder {
                 state.allow_private_webhooks();
             }
             state.is_in_network.store(!is_embedded, Ordering::Relaxed);
+            if !is_embedded && self.backups.is_none() {
+                announced::warn_of_no_backups(&state);
+            }
             // A demonstration's passwords are public, so only one that others cannot reach may send requests into its network.
             if self.private_partners || (is_demo && self.listen.is_some_and(|address| address.ip().is_loopback())) {
                 state.allow_private_partners();
@@ -234,6 +240,8 @@ impl ServerBuilder {
                 let troubles = Arc::clone(&server.gateway().troubles);
                 server.spawn(|stop| https.keep(troubles, stop));
             }
+            let gateway = server.gateway().clone();
+            server.spawn(|stop| crate::scheduler::alarm::redis::run(gateway, stop));
             if let Some((state, guard)) = watched {
                 server.spawn(|stop| keep_watch(state, guard, stop));
             }

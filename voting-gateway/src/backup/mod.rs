@@ -10,7 +10,7 @@
 //!  Moment::write:  store, chains and audit log at one moment ──▶ FILE
 //!  Rebuild:        FILE ──▶ ledgers, audit log, store ──▶ record the restore
 //!  moving:         a stopped server's folder and settings ──▶ FILE ──▶ another machine
-//!  schedule:       write a FILE at each interval, then delete the oldest
+//!  schedule:       write a FILE when one is due, unless the store has lost data; then delete the surplus
 //! ```
 //!
 //! A backup has no sessions or tokens, so people sign in again, and a stolen backup opens no session. It has no queued mails
@@ -19,11 +19,16 @@
 //! The backup of a store is not a snapshot: it may miss concurrent writes, although each value is complete. The checksum detects
 //! accidents, not tampering, and backups are not encrypted, so protect them like keys.
 
+pub(crate) mod announced;
 pub mod copy;
+mod folder;
+mod marks;
 pub mod schedule;
 
 #[allow(deprecated)]
 pub use crate::deprecated::{About, Restored};
+#[doc(hidden)]
+pub use voting_gateway_backup::is_backup;
 #[cfg(unix)]
 pub use voting_gateway_backup::socket;
 pub(crate) use voting_gateway_backup::*;

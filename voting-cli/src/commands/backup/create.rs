@@ -1,11 +1,10 @@
 //! `voting backup create` and `voting backup verify`.
 
-use std::fs::File;
-use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde::Serialize;
+use voting_core::ids::Height;
 use voting_core::seams::StoreError;
 use voting_gateway::backup::{self, Location, Moment, NetworkStore, OpenError, ServerSummary};
 
@@ -13,15 +12,17 @@ use super::file_error;
 use super::target::{StoreArgs, close, store_error};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{fields, pluralize};
+use crate::output::{Output, fields, pluralize};
 use crate::session::now;
 use crate::state;
+
+const NOBODY: &str = "this backup has no accounts and no voters";
 
 /// Write a backup
 ///
 /// People can keep voting. A backup of `voting serve` shows the whole server at one moment. A backup of a network may or may not
 /// include data that is added meanwhile. Only the owner can read the file, and it appears only when it is complete. It contains
-/// addresses and password hashes, so protect it like a key.
+/// addresses and password hashes, so protect it like a key. If Redis has lost data that an election needs, nothing is written.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -43,7 +44,7 @@ pub(super) struct Create {
 ///
 /// Reads every line and compares the checksum. In a backup of a whole server, it also checks the ledger's certificates and the
 /// audit log's signature. The first error is reported with its line number and exit code 5. For accounts and rolls, the checksum
-/// detects accidental damage, not tampering.
+/// detects accidental damage, not tampering. A network's backup without any account or voter fails too, unless its ledger was empty.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -87,12 +88,18 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
 
 /// Only a backup is replaced, or an empty file such as `mktemp` makes. Keys, ledgers and logs can have any name.
 fn may_replace(file: &Path, location: &Location) -> bool {
-    if file.metadata().is_ok_and(|metadata| metadata.len() == 0) {
-        return !matches!(location, Location::Folder(data) if is_within(file, data));
+    match file.metadata() {
+        // Devices, pipes and sockets have no length either.
+        Ok(metadata) if metadata.is_file() && metadata.len() == 0 => {
+            let data = match location {
+                Location::Folder(data) => data,
+                Location::Redis(gateway) => &gateway.data,
+            };
+            !is_within(file, data)
+        }
+        Ok(metadata) => metadata.is_file() && backup::is_backup(file),
+        Err(_) => false,
     }
-    let header = format!(r#"{{"format":"{}""#, backup::FORMAT);
-    let mut start = vec![0; header.len()];
-    File::open(file).and_then(|mut file| file.read_exact(&mut start)).is_ok() && start == header.as_bytes()
 }
 
 /// The file itself may be a link to another place.
@@ -118,7 +125,25 @@ pub(crate) async fn for_network(data: &Path, to: &Path) -> Result<bool> {
 }
 
 pub(super) fn verify(args: &Verify, context: &Context) -> Result<()> {
-    show(&args.file, &backup::verify_server(&args.file).map_err(file_error)?, context)
+    let summary = backup::verify_server(&args.file).map_err(file_error)?;
+    // With a ledger, the file is of some use all the same.
+    if has_nobody(&summary) && summary.chains.is_empty() {
+        let next = "it was probably made after the store had lost its data, so use an older backup";
+        return Err(CliError::verification(format!("{}: {NOBODY}", args.file.display()), next));
+    }
+    show(&args.file, &summary, context)
+}
+
+/// Warns of a backup that looks like that of an emptied store.
+pub(super) fn warn_if_empty(summary: &ServerSummary, out: &Output) {
+    if has_nobody(summary) {
+        out.warn(format!("{NOBODY}. If the server had any, its store had lost them: use an older backup"));
+    }
+}
+
+/// A server that has never been used has nobody either, but its ledger is empty.
+fn has_nobody(summary: &ServerSummary) -> bool {
+    summary.store.accounts == 0 && summary.store.voters == 0 && summary.store.height != Some(Height(0))
 }
 
 /// The output of `create` and `verify`.
@@ -130,6 +155,7 @@ struct BackupSummary<'a> {
 }
 
 fn show(file: &Path, summary: &ServerSummary, context: &Context) -> Result<()> {
+    warn_if_empty(summary, &context.out);
     context.out.result(&BackupSummary { file, summary }, || {
         let mut rows = vec![("file", file.display().to_string())];
         rows.extend(contents(summary));

@@ -118,6 +118,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     let ledger = args.rebuild.finish(prepared, target.store.as_ref(), Options::default(), context).await?;
     close(&target).await?;
     context.out.note(super::ERASURE_WAITS);
+    context.out.note(super::REPEAT_CHANGES);
     context.out.result(&RecoverOutput { dry_run: false, copy, files: Some(&files), ledger: Some(&ledger) }, || {
         let (config, as_service) = (files.config.display(), service_commands(&files, "  "));
         format!(

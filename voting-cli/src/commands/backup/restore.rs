@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
+use voting_gateway::api::OutdatedData;
 use voting_gateway::backup::{self, Location, NetworkStore, Options, Rebuild, RestoreSummary};
 
 use super::file_error;
@@ -15,7 +16,7 @@ use crate::output::{fields, pluralize};
 /// Restore missing data from a backup
 ///
 /// The whole file is verified first, and it must belong to the same network. Existing values stay unless you give --overwrite,
-/// and nothing is deleted. A network of several machines can keep running; `voting serve` must be stopped. To complete an
+/// nothing is deleted, and voters and accounts that were removed since the backup stay removed. A network of several machines can keep running; `voting serve` must be stopped. To complete an
 /// interrupted restore, run the command again.
 ///
 /// If a server has lost its ledgers, put its identity.json into an empty data folder first. The restore then brings back the
@@ -53,11 +54,15 @@ struct RestoreOutput<'a> {
     /// Present if the ledger was restored too.
     #[serde(skip_serializing_if = "Option::is_none")]
     ledger: Option<&'a Outcome>,
+    /// What the backup could not bring up to date.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    outdated: &'a [OutdatedData],
 }
 
 pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     let Args { file, place, overwrite, dry_run, rebuild } = args;
     let summary = backup::verify_server(&file).map_err(file_error)?; // report a bad file before connecting
+    super::create::warn_if_empty(&summary, &context.out);
     let location = place.locate()?;
     let target = NetworkStore::open(&location, false).await?;
     let broke_off = |error| store_error(error, &location, Exit::Unknown);
@@ -74,9 +79,16 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         Location::Folder(data) => Rebuild::prepare(&file, data).await.map_err(file_error)?,
         Location::Redis(_) => None,
     };
+    let mut left_out = 0;
+    let mut outdated = Vec::new();
     let restored = match prepared {
         Some(prepared) => ledger.insert(rebuild.finish(prepared, target.store.as_ref(), options, context).await?).store,
-        None => target.restore(&file, options).await.map_err(broke_off)?,
+        None => {
+            let report = target.restore_and_review(&location, &file, options).await.map_err(broke_off)?;
+            left_out = report.left_out;
+            outdated = report.outdated;
+            report.summary
+        }
     };
     if ledger.is_some() && backup::copy::is_set_up_in(target.store.as_ref()).await.unwrap_or(false) {
         context.out.warn(
@@ -87,11 +99,21 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     close(&target).await?;
     if !dry_run {
         context.out.note(super::ERASURE_WAITS);
+        context.out.note(super::REPEAT_CHANGES);
+    }
+    if left_out > 0 {
+        let records = pluralize(left_out, "voter, account or other record was", "voters, accounts or other records were");
+        context
+            .out
+            .note(format!("{records} removed after this backup was made, and will not come back unless you give --overwrite"));
+    }
+    for data in &outdated {
+        context.out.warn(format!("{} {}", data.detail, data.remedy));
     }
     if summary.chains.is_empty() && matches!(location, Location::Folder(_)) {
         context.out.warn("this backup has no ledger, so it brings back no election, ballot or result");
     }
-    context.out.result(&RestoreOutput { file: &file, dry_run, restored, ledger: ledger.as_ref() }, || {
+    context.out.result(&RestoreOutput { file: &file, dry_run, restored, ledger: ledger.as_ref(), outdated: &outdated }, || {
         let rows = [
             (if dry_run { "would be restored" } else { "restored" }, restored.restored.to_string()),
             ("there, the same", restored.present_same.to_string()),

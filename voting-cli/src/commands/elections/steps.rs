@@ -16,7 +16,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::decisions::{awaited_step, note_what_striking_takes};
 use crate::disclosure::revealed;
-use crate::election::REVEALING_ROLL;
+use crate::election::{NO_BACKUP, REVEALING_ROLL};
 use crate::exit::Result;
 use crate::journey;
 use crate::local_time::format_relative;
@@ -176,6 +176,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     }
     if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Announce(_))) {
         super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
+        crate::link_advice::warn_of_addresses(&handle, &context.out).await;
         super::create::warn_of_past_start(&draft.election, &context.out);
         super::show::warn_of_rules(&draft.election, &context.out);
         super::show::note_single_votes(&draft.election, &context.out);
@@ -234,6 +235,9 @@ pub(super) async fn conclude(
     leads_on: bool,
 ) {
     let id = election.id;
+    if election.full.lacks_backup == Some(true) {
+        context.out.warn(NO_BACKUP);
+    }
     let status = if election.phase < Phase::Tallied { partner::fetch(client, election, &context.out).await } else { None };
     if let Some(obstacle) = status.as_ref().and_then(|status| partner::obstacle(status, &id.to_string())) {
         context.out.warn(obstacle);

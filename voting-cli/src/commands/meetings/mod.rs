@@ -28,6 +28,7 @@ use voting_client::office::Meeting;
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::election::NO_BACKUP;
 use crate::exit::Result;
 use crate::meeting::resolve_meeting;
 
@@ -139,6 +140,7 @@ struct StepArgs {
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
+    let may_announce = matches!(args.command, Command::Announce(_) | Command::Open(_));
     let meeting = match args.command {
         Command::Create(args) => return create::run(*args, context).await,
         Command::Copy(args) => return copy::run(args, context).await,
@@ -168,14 +170,25 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::CancelVote(args) => return votes::cancel(&args, context).await,
         Command::Repeat(args) => return votes::repeat(&args, context).await,
         Command::Announce(args) => {
-            groups::warn_of_proxy_risks(&args.which.managed(&context.client()?).await?, None, &context.out).await;
+            let draft = args.which.managed(&context.client()?).await?;
+            groups::warn_of_proxy_risks(&draft, None, &context.out).await;
+            crate::link_advice::warn_of_addresses(&draft.roll(), &context.out).await;
             args.confirmed("Announce", "Its roll and its groups are fixed from then on.", context).await?.announce_now().await?
         }
         Command::Open(args) => sitting::open(&args, context).await?,
         Command::Adjourn(args) => sitting::adjourn(args, context).await?,
         Command::Close(args) => sitting::close(&args, context).await?,
     };
+    if may_announce && lacks_backup(&context.client()?, &meeting).await {
+        context.out.warn(NO_BACKUP);
+    }
     context.out.result(&meeting, || show::describe(&meeting, meeting.units.scale()) + &show::next_steps(&meeting))
+}
+
+/// A program token may run a meeting that it may not read, and is then not warned.
+async fn lacks_backup(client: &Client, meeting: &full::Meeting) -> bool {
+    let Ok(id) = meeting.id.parse() else { return false };
+    client.office().election(id).show().await.is_ok_and(|shown| shown.election.full.lacks_backup == Some(true))
 }
 
 impl MeetingArg {

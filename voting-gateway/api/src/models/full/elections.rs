@@ -11,7 +11,7 @@ use super::ContestModel;
 use crate::models::fields::{InvalidField, invalid_as_default, parse, valid, valid_option};
 use crate::models::{
     AwaitedDecision, AwaitedPaper, CorrectionModel, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, ReplacedElection,
-    RestoreModel, RollExtensionModel, RollUnits, SealingModel, StruckModel, VoterStanding, WithdrawalModel,
+    RestoreModel, RollExtensionModel, RollRepair, RollUnits, SealingModel, StruckModel, VoterStanding, WithdrawalModel,
 };
 
 /// An election with all its details.
@@ -131,6 +131,13 @@ pub struct Election {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub restores: Vec<RestoreModel>,
+    /// Present while the store has lost recent changes to the roll. Some voters may be unable to vote until it is repaired.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub roll_outdated: Option<bool>,
+    /// The repairs of the roll after its announcement, the oldest first. Omitted if there are none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub roll_repairs: Vec<RollRepair>,
     /// The lowest sequence number to give a new ballot. Present after a restore if the last ballot counts, so that a copy of a
     /// lost ballot cannot override the new one.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -143,6 +150,10 @@ pub struct Election {
     /// ballots to be counted. Each question needs three, and a holder of proxies is one person.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lacks_voters: Option<bool>,
+    /// Present for organisers in a network, from the announcement until the end, while no scheduled backup has the election's keys
+    /// and roll. If Redis then lost its data, nobody could vote, and secret ballots could not be counted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lacks_backup: Option<bool>,
     /// Present if the election allows paper ballots: which ballot counts if somebody votes both ways.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paper: Option<PaperRule>,

@@ -18,6 +18,7 @@ import { Forbidden } from '../../Forbidden';
 import { PractiseButton } from '../../practice/PractiseButton';
 import { pollInterval } from '../../sealed/sealing';
 import { ActButton, Acts } from '../ActButton';
+import { BackupWarning } from '../BackupWarning';
 import { RemedyNotices } from '../remedies';
 import { useTurnout } from '../useTasks';
 import { Frame } from './Frame';
@@ -104,6 +105,7 @@ function Framed({ election, tab, hasOwnAction, children }: FramedProps): ReactNo
             <CancelReason of={election.cancel_reason}>{(reason) => t('election.cancelReason', { reason })}</CancelReason>
           </Notice>
         )}
+        {tab === 'overview' && <BackupWarning election={election} />}
         {(tab === 'overview' || tab === 'ballot') && <RemedyNotices election={election} />}
         {children}
       </Frame>

@@ -1,0 +1,28 @@
+// What an organiser sees while a network has no backup of what they have announced.
+import { it } from 'vitest';
+import type { Election } from 'voting-sdk/api/types';
+import { alter, api, emailOf, openElection, sees, signIn, visit } from './kit';
+
+const WARNING = 'There is no backup of this yet';
+
+function withoutBackup(id: string): void {
+  alter<Election>(`/elections/${id}`, (election) => ({ ...election, lacks_backup: true }));
+}
+
+it('warns the organiser of an election', async () => {
+  const id = await openElection('Not backed up');
+  withoutBackup(id);
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  await sees(WARNING);
+});
+
+it('warns the chair of a meeting', async () => {
+  const { id } = await api<{ id: string }>('POST', '/meetings', { title: 'Not backed up' });
+  await api('POST', `/elections/${id}/voters`, { voters: [{ email: emailOf('alice') }] });
+  await api('POST', `/meetings/${id}/open`, {});
+  withoutBackup(id);
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await sees(WARNING);
+});
