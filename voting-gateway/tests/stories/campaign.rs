@@ -9,11 +9,12 @@ use serde_json::Value;
 
 use crate::fault::{Checked, Fault, Law};
 use crate::laws::guises::{self, Guise};
-use crate::laws::{desk, stranger};
+use crate::laws::{desk, stored, stranger};
 use crate::pairs::Feature;
+use crate::rollback::Rollback;
 use crate::shrink::simplest;
 use crate::site::Site;
-use crate::stage::play;
+use crate::stage::{play, play_with};
 use crate::story::Story;
 
 /// Starting a server costs as much as a story. A much longer ledger would slow every story down.
@@ -28,6 +29,8 @@ pub(crate) enum Twin {
     Swap,
     /// Without its corrections and its practice.
     Undisturbed,
+    /// With a store that goes back in time.
+    RolledBack,
 }
 
 impl Twin {
@@ -38,7 +41,8 @@ impl Twin {
             1 => Some(Self::Undisturbed),
             // Few stories have two voters who can swap.
             2..=4 => Some(Self::Swap),
-            _ => None,
+            // It needs a server of its own.
+            _ => (seed % 12 == 5).then_some(Self::RolledBack),
         }
     }
 }
@@ -114,6 +118,13 @@ async fn perform_on(site: &mut Site, story: &Story, twin: Option<Twin>, diary: &
             diary.push("\nThe same once more, without corrections or a practice:".to_owned());
             let second = play(&plain, site, diary).await?.year.unwrap();
             desk::check_undisturbed(&year, &second)?;
+        }
+        Twin::RolledBack => {
+            diary.push("\nThe same once more, with a replica that lags:".to_owned());
+            let mut own = Site::start(story).await;
+            let outcome = Box::pin(play_with(story, &mut own, Some(Rollback::of(story)), diary)).await.map(drop);
+            own.switch_off().await;
+            stored::check_after_rollback(outcome)?;
         }
         Twin::Swap => {
             let Some(swapped) = stranger::swap(&year) else { return Ok(passed) };

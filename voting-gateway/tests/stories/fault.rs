@@ -27,6 +27,9 @@ pub(crate) enum Law {
     AStruckBallotCountsNowhere,
     TheFinalRollComesFirst,
     StrangersLearnNothing,
+    ABackupHasEverything,
+    ALossIsHarmlessOrTold,
+    NoFalseAlarm,
     NoDeadEnd,
     NoServerError,
 }

@@ -15,7 +15,9 @@ mod draw;
 mod fault;
 mod laws;
 mod model;
+mod noted_store;
 mod pairs;
+mod rollback;
 mod shrink;
 mod site;
 mod stage;
@@ -84,7 +86,7 @@ fn random_organisations_get_what_the_guides_promise() {
     assert!(failures.is_empty(), "these seeds failed: {failures:?}");
     if stories >= USUAL_SEEDS.count() {
         assert!(meetings.unused().is_empty(), "no story has used {:?}", meetings.unused());
-        assert_eq!(twins.len(), Guise::ALL.len() + 2, "some kind of twin was never played");
+        assert_eq!(twins.len(), Guise::ALL.len() + 3, "some kind of twin was never played");
     }
     check_nearly_all_have_met(stories, &unmet);
 }

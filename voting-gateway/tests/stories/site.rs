@@ -15,12 +15,14 @@ use tempfile::TempDir;
 use tokio::sync::OnceCell;
 use voting_client::{BodyStream, Client, Office, Transport, TransportError};
 use voting_cluster::clock::SystemClock;
+use voting_cluster::store::{MemoryStore, RedbStore};
 use voting_core::election::Phase;
-use voting_core::seams::{Clock, ClockReading, KeyClass};
+use voting_core::seams::{Clock, ClockReading, KeyClass, Store};
 use voting_core::{ElectionId, Timestamp};
 use voting_gateway::backup::{Location, NetworkStore, Options, Rebuild, socket};
-use voting_gateway::{Limits, PasswordRule, Role, Server, office};
+use voting_gateway::{Backend, Limits, PasswordRule, Role, Server, office};
 
+use crate::noted_store::{Keys, NotedStore};
 use crate::story::{Step, Story};
 
 /// The time until an election with fixed times opens, and from then until it closes. It is too short for a session to expire.
@@ -35,6 +37,7 @@ pub(crate) struct Site {
     /// Holds the data folder and the backup. Without it, the server keeps everything in memory.
     folder: Option<TempDir>,
     officers: OnceCell<[Office; 2]>,
+    pub(crate) keys: Keys,
 }
 
 /// What a practice must leave as it is. Earlier stories share the server, so the height of its ledger would say too much.
@@ -72,7 +75,7 @@ impl Site {
         // The clock is then right while the first round is open.
         let periods = AtomicU32::new(u32::from(!story.has_fixed_times()));
         let clock = Arc::new(HandClock { system: SystemClock::new(), periods });
-        let mut site = Self { server: None, line: Arc::default(), clock, folder, officers: OnceCell::new() };
+        let mut site = Self { server: None, line: Arc::default(), clock, folder, officers: OnceCell::new(), keys: Keys::default() };
         site.switch_on().await;
         site
     }
@@ -86,12 +89,26 @@ impl Site {
             .public_url("http://localhost")
             .configure(|config| config.limits = limits)
             .configure_network(|network| network.authorities = Some(1));
-        if self.folder.is_some() {
+        let inner: Arc<dyn Store> = if self.folder.is_some() {
             builder = builder.data(self.path("data"));
-        }
-        let server = builder.start().await.unwrap();
+            fs::create_dir_all(self.path("data")).unwrap();
+            Arc::new(self.open_store().await)
+        } else {
+            Arc::new(MemoryStore::new(self.clock.clone()))
+        };
+        let server = builder.store(Arc::new(NotedStore { inner, keys: Arc::clone(&self.keys) })).start().await.unwrap();
         *self.line.endpoint.lock().unwrap() = Some(Arc::new(server.endpoint()));
         self.server = Some(server);
+    }
+
+    /// A program that another story is starting shares this process's open files for a moment, and with them their locks.
+    async fn open_store(&self) -> RedbStore {
+        loop {
+            match RedbStore::open(self.path("data/store.redb"), self.clock.clone()) {
+                Err(error) if error.to_string().contains("in use") => tokio::time::sleep(Duration::from_millis(10)).await, // poll interval
+                opened => return opened.unwrap(),
+            }
+        }
     }
 
     pub(crate) async fn switch_off(&mut self) {
@@ -122,8 +139,13 @@ impl Site {
         rebuild.finish(target.store.as_ref(), Options { overwrite: false, dry_run: false }, None).await.unwrap();
         target.store.close().await.unwrap();
         drop(target);
-        self.officers = OnceCell::new();
+        self.sign_out();
         self.switch_on().await;
+    }
+
+    /// Forgets the officers' sessions, which the store may have lost.
+    pub(crate) fn sign_out(&mut self) {
+        self.officers = OnceCell::new();
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -134,13 +156,17 @@ impl Site {
         self.server.as_ref().unwrap()
     }
 
+    pub(crate) fn backend(&self) -> &Backend {
+        self.server().gateway().backend()
+    }
+
     /// Returns a device with an empty wallet, on which nobody is signed in.
     pub(crate) fn device(&self) -> Client {
         Client::with_transport(self.line.clone()).pin(self.server().genesis())
     }
 
     pub(crate) fn office(&self) -> Office {
-        let (backend, clock, same_clock) = (self.server().gateway().backend(), self.clock.clone(), self.clock.clone());
+        let (backend, clock, same_clock) = (self.backend(), self.clock.clone(), self.clock.clone());
         let (genesis, officer) = (Arc::clone(&backend.genesis), backend.officer.clone());
         let client = self.device().with_token_source(move || office::token(&genesis, &officer, clock.now()));
         client.office().with_clock(move || same_clock.now())
@@ -158,7 +184,7 @@ impl Site {
     }
 
     pub(crate) async fn traces(&self, home: ElectionId) -> Traces {
-        let (backend, of_home, mut mails) = (self.server().gateway().backend(), format!("mail:{home}"), Vec::new());
+        let (backend, of_home, mut mails) = (self.backend(), format!("mail:{home}"), Vec::new());
         for tag in ["mail", "outbox", of_home.as_str()] {
             mails.push(backend.store.list(tag, KeyClass::Account, "", None, 1_000).await.unwrap().len());
         }
@@ -171,7 +197,7 @@ impl Site {
 
     /// Whether the ledger has any trustee's part of an election's decryption.
     pub(crate) fn has_begun_to_decrypt(&self, id: ElectionId) -> bool {
-        let state = self.server().gateway().backend().replica.state();
+        let state = self.backend().replica.state();
         state.election(id).unwrap().sealed().is_some_and(|sealed| !sealed.parts().is_empty())
     }
 

@@ -348,6 +348,14 @@ pub(crate) enum Step {
 }
 
 impl Story {
+    /// Returns a number below `limit`, or 0. It follows from the members, so it needs no draw, and keeps its share of the way while
+    /// the steps are made simpler.
+    pub(crate) fn pick(&self, purpose: &str, limit: usize) -> usize {
+        let members = format!("{:?}", self.members);
+        let digest = voting_core::Digest::of_parts("voting/story-pick", &[purpose.as_bytes(), members.as_bytes()]);
+        usize::from(digest.0[0]) * limit / 256
+    }
+
     pub(crate) fn is_meeting(&self) -> bool {
         matches!(self.occasion, Occasion::Meeting { .. })
     }

@@ -8,5 +8,6 @@ pub(crate) mod proceedings;
 pub(crate) mod records;
 pub(crate) mod result;
 pub(crate) mod run_off;
+pub(crate) mod stored;
 pub(crate) mod stranger;
 pub(crate) mod told;

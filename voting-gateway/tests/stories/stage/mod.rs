@@ -25,6 +25,7 @@ use crate::fault::{Checked, Fault, Law};
 use crate::model::proceedings::Decided;
 use crate::model::{Model, Phase, Ruling, Session};
 use crate::pairs::{self, Feature};
+use crate::rollback::Rollback;
 use crate::site::Site;
 use crate::story::{GUEST, Matter, Step, Story, Who, label_of};
 use crate::{laws, words};
@@ -40,6 +41,7 @@ pub(crate) struct Stage<'a, 'b> {
     pub(crate) year: Year<'a>,
     backup: Option<Year<'a>>,
     changed_since_backup: Vec<Who>,
+    rollback: Option<Rollback>,
     /// Each member's device, and their session on it in each election.
     devices: BTreeMap<Who, Client>,
     sessions: BTreeMap<(Who, ElectionId), Voter>,
@@ -166,6 +168,16 @@ pub(crate) struct Played<'a> {
 
 /// Plays a story, and writes it into `diary`.
 pub(crate) async fn play<'a>(story: &'a Story, site: &mut Site, diary: &mut Vec<String>) -> Checked<Played<'a>> {
+    play_with(story, site, None, diary).await
+}
+
+/// Like [`play`], with a store that may go back in time.
+pub(crate) async fn play_with<'a>(
+    story: &'a Story,
+    site: &mut Site,
+    rollback: Option<Rollback>,
+    diary: &mut Vec<String>,
+) -> Checked<Played<'a>> {
     diary.extend(words::setting(story));
     let roll = (0..story.members.len()).filter(|who| !story.members[*who].is_forgotten).collect();
     let mut stage = Stage {
@@ -175,6 +187,7 @@ pub(crate) async fn play<'a>(story: &'a Story, site: &mut Site, diary: &mut Vec<
         year: Year::new(Model::new(story, roll)),
         backup: None,
         changed_since_backup: Vec::new(),
+        rollback,
         devices: BTreeMap::new(),
         sessions: BTreeMap::new(),
         trustees: Vec::new(),
@@ -255,8 +268,15 @@ impl<'a> Stage<'a, '_> {
             return Ok(Played::default());
         }
         let mut features = Vec::new();
+        let place_of_backup = self.story.pick("backup", self.story.steps.len());
         for (place, step) in self.story.steps.iter().enumerate() {
             self.place = place;
+            if place == place_of_backup && self.rollback.is_none() {
+                Box::pin(laws::stored::check_backup(self.site)).await?;
+            }
+            if Box::pin(self.is_stopped_by_rollback()).await? {
+                return Ok(Played::default());
+            }
             match step {
                 Step::Finish => self.finish().await?,
                 Step::ClearTheWay => self.clear_the_way().await?,
@@ -272,7 +292,25 @@ impl<'a> Stage<'a, '_> {
         }
         self.publish_everything().await?;
         features.extend(self.year.features());
+        laws::stored::check_declared(self.site)?;
+        self.check_no_false_alarm().await?;
         Ok(Played { year: Some(self.year.clone()), features, results: self.results.clone() })
+    }
+
+    /// Lets the store go back if that is due. Returns whether the server then says so, which ends the story.
+    async fn is_stopped_by_rollback(&mut self) -> Checked<bool> {
+        let Some(rollback) = &mut self.rollback else { return Ok(false) };
+        let Some(told) = rollback.before_step(self.site, self.place).await else { return Ok(false) };
+        self.diary.push(told);
+        self.sessions.clear();
+        self.site.sign_out();
+        let alarms = laws::stored::alarms(self.site).await?;
+        self.diary.extend(alarms.iter().cloned());
+        Ok(!alarms.is_empty())
+    }
+
+    async fn check_no_false_alarm(&self) -> Checked {
+        if self.rollback.is_some() { Ok(()) } else { Box::pin(laws::stored::check_no_alarm(self.site)).await }
     }
 
     /// Tries a step. The model follows if the server accepts it.
@@ -334,7 +372,7 @@ impl<'a> Stage<'a, '_> {
             Step::Count { .. } => Err(Setback::Pointless),
             Step::Restart => {
                 self.site.restart().await;
-                Ok(())
+                Ok(self.check_no_false_alarm().await?)
             }
             Step::BackUp if self.site.clock.is_right() => {
                 self.site.back_up().await;
