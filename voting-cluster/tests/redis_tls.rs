@@ -57,3 +57,14 @@ fn the_documented_user_may_run_the_commands_of_our_scripts_and_few_others() {
     let allowed: BTreeSet<_> = rules.map(|rule| rule.split('|').next().unwrap().to_owned()).collect();
     assert_eq!(allowed, needed);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_handshake_goes_on_after_its_caller_has_given_up() {
+    let mut servers = RedisServers::single_with_tls(documented_user());
+    let redis = voting_cluster::redis::Redis::lazy(servers.config("voting"));
+    servers.pause(0);
+    assert!(redis.ask_within(&::redis::cmd("PING"), Duration::from_millis(600)).await.is_err());
+    servers.resume(0);
+    let clients = |servers: &RedisServers| servers.ask::<String>(0, ::redis::cmd("CLIENT").arg("LIST"));
+    servers.until("the connection to be made", |servers| clients(servers).contains("user=voting"));
+}

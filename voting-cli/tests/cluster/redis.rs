@@ -18,7 +18,7 @@ fn doctor(network: &Deployment, check: &str) -> Value {
 fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
     let user = MANUAL.split("ACL SETUSER ").nth(1).unwrap().split("```").next().unwrap();
     let mut network = Deployment::start_on_redis(voting(), RedisServers::cluster_with_tls(3, user), 1);
-    assert_eq!(doctor(&network, "redis")["detail"], "6 servers are online");
+    network.until("the doctor to reach every server", |network| doctor(network, "redis")["detail"] == "6 servers are online");
     let admin = person(&network, 0, "admin@example.com", "adminpass");
     admin.line("elections create --title Treasurer --candidate Ada --candidate Bob").exits(0).says("secret");
     admin.with_stdin(ROLL, &["voters", "add", "Treasurer", "-"]).exits(0);

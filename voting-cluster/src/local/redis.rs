@@ -452,7 +452,8 @@ impl RedisServers {
             Some(_) => Tls::admin_url(&self.folder.path().join(id.to_string())),
             None => format!("redis://127.0.0.1:{}", self.servers[id].port),
         })?;
-        let mut connection = client.get_connection_with_timeout(second)?;
+        // A server with TLS can be busy with handshakes for a while.
+        let mut connection = client.get_connection_with_timeout(if self.tls.is_some() { 5 * second } else { second })?;
         connection.set_read_timeout(Some(5 * second))?;
         connection.set_write_timeout(Some(second))?;
         command.query(&mut connection)

@@ -11,7 +11,7 @@ use voting_config::RedisConfigError;
 
 use super::without_password;
 
-/// Returns the servers, and the certificate authority that replaces the system's. One address may name it for all.
+/// Returns the servers, and with TLS, the certificate authorities to trust. One address may name them for all.
 pub(super) fn parse_all(urls: &[String]) -> Result<(Vec<ConnectionInfo>, Option<TlsCertificates>), RedisConfigError> {
     let mut servers: Vec<ConnectionInfo> = Vec::new();
     let mut authority: Option<(&str, PathBuf)> = None;
@@ -28,13 +28,15 @@ pub(super) fn parse_all(urls: &[String]) -> Result<(Vec<ConnectionInfo>, Option<
         }
         servers.push(server);
     }
-    if servers.iter().any(uses_tls) {
-        // The driver takes the process's provider, and panics if a program has two and chose neither.
-        let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
-    }
-    let Some((url, ca_file)) = authority else { return Ok((servers, None)) };
-    let unusable = |reason: String| refusal(url, format!("the ca_file {}: {reason}", ca_file.display()));
-    let certificates = read_authority(&ca_file).map_err(unusable)?;
+    let Some(first) = urls.first().filter(|_| servers.iter().any(uses_tls)) else { return Ok((servers, None)) };
+    // The driver takes the process's provider, and panics if a program has two and chose neither.
+    let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
+    let (url, source, roots) = match authority {
+        Some((url, ca_file)) => (url, format!("the ca_file {}", ca_file.display()), read_authority(&ca_file)),
+        None => (first.as_str(), "the system's certificates".to_owned(), system_authorities()),
+    };
+    let unusable = |reason: String| refusal(url, format!("{source}: {reason}"));
+    let certificates = TlsCertificates { client_tls: None, root_cert: Some(roots.map_err(unusable)?) };
     for server in &mut servers {
         let client = Client::build_with_tls(server.clone(), certificates.clone()).map_err(|error| unusable(error.to_string()))?;
         *server = client.get_connection_info().clone();
@@ -86,13 +88,30 @@ fn parse(text: &str) -> Result<(ConnectionInfo, Option<PathBuf>), String> {
     Ok((server, ca_file))
 }
 
-fn read_authority(path: &Path) -> Result<TlsCertificates, String> {
+fn read_authority(path: &Path) -> Result<Vec<u8>, String> {
     let pem = std::fs::read(path).map_err(|error| error.to_string())?;
     // The driver would accept it, and then trust nobody.
     if CertificateDer::pem_slice_iter(&pem).next().is_none() {
         return Err("it holds no certificate in PEM format".to_owned());
     }
-    Ok(TlsCertificates { client_tls: None, root_cert: Some(pem) })
+    Ok(pem)
+}
+
+/// Returns the system's certificate authorities as PEM. Reading them takes so long that doing it for each connection, as the driver
+/// would, keeps a busy machine from ever connecting to a cluster in time.
+fn system_authorities() -> Result<Vec<u8>, String> {
+    let mut pem = String::new();
+    for certificate in rustls_native_certs::load_native_certs().certs {
+        // The driver would refuse all of them because of one that it cannot read.
+        if rustls::RootCertStore::empty().add(certificate.clone()).is_ok() {
+            let text = data_encoding::BASE64.encode(&certificate);
+            pem += &format!("-----BEGIN CERTIFICATE-----\n{text}\n-----END CERTIFICATE-----\n");
+        }
+    }
+    if pem.is_empty() {
+        return Err("there are none; install them, or add ?ca_file=/PATH".to_owned());
+    }
+    Ok(pem.into_bytes())
 }
 
 fn refusal(url: &str, reason: impl Into<String>) -> RedisConfigError {

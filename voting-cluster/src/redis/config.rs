@@ -48,7 +48,7 @@ pub struct RedisConfig {
     pub(super) servers: Vec<ConnectionInfo>,
     #[cfg(not(feature = "redis"))]
     servers: Vec<std::convert::Infallible>,
-    /// The certificate authority that replaces the system's.
+    /// With TLS, the certificate authorities to trust.
     #[cfg(feature = "redis")]
     pub(super) certificates: Option<TlsCertificates>,
     /// The prefix of every key and channel.

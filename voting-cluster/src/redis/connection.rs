@@ -32,6 +32,8 @@ use super::{Keys, RedisConfig, RedisError};
 
 /// The timeout for connecting to a server.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
+/// The same with TLS. A process shakes hands with all servers at once, and giving up too early only adds to a busy machine's load.
+const TLS_CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The timeout for one response. Our scripts take milliseconds.
 const RESPONSE_TIMEOUT: Duration = Duration::from_millis(800);
 /// The timeout for one attempt, including redirections and the driver's own retries.
@@ -94,7 +96,7 @@ struct Inner {
     is_cluster: OnceLock<bool>,
     /// Whether a call has timed out and none has succeeded since.
     is_down: AtomicBool,
-    current: RwLock<Option<(u64, Link)>>,
+    current: Arc<RwLock<Option<(u64, Link)>>>,
     /// Servers discovered from the cluster's topology.
     discovered: Mutex<BTreeSet<(String, u16)>>,
     replicas: Replicas,
@@ -118,7 +120,7 @@ impl Redis {
             keys,
             is_cluster: OnceLock::new(),
             is_down: AtomicBool::new(false),
-            current: RwLock::new(None),
+            current: Arc::default(),
             discovered: Mutex::default(),
             replicas: Replicas::default(),
             inspecting: Mutex::default(),
@@ -160,7 +162,7 @@ impl Redis {
         &self.0.keys
     }
 
-    /// The connections that examine the servers. They are kept, because the driver reads all of the system's certificates for each new one.
+    /// The connections that examine the servers. They are kept, to save a handshake at every look.
     pub(super) fn inspecting(&self) -> &Mutex<HashMap<String, MultiplexedConnection>> {
         &self.0.inspecting
     }
@@ -189,10 +191,15 @@ impl Redis {
         let started = Instant::now();
         let deadline = started + patience;
         let (mut pause, mut attempts) = (MIN_RETRY_DELAY, 0);
+        // The deadline may cut the last attempt short. That must not hide a wrong password or certificate.
+        let mut why_unconnected = "no connection in time".to_owned();
         loop {
             let (generation, reason) = match timeout_at(deadline, self.link()).await {
-                Err(_) => (None, "no connection in time".to_owned()),
-                Ok(Err(error)) => (None, error.to_string()),
+                Err(_) => (None, why_unconnected.clone()),
+                Ok(Err(error)) => {
+                    why_unconnected = error.to_string();
+                    (None, why_unconnected.clone())
+                }
                 Ok(Ok((generation, mut link))) => {
                     match timeout_at(deadline.min(Instant::now() + ATTEMPT_TIMEOUT), link.send(command)).await {
                         Ok(Ok(value)) => match value.extract_error() {
@@ -239,14 +246,19 @@ impl Redis {
         if let Some((generation, link)) = self.0.current.read().await.as_ref() {
             return Ok((*generation, link.clone()));
         }
-        let mut current = self.0.current.write().await;
+        let mut current = Arc::clone(&self.0.current).write_owned().await;
         if let Some((generation, link)) = current.as_ref() {
             return Ok((*generation, link.clone()));
         }
-        let link = self.open(None).await?;
-        let generation = next_generation();
-        *current = Some((generation, link.clone()));
-        Ok((generation, link))
+        // It outlives this call. Otherwise, while calls fail fast, a connection that takes longer than they do would never be made.
+        let redis = self.clone();
+        let connecting = tokio::spawn(async move {
+            let link = redis.open(None).await?;
+            let generation = next_generation();
+            *current = Some((generation, link.clone()));
+            Ok::<_, ::redis::RedisError>((generation, link))
+        });
+        connecting.await.map_err(|_| timed_out())?
     }
 
     /// Discards a connection, unless it has already been replaced.
@@ -262,8 +274,9 @@ impl Redis {
     pub(super) fn open(&self, pushes: Option<Arc<dyn AsyncPushSender>>) -> BoxFuture<'_, ::redis::RedisResult<Link>> {
         Box::pin(async move {
             if self.detect_cluster().await? {
+                let patience = self.0.config.servers.first().map_or(CONNECT_TIMEOUT, connect_timeout);
                 let mut builder = ClusterClientBuilder::new(self.servers())
-                    .connection_timeout(CONNECT_TIMEOUT)
+                    .connection_timeout(patience)
                     .response_timeout(RESPONSE_TIMEOUT)
                     .overall_response_timeout(Some(ATTEMPT_TIMEOUT))
                     .retries(DRIVER_RETRIES)
@@ -277,7 +290,7 @@ impl Redis {
                     builder = builder.use_protocol(ProtocolVersion::RESP3).push_sender(deliver);
                 }
                 let connecting = async { builder.build()?.get_async_connection().await };
-                let link = timeout(3 * CONNECT_TIMEOUT, connecting).await.map_err(|_| timed_out())??;
+                let link = timeout(3 * patience, connecting).await.map_err(|_| timed_out())??;
                 return Ok(Link::Cluster(link));
             }
             open_first(&self.0.config.servers, pushes).await.map(Link::Single)
@@ -372,6 +385,10 @@ fn next_generation() -> u64 {
     NEXT.fetch_add(1, Ordering::Relaxed)
 }
 
+fn connect_timeout(server: &ConnectionInfo) -> Duration {
+    if uses_tls(server) { TLS_CONNECT_TIMEOUT } else { CONNECT_TIMEOUT }
+}
+
 fn timed_out() -> ::redis::RedisError {
     std::io::Error::new(std::io::ErrorKind::TimedOut, "no server answers").into()
 }
@@ -414,15 +431,16 @@ async fn open_single(
     server: ConnectionInfo,
     pushes: Option<Arc<dyn AsyncPushSender>>,
 ) -> ::redis::RedisResult<MultiplexedConnection> {
+    let patience = connect_timeout(&server);
     let mut config =
-        AsyncConnectionConfig::new().set_connection_timeout(Some(CONNECT_TIMEOUT)).set_response_timeout(Some(RESPONSE_TIMEOUT));
+        AsyncConnectionConfig::new().set_connection_timeout(Some(patience)).set_response_timeout(Some(RESPONSE_TIMEOUT));
     let mut server = server;
     if let Some(pushes) = pushes {
         server = server.clone().set_redis_settings(server.redis_settings().clone().set_protocol(ProtocolVersion::RESP3));
         config = config.set_push_sender(move |push| pushes.send(push));
     }
     let connecting = Client::open(server)?;
-    timeout(2 * CONNECT_TIMEOUT, connecting.get_multiplexed_async_connection_with_config(&config)).await.map_err(|_| timed_out())?
+    timeout(2 * patience, connecting.get_multiplexed_async_connection_with_config(&config)).await.map_err(|_| timed_out())?
 }
 
 /// Asks the configured servers until one answers.
