@@ -7,9 +7,13 @@ import { allReceipts, lastReceipts } from '../../services/receipts';
 import { useAccount } from '../../session';
 import { Extra } from './Extras';
 
-/** The public notice of an election's restores. The organiser's also says what to do. */
-export const Restores = ({ election, forOrganiser = false }: { election: Election; forOrganiser?: boolean }) =>
-  election.restores && <Extra part="restores" election={election} forOrganiser={forOrganiser} />;
+/** The public notices of an election's restores, and of a roll that has lost changes. The organiser's also say what to do. */
+export const Restores = ({ election, forOrganiser = false }: { election: Election; forOrganiser?: boolean }) => (
+  <>
+    {election.restores && <Extra part="restores" election={election} forOrganiser={forOrganiser} />}
+    {(election.roll_outdated || election.roll_repairs) && <Extra part="roll" election={election} forOrganiser={forOrganiser} />}
+  </>
+);
 
 interface OwnMissing {
   missing: MissingBallot[];

@@ -22,6 +22,7 @@ const PARTS = {
   remarks: lazy(() => withTexts('mistakes', () => import('../mistakes/Remarks'))),
   reopen: ReopenNote,
   restores: lazy(() => withTexts('restore', () => import('../restore/RestoreNotice'))),
+  roll: lazy(() => withTexts('restore', () => import('../restore/RollNotice'))),
   standing: StandingNotice,
   terms: Terms,
   weight: Weight,

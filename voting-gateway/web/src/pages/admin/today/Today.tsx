@@ -92,7 +92,7 @@ function Line({ item, isNeed }: { item: ListedItem; isNeed: boolean }): ReactNod
         </Link>
       </div>
       <span id={id} className="muted">
-        {isNeed ? title : words}
+        {isNeed ? (item.detail ?? title) : words}
       </span>
     </li>
   );

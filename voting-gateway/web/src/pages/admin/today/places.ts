@@ -6,6 +6,7 @@ export type ListedKind = Exclude<TodayItem['kind'], 'server-trouble' | 'other'>;
 
 /** The path below an election. A meeting's is the same, unless it has a second one. */
 const PLACES: Record<ListedKind, readonly [ofElection: string, ofMeeting?: string]> = {
+  outdated: ['', ''],
   'meeting-in-session': ['', ''],
   'approve-late-voters': ['/voters', '/members'],
   'approve-withdrawal': ['/ballot'],

@@ -1,0 +1,28 @@
+// Pages say that the server has lost changes to a roll, and that it was repaired.
+import { expect, it } from 'vitest';
+import type { Election, Schemas } from 'voting-sdk/api/types';
+import { alter, openElection, sees, signIn, visit } from './kit';
+
+it('tells everybody of an outdated roll and of its repairs, and only organisers of the command', async () => {
+  const id = await openElection('Outdated roll');
+  const repairs = [{ repaired_at: '2030-05-01T10:00:00Z', reason: 'A replica lagged' }];
+  alter<Election>(`/elections/${id}`, (election) => ({ ...election, roll_outdated: true, roll_repairs: repairs }));
+  await visit(`/app/elections/${id}`);
+  await sees('The list of voters needs a repair');
+  expect(document.body.textContent).toContain('Their reason: “A replica lagged”');
+  expect(document.body.textContent).not.toContain('voting repair');
+
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  await sees(`voting repair roll ${id.slice(0, 8)} FILE --reason TEXT`);
+});
+
+it('lists a loss on Today, with what was lost', async () => {
+  const detail = 'The roll of “Board” may be outdated.';
+  const item = { kind: 'outdated', election_id: '1'.repeat(32), title: 'Board', meeting: false, detail } as const;
+  alter<Schemas['Today']>('/today', (today) => ({ ...today, needs: [item] }));
+  await signIn('admin');
+  await visit('/app/admin');
+  await sees('Repair what the server has lost');
+  await sees(detail);
+});
