@@ -7,7 +7,8 @@ use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
     generate, import, keys, login, logout, mail, man, meetings, members, moving, node, nominations, organisation, paper, partner,
-    people, receipt, rules, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami, witness,
+    people, receipt, repair, rules, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami,
+    witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -117,6 +118,7 @@ pub(crate) enum Command {
     Webhooks(webhooks::Args),
     Partner(partner::Args),
     Today(today::Args),
+    Repair(repair::Args),
     Members(members::Args),
     Elections(elections::Args),
     Meetings(meetings::Args),
@@ -167,6 +169,7 @@ impl Command {
             Self::Login(args) => login::run(args, context).await,
             Self::Logout(args) => logout::run(args, context).await,
             Self::Today(args) => today::run(args, context).await,
+            Self::Repair(args) => repair::run(args, context).await,
             Self::Whoami(args) => whoami::run(args, context).await,
             Self::Account(args) => account::run(args, context).await,
             Self::Tokens(args) => tokens::run(args, context).await,

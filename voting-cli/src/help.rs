@@ -10,7 +10,7 @@ const READERS: [(&str, &[&str]); 6] = [
     ("For voters", &["vote", "receipt", "check-seal", "login", "logout", "whoami", "account"]),
     (
         "For organisers",
-        &["today", "elections", "voters", "members", "meetings", "nominations", "paper", "rules", "count", "import"],
+        &["today", "elections", "voters", "members", "meetings", "nominations", "paper", "rules", "count", "import", "repair"],
     ),
     ("For auditors and trustees", &["export", "verify", "trust", "board", "witness", "audit", "trustee"]),
     ("For administrators", &["organisation", "people", "mail", "tokens", "webhooks", "partner"]),

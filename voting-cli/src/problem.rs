@@ -146,6 +146,7 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     ("too_many_pixels", "scale the picture down, and run the command again"),
     ("election_secret_missing", "the operator brings the secret back with `voting backup restore FILE`"),
+    ("store_outdated", "tell the organisers; `voting repair` shows them what to do"),
     ("server_key_missing", "the operator brings the key back with `voting backup restore FILE`"),
     ("unanswered", "answer all your questions, or add --blank: `voting vote ELECTION` without a choice lists them"),
     (

@@ -107,8 +107,8 @@ use voting_gateway_ledger::{boards, files, keyring, ledger, network};
 #[cfg(feature = "minutes")]
 use voting_gateway_office::minutes;
 use voting_gateway_office::{
-    agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, nominations, organisation, paper, partner,
-    proposals, roll, rulebook, striking, today,
+    agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, nominations, organisation, outdated, paper,
+    partner, proposals, roll, rulebook, striking, today,
 };
 
 pub use accounts::welcome::welcome_link;

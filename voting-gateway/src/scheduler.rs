@@ -7,6 +7,7 @@
 //! state: the due steps follow from the replica, the clock and the organisers' orders.
 
 pub(crate) mod alarm;
+pub(crate) mod losses;
 mod turns;
 
 use std::collections::BTreeSet;

@@ -8,7 +8,7 @@ use std::sync::{Arc, OnceLock, Weak};
 
 use metrics_exporter_prometheus::PrometheusHandle;
 use voting_cluster::Chain;
-use voting_core::seams::Clock;
+use voting_core::seams::{Clock, Store};
 pub use voting_gateway_ledger::backend::{Backend, Check};
 use voting_gateway_partner::guard::{Guard, GuardParts};
 use voting_gateway_partner::home::{Home, HomeParts};
@@ -53,6 +53,7 @@ use crate::roll::Rolls;
 use crate::rulebook::Rulebook;
 use crate::sign_in::SignIn;
 use crate::sites::Sites;
+use crate::store::revisions::Revisions;
 use crate::striking::Strikes;
 use crate::troubles::Troubles;
 
@@ -174,7 +175,9 @@ impl GatewayState {
             ..
         } = backend.clone();
         let (limits, public_url, path) = (config.limits, post.public_url.clone(), post.path().to_owned());
-        let (store, clock, url) = (|| Arc::clone(&store), || Arc::clone(&clock), || public_url.clone());
+        let revisions = Arc::new(Revisions::new(store));
+        let store = || Arc::clone(&revisions) as Arc<dyn Store>;
+        let (clock, url) = (|| Arc::clone(&clock), || public_url.clone());
 
         let main = Chain::new(replica, ledger, queue, network);
         let waits = Waits { ballot: config.ballot_wait, act: config.act_wait };
@@ -184,9 +187,10 @@ impl GatewayState {
         let rulebook = Rulebook::new(store());
         let people = Arc::new(People::new(store()));
         let proposals = Arc::new(Proposals::new(store(), clock()));
-        let members = Arc::new(Members::new(store(), clock()));
+        let members = Arc::new(Members::new(revisions.clone(), clock()));
         let keyring = Arc::new(Keyring::new(store(), secret, ledgers.clone()));
-        let rolls = Arc::new(Rolls::new(store(), clock(), keyring, url(), ledgers.clone(), proposals.clone(), members.clone()));
+        let rolls =
+            Arc::new(Rolls::new(revisions.clone(), clock(), keyring, url(), ledgers.clone(), proposals.clone(), members.clone()));
         let partners = Arc::new(Partners::new(store(), clock(), secret, ledgers.clone()));
         let mail = Arc::new(Mail::new(
             store(),

@@ -249,7 +249,7 @@ async fn a_representative_votes_only_for_others_and_is_never_a_voter() {
     backup::create(backend.store.as_ref(), &metadata, [id], &file, false).await.unwrap();
     let restored = MemoryStore::new(Arc::clone(&backend.clock));
     backup::restore(&restored, &file, genesis, Options::default()).await.unwrap();
-    assert_eq!(records(&restored, id).await, 1);
+    assert_eq!(records(&restored, id).await, 2, "the appointments, and their revision");
     hall.meeting.close_full().await.unwrap();
     hall.ask(Method::POST, &format!("/elections/{id}/erasure"), json!({})).await;
     assert_eq!(records(backend.store.as_ref(), id).await, 0);

@@ -58,6 +58,7 @@ mod nominations;
 mod openapi;
 mod organisation;
 mod organisers;
+mod outdated;
 mod own_rules;
 mod own_rules_mixed;
 mod own_secrets;

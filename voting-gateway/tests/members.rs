@@ -72,10 +72,11 @@ impl Club {
         &self.gateway.state.backend().store
     }
 
-    /// Returns all that the store has of the list.
+    /// Returns all that the store has of the list. Its revision only counts the changes.
     async fn stored(&self) -> String {
         let values = self.store().list("member-list", KeyClass::Account, "", None, 1_000).await.unwrap();
-        values.into_iter().map(|(_, found)| String::from_utf8(found.value).unwrap()).collect()
+        let values = values.into_iter().filter(|(key, _)| key.path() != "@revision");
+        values.map(|(_, found)| String::from_utf8(found.value).unwrap()).collect()
     }
 
     /// Returns the one edition of [`long_list`] that the list is.
@@ -429,7 +430,7 @@ async fn a_backup_has_one_whole_list_and_a_restore_mixes_none() {
     club.members.import(&long_list("first")).await.unwrap();
     let store = FaultyStore::new(Arc::clone(club.store()));
     // An import comes between the parts and the summary.
-    store.plan(Fault::ListingHeld, "member-list", 2);
+    store.plan(Fault::ListingHeld, "member-list", 4);
     let meanwhile = async {
         store.reached.notified().await;
         club.members.import(&long_list("saved")).await.unwrap();
@@ -442,6 +443,8 @@ async fn a_backup_has_one_whole_list_and_a_restore_mixes_none() {
     };
     club.members.delete().await.unwrap();
     restore(false).await;
+    assert_eq!(club.stored().await, "", "it was deleted on purpose");
+    restore(true).await;
     assert_eq!(club.edition().await, "saved");
     club.members.import(&long_list("newer")).await.unwrap();
     assert_eq!((restore(false).await.restored, club.edition().await.as_str()), (0, "newer"));

@@ -598,4 +598,7 @@ codes! {
     DateInDoubt = "date_in_doubt", 409, "the server doubts its machine's date, and this depends on it",
         detail: "the server is not sure of the date; try again in a few minutes, or ask an administrator to confirm the date";
     DateDiffers = "date_differs", 409, "the confirmed time is not the one that the server's machine shows";
+    StoreOutdated = "store_outdated", 409, "the store has lost recent changes that this depends on, and they have not been repaired yet",
+        detail: "the server has lost recent changes to the list of voters; try again once the organisers have repaired it";
+    InvalidRepair = "invalid_repair", 409, "there is nothing to repair, or the repair does not agree with the ledger; `detail` says which";
 }

@@ -1,19 +1,25 @@
-//! Restores a backup. By default it writes only missing values, and it never deletes any that are in use.
+//! Restores a backup. By default it writes only missing values, and it never deletes any that are in use. A voter or an account
+//! that the store has removed since is not missing.
 //!
 //! The file is read twice: first to verify it, then to write. Each write is an atomic, conditional batch, so gateways can keep
 //! running, and repeating an interrupted restore completes it.
+
+mod review;
+mod revisions;
 
 use std::path::Path;
 
 use futures_util::future::BoxFuture;
 use futures_util::future::try_join_all;
 use serde::Serialize;
+use voting_api::OutdatedData;
 use voting_cluster::clock::SystemClock;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Clock as _, Condition, Op, Store, StoreError, StoreKey, Versioned};
 use voting_core::time::Timestamp;
 use voting_gateway_partner::guard::storage as guard;
 
+use self::revisions::{Outcome, Subjects};
 use super::erased::Erased;
 use super::file::Reader;
 use super::records::Scope;
@@ -21,6 +27,7 @@ use super::{BackupError, Metadata, RecordKind, Summary, blocking, classify, veri
 use crate::accounts::restore_identities;
 use crate::mail::backup as mail;
 use crate::members::storage as members;
+use crate::store::revisions::Subject;
 use crate::store::{BUCKETS, was_written};
 use crate::{erasure, roll};
 
@@ -47,12 +54,35 @@ pub struct RestoreSummary {
     pub restored: u64,
     /// Values that were there already, the same.
     pub present_same: u64,
-    /// Values that were there with other content and were kept.
+    /// Values that were there with other content and were kept, or that the store has removed since the backup.
     pub present_other: u64,
     /// Values that were there with other content and were replaced.
     pub overwritten: u64,
     /// Buckets whose stored number of voters was corrected. Each roll has 16.
     pub counts_corrected: u64,
+}
+
+impl RestoreSummary {
+    const fn count(&mut self, outcome: Outcome) {
+        match outcome {
+            Outcome::Restored => self.restored += 1,
+            Outcome::Same => self.present_same += 1,
+            Outcome::Kept | Outcome::LeftOut => self.present_other += 1,
+            Outcome::Overwritten => self.overwritten += 1,
+        }
+    }
+}
+
+/// What a restore has done, and what it could not bring back.
+#[doc(hidden)] // for the command line
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct RestoreReport {
+    pub summary: RestoreSummary,
+    /// The number of records that stay away, because they were removed after the backup.
+    pub left_out: u64,
+    /// What is still older than the gateway has seen it. A dry run cannot tell.
+    pub outdated: Vec<OutdatedData>,
 }
 
 /// Verifies a backup, writes the missing values, and recomputes the rolls' totals. Idempotent. Of a whole server's
@@ -75,11 +105,21 @@ pub(super) async fn restore_into(
     genesis: Digest,
     options: Options,
 ) -> Result<RestoreSummary, BackupError> {
+    Ok(restore_reporting(store, data, path, genesis, options).await?.summary)
+}
+
+async fn restore_reporting(
+    store: &dyn Store,
+    data: Option<&Path>,
+    path: &Path,
+    genesis: Digest,
+    options: Options,
+) -> Result<RestoreReport, BackupError> {
     let file = path.to_owned();
     let checked = blocking(path, move || verify(&file)).await?;
     let Summary { network, genesis: found, created_at, height, .. } = checked.clone();
     check_network(path, &Metadata { network, genesis: found, created_at, height }, genesis)?;
-    restore_verified(store, path, &checked, options, Scope::Store, Erased::listed_for(path, data, genesis)?).await
+    write_all(store, path, &checked, options, Scope::Store, Erased::listed_for(path, data, genesis)?).await
 }
 
 /// Refuses the backup of another network.
@@ -91,14 +131,25 @@ pub(super) fn check_network(path: &Path, backup: &Metadata, expected: Digest) ->
 }
 
 /// Restores a file whose verification gave `checked`.
-pub(super) fn restore_verified<'a>(
+pub(super) async fn restore_verified(
+    store: &dyn Store,
+    path: &Path,
+    checked: &Summary,
+    options: Options,
+    scope: Scope,
+    erased: Erased,
+) -> Result<RestoreSummary, BackupError> {
+    Ok(write_all(store, path, checked, options, scope, erased).await?.summary)
+}
+
+fn write_all<'a>(
     store: &'a dyn Store,
     path: &'a Path,
     checked: &'a Summary,
     options: Options,
     scope: Scope,
     mut erased: Erased,
-) -> BoxFuture<'a, Result<RestoreSummary, BackupError>> {
+) -> BoxFuture<'a, Result<RestoreReport, BackupError>> {
     Box::pin(async move {
         // Verification left the file in the page cache, so this needs no blocking thread.
         let mut reader = Reader::open(path)?;
@@ -106,7 +157,7 @@ pub(super) fn restore_verified<'a>(
             erasure::note_restore(store, SystemClock::new().now()).await?;
         }
         let made = checked.created_at;
-        let mut restorer = Restorer { store, options, made, done: RestoreSummary::default(), group: Vec::new(), roll: None };
+        let mut restorer = Restorer::new(store, options, made);
         let (kept_list, mut has_members) = (if options.overwrite { None } else { members::version(store).await? }, false);
         let mut has_guarded = false;
         while let Some((key, value)) = reader.next()? {
@@ -141,7 +192,8 @@ pub(super) fn restore_verified<'a>(
         if reader.summary() != Some(checked) {
             return Err(reader.changed());
         }
-        Ok(restorer.done)
+        restorer.subjects.finish(store, options, &mut restorer.done).await?;
+        Ok(RestoreReport { summary: restorer.done, left_out: restorer.left_out, outdated: Vec::new() })
     })
 }
 
@@ -161,10 +213,20 @@ struct Restorer<'a> {
     /// Values of one tag that are written together.
     group: Vec<(StoreKey, Versioned)>,
     roll: Option<Roll>,
+    subjects: Subjects,
+    left_out: u64,
 }
 
-impl Restorer<'_> {
+impl<'a> Restorer<'a> {
+    fn new(store: &'a dyn Store, options: Options, made: Timestamp) -> Self {
+        let done = RestoreSummary::default();
+        Self { store, options, made, done, group: Vec::new(), roll: None, subjects: Subjects::default(), left_out: 0 }
+    }
+
     async fn take(&mut self, key: StoreKey, mut value: Versioned) -> Result<(), BackupError> {
+        if let Some(subject) = Subject::of_revision(&key) {
+            return Ok(self.subjects.hold_back(self.store, subject, &value.value).await?);
+        }
         let bytes: usize = self.group.iter().map(|(_, value)| value.value.len()).sum();
         let is_full = self.group.len() >= VALUES_PER_WRITE || bytes >= BYTES_PER_WRITE;
         if is_full || self.group.first().is_some_and(|(first, _)| first.tag() != key.tag()) {
@@ -183,8 +245,7 @@ impl Restorer<'_> {
             self.enter(roll).await?;
         }
         self.group.push((key, value));
-        // Letter marks get their own batch, so that they do not add to the number of voters.
-        if kind == Some(RecordKind::Letters) { self.write().await } else { Ok(()) }
+        Ok(())
     }
 
     /// Finishes the current roll and starts the next one.
@@ -221,59 +282,67 @@ impl Restorer<'_> {
         if !self.options.dry_run && classify(first.tag(), first.path()) == Some(RecordKind::Account) {
             try_join_all(group.iter().map(|(_, account)| restore_identities(self.store, &account.value))).await?;
         }
+        if !self.options.dry_run {
+            try_join_all(group.iter().map(|(key, _)| relist(self.store, key))).await?;
+        }
         for _ in 0..MAX_ATTEMPTS {
             let present = try_join_all(group.iter().map(|(key, _)| self.store.get(key))).await?;
-            let (ops, done) = decide(&group, &present, self.options.overwrite);
+            let mut ops = Vec::new();
+            let mut outcomes = Vec::new();
+            for ((key, wanted), present) in group.iter().zip(&present) {
+                let outcome = self.decide(key, wanted, present.as_ref()).await?;
+                if matches!(outcome, Outcome::Restored | Outcome::Overwritten) {
+                    let condition = present.as_ref().map_or(Condition::Absent, |present| Condition::Version(present.version));
+                    ops.push(Op::Put { key: key.clone(), value: wanted.value.clone(), condition, expires_in: None });
+                }
+                outcomes.push(outcome);
+            }
             let written = if ops.is_empty() || self.options.dry_run { Ok(()) } else { self.store.batch(ops).await };
             if was_written(written)? {
-                self.note(first, done);
+                for (((key, wanted), present), outcome) in group.iter().zip(&present).zip(outcomes) {
+                    self.subjects.note(key, &wanted.value, present.as_ref().map(|found| found.value.as_slice()), outcome);
+                    self.note(key, outcome);
+                }
                 return Ok(());
             }
         }
         Err(BackupError::Busy { key: first.clone(), attempts: MAX_ATTEMPTS })
     }
 
-    fn note(&mut self, first: &StoreKey, done: RestoreSummary) {
-        self.done.restored += done.restored;
-        self.done.present_same += done.present_same;
-        self.done.present_other += done.present_other;
-        self.done.overwritten += done.overwritten;
-        if first.path() == roll::LETTERS_PATH {
+    /// Decides what becomes of one of the backup's values, given the store's current one.
+    async fn decide(&mut self, key: &StoreKey, wanted: &Versioned, present: Option<&Versioned>) -> Result<Outcome, StoreError> {
+        let is_store_ahead = self.subjects.is_store_ahead(self.store, key).await?;
+        Ok(match present {
+            None if is_store_ahead && !self.options.overwrite => Outcome::LeftOut,
+            None => Outcome::Restored,
+            Some(present) if present.value == wanted.value => Outcome::Same,
+            Some(_) if self.options.overwrite => Outcome::Overwritten,
+            Some(_) => Outcome::Kept,
+        })
+    }
+
+    fn note(&mut self, key: &StoreKey, outcome: Outcome) {
+        self.done.count(outcome);
+        self.left_out += u64::from(outcome == Outcome::LeftOut);
+        if outcome != Outcome::Restored || key.path() == roll::LETTERS_PATH {
             return;
         }
-        let bucket = first.tag().chars().last().and_then(|digit| BUCKETS.find(digit));
+        let bucket = key.tag().chars().last().and_then(|digit| BUCKETS.find(digit));
         let missing = self.roll.as_mut().zip(bucket).and_then(|(roll, bucket)| roll.missing.get_mut(bucket));
         if let Some(missing) = missing {
-            *missing += done.restored;
+            *missing += 1;
         }
     }
 }
 
-/// Returns the writes that a group needs, given the store's current values.
-fn decide(group: &[(StoreKey, Versioned)], present: &[Option<Versioned>], overwrite: bool) -> (Vec<Op>, RestoreSummary) {
-    let (mut ops, mut done) = (Vec::new(), RestoreSummary::default());
-    for ((key, wanted), present) in group.iter().zip(present) {
-        let condition = match present {
-            None => {
-                done.restored += 1;
-                Condition::Absent
-            }
-            Some(present) if present.value == wanted.value => {
-                done.present_same += 1;
-                continue;
-            }
-            Some(present) if overwrite => {
-                done.overwritten += 1;
-                Condition::Version(present.version)
-            }
-            Some(_) => {
-                done.present_other += 1;
-                continue;
-            }
-        };
-        ops.push(Op::Put { key: key.clone(), value: wanted.value.clone(), condition, expires_in: None });
+/// Writes a record again if no listing shows it. Redis keeps each tag's index in a key of its own, which it may have evicted.
+async fn relist(store: &dyn Store, key: &StoreKey) -> Result<(), StoreError> {
+    let Some(found) = store.get(key).await? else { return Ok(()) };
+    let listed = store.list(key.tag(), key.class(), key.path(), None, 1).await?;
+    if listed.first().is_none_or(|(first, _)| first != key) {
+        was_written(store.put(key.clone(), found.value, Condition::Version(found.version), None).await)?;
     }
-    (ops, done)
+    Ok(())
 }
 
 #[cfg(test)]

@@ -43,6 +43,7 @@ mod practice;
 mod proceedings;
 mod question;
 mod recipients;
+mod repairs;
 mod representatives;
 mod requests;
 mod roll;

@@ -21,6 +21,7 @@ pub mod minutes;
 pub mod minutes_text;
 pub mod nominations;
 pub mod organisation;
+pub mod outdated;
 pub mod panics;
 pub mod paper;
 pub mod partner;

@@ -1,7 +1,7 @@
-//! Words corrections, and the fact that an election replaces another. Mails and minutes both use it, so that they cannot disagree.
+//! Words corrections, repairs of a roll, and the fact that an election replaces another. Mails and minutes both use it, so that they cannot disagree.
 
 use chrono_tz::Tz;
-use voting_api::{CorrectionModel, ReplacedElection, WordingPlace};
+use voting_api::{CorrectionModel, ReplacedElection, RollRepair, WordingPlace};
 use voting_gateway_mail::template::{Language, format_time};
 
 /// Returns a paragraph about the replaced election, if there is one, and one for each correction.
@@ -13,6 +13,19 @@ pub(crate) fn paragraphs(
 ) -> Vec<String> {
     let corrected = corrections.iter().map(|made| correction(made, words, zone));
     replaced.map(|earlier| replacement(earlier, words)).into_iter().chain(corrected).collect()
+}
+
+/// Returns a paragraph for each repair of the roll, and one more if it is still outdated.
+pub(crate) fn repairs(repairs: &[RollRepair], is_outdated: bool, words: Language, zone: Tz) -> Vec<String> {
+    let mut paragraphs = Vec::new();
+    for repair in repairs {
+        let at = time(&repair.repaired_at, words, zone);
+        paragraphs.push(words.say("result-roll-repaired", &[("at", &at), ("reason", &repair.reason)]));
+    }
+    if is_outdated {
+        paragraphs.push(words.text("result-roll-outdated"));
+    }
+    paragraphs
 }
 
 /// States an organiser's reason. It ends its paragraph, because it need not end with a full stop.
@@ -30,7 +43,7 @@ fn replacement(earlier: &ReplacedElection, words: Language) -> String {
 }
 
 fn correction(made: &CorrectionModel, words: Language, zone: Tz) -> String {
-    let at = made.at.parse().map_or_else(|_| made.at.clone(), |at| format_time(at, zone, words));
+    let at = time(&made.at, words, zone);
     let (place, (old, new)) = (place_of(made, words), made.excerpts());
     joined([
         Some(words.say("result-correction", &[("place", &place), ("at", &at)])),
@@ -42,6 +55,10 @@ fn correction(made: &CorrectionModel, words: Language, zone: Tz) -> String {
         made.during_voting.then(|| words.text("result-correction-during-voting")),
         Some(made.note.clone()).filter(|note| !note.is_empty()),
     ])
+}
+
+fn time(text: &str, words: Language, zone: Tz) -> String {
+    text.parse().map_or_else(|_| text.to_owned(), |at| format_time(at, zone, words))
 }
 
 fn place_of(made: &CorrectionModel, words: Language) -> String {

@@ -108,11 +108,16 @@ impl Access {
         let (mut is_replaced, is_named) = (false, election.is_some());
         for (_, _, election) in elections.into_iter().take(max_searched) {
             match self.rolls.entrant(election, code).await? {
-                CodeOwner::Voter(voter) => return Ok(self.linked(election, &voter.label, &voter.name, voter.mail_address())),
+                CodeOwner::Voter(voter) => {
+                    self.rolls.check_sign_in(election, &voter.label).await?;
+                    return Ok(self.linked(election, &voter.label, &voter.name, voter.mail_address()));
+                }
                 // No roll has this label, so every route that needs a voter refuses them.
                 CodeOwner::Representative(it) => return Ok(self.linked(election, &it.label(), &it.name, it.email.as_deref())),
                 CodeOwner::Replaced => is_replaced = true,
                 CodeOwner::Unknowable if is_named => return Err(Code::ElectionSecretMissing.into()),
+                // Its owner may be among those whom the store has lost.
+                CodeOwner::Nobody if is_named && self.may_tell_of_loss(election).await? => return Err(Code::StoreOutdated.into()),
                 CodeOwner::Unknowable | CodeOwner::Nobody => {}
             }
         }
@@ -120,6 +125,14 @@ impl Access {
             return Err(Problem::new(Code::UnknownAccessCode, "the election is over and its voters were erased, so no link works"));
         }
         Err(if is_replaced { Code::AccessCodeReplaced.into() } else { Code::UnknownAccessCode.into() })
+    }
+
+    /// Whether a roll is outdated, in an election that a stranger may know of.
+    async fn may_tell_of_loss(&self, id: ElectionId) -> Result<bool, Problem> {
+        match self.ledgers.chains().election(id) {
+            Some(election) if self.rolls.seems_outdated(id) && is_visible(&election, false) => self.admits(None, &election).await,
+            _ => Ok(false),
+        }
     }
 
     fn linked(&self, election: ElectionId, label: &str, name: &str, address: Option<&str>) -> Caller {

@@ -69,7 +69,10 @@ impl Access {
             member = self.rolls.voter(election.id(), label).await?;
         }
         match &member {
-            Some(voter) if binds => self.bind_label(&account, election.id(), &voter.label).await?,
+            Some(voter) if binds => {
+                self.rolls.check_entry(election.id(), &voter.label).await?;
+                self.bind_label(&account, election.id(), &voter.label).await?;
+            }
             None if !runs_it && is_visible(&election, false) => return Err(Code::NotOnRoll.into()),
             None if !runs_it => return Err(unknown_election(id)),
             _ => {}

@@ -221,6 +221,7 @@ impl MinutesApi {
         let host = || headers.get(poem::http::header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default().to_owned();
         let home = self.0.public_url.clone().unwrap_or_else(host);
         let units = self.0.rolls.units(election).await;
+        let roll = crate::ledger::members::roll_id(election);
         let issuer = Issuer {
             ledgers: &self.0.ledgers,
             organisation: &self.0.organisation,
@@ -230,6 +231,8 @@ impl MinutesApi {
             is_single_server: self.0.backend().network.is_one_process(),
             replaces: self.0.access.replaced_election(None, election).await?,
             partner: self.0.partners.of_election(election).await?,
+            repairs: self.0.rolls.repairs(roll).await?,
+            is_roll_outdated: self.0.rolls.seems_outdated(roll),
             now: self.0.clock.now(),
         };
         issuer.minutes(election, Personal { names, text }, reader, if is_editable { Format::Docx } else { Format::Pdf }).await

@@ -48,6 +48,7 @@ impl MistakesApi {
         if self.0.ledgers.chains().election(id).is_none() {
             // An election must not be stopped for a replacement that cannot be set up.
             self.0.elections.next_partner(earlier.definition()).await?;
+            self.0.rolls.check_parts(earlier.id()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
         } else {
             // The draft's team may have changed since an earlier attempt.

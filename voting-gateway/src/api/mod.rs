@@ -48,6 +48,7 @@ mod practice;
 mod proceedings;
 mod providers;
 mod questions;
+mod repairs;
 mod representatives;
 mod results;
 mod roll;
@@ -96,7 +97,7 @@ pub(crate) type Api = (
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi),
     (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi, webhooks::WebhooksApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
-    (roll::RollApi, erasure::ErasureApi, partners::PartnersApi, guarded::GuardedApi),
+    (roll::RollApi, repairs::RepairsApi, erasure::ErasureApi, partners::PartnersApi, guarded::GuardedApi),
     (late::LateApi, striking::StrikingApi, ties::TiesApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
     (withdrawals::WithdrawalsApi, nominations::NominationsApi, nominating::NominatingApi, mistakes::MistakesApi, paper::PaperApi),
 );
@@ -157,6 +158,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
         (mail::MailApi(state.clone()), mail_server::MailServerApi(state.clone()), trustee_mail::TrusteeMailApi(state.clone())),
         (
             roll::RollApi(state.clone()),
+            repairs::RepairsApi(state.clone()),
             erasure::ErasureApi(state.clone()),
             partners::PartnersApi(state.clone()),
             guarded::GuardedApi(state.clone()),

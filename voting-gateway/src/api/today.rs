@@ -8,6 +8,7 @@ use voting_core::ids::ElectionId;
 use super::models::{Today, TodayItem, TodayKind, word};
 use crate::accounts::Role;
 use crate::problem::Problem;
+use crate::scheduler::losses;
 use crate::state::GatewayState;
 use crate::today::Desk;
 
@@ -35,6 +36,7 @@ impl TodayApi {
         };
         let runs = |id: ElectionId| run.has(id);
         let mut today = desk.today(&caller.account, &runs, state.clock.now()).await?;
+        today.needs.splice(0..0, outdated(state, &runs).await?);
         if caller.is(Role::Admin) {
             let troubles = super::troubles::current(state).await.into_iter().map(|(trouble, detail)| {
                 let mut item = TodayItem::new(TodayKind::ServerTrouble);
@@ -46,4 +48,21 @@ impl TodayApi {
         }
         Ok(Json(today))
     }
+}
+
+/// Returns one item for each of the caller's elections of which the store has lost changes.
+async fn outdated(state: &GatewayState, runs: &(dyn Fn(ElectionId) -> bool + Sync)) -> Result<Vec<TodayItem>, Problem> {
+    let losses = losses::survey(state).await?;
+    let mut items = Vec::new();
+    for losses in losses.chunk_by(|one, other| one.election == other.election) {
+        let id = losses.first().and_then(|loss| loss.election).filter(|id| runs(*id));
+        let Some(election) = id.and_then(|id| state.ledgers.chains().election(id)) else { continue };
+        let mut item = TodayItem::new(TodayKind::Outdated);
+        item.election_id = Some(election.id().to_string());
+        item.title = Some(election.definition().title.clone());
+        item.meeting = election.is_meeting();
+        item.detail = crate::outdated::summary(losses);
+        items.push(item);
+    }
+    Ok(items)
 }

@@ -10,6 +10,7 @@ use super::models::{ServerTroubles, word};
 use crate::accounts::Role;
 use crate::backup::schedule;
 use crate::problem::Problem;
+use crate::scheduler::losses;
 use crate::state::GatewayState;
 use crate::troubles::Trouble;
 
@@ -23,6 +24,8 @@ impl TroublesApi {
     #[oai(path = "/network/troubles", method = "get", operation_id = "listTroubles")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<ServerTroubles>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
+        // If the store is away, the last findings stand, and the other troubles matter all the more.
+        let _ = losses::survey(&self.0).await;
         let current = current(&self.0).await.into_iter();
         Ok(Json(ServerTroubles::new(current.map(|(trouble, detail)| (word(trouble), detail)))))
     }

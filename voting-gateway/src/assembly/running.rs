@@ -26,6 +26,7 @@ use super::in_process::InProcess;
 use crate::backup::copy::{Copier, CopyError, CopyMonitor};
 use crate::backup::moving;
 use crate::config::Config;
+use crate::scheduler::losses;
 use crate::server::door::Door;
 use crate::server::listener::{serve_doors, serve_without_listener};
 use crate::state::GatewayState;
@@ -108,6 +109,7 @@ impl Server {
         };
         server.spawn(|stop| duties.run(state.clone(), locks, stop));
         if state.practice.is_none() {
+            server.spawn(|stop| losses::run(state.clone(), stop));
             server.spawn(|stop| practices::host(state.clone(), state.practices.take_orders(), stop));
         }
         server.spawn(|stop| async move {

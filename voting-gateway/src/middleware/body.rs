@@ -104,7 +104,7 @@ fn accepts_file(path: &str) -> bool {
 /// Whether this path accepts a voter list.
 fn accepts_voter_list(path: &str) -> bool {
     let path = path.strip_suffix("/preview").unwrap_or(path);
-    let endings = ["/voters", "/late-voters", "/roll/remove"];
+    let endings = ["/voters", "/late-voters", "/roll/remove", "/roll/repairs"];
     path == "/members" || (path.starts_with("/elections/") && endings.iter().any(|ending| path.ends_with(ending)))
 }
 

@@ -149,6 +149,12 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
             sanitize(reason)
         ));
     }
+    for repair in &election.full.roll_repairs {
+        text.push_str(&format!("The roll was repaired at {}: {}\n", time(&repair.repaired_at), sanitize(&repair.reason)));
+    }
+    if election.full.roll_outdated == Some(true) {
+        text.push_str("The server has lost recent changes to the roll. Some voters may be unable to vote until it is repaired.\n");
+    }
     for strike in election.full.struck.iter().flat_map(|struck| describe_strikes(struck, time)) {
         text.push_str(&format!("{strike}\n"));
     }

@@ -42,7 +42,7 @@ pub struct TodayItem {
     /// For `server-trouble`: its kind, such as `copy`, `disk` or `partner`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trouble: Option<String>,
-    /// For `server-trouble`: its cause, in English, for whoever runs the server.
+    /// For `server-trouble` and `outdated`: its cause, in English.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
 }
@@ -73,6 +73,8 @@ impl TodayItem {
 pub enum TodayKind {
     /// The server has a trouble. Only administrators get this.
     ServerTrouble,
+    /// The store has lost recent changes to an election's roll, or to something else that belongs to it.
+    Outdated,
     /// The partner has raised an alarm, and will not help to count.
     PartnerStopped,
     /// A meeting is in session.

@@ -21,6 +21,8 @@ pub const LONG_OPERATIONS: &[&str] = &[
     "addVoters",
     "previewVoters",
     "askToAddVoters",
+    "askToRepairRoll",
+    "agreeToRepairRoll",
     "createRunOff",
     "createReplacement",
     "copyMeeting",

@@ -73,8 +73,22 @@ kinds! {
     LastRollAct      "roll:{election}:{bucket}"  "act"                                Never       WithRoll;
     Appointments     "proxies:{election}"        "appointments"                       Always      WithRoll;
     DeclinedProxy    "proxies:{election}"        "declined:{name}"                    Always      WithRoll;
+    /// A voter's key that came with a replaced link, and that the ledger still takes.
+    RevokedKey       "keys:{election}"           "revoked:{hash}"                     Always      WithRoll;
     /// An erasure keeps the rules, and removes the people.
     Audiences        "audiences"                 "election:{election}"                Always      ByService;
+    /// The public record of a roll's repairs. It names nobody.
+    RollRepairs      "roll-repairs"              "election:{election}"                Always      Kept;
+
+    // Revisions. Each sorts before its records, so that no backup has a revision without its writes. It is erased after them, because
+    // deleting them raises it.
+    RollRevision     "roll:{election}:{bucket}"  "@revision:{name}"                   Always      WithRoll;
+    KeysRevision     "keys:{election}"           "@revision"                          Always      WithRoll;
+    ProxiesRevision  "proxies:{election}"        "@revision"                          Always      WithRoll;
+    GroupsRevision   "audiences"                 "@revision:{election}"               Always      WithRoll;
+    /// What a gateway has found missing, for the others to see.
+    MissingRevision  "revisions"                 "missing:{name}"                     Never       WithRoll;
+
     /// A store cannot list its tags. This is erased last, so that an interrupted erasure is found again.
     RollIndex        "rolls"                     "election:{election}"                Never       WithRoll;
 
@@ -115,6 +129,7 @@ kinds! {
 
     // Elections and meetings.
     Team             "teams"                     "election:{election}"                Always      Kept;
+    TeamRevision     "teams"                     "@revision:{election}"               Always      Kept;
     ElectionSecret   "secrets"                   "election:{election}"                Always      ByService;
     /// Elections may share one, so it goes with the last of them.
     TrusteeKey       "trustee"                   "key:{name}"                         Always      ByService;
@@ -122,8 +137,9 @@ kinds! {
     MinutesText      "minutes"                   "meeting:{election}"                 Always      WithTexts;
     NomineePhoto     "nominations"               "photo:{election}:{number}"          Always      WithTexts;
     Nomination       "nominations"               "nomination:{election}:{number}"     Always      WithTexts;
-    /// It is erased last, so that an interrupted erasure is found again.
+    /// It is erased after them, so that an interrupted erasure is found again.
     NominationCall   "nominations"               "call:{election}"                    Always      WithTexts;
+    CallRevision     "nominations"               "@revision:{election}"               Always      WithTexts;
     /// It sorts before the parts. A backup that reads a complete record will therefore find them, even without a snapshot.
     File             "files:{bucket}"            "file:{hash}"                        Always      Kept;
     FilePart         "files:{bucket}"            "part:{hash}:{number}"               Always      Kept;
@@ -131,6 +147,7 @@ kinds! {
     // People.
     /// It remembers the labels under which it has voted.
     Account          "accounts:{bucket}"         "user:{hash}"                        Always      ByService;
+    AccountsRevision "accounts:{bucket}"         "@revision"                          Always      Kept;
     Identity         "identity:{bucket}"         "{hash}"                             Never       Kept;
     Session          "session:{name}"            "family:{name}"                      Never       Kept;
     AccessToken      "access:{bucket}"           "{hash}"                             Never       Kept;
@@ -139,6 +156,7 @@ kinds! {
     Approval         "approval:{bucket}"         "{hash}"                             Never       Kept;
     ProviderClaim    "provider:{bucket}"         "{name}:{hash}"                      Never       Kept;
     MemberSummary    "member-list"               "summary"                            Always      Kept;
+    MembersRevision  "member-list"               "@revision"                          Always      Kept;
     MemberPart       "member-list"               "part:{name}:{number}"               Always      Kept;
     MemberWriter     "member-list"               "writer"                             Never       Kept;
 

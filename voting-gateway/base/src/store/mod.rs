@@ -1,11 +1,13 @@
 //! What a gateway keeps in its store, and how services reach it.
 //!
 //! [`kinds`] declares every kind of durable record. A service makes its keys from that table, and reads and changes a value through
-//! [`Stored`]. Backups, the continuous copy, restores, moves and erasures walk the table.
+//! [`Stored`]. Backups, the continuous copy, restores, moves and erasures walk the table. [`revisions`] notices when the store has lost
+//! writes.
 
 mod keys;
 mod kinds;
 mod pager;
+pub mod revisions;
 mod stored;
 mod walk;
 

@@ -22,6 +22,10 @@ impl<'a> Pager<'a> {
         Self { store, tag: tag.into(), prefix: prefix.into(), size: PAGE_LEN, after: None }
     }
 
+    pub(super) fn tag(&self) -> &str {
+        &self.tag
+    }
+
     /// Sets the page size.
     pub fn with_page_len(self, size: usize) -> Self {
         Self { size, ..self }

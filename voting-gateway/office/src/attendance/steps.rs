@@ -156,8 +156,16 @@ impl Door {
     ) -> Result<Option<(Pseudonym, Entitlement)>, Problem> {
         let pseudonym = company.pseudonym(person);
         match person {
-            Participant::Member(voter) => Ok(Some((pseudonym, self.rolls.entitlement(election, voter)))),
-            Participant::Representative(_) => self.elections.admit_representative(election.id(), pseudonym).await.map(|()| None),
+            Participant::Member(voter) => {
+                self.rolls.check_entitled(election, &voter.label).await?;
+                Ok(Some((pseudonym, self.rolls.entitlement(election, voter))))
+            }
+            Participant::Representative(representative) => {
+                if election.proceedings().representative(&pseudonym).is_none() {
+                    self.rolls.check_entry(election.id(), &representative.label()).await?;
+                }
+                self.elections.admit_representative(election.id(), pseudonym).await.map(|()| None)
+            }
         }
     }
 }

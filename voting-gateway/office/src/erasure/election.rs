@@ -116,6 +116,7 @@ impl Erasures {
             erase(self.store.as_ref(), election, Erasure::WithTexts).await?;
         }
         self.door.forget(election).await;
+        self.rolls.revisions().forget(election).await?;
         Ok(mail_records)
     }
 

@@ -212,6 +212,9 @@ impl NominationMail {
             NominationReader::Member(label) => {
                 let Some(voter) = mail.rolls.voter(self.election, label).await? else { return Ok(None) };
                 let Some(address) = voter.mail_address().filter(|_| voter.undeliverable.is_none()) else { return Ok(None) };
+                if mail.rolls.withholds_mail(self.election, label).await? {
+                    return Ok(None);
+                }
                 let language = voter.language.as_deref().and_then(Language::of).unwrap_or(usual);
                 // An organiser who has mailed no links may want members to sign in instead.
                 let has_mailed = mail.last_call(self.election).await?.is_some() || mail.has_mailed_links(self.election).await?;

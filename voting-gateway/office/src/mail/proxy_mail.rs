@@ -64,6 +64,9 @@ impl ProxyMail {
         let Some(secret) = mail.rolls.keyring().load(self.election).await? else { return Ok(None) };
         let Some(recipient) = mail.rolls.participant(&election, &self.to).await? else { return Ok(None) };
         let Some(address) = recipient.working_address() else { return Ok(None) };
+        if mail.rolls.withholds_mail(self.election, &self.to).await? {
+            return Ok(None);
+        }
         let usual = mail.mail_settings(self.election).await?.language;
         let language = recipient.language().and_then(Language::of).unwrap_or(usual);
         let company = mail.rolls.company(&election, secret).await?;

@@ -108,7 +108,8 @@ impl Mail {
         let voter = self.rolls.voter(election, label).await?.filter(has_link);
         let (Some(voter), Some(election)) = (voter, self.ledgers.chains().election(election)) else { return Ok(None) };
         let Some(secret) = self.rolls.keyring().load(election.id()).await? else { return Ok(None) };
-        if election.determinations().is_struck(&secret.pseudonym(&voter.label)) {
+        let is_struck = election.determinations().is_struck(&secret.pseudonym(&voter.label));
+        if is_struck || self.rolls.withholds_mail(election.id(), label).await? {
             return Ok(None);
         }
         let must_invite = is_ordered && takes_votes(election.phase());

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use parking_lot::Mutex;
 use voting_api::full::{MemberChanges, MemberReview};
 use voting_api::{MemberGroup, MemberItem, MemberPage, MemberRecord, MemberSummary, RowWindow};
-use voting_core::seams::{Clock, Store, StoreError};
+use voting_core::seams::{Clock, StoreError};
 
 use super::compare::{check_leavers, compare, is_same};
 use super::edit::MemberEdit;
@@ -21,6 +21,7 @@ use crate::problem::Problem;
 use crate::roll::columns::ParsedList;
 use crate::roll::{List, MemberGroups, typed_label};
 use crate::secrets::random_bytes;
+use crate::store::revisions::{Revisions, Subject, Topic};
 
 /// The version of the list while there is none.
 const NO_VERSION: &str = "none";
@@ -38,7 +39,7 @@ type Change = dyn Fn(&MemberList) -> Result<Option<MemberList>, Problem> + Send 
 
 /// The organisation's members.
 pub struct Members {
-    store: Arc<dyn Store>,
+    store: Arc<Revisions>,
     clock: Arc<dyn Clock>,
     /// The version that was read or written last. Only one is held, however fast a program changes members.
     cached: Arc<Mutex<Option<Version>>>,
@@ -60,7 +61,7 @@ pub struct Filter {
 }
 
 impl Members {
-    pub fn new(store: Arc<dyn Store>, clock: Arc<dyn Clock>) -> Self {
+    pub fn new(store: Arc<Revisions>, clock: Arc<dyn Clock>) -> Self {
         Self { store, clock, cached: Arc::default(), lock: tokio::sync::Mutex::default() }
     }
 
@@ -93,6 +94,7 @@ impl Members {
 
     /// Returns the members in these groups as voters.
     pub async fn voters(&self, groups: Vec<MemberGroup>) -> Result<List, Problem> {
+        self.check_current().await?;
         let list = self.imported().await?;
         blocking(move || list.voters(&groups)).await?
     }
@@ -273,6 +275,16 @@ impl Members {
         writer.replace(list, imported_at).await.map(Some)
     }
 
+    /// Guards the use of the list for a roll. An outdated one could bring back somebody who has left or was erased.
+    pub(crate) async fn check_current(&self) -> Result<(), Problem> {
+        let subject = Subject { election: None, topic: Topic::Members, bucket: None };
+        if !self.store.outdated(&[subject]).await?.is_empty() {
+            let detail = "the store has lost recent changes to the member list; an administrator must check it first";
+            return Err(Problem::new(Code::StoreOutdated, detail));
+        }
+        Ok(())
+    }
+
     /// Returns the list, which must exist.
     async fn imported(&self) -> Result<Arc<MemberList>, Problem> {
         let (_, list) = self.current().await?;
@@ -316,6 +328,7 @@ impl Members {
 #[async_trait]
 impl MemberGroups for Members {
     async fn labels(&self, groups: Vec<MemberGroup>) -> Result<Vec<String>, Problem> {
+        self.check_current().await?;
         let list = self.imported().await?;
         // A roll may still know a member by a former label.
         blocking(move || {

@@ -9,7 +9,7 @@ mod question;
 
 use chrono::{Datelike, TimeZone, Timelike};
 use chrono_tz::Tz;
-use voting_api::{ElectionPartner, MinutesText, PASS_FRAGMENT, ReplacedElection, ResultAccount, RollUnits, Scale};
+use voting_api::{ElectionPartner, MinutesText, PASS_FRAGMENT, ReplacedElection, ResultAccount, RollRepair, RollUnits, Scale};
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::state::{ElectionState, QuorumCount};
@@ -71,6 +71,9 @@ pub struct Issuer<'a> {
     pub replaces: Option<ReplacedElection>,
     /// The partner of the election, or of its meeting.
     pub partner: Option<ElectionPartner>,
+    /// The repairs of the roll.
+    pub repairs: Vec<RollRepair>,
+    pub is_roll_outdated: bool,
     pub now: Timestamp,
 }
 
@@ -110,6 +113,7 @@ impl Issuer<'_> {
         let state = self.ledgers.chains().of(election.id()).replica.state();
         let (corrected, words) = (corrections(&state, election.id()), template::Language::of(reader.language.tag()));
         particulars.remarks = remarks::paragraphs(self.replaces.as_ref(), &corrected, words.unwrap_or_default(), reader.zone);
+        particulars.remarks.extend(remarks::repairs(&self.repairs, self.is_roll_outdated, words.unwrap_or_default(), reader.zone));
         particulars.remarks.extend(template::own_rules::struck(election, reader.words()));
         if let Some(partner) = &self.partner {
             let worded = PartnerWords { state: &state, election, partner, language: words.unwrap_or_default(), zone: reader.zone };

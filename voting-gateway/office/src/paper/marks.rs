@@ -20,6 +20,9 @@ impl Paper {
     /// Marks voters as having voted on paper. If one of them is unknown, nobody is marked.
     pub async fn mark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
         let (id, voters) = (election.id(), self.find_all(election, named).await?);
+        for voter in &voters {
+            self.rolls.check_entitled(election, &voter.label).await?;
+        }
         let secret = self.rolls.secret(roll_id(election)).await?;
         let mark_of = |voter: &Voter| PaperMark {
             pseudonym: secret.pseudonym(&voter.label),

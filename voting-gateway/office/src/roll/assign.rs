@@ -39,7 +39,7 @@ pub struct CountedAudience {
 
 /// Who would be in each audience, as bit masks.
 #[derive(Default)]
-struct Membership {
+pub(super) struct Membership {
     /// The audiences without groups.
     everyone: u32,
     in_groups: HashMap<String, u32>,
@@ -60,7 +60,7 @@ struct Survey {
 }
 
 impl Membership {
-    fn of(&self, label: &str) -> u32 {
+    pub(super) fn of(&self, label: &str) -> u32 {
         let bits = |labels: &HashMap<String, u32>| labels.get(label).copied().unwrap_or_default();
         (self.everyone | bits(&self.in_groups)) & !bits(&self.excepted)
     }
@@ -250,6 +250,10 @@ impl Rolls {
         if is_frozen || (survey.changes.is_empty() && survey.sizes == election.audience_sizes()) {
             return Ok(true);
         }
+        // The sizes of an outdated roll must not replace those that were announced.
+        if !is_drafted {
+            Box::pin(self.check_parts(id)).await?;
+        }
         self.commit(election, free, Act::CountAudiences { sizes: survey.sizes }, &survey.changes, &Progress::default()).await?;
         Ok(false)
     }
@@ -309,7 +313,7 @@ impl Rolls {
         Ok(Survey { changes, sizes, unknown_people: unknown_people.collect(), unknown_groups: membership.problems })
     }
 
-    async fn membership(&self, audiences: &[Audience]) -> Result<Membership, Problem> {
+    pub(super) async fn membership(&self, audiences: &[Audience]) -> Result<Membership, Problem> {
         let mut membership = Membership::default();
         for (index, audience) in audiences.iter().enumerate() {
             let labels = match audience.earlier {
@@ -317,7 +321,10 @@ impl Rolls {
                     membership.problems.push((index, to_be_chosen(audience)));
                     Vec::new()
                 }
-                Some((earlier, index)) => labels_in(self.store.as_ref(), earlier, index).await?,
+                Some((earlier, index)) => {
+                    self.check_parts(earlier).await?;
+                    labels_in(self.store.as_ref(), earlier, index).await?
+                }
                 None if audience.groups.is_empty() => {
                     membership.everyone |= bit(index);
                     Vec::new()
@@ -353,7 +360,7 @@ fn follows_members(election: &ElectionState) -> bool {
     check_changeable(election).is_ok()
 }
 
-fn bit(index: usize) -> u32 {
+pub(super) fn bit(index: usize) -> u32 {
     u32::try_from(index).ok().and_then(|index| 1_u32.checked_shl(index)).unwrap_or_default()
 }
 

@@ -107,6 +107,10 @@ impl Rolls {
         for _ in 0..MAX_ATTEMPTS {
             let election = self.current_election(id)?;
             let free = self.end_pending(id).await?;
+            // Voters whom the store has lost would be counted a second time.
+            if matches!(edit, Edit::Extend { .. }) {
+                Box::pin(self.check_whole(id)).await?;
+            }
             progress.start_again();
             let difference = self.plan(&election, edit, progress).await?;
             let changes = &difference.changes;
@@ -204,6 +208,7 @@ impl Rolls {
             }
             if is_weighed {
                 Box::pin(self.check_all_conditions(&election)).await?;
+                Box::pin(self.check_draft(id)).await?;
             }
             if let Some(step) = last_step.take_if(|_| is_weighed && to == Phase::Scheduled) {
                 step.await?;
@@ -239,6 +244,7 @@ impl Rolls {
         if is_weighed {
             self.assignment_step(&election, free, Strictness::Publication).await?;
         }
+        Box::pin(self.check_draft(id)).await?;
         Ok(size)
     }
 

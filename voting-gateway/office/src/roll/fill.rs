@@ -62,6 +62,7 @@ impl Rolls {
         // Half of a pending change must not be copied.
         let _one_at_a_time = self.lock.lock().await;
         self.end_pending(id).await?;
+        self.check_parts(id).await?;
         let (election, mut after) = (self.ledgers.chains().election(id), None::<String>);
         loop {
             let voters = self.page(id, after.as_deref(), READ_BATCH_LEN).await?;

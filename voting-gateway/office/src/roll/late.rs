@@ -2,7 +2,8 @@
 //!
 //! The ledger makes their number, the time and the reason public. Only the roll names them. The audit log names the two people.
 //!
-//! Nothing else changes who is on a published roll, or their weights and groups. A partner relies on that, and stops for good otherwise.
+//! Nothing else changes who is on a published roll, or their weights and groups; a [repair](super::repair) only brings them back. A
+//! partner relies on that, and stops for good otherwise.
 
 use serde::{Deserialize, Serialize};
 use voting_core::entry::MAX_REASON_BYTES;
@@ -69,6 +70,7 @@ impl Rolls {
     async fn late_voters(&self, election: &ElectionState, list: &List, reason: &str) -> Result<LateVoters, Problem> {
         let (id, reason) = (election.id(), reason.trim());
         check_extendable(election)?;
+        self.check_whole(id).await?;
         check_line(reason, MAX_REASON_BYTES)
             .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
         let difference = self.preview_import(id, list, &Progress::default()).await?;

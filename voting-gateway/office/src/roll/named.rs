@@ -29,7 +29,21 @@ impl Rolls {
     pub(crate) async fn participant_by_code(&self, id: ElectionId, scanned: &str) -> Result<Found<Participant>, StoreError> {
         let mut reason = Code::PaperCodeMistyped;
         for code in AccessCode::readings(scanned) {
-            match self.owner_of(id, code).await? {
+            let owner = self.owner_of(id, code).await?;
+            let label = match &owner {
+                CodeOwner::Voter(voter) => Some(voter.label.clone()),
+                CodeOwner::Representative(representative) => Some(representative.label()),
+                _ => None,
+            };
+            if let Some(label) = label
+                && self.is_entry_outdated(id, &label).await?
+            {
+                return Ok(Err((
+                    Code::StoreOutdated,
+                    "the server has lost recent changes, so this code may have been replaced".to_owned(),
+                )));
+            }
+            match owner {
                 CodeOwner::Voter(voter) => return Ok(Ok(Participant::Member(*voter))),
                 CodeOwner::Representative(representative) => return Ok(Ok(Participant::Representative(*representative))),
                 CodeOwner::Replaced => return Ok(Err((Code::PaperCodeReplaced, Code::PaperCodeReplaced.detail().to_owned()))),

@@ -20,10 +20,13 @@ use crate::keyring::{ElectionSecret, Keyring};
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
 use crate::proposals::Proposals;
+use crate::store::revisions::Revisions;
 
 /// Who may vote in each election.
 pub struct Rolls {
     pub(super) store: Arc<dyn Store>,
+    /// The same store, which also tells what it has lost.
+    pub(super) revisions: Arc<Revisions>,
     pub(super) clock: Arc<dyn Clock>,
     /// Pseudonyms and access codes are derived from its secrets.
     pub(super) keyring: Arc<Keyring>,
@@ -45,7 +48,7 @@ pub struct Rolls {
 
 impl Rolls {
     pub fn new(
-        store: Arc<dyn Store>,
+        revisions: Arc<Revisions>,
         clock: Arc<dyn Clock>,
         keyring: Arc<Keyring>,
         public_url: Option<String>,
@@ -53,10 +56,12 @@ impl Rolls {
         proposals: Arc<Proposals>,
         groups: Arc<dyn MemberGroups>,
     ) -> Self {
+        let store: Arc<dyn Store> = Arc::clone(&revisions) as _;
         Self {
             lineage: Lineage::new(Arc::clone(&keyring), Arc::clone(&ledgers)),
             imports: Imports::new(Arc::clone(&store)),
             store,
+            revisions,
             clock,
             keyring,
             public_url,

@@ -13,10 +13,10 @@ use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use super::progress::Progress;
 use super::{Change, ImportSummary, Voter, count_key, len, register, voter_key};
 use crate::secrets::sha256_hex;
-use crate::store::{RecordKind, from_json, to_json, was_written};
+use crate::store::{RecordKind, from_json, revisions, to_json, was_written};
 
-/// Voters per atomic batch, leaving room for the total and the act number.
-const WRITE_BATCH_LEN: usize = MAX_BATCH_OPS - 2;
+/// Voters per atomic batch, leaving room for the total, the act number and the revisions.
+const WRITE_BATCH_LEN: usize = MAX_BATCH_OPS - 2 - revisions::EXTRA_OPS;
 
 /// Adds the voters who are missing. The caller needs exclusive access to the roll.
 pub async fn add(store: &dyn Store, election: ElectionId, voters: &[Voter]) -> Result<ImportSummary, StoreError> {

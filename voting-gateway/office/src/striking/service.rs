@@ -75,6 +75,7 @@ impl Strikes {
             let found = self.rolls.by_label(election.id(), &typed_label(label)).await?;
             let voter = found.map_err(|(code, detail)| Problem::new(code, detail))?;
             if !election.determinations().is_struck(&secret.pseudonym(&voter.label)) {
+                self.rolls.check_entitled(election, &voter.label).await?;
                 let entitlement = self.rolls.entitlement(election, &voter).to_certified();
                 let by_mail = can_send && voter.mail_address().is_some() && voter.undeliverable.is_none();
                 voters.insert(voter.label.clone(), Named { label: voter.label, name: voter.name, entitlement, by_mail });

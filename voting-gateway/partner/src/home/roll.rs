@@ -117,6 +117,8 @@ impl Home {
         let stamp = roll::stamp(self.store.as_ref(), root.id()).await?;
         let roll = match self.read_voters(pairing, root, basis.has_contacts).await {
             Err(problem) if problem.is(Code::Erased) || problem.is(Code::ElectionSecretMissing) => return Ok(None),
+            // A partner keeps the first roll that it gets.
+            Err(problem) if problem.is(Code::StoreOutdated) => return Ok(None),
             read => read?,
         };
         let hashed = tokio::task::spawn_blocking(move || (wire::digest_of(&roll), roll));
@@ -132,6 +134,7 @@ impl Home {
     }
 
     async fn read_voters(&self, pairing: &str, root: &ElectionState, has_contacts: bool) -> Result<Roll, Problem> {
+        self.rolls.check_parts(root.id()).await?;
         let secret = self.rolls.secret(root.id()).await?;
         let (mut voters, mut contacts, mut after) = (BTreeMap::new(), Vec::new(), None::<String>);
         loop {

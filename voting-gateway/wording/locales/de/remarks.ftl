@@ -12,3 +12,6 @@ result-replaces = Diese Wahl ersetzt eine frühere, die abgebrochen wurde.
 result-replaced-void = Stimmen aus der früheren Wahl zählen nicht.
 result-replaced-known = Möglicherweise kannte jemand deren Zwischenstand, bevor sie abgebrochen wurde.
 result-replaced-reason = Grund für den Abbruch: { $reason }
+
+result-roll-repaired = Der Server hatte Änderungen am Wählerverzeichnis verloren; manche konnten deshalb womöglich zeitweise nicht abstimmen. Zwei Personen der Wahlleitung haben es am { $at } wiederhergestellt. Grund: { $reason }
+result-roll-outdated = Der Server hat Änderungen am Wählerverzeichnis verloren, und es wurde nicht wiederhergestellt. Manche konnten deshalb womöglich nicht abstimmen.

@@ -14,3 +14,6 @@ result-replaces = This election replaces an earlier one, which was cancelled.
 result-replaced-void = Ballots cast in the earlier election do not count.
 result-replaced-known = Somebody may have seen the running totals before voting was stopped.
 result-replaced-reason = Reason for the cancellation: { $reason }
+
+result-roll-repaired = The server lost recent changes to the roll, and some voters may have been unable to vote for a while. Two organisers repaired it on { $at }. Reason: { $reason }
+result-roll-outdated = The server has lost recent changes to the roll, and it has not been repaired. Some voters may have been unable to vote.

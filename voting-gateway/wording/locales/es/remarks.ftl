@@ -12,3 +12,6 @@ result-replaces = Esta votación sustituye a otra anterior, que se canceló.
 result-replaced-void = Los votos de la votación anterior no cuentan.
 result-replaced-known = Es posible que alguien conociera cómo iba esa votación antes de que se interrumpiera.
 result-replaced-reason = Motivo de la cancelación: { $reason }
+
+result-roll-repaired = El servidor perdió cambios recientes del censo, y puede que algunas personas no pudieran votar durante un tiempo. Dos organizadores lo repararon el { $at }. Motivo: { $reason }
+result-roll-outdated = El servidor ha perdido cambios recientes del censo, que no se ha reparado. Puede que algunas personas no hayan podido votar.

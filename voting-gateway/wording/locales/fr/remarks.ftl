@@ -12,3 +12,6 @@ result-replaces = Ce scrutin en remplace un autre, qui a été annulé.
 result-replaced-void = Les bulletins du scrutin précédent ne comptent pas.
 result-replaced-known = Quelqu’un a pu en connaître les résultats provisoires avant son interruption.
 result-replaced-reason = Motif de l’annulation : { $reason }
+
+result-roll-repaired = Le serveur a perdu des modifications récentes de la liste électorale, et certains inscrits ont pu être empêchés de voter pendant un temps. Deux organisateurs l’ont rétablie le { $at }. Motif : { $reason }
+result-roll-outdated = Le serveur a perdu des modifications récentes de la liste électorale, qui n’a pas été rétablie. Certains inscrits ont pu être empêchés de voter.

@@ -880,6 +880,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/addresses": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Check a roll's addresses
+         * @description For those who run the election. Names the voters for whom the member list has another address, and those whose link was
+         *     mailed to an earlier address. Ask before announcing, and after an import. It finds nobody once voting is over.
+         */
+        get: operations["checkAddresses"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/attendance": {
         parameters: {
             query?: never;
@@ -1299,7 +1320,8 @@ export interface paths {
          * @description For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
          *     new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again. After 409
          *     `key_replaced`, generate a new key. A key that is certified for a meeting signs the ballots of all its votes. A meeting's
-         *     representatives get their keys here too, with the weight 0.
+         *     representatives get their keys here too, with the weight 0. Replacing a voting link revokes the voter's key. If the ledger
+         *     cannot replace that key, sending it here with the new link lets it vote again.
          */
         post: operations["certifyKey"];
         delete?: never;
@@ -2391,6 +2413,8 @@ export interface paths {
          *
          *     With a partner, one call does everything, and changes the `context` by adding the partner's key. It may fail with
          *     `no_partner`, `partner_away` or `partner_refuses`, and can always be repeated, also with the same `If-Match`.
+         *
+         *     In a network, the call waits up to ten seconds for a backup of the election. Without one, the response has `lacks_backup`.
          */
         post: operations["publishElection"];
         delete?: never;
@@ -2591,6 +2615,72 @@ export interface paths {
          *     that are not on the roll are reported, and are no error.
          */
         post: operations["removeVoters"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/roll/repairs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List requests to repair a roll
+         * @description For those who run the election. Includes answered requests.
+         */
+        get: operations["listRepairRequests"];
+        put?: never;
+        /**
+         * Request to repair a roll
+         * @description For those who run the election, while its roll is outdated. The list must be the whole roll. A draft is repaired at once.
+         *     After the announcement, the list must have the totals that the ledger counts, and a second person must approve.
+         */
+        post: operations["askToRepairRoll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/roll/repairs/{number}/agree": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Approve a request to repair a roll
+         * @description For those who run the election, except the request's author. The time and the reason become public. Repeat the call to
+         *     resume after an interruption. Afterwards, send the invitations again: they go only to those whose link is new.
+         */
+        post: operations["agreeToRepairRoll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/roll/repairs/{number}/decline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Decline a request to repair a roll
+         * @description For those who run the election. The author can use this to retract the request.
+         */
+        post: operations["declineToRepairRoll"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2983,6 +3073,8 @@ export interface paths {
         /**
          * Correct a voter
          * @description For those who run the election. The weight can change until the roll is fixed; the other fields can change at any time.
+         *     Once the name and the address have both changed, in one request or in several, the entry is another person's: its link is
+         *     replaced. After a change of the address alone, a link that went to the old one still works.
          */
         put: operations["correctVoter"];
         post?: never;
@@ -3007,7 +3099,8 @@ export interface paths {
         put?: never;
         /**
          * Replace a voting link
-         * @description For those who run the election. The voter's earlier links stop working.
+         * @description For those who run the election. The voter's earlier links stop working, and their key casts no further ballot. Ballots and
+         *     proxies stay: `link_use` on the voter's card tells of them, and of the remedy.
          */
         post: operations["replaceLink"];
         delete?: never;
@@ -3702,6 +3795,8 @@ export interface paths {
          * @description For those who run the meeting. Fixes its rules and its roll. Links then work, proxies can be granted, and votes can be opened
          *     ahead. If it has trustees, the first call starts their key ceremony, and a second call after it announces the meeting.
          *     With a partner, one call does both, as when publishing an election.
+         *
+         *     In a network, the call waits up to ten seconds for a backup. Without one, `GET /elections/{id}` has `lacks_backup`.
          */
         post: operations["announceMeeting"];
         delete?: never;
@@ -4769,6 +4864,48 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/network/outdated": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what may be outdated
+         * @description For organisers and administrators. The store can lose recent changes when a replica takes over, or a backup is restored.
+         *     Organisers learn of their own elections; administrators also of the accounts and the member list.
+         */
+        get: operations["listOutdated"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/network/outdated/checked": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm that outdated data has been checked
+         * @description For those who run the election, or for administrators if it is about its team, the accounts or the member list. Repeat
+         *     the lost changes first. Responds with what is still outdated.
+         */
+        post: operations["confirmChecked"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/network/restores": {
         parameters: {
             query?: never;
@@ -5634,6 +5771,44 @@ export interface components {
             webhook: components["schemas"]["Webhook"];
         };
         /**
+         * AddressCheck
+         * @description The voters of a roll whose link may go, or has gone, to the wrong address.
+         */
+        AddressCheck: {
+            /** @description Those whose link was mailed to an earlier address, where it still works. That is `old`, and `new` is on the roll. */
+            mailed_elsewhere: components["schemas"]["AddressFindings"];
+            /**
+             * @description Those for whom the member list has another address. `old` is on the roll, and `new` in the list. If the name differs too,
+             *     it is among the facts.
+             */
+            outdated: components["schemas"]["AddressFindings"];
+        };
+        /**
+         * AddressFinding
+         * @description A voter with a doubtful address.
+         */
+        AddressFinding: {
+            /** @description The details that differ. */
+            facts: components["schemas"]["FactCorrection"][];
+            /** @description Their label on the roll. */
+            label: string;
+            /** @description Their name on the roll. */
+            name: string;
+        };
+        /**
+         * AddressFindings
+         * @description Voters with one kind of doubtful address.
+         */
+        AddressFindings: {
+            /**
+             * Format: uint64
+             * @description Their number.
+             */
+            count: number;
+            /** @description Up to twenty of them. */
+            first: components["schemas"]["AddressFinding"][];
+        };
+        /**
          * Adjournment
          * @description The end of a sitting.
          */
@@ -6310,6 +6485,13 @@ export interface components {
             language?: string;
             /** @description How their link can get to them. */
             link: components["schemas"]["CardLink"];
+            /**
+             * Format: date-time
+             * @description An earlier address to which a link was mailed that still works. Whoever reads its mail can vote in their place.
+             */
+            link_also_at?: string;
+            /** @description What replacing their link does not undo. Omitted if there is nothing, or if voting is over. */
+            link_use?: components["schemas"]["LinkUse"];
             /** @description Their name on this roll. */
             name: string;
             /** @description The addresses that the member list has otherwise: `email`, `postal` or both. */
@@ -6498,6 +6680,16 @@ export interface components {
             count: number;
             /** @description The first 1,000 of them, sorted by name. */
             first: components["schemas"]["ChangedMember"][];
+        };
+        /**
+         * CheckedData
+         * @description The statement that something which was outdated has been checked, and is right again.
+         */
+        CheckedData: {
+            /** @description The election or meeting. Leave it out for the accounts and the member list. */
+            election_id?: string;
+            /** @description Any topic but `roll`, which has a repair of its own. */
+            topic: string;
         };
         /** @description A WebSocket frame from a client. */
         ClientFrame: components["schemas"]["ClientFrame_HelloFrame"] | components["schemas"]["ClientFrame_SubscribeFrame"] | components["schemas"]["ClientFrame_UnsubscribeFrame"] | components["schemas"]["ClientFrame_AuthFrame"] | components["schemas"]["ClientFrame_PingFrame"];
@@ -7434,6 +7626,11 @@ export interface components {
             /** @description Id. */
             id: string;
             /**
+             * @description Present for organisers in a network, from the announcement until the end, while no scheduled backup has the election's keys
+             *     and roll. If Redis then lost its data, nobody could vote, and secret ballots could not be counted.
+             */
+            lacks_backup?: boolean;
+            /**
              * @description Present for organisers while an election or a vote with a partner is open, if too few people have voted for its online
              *     ballots to be counted. Each question needs three, and a holder of proxies is one person.
              */
@@ -7503,6 +7700,10 @@ export interface components {
             revote: string;
             /** @description Voters who were added after the election was published. */
             roll_extensions: components["schemas"]["RollExtensionModel"][];
+            /** @description Present while the store has lost recent changes to the roll. Some voters may be unable to vote until it is repaired. */
+            roll_outdated?: boolean;
+            /** @description The repairs of the roll after its announcement, the oldest first. Omitted if there are none. */
+            roll_repairs?: components["schemas"]["RollRepair"][];
             /**
              * Format: uint64
              * @description Number of voters on the roll, without any who have been struck from it.
@@ -8714,6 +8915,27 @@ export interface components {
             line: number;
             /** @description A description of the error. */
             message: string;
+        };
+        /**
+         * @description What can be done for a voter whose link somebody else has used.
+         * @enum {string}
+         */
+        LinkRemedy: "vote-again" | "paper" | "repeat-vote" | "replace-election";
+        /**
+         * LinkUse
+         * @description What was done in a voter's name, and stays when their link is replaced. Nobody can tell whether they did it themselves.
+         */
+        LinkUse: {
+            /** @description Whether somebody holds their proxy. They or the office can end it. */
+            has_given_proxy: boolean;
+            /** @description Whether they have an online ballot of their own, in the election or in a vote of the meeting. */
+            has_voted: boolean;
+            /** @description Whether a ballot was cast under a proxy that they hold. */
+            has_voted_as_proxy: boolean;
+            /** @description Whether the ledger takes no other key for them. A new link can then vote only on the device that has the present one. */
+            is_tied_to_device: boolean;
+            /** @description What can be done if the ballot or the device is somebody else's. */
+            remedy?: components["schemas"]["LinkRemedy"];
         };
         /**
          * ListChoices
@@ -12311,6 +12533,28 @@ export interface components {
             to: string;
         };
         /**
+         * OutdatedData
+         * @description Something of which the store has lost recent changes.
+         */
+        OutdatedData: {
+            /** @description What is wrong, in English. */
+            detail: string;
+            /** @description The election or meeting. Omitted for the accounts and the member list. */
+            election_id?: string;
+            /** @description What to do about it, in English. */
+            remedy: string;
+            /** @description `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `team`, `accounts` or `members`. Later versions may add topics. */
+            topic: string;
+        };
+        /**
+         * OutdatedList
+         * @description Everything that may be outdated, as far as it concerns the caller.
+         */
+        OutdatedList: {
+            /** @description Empty if all is well. */
+            outdated: components["schemas"]["OutdatedData"][];
+        };
+        /**
          * OutdatedRoll
          * @description A roll that has a member's old address.
          */
@@ -13303,6 +13547,59 @@ export interface components {
          */
         Remainder: "pseudonyms" | "server-key" | "trustee-keys" | "audit-lines" | "store-files" | "backups";
         /**
+         * RepairRequest
+         * @description A request to repair a roll.
+         */
+        RepairRequest: {
+            /** @description Who answered. */
+            answered_by?: string;
+            /** @description Who asked for it. */
+            asked_by: string;
+            /**
+             * Format: uint64
+             * @description How many voters have other details in the list than on the roll, and keep those of the roll because it is not in doubt.
+             */
+            kept: number;
+            /**
+             * Format: uint64
+             * @description How many voters get a new link, because they are put back on the roll or their link is in doubt.
+             */
+            new_links: number;
+            /**
+             * Format: uint32
+             * @description Its number in the election. Omitted for a draft, which is repaired at once.
+             */
+            number?: number;
+            /** @description The public reason. */
+            reason: string;
+            /** @description asked, declined, agreed (but not carried out yet) or repaired. */
+            state: string;
+            /** @description The entries that it changes. */
+            voters: components["schemas"]["RepairedVoter"][];
+        };
+        /**
+         * RepairRequests
+         * @description The requests to repair one roll.
+         */
+        RepairRequests: {
+            /** @description Oldest first. */
+            requests: components["schemas"]["RepairRequest"][];
+        };
+        /**
+         * RepairedVoter
+         * @description What a repair does to one entry of a roll.
+         */
+        RepairedVoter: {
+            /** @description added, removed or changed. */
+            action: string;
+            /** @description The details that it sets or changes, in English. */
+            details: string[];
+            /** @description The member number or address. */
+            label: string;
+            /** @description The name, or an empty text. */
+            name: string;
+        };
+        /**
          * RepeatVote
          * @description A request to vote again.
          */
@@ -13686,6 +13983,19 @@ export interface components {
              * @description Their total weight. Omitted if the ledger does not record it.
              */
             weight?: number;
+        };
+        /**
+         * RollRepair
+         * @description The public record that two organisers have repaired a roll after its announcement.
+         */
+        RollRepair: {
+            /** @description Their reason. */
+            reason: string;
+            /**
+             * Format: date-time
+             * @description When.
+             */
+            repaired_at: string;
         };
         /**
          * RollSource
@@ -14259,7 +14569,10 @@ export interface components {
         ServerTrouble: {
             /** @description The cause, in English, for whoever runs the server. */
             detail: string;
-            /** @description `copy`, `disk`, `clock`, `certificate`, `webhook`, `partner`, `guarding`, `backup` or `old-backups`. Later versions may add kinds. */
+            /**
+             * @description `copy`, `disk`, `clock`, `certificate`, `webhook`, `partner`, `guarding`, `backup`, `old-backups`, `redis` or `outdated`.
+             *     Later versions may add kinds.
+             */
             kind: string;
         };
         /**
@@ -14865,7 +15178,7 @@ export interface components {
              * @description How many requests, nominations, letters or voters it is about. For `voting`, how many have voted online.
              */
             count?: number;
-            /** @description For `server-trouble`: its cause, in English, for whoever runs the server. */
+            /** @description For `server-trouble` and `outdated`: its cause, in English. */
             detail?: string;
             /** @description The election or meeting. Omitted for a trouble of the server. */
             election_id?: string;
@@ -14887,7 +15200,7 @@ export interface components {
          * @description The kinds of item, the most urgent first.
          * @enum {string}
          */
-        TodayKind: "server-trouble" | "partner-stopped" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "approve-strike" | "mail-stuck" | "close-voting" | "final-roll" | "decide-tie" | "count-paper" | "count-votes" | "partner-awaited" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
+        TodayKind: "server-trouble" | "outdated" | "partner-stopped" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "approve-strike" | "mail-stuck" | "close-voting" | "final-roll" | "decide-tie" | "count-paper" | "count-votes" | "partner-awaited" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
         /**
          * TokenExpiringFrame
          * @description Asks for an `auth` frame.
@@ -17827,6 +18140,42 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    checkAddresses: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["AddressCheck"];
+                };
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
@@ -21561,6 +21910,195 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["Job"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listRepairRequests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["RepairRequests"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    askToRepairRoll: {
+        parameters: {
+            query?: {
+                /** @description The public reason. Do not include names. A draft needs none. */
+                reason?: string;
+                /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
+                columns?: string;
+            };
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description `respond-async` lets a slow request become a job. */
+                Prefer?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        /** @description Voters as a file of any kind, or as JSON. A file may also be sent as `application/vnd.ms-excel`, `application/vnd.oasis.opendocument.spreadsheet`, `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`, `text/csv`, `text/plain`, `text/tab-separated-values`. */
+        requestBody?: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewVoters"];
+                "application/octet-stream": string;
+                "application/vnd.voting.list+json": components["schemas"]["ListUpload"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["RepairRequest"];
+                };
+            };
+            /** @description The request goes on as a job. Only after `Prefer: respond-async`. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Job"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    agreeToRepairRoll: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description `respond-async` lets a slow request become a job. */
+                Prefer?: string;
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["RepairRequest"];
+                };
+            };
+            /** @description The request goes on as a job. Only after `Prefer: respond-async`. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Job"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    declineToRepairRoll: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["RepairRequest"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -26600,6 +27138,81 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["Epochs"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listOutdated: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["OutdatedList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    confirmChecked: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["CheckedData"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["OutdatedList"];
                 };
             };
             400: components["responses"]["BadRequest"];

@@ -1,0 +1,187 @@
+//! The records that have a revision, and the writes that raise it.
+
+use std::fmt::Display;
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use voting_core::ids::ElectionId;
+use voting_core::seams::{KeyClass, Store, StoreError, StoreKey};
+
+use crate::secrets::sha256_hex;
+use crate::store::{BUCKETS, RecordKind};
+
+/// The fields of a voter that say what they may vote on.
+const ENTITLEMENT: [&str; 4] = ["weight", "decimals", "key", "audiences"];
+/// The fields that say which link is theirs, and where it is sent. Losing any other, such as a bounce, must not stop an election.
+const LINK: [&str; 3] = ["link", "email", "postal"];
+
+/// What a revision is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Topic {
+    /// Who is on a roll, with which weight, and in which groups.
+    Voters,
+    /// The voters' links, and the addresses that they are sent to.
+    Links,
+    /// The keys that came with replaced links, and that the gateways refuse.
+    RevokedKeys,
+    /// How an election's groups are chosen.
+    Groups,
+    /// A meeting's representatives and its chair.
+    Representatives,
+    Nominations,
+    /// Who runs an election, and who may see it.
+    Team,
+    /// Removed accounts, and changed roles.
+    Accounts,
+    Members,
+}
+
+/// The records of one topic that share a tag, so that the store loses their writes in the order in which they were made.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Subject {
+    /// `None` if they belong to the server.
+    pub election: Option<ElectionId>,
+    pub topic: Topic,
+    pub bucket: Option<char>,
+}
+
+impl Topic {
+    pub const ALL: [Self; 9] = [
+        Self::Voters,
+        Self::Links,
+        Self::RevokedKeys,
+        Self::Groups,
+        Self::Representatives,
+        Self::Nominations,
+        Self::Team,
+        Self::Accounts,
+        Self::Members,
+    ];
+
+    /// Returns the kind of its records, and that of their revision.
+    const fn kinds(self) -> (RecordKind, RecordKind) {
+        match self {
+            Self::Voters | Self::Links => (RecordKind::Voter, RecordKind::RollRevision),
+            Self::RevokedKeys => (RecordKind::RevokedKey, RecordKind::KeysRevision),
+            Self::Groups => (RecordKind::Audiences, RecordKind::GroupsRevision),
+            Self::Representatives => (RecordKind::Appointments, RecordKind::ProxiesRevision),
+            Self::Nominations => (RecordKind::NominationCall, RecordKind::CallRevision),
+            Self::Team => (RecordKind::Team, RecordKind::TeamRevision),
+            Self::Accounts => (RecordKind::Account, RecordKind::AccountsRevision),
+            Self::Members => (RecordKind::MemberSummary, RecordKind::MembersRevision),
+        }
+    }
+
+    pub const fn is_of_roll(self) -> bool {
+        matches!(self, Self::Voters | Self::Links)
+    }
+
+    const fn has_buckets(self) -> bool {
+        matches!(self, Self::Voters | Self::Links | Self::Accounts)
+    }
+
+    const fn is_of_server(self) -> bool {
+        matches!(self, Self::Accounts | Self::Members)
+    }
+
+    /// Whether it would matter to lose a write that turns `old` into `new`.
+    pub fn is_changed_by(self, old: Option<&[u8]>, new: Option<&[u8]>) -> bool {
+        let (old, new) = match (old, new) {
+            (None, None) => return false,
+            // No earlier link or role can come back.
+            (None, Some(_)) => return !matches!(self, Self::Links | Self::Accounts),
+            (Some(_), None) => return true,
+            (Some(old), Some(new)) => (old, new),
+        };
+        match self {
+            Self::Voters => differ_in(old, new, &ENTITLEMENT),
+            Self::Links => differ_in(old, new, &LINK),
+            Self::Accounts => differ_in(old, new, &["roles"]),
+            // Every write of a nomination replaces the call too, even with the same value.
+            Self::Nominations => true,
+            _ => old != new,
+        }
+    }
+}
+
+fn differ_in(old: &[u8], new: &[u8], fields: &[&str]) -> bool {
+    let old: Map<String, Value> = serde_json::from_slice(old).unwrap_or_default();
+    let new: Map<String, Value> = serde_json::from_slice(new).unwrap_or_default();
+    fields.iter().any(|field| old.get(*field) != new.get(*field))
+}
+
+impl Subject {
+    /// Returns all subjects of an election, or those of the server.
+    pub fn all_of(election: Option<ElectionId>) -> Vec<Self> {
+        let mut subjects = Vec::new();
+        for topic in Topic::ALL {
+            if topic.is_of_server() != election.is_none() {
+                continue;
+            }
+            if topic.has_buckets() {
+                subjects.extend(BUCKETS.chars().map(|bucket| Self { election, topic, bucket: Some(bucket) }));
+            } else {
+                subjects.push(Self { election, topic, bucket: None });
+            }
+        }
+        subjects
+    }
+
+    /// Returns the part of a roll that has, or would have, the voter with this label.
+    pub fn of_voter(topic: Topic, election: ElectionId, label: &str) -> Self {
+        Self { election: Some(election), topic, bucket: sha256_hex(label).chars().next() }
+    }
+
+    /// Returns the subjects that a record belongs to.
+    pub fn of_record(key: &StoreKey) -> Vec<Self> {
+        Topic::ALL.into_iter().filter_map(|topic| Self::at(topic, topic.kinds().0, key)).collect()
+    }
+
+    /// Returns the subject whose revision has this key.
+    pub fn of_revision(key: &StoreKey) -> Option<Self> {
+        let mut subjects = Topic::ALL.into_iter().filter_map(|topic| Self::at(topic, topic.kinds().1, key));
+        subjects.find(|subject| subject.key().is_ok_and(|own| own == *key))
+    }
+
+    fn at(topic: Topic, kind: RecordKind, key: &StoreKey) -> Option<Self> {
+        if key.class() != KeyClass::Account || !kind.has(key.tag(), key.path()) {
+            return None;
+        }
+        let bucket = if topic.has_buckets() { key.tag().chars().last() } else { None };
+        Some(Self { election: kind.election_in(key.tag(), key.path()), topic, bucket })
+    }
+
+    /// Returns the key of its revision.
+    pub fn key(&self) -> Result<StoreKey, StoreError> {
+        let mut parts: Vec<&(dyn Display + Sync)> = Vec::new();
+        if let Some(election) = &self.election {
+            parts.push(election);
+        }
+        if let Some(bucket) = &self.bucket {
+            parts.push(bucket);
+        }
+        match self.topic {
+            Topic::Voters => parts.push(&"voters"),
+            Topic::Links => parts.push(&"links"),
+            _ => {}
+        }
+        self.topic.kinds().1.key(&parts)
+    }
+
+    /// Counts its records, by reading them all.
+    pub async fn count(&self, store: &dyn Store) -> Result<u64, StoreError> {
+        // The key of a record in a bucket goes on with a hash, which is not among the parts.
+        let parts: Vec<&(dyn Display + Sync)> = self.election.iter().map(|election| election as _).collect();
+        let mut count = 0;
+        for mut pager in self.topic.kinds().0.pagers(store, &parts) {
+            if self.bucket.is_some_and(|bucket| !pager.tag().ends_with(bucket)) {
+                continue;
+            }
+            while let Some(page) = pager.page().await? {
+                count += page.len() as u64;
+            }
+        }
+        Ok(count)
+    }
+}

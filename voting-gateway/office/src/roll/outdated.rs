@@ -1,0 +1,182 @@
+//! Holds back what must not be done with a roll of which the store has lost changes.
+//!
+//! It holds as little as it can: only voters in the affected buckets, and of those only the ones whom the ledger does not know yet.
+
+use std::sync::Arc;
+
+use voting_core::crypto::PublicKey;
+use voting_core::election::Phase;
+use voting_core::ids::ElectionId;
+use voting_core::seams::StoreError;
+use voting_core::state::ElectionState;
+
+use super::holders::is_label_of_representative;
+use super::service::Rolls;
+use super::{len, pending};
+use crate::codes::Code;
+use crate::ledger::members::{own_key, roll_id};
+use crate::problem::Problem;
+use crate::store::revisions::{Revisions, Subject, Topic};
+
+impl Rolls {
+    pub const fn revisions(&self) -> &Arc<Revisions> {
+        &self.revisions
+    }
+
+    /// Whether a part of a roll was outdated when it was last checked. It does not ask the store.
+    pub fn seems_outdated(&self, id: ElectionId) -> bool {
+        self.revisions.suspects_any(|subject| subject.election == Some(id) && subject.topic.is_of_roll())
+    }
+
+    /// Returns the outdated parts of a roll.
+    pub(crate) async fn outdated_parts(&self, id: ElectionId) -> Result<Vec<Subject>, StoreError> {
+        let mut subjects = Subject::all_of(Some(id));
+        subjects.retain(|subject| subject.topic.is_of_roll());
+        self.outdated_among(id, &subjects).await
+    }
+
+    /// Whether a voter's or a representative's entry may be outdated, or may be missing or present by mistake.
+    pub(crate) async fn is_entry_outdated(&self, id: ElectionId, label: &str) -> Result<bool, StoreError> {
+        let subjects = if is_label_of_representative(label) {
+            vec![representatives_of(id)]
+        } else {
+            vec![Subject::of_voter(Topic::Voters, id, label), Subject::of_voter(Topic::Links, id, label)]
+        };
+        Ok(!self.outdated_among(id, &subjects).await?.is_empty())
+    }
+
+    /// Whether a single mail must be dropped, because its reader or their address is in doubt. It cannot wait without holding up
+    /// the mails of every other election.
+    pub(crate) async fn withholds_mail(&self, id: ElectionId, label: &str) -> Result<bool, StoreError> {
+        let is_outdated = self.is_entry_outdated(id, label).await?;
+        if is_outdated {
+            tracing::warn!(election = %id, "a mail was not sent, because the store has lost recent changes to the roll");
+        }
+        Ok(is_outdated)
+    }
+
+    /// Whether a mailing must wait for a repair. The news of a cancellation carries no link, and nobody would repair that roll.
+    pub(crate) async fn holds_mailings(&self, id: ElectionId) -> Result<bool, StoreError> {
+        let is_cancelled = self.ledgers.chains().election(id).is_some_and(|election| election.phase() == Phase::Cancelled);
+        Ok(!is_cancelled && !self.outdated_parts(id).await?.is_empty())
+    }
+
+    /// Guards what relies on a voter's or a representative's link. The links of the elections that this one replaces lead here too.
+    pub async fn check_entry(&self, id: ElectionId, label: &str) -> Result<(), Problem> {
+        let earlier = self.lineage().predecessors(id);
+        for roll in earlier.iter().map(|earlier| earlier.id()).chain([id]) {
+            if self.is_entry_outdated(roll, label).await? {
+                return Err(Code::StoreOutdated.into());
+            }
+        }
+        Ok(())
+    }
+
+    /// Guards the certification of a key. One that is certified already goes on voting.
+    pub async fn check_key(&self, election: &ElectionState, label: &str, key: PublicKey) -> Result<(), Problem> {
+        let id = election.id();
+        if own_key(election, &self.secret(id).await?.pseudonym(label)) == Some(key) {
+            return Ok(());
+        }
+        self.check_entry(id, label).await
+    }
+
+    /// Guards a voter's session. Each of their requests comes here, so it asks the store only after a loss has been found.
+    pub async fn check_sign_in(&self, id: ElectionId, label: &str) -> Result<(), Problem> {
+        if !self.seems_outdated(id) {
+            return Ok(());
+        }
+        let election = self.current_election(id)?;
+        if own_key(&election, &self.secret(id).await?.pseudonym(label)).is_some() {
+            return Ok(());
+        }
+        self.check_entry(id, label).await
+    }
+
+    /// Guards what an organiser records for a voter, such as an arrival or a paper ballot. Naming them needs no link.
+    pub(crate) async fn check_entitled(&self, election: &ElectionState, label: &str) -> Result<(), Problem> {
+        let id = roll_id(election);
+        let subject = Subject::of_voter(Topic::Voters, id, label);
+        if self.outdated_among(id, &[subject]).await?.is_empty() {
+            return Ok(());
+        }
+        if election.entitlement_of(&self.secret(id).await?.pseudonym(label)).is_some() {
+            return Ok(());
+        }
+        Err(Problem::new(Code::StoreOutdated, format!("the entry of `{label}` on the roll may be outdated; repair the roll first")))
+    }
+
+    /// Guards a copy of the roll, in which nothing would show the loss any more.
+    pub async fn check_parts(&self, id: ElectionId) -> Result<(), Problem> {
+        if self.outdated_parts(id).await?.is_empty() { Ok(()) } else { Err(repair_first(id)) }
+    }
+
+    /// Guards a change of the totals on the ledger.
+    pub(super) async fn check_whole(&self, id: ElectionId) -> Result<(), Problem> {
+        self.check_parts(id).await?;
+        if self.is_miscounted(id).await? { Err(repair_first(id)) } else { Ok(()) }
+    }
+
+    /// Guards an approval by a second person, who might have been removed.
+    pub(super) async fn check_organisers(&self, id: ElectionId) -> Result<(), Problem> {
+        let mut subjects = [Subject::all_of(None), Subject::all_of(Some(id))].concat();
+        subjects.retain(|subject| matches!(subject.topic, Topic::Accounts | Topic::Team));
+        if self.outdated_among(id, &subjects).await?.is_empty() {
+            return Ok(());
+        }
+        let detail = "the store has also lost changes to the accounts or the team; an administrator must check those first";
+        Err(Problem::new(Code::StoreOutdated, detail))
+    }
+
+    /// Guards an announcement, which fixes all that the draft has.
+    pub(super) async fn check_draft(&self, id: ElectionId) -> Result<(), Problem> {
+        if self.outdated_among(id, &Subject::all_of(Some(id))).await?.is_empty() {
+            return Ok(());
+        }
+        Err(Problem::new(Code::StoreOutdated, "the store has lost recent changes to this draft; repair that before announcing it"))
+    }
+
+    /// Whether an announced roll has another number of voters than the ledger says. This needs no notebook, so it also works for
+    /// older elections, and after every gateway's disk is lost.
+    pub(crate) async fn is_miscounted(&self, id: ElectionId) -> Result<bool, Problem> {
+        if !self.differs_from_replica(id).await? {
+            return Ok(false);
+        }
+        // Another gateway may just have added late voters.
+        self.ledgers.catch_up(id).await?;
+        Ok(self.differs_from_replica(id).await?)
+    }
+
+    async fn differs_from_replica(&self, id: ElectionId) -> Result<bool, StoreError> {
+        let store = self.store.as_ref();
+        let Some(election) = self.ledgers.chains().election(id) else { return Ok(false) };
+        // A frozen roll counts only the certified voters.
+        if !election.was_announced() || election.frozen_roll().is_some() || self.ledgers.erased_at(id).is_some() {
+            return Ok(false);
+        }
+        // In this order, late voters whom the ledger counts are either still pending or on the roll.
+        if pending::read(store, id).await?.pending.is_some() {
+            return Ok(false);
+        }
+        let stored = len(store, id).await?;
+        // A program that signs its own acts keeps no roll here.
+        Ok(stored > 0 && stored != election.roll_size())
+    }
+
+    async fn outdated_among(&self, id: ElectionId, subjects: &[Subject]) -> Result<Vec<Subject>, StoreError> {
+        if self.ledgers.erased_at(id).is_some() {
+            return Ok(Vec::new());
+        }
+        self.revisions.outdated(subjects).await
+    }
+}
+
+const fn representatives_of(id: ElectionId) -> Subject {
+    Subject { election: Some(id), topic: Topic::Representatives, bucket: None }
+}
+
+fn repair_first(id: ElectionId) -> Problem {
+    let detail =
+        format!("the store has lost recent changes to the roll; repair it first: voting repair roll {id} FILE --reason TEXT");
+    Problem::new(Code::StoreOutdated, detail)
+}

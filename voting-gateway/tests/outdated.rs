@@ -1,0 +1,496 @@
+//! A store that has gone back in time is noticed, admits nobody new, and can be repaired.
+//!
+//! The members' numbers fall into these buckets: 1 and 12 in `6`; 2 in `d`; 3 and 4 in `4`; 5 and 6 in `e`; 7 in `7`; 8 in `2`.
+
+use std::fmt::Write as _;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+use voting_api::{CheckedData, RepairRequest, RollSource, TodayKind};
+use voting_client::office::{Election, MemberImport};
+use voting_client::{Audience, Choice, Client, Draft, Office, Question};
+use voting_core::Canonical as _;
+use voting_core::seams::{Condition, KeyClass, Store, StoreKey};
+use voting_gateway::backup::{self, Metadata, Options};
+use voting_gateway::mail::Post;
+use voting_gateway::{Backend, Role};
+
+use crate::organisers::someone;
+use crate::support::mailing::{PUBLIC_URL, until};
+use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
+
+const BUCKETS: &str = "0123456789abcdef";
+
+/// What some tags of the store held at one moment.
+struct Replica {
+    tags: Vec<String>,
+    records: Vec<(StoreKey, Vec<u8>)>,
+}
+
+impl Replica {
+    async fn of(store: &dyn Store, tags: Vec<String>) -> Self {
+        let mut records = Vec::new();
+        for tag in &tags {
+            let found = store.list(tag, KeyClass::Account, "", None, 1_000).await.unwrap();
+            records.extend(found.into_iter().map(|(key, found)| (key, found.value)));
+        }
+        Self { tags, records }
+    }
+
+    async fn take_over(&self, store: &dyn Store) {
+        for (key, _) in Self::of(store, self.tags.clone()).await.records {
+            store.delete(key, Condition::Any).await.unwrap();
+        }
+        for (key, value) in &self.records {
+            store.put(key.clone(), value.clone(), Condition::Any, None).await.unwrap();
+        }
+    }
+}
+
+fn tags_of_roll(election: &Election) -> Vec<String> {
+    let id = election.id();
+    BUCKETS.chars().map(|bucket| format!("roll:{id}:{bucket}")).chain([format!("roll:{id}")]).collect()
+}
+
+fn list(numbers: &[u32]) -> String {
+    let mut list = "Member no;Name;Email\n".to_owned();
+    for number in numbers {
+        writeln!(list, "{number};Member {number};m{number}@example.org").unwrap();
+    }
+    list
+}
+
+fn actions(request: &RepairRequest) -> Vec<String> {
+    request.voters.iter().map(|voter| format!("{} {}", voter.action, voter.label)).collect()
+}
+
+fn code<T>(outcome: voting_client::Result<T>) -> String {
+    outcome.err().map_or_else(|| "none".to_owned(), |error| error.code().map_or_else(|| error.to_string(), str::to_owned))
+}
+
+/// Olga runs the elections, and the administrator is the second person.
+struct Club {
+    gateway: Gateway,
+    admin: String,
+    administrator: Office,
+    olga: Office,
+    folder: tempfile::TempDir,
+}
+
+impl Club {
+    async fn start() -> Self {
+        let post = |backend: &Backend| Post::to_outbox(PUBLIC_URL.into(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
+        let gateway = Gateway::with_post_on(roomy(), |_| {}, post).await;
+        let office = |token: String| Client::new(gateway.url("")).unwrap().with_token(token).office();
+        let admin = gateway.login("admin").await;
+        let olga = office(someone(&gateway, "olga", Role::Organiser).await);
+        Self { administrator: office(admin.clone()), olga, admin, gateway, folder: tempfile::tempdir().unwrap() }
+    }
+
+    fn store(&self) -> &dyn Store {
+        self.gateway.state.backend().store.as_ref()
+    }
+
+    async fn draft(&self, numbers: &[u32]) -> Election {
+        let draft = Draft::new("Board").open_ballots().question(Question::choose_one("Chair", ["Ada", "Bob"]).quorum(50));
+        let election = self.olga.create(draft).await.unwrap().with_patience(PATIENCE);
+        election.enrol_from_file_full(list(numbers)).await.unwrap();
+        election
+    }
+
+    async fn replica(&self, election: &Election) -> Replica {
+        Replica::of(self.store(), tags_of_roll(election)).await
+    }
+
+    async fn add_late(&self, election: &Election, numbers: &[u32]) {
+        let request = election.request_late_voters_full(list(numbers), "Forgotten").await.unwrap();
+        self.administrator.election(election.id()).agree_to_late_voters(request.number).await.unwrap();
+    }
+
+    async fn repair(&self, election: &Election, list: String) -> RepairRequest {
+        let request = election.request_repair(list, "A replica lagged").await.unwrap();
+        self.administrator.election(election.id()).agree_to_repair(request.number.unwrap()).await.unwrap()
+    }
+
+    async fn link(&self, election: &Election, number: u32) -> String {
+        let links = election.invitations().await.unwrap();
+        let link = links.iter().find(|link| link.label == number.to_string()).unwrap();
+        AsRef::<str>::as_ref(link).to_owned()
+    }
+
+    /// Returns the code of the refusal, or `none`.
+    async fn vote(&self, link: &str) -> String {
+        let client = Client::new(self.gateway.url("")).unwrap();
+        code(async { client.with_link(link).await?.cast([Choice::one("Ada")]).await }.await)
+    }
+
+    async fn outdated(&self) -> Vec<String> {
+        self.administrator.outdated().await.unwrap().outdated.into_iter().map(|data| data.topic).collect()
+    }
+
+    async fn shown(&self, election: &Election) -> Value {
+        self.gateway.get(&format!("/elections/{}", election.id()), None).await.1
+    }
+
+    async fn back_up(&self, name: &str) -> PathBuf {
+        let backend = self.gateway.state.backend();
+        let network = backend.genesis.network.clone();
+        let metadata = Metadata { network, genesis: backend.genesis.digest(), created_at: backend.clock.now(), height: None };
+        let file = self.folder.path().join(name);
+        backup::create(self.store(), &metadata, [], &file, false).await.unwrap();
+        file
+    }
+
+    async fn restore(&self, file: &std::path::Path, overwrite: bool) {
+        let genesis = self.gateway.state.backend().genesis.digest();
+        backup::restore(self.store(), file, genesis, Options { overwrite, dry_run: false }).await.unwrap();
+    }
+
+    async fn lose_roll(&self, election: &Election) {
+        Replica { tags: tags_of_roll(election), records: Vec::new() }.take_over(self.store()).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_removed_voter_who_comes_back_cannot_vote_and_the_repair_admits_the_right_one() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2, 3, 4, 5, 6]).await;
+    let replica = club.replica(&election).await;
+    let removed = club.link(&election, 6).await;
+    election.remove_voters(["6"]).await.unwrap();
+    election.enrol_from_file_full(list(&[7])).await.unwrap();
+    election.open().await.unwrap();
+    let newcomer = club.link(&election, 7).await;
+    let neighbour = club.link(&election, 5).await;
+    assert_eq!(club.outdated().await, [""; 0]);
+    replica.take_over(club.store()).await;
+
+    assert_eq!(club.vote(&removed).await, "store_outdated", "before anybody has looked");
+    assert_eq!(club.vote(&newcomer).await, "store_outdated");
+    assert_eq!(club.vote(&neighbour).await, "store_outdated");
+    assert_eq!(club.vote(&club.link(&election, 1).await).await, "none", "another bucket");
+    assert_eq!(club.olga.today().await.unwrap().needs[0].kind, TodayKind::Outdated);
+    let (_, troubles) = club.gateway.get("/network/troubles", Some(&club.admin)).await;
+    assert!(troubles["troubles"][0]["detail"].as_str().unwrap().starts_with("The roll of “Board” may be outdated"), "{troubles}");
+    assert_eq!(club.shown(&election).await["roll_outdated"], true);
+    assert_eq!(code(election.mail_link("6").await), "store_outdated");
+    assert_eq!(
+        code(club.olga.confirm_checked(&CheckedData::new("roll".into(), Some(election.id().to_string()))).await),
+        "invalid_repair"
+    );
+
+    for wrong in [&[1, 2, 3, 4, 5][..], &[1, 2, 3, 4, 5, 6, 7], &[1, 3, 4, 5, 6, 7]] {
+        assert_eq!(code(election.request_repair(list(wrong), "A replica lagged").await), "invalid_repair", "{wrong:?}");
+    }
+    let right = list(&[1, 2, 3, 4, 5, 7]).replace("m2@", "stranger@");
+    assert_eq!(code(election.request_repair(right.clone(), "").await), "invalid_reason");
+    let request = election.request_repair(right, "A replica lagged").await.unwrap();
+    assert_eq!(actions(&request), ["removed 6", "added 7"]);
+    assert_eq!((request.new_links, request.kept), (2, 1), "5 shares a bucket with 6, and 2 is not in doubt");
+    assert_eq!(code(election.agree_to_repair(1).await), "second_person_needed");
+    let second = club.administrator.election(election.id());
+    assert_eq!(second.agree_to_repair(1).await.unwrap().state, "repaired");
+    assert_eq!(second.agree_to_repair(1).await.unwrap().state, "repaired", "once more changes nothing");
+
+    assert_eq!(club.outdated().await, [""; 0]);
+    assert_eq!(club.vote(&removed).await, "unknown_access_code");
+    assert_eq!(club.vote(&neighbour).await, "access_code_replaced");
+    for number in [5, 7] {
+        assert_eq!(club.vote(&club.link(&election, number).await).await, "none");
+    }
+    let shown = club.shown(&election).await;
+    assert_eq!((&shown["roll_size"], &shown["roll_outdated"]), (&json!(6), &Value::Null));
+    assert_eq!(shown["roll_repairs"].as_array().unwrap().len(), 1);
+    assert_eq!(shown["roll_repairs"][0]["reason"], "A replica lagged");
+    assert_eq!(code(election.request_repair(list(&[1, 2, 3, 4, 5, 7]), "Again").await), "invalid_repair");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn late_voters_whom_a_restore_has_lost_are_not_counted_twice() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2, 3, 4, 5, 6]).await;
+    election.open().await.unwrap();
+    let backup = club.back_up("before").await;
+    club.add_late(&election, &[7, 8]).await;
+    club.lose_roll(&election).await;
+    club.restore(&backup, false).await;
+
+    assert_eq!(code(election.request_late_voters_full(list(&[7, 8]), "Forgotten").await), "store_outdated");
+    assert_eq!(actions(&club.repair(&election, list(&[1, 2, 3, 4, 5, 6, 7, 8])).await), ["added 7", "added 8"]);
+    for number in [1, 2, 3, 8] {
+        assert_eq!(club.vote(&club.link(&election, number).await).await, "none");
+    }
+    election.close().await.unwrap();
+    election.publish_result().await.ok();
+    let (_, result) = club.gateway.get(&format!("/elections/{}/results", election.id()), Some(&club.admin)).await;
+    let contest = &result["contests"][0];
+    assert_eq!((&contest["roll"]["voters"], &contest["decision"]), (&json!(8), &json!("elected")), "{result}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_gateway_that_has_seen_nothing_goes_by_the_ledgers_total_and_holds_nobody() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2, 3]).await;
+    election.open().await.unwrap();
+    let replica = club.replica(&election).await;
+    club.add_late(&election, &[7]).await;
+    replica.take_over(club.store()).await;
+
+    let new = club.gateway.another(|_| {}).await;
+    let client = Client::new(format!("http://{}", new.address)).unwrap();
+    let office = client.clone().with_token(club.admin.clone()).office();
+    assert_eq!(office.outdated().await.unwrap().outdated[0].topic, "roll");
+    assert_eq!(code(office.election(election.id()).request_late_voters_full(list(&[7]), "Forgotten").await), "store_outdated");
+    client.with_link(club.link(&election, 1).await).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
+    let request = office.election(election.id()).request_repair(list(&[1, 2, 3, 7]), "A replica lagged").await.unwrap();
+    assert_eq!(actions(&request), ["added 7"]);
+    new.stop().await;
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replaced_link_does_not_come_back_and_a_certified_key_goes_on_voting() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2, 3, 4]).await;
+    election.open().await.unwrap();
+    let id = election.id().to_string();
+    let astray = club.link(&election, 3).await;
+    let token = |link: &str| format!("link.{id}.{}", link.rsplit('#').next().unwrap());
+    let neighbour = token(&club.link(&election, 4).await);
+    club.gateway.certify(&id, &neighbour, &key_of(4)).await;
+    let replica = club.replica(&election).await;
+    election.replace_link("3").await.unwrap();
+    replica.take_over(club.store()).await;
+
+    assert_eq!(club.vote(&astray).await, "store_outdated");
+    let send_key = async |key: u64| {
+        club.gateway.post(&format!("/elections/{id}/key"), Some(&neighbour), json!({"key": key_of(key).public().to_string()})).await
+    };
+    assert_eq!(send_key(4).await.0, 200);
+    assert_eq!(send_key(5).await.1["code"], "store_outdated");
+    assert_eq!(club.gateway.cast(&id, &club.gateway.ballot(&id, &key_of(4), 1, marks(&[0])).await).await.0, 201);
+
+    let repaired = club.repair(&election, list(&[1, 2, 3, 4])).await;
+    assert_eq!((repaired.voters.len(), repaired.new_links), (0, 2));
+    assert_eq!(club.vote(&astray).await, "access_code_replaced");
+    assert_eq!(club.vote(&club.link(&election, 3).await).await, "none");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_older_backup_revives_nobody_and_only_an_exact_one_ends_the_alarm() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2, 5, 6]).await;
+    let labels = async || Vec::from_iter(election.voters(None).await.unwrap().into_iter().map(|voter| voter.label));
+    let older = club.back_up("older").await;
+    let replica = club.replica(&election).await;
+    election.remove_voters(["6"]).await.unwrap();
+    let newer = club.back_up("newer").await;
+
+    club.restore(&older, false).await;
+    assert_eq!(labels().await, ["1", "2", "5"]);
+    assert_eq!(club.outdated().await, [""; 0]);
+
+    club.restore(&older, true).await;
+    assert_eq!(club.outdated().await, ["roll"], "the operator has asked for the older roll");
+    replica.take_over(club.store()).await;
+    club.restore(&newer, true).await;
+    assert_eq!(club.outdated().await, ["roll"], "a restore deletes nobody");
+    assert_eq!(code(election.open().await), "store_outdated");
+
+    club.lose_roll(&election).await;
+    club.restore(&newer, false).await;
+    assert_eq!(club.outdated().await, [""; 0]);
+    election.open().await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restore_does_not_undo_in_silence_what_was_removed_during_the_alarm() {
+    let club = Club::start().await;
+    let election = club.draft(&[5]).await;
+    let replica = club.replica(&election).await;
+    election.enrol_from_file_full(list(&[6])).await.unwrap();
+    let backup = club.back_up("newest").await;
+    replica.take_over(club.store()).await;
+    election.remove_voters(["5"]).await.unwrap();
+    club.restore(&backup, false).await;
+    assert_eq!(club.outdated().await, ["roll"]);
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replaced_link_does_not_come_back_through_a_replacement_election() {
+    let club = Club::start().await;
+    let first = club.draft(&[1, 3]).await;
+    first.open().await.unwrap();
+    let astray = club.link(&first, 3).await;
+    let replica = club.replica(&first).await;
+    first.replace_link("3").await.unwrap();
+    let (_, new) =
+        club.gateway.post(&format!("/elections/{}/replacement", first.id()), Some(&club.admin), json!({"reason": "A typo"})).await;
+    let second = new["id"].as_str().unwrap();
+    club.olga.election(second.parse().unwrap()).open().await.unwrap();
+    let astray = astray.replace(&first.id().to_string(), second);
+    replica.take_over(club.store()).await;
+
+    assert_eq!(club.vote(&astray).await, "store_outdated");
+    assert_eq!(club.outdated().await, ["roll"]);
+    club.repair(&first, list(&[1, 3])).await;
+    assert_eq!(club.vote(&astray).await, "access_code_replaced");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_organiser_repairs_a_draft() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2, 6]).await;
+    let replica = club.replica(&election).await;
+    election.remove_voters(["6"]).await.unwrap();
+    replica.take_over(club.store()).await;
+
+    assert_eq!(code(election.open().await), "store_outdated");
+    let other = club.draft(&[1]).await;
+    assert_eq!(code(other.fill_roll(&RollSource::election(election.id())).await), "store_outdated");
+    let repaired = election.request_repair(list(&[1, 2, 8]), "").await.unwrap();
+    assert_eq!((repaired.state.as_str(), repaired.number), ("repaired", None));
+    assert_eq!(actions(&repaired), ["removed 6", "added 8"]);
+    election.open().await.unwrap();
+    let shown = club.shown(&election).await;
+    assert_eq!((&shown["roll_size"], &shown["roll_repairs"]), (&json!(3), &Value::Null));
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_repair_brings_back_the_weights_and_groups_that_were_announced() {
+    let club = Club::start().await;
+    let members = |votes: u32, section: &str| {
+        format!("Member no;Name;Votes;Section\n1;Ann;1;Youth\n2;Ben;{votes};{section}\n3;Cy;1;Seniors\n")
+    };
+    let import = async |list: String| {
+        club.administrator.members().import_full(&MemberImport::new(list).group_by(["Section"])).await.unwrap()
+    };
+    let seat = Question::choose_one("Youth seat", ["Ada", "Bob"]).audience(Audience::group("Section", "Youth"));
+    import(members(1, "Seniors")).await;
+    let election = club.olga.create(Draft::new("Board").open_ballots().question(seat)).await.unwrap().with_patience(PATIENCE);
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    let replica = club.replica(&election).await;
+    import(members(5, "Youth")).await;
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    election.open().await.unwrap();
+    replica.take_over(club.store()).await;
+
+    let refusal = async |votes: u32| election.request_repair(members(votes, "Youth"), "Lost").await.unwrap_err().to_string();
+    assert!(refusal(4).await.contains("add up to 6, but the ledger has 7"));
+    import(members(5, "Seniors")).await;
+    assert!(refusal(5).await.contains("would not have the voters and votes"));
+    import(members(5, "Youth")).await;
+    let repaired = club.repair(&election, members(5, "Youth")).await;
+    assert_eq!(actions(&repaired), ["changed 2"]);
+    assert_eq!(repaired.voters[0].details[0], "weight: 5, not 1");
+    assert_eq!(club.vote(&club.link(&election, 2).await).await, "none");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_request_lapses_if_one_of_its_voters_is_changed_before_the_approval() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 6]).await;
+    let replica = club.replica(&election).await;
+    election.enrol_from_file_full(list(&[6]).replace("m6@", "new@")).await.unwrap();
+    election.open().await.unwrap();
+    replica.take_over(club.store()).await;
+
+    election.request_repair(list(&[1, 6]).replace("m6@", "new@"), "Lost").await.unwrap();
+    election.replace_link("6").await.unwrap();
+    assert_eq!(code(club.administrator.election(election.id()).agree_to_repair(1).await), "invalid_repair");
+    assert_eq!(election.repair_requests().await.unwrap().requests[0].state, "asked");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_mailing_waits_for_the_repair() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 6]).await;
+    let replica = club.replica(&election).await;
+    election.remove_voters(["6"]).await.unwrap();
+    election.enrol_from_file_full(list(&[7])).await.unwrap();
+    election.open().await.unwrap();
+    let control = club.draft(&[2]).await;
+    control.open().await.unwrap();
+    replica.take_over(club.store()).await;
+
+    let mailed = async || {
+        let outbox = club.store().list("outbox", KeyClass::Account, "", None, 100).await.unwrap();
+        let texts: Vec<_> = outbox.into_iter().map(|(_, mail)| String::from_utf8(mail.value).unwrap()).collect();
+        Vec::from_iter((1..=7).filter(|number| texts.iter().any(|text| text.contains(&format!("m{number}@example.org")))))
+    };
+    election.invite().await.unwrap();
+    // The sender has passed over the first mailing by the time that it has finished two later ones.
+    control.wait_for_mailing(control.invite().await.unwrap().number).await.unwrap();
+    control.wait_for_mailing(control.remind().await.unwrap().number).await.unwrap();
+    assert_eq!(mailed().await, [2]);
+    club.repair(&election, list(&[1, 7])).await;
+    until("the right voters are mailed", async || (mailed().await == [1, 2, 7]).then_some(())).await;
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn lost_removals_of_people_are_reported_until_somebody_has_checked() {
+    let club = Club::start().await;
+    let election = club.draft(&[1]).await;
+    someone(&club.gateway, "hugo", Role::Organiser).await;
+    let hugo = ["hugo@example.com".to_owned()];
+    election.change_helpers(&hugo, &[]).await.unwrap();
+    club.administrator.members().import_full(&MemberImport::new(list(&[1, 2]))).await.unwrap();
+    let tags = BUCKETS.chars().map(|bucket| format!("accounts:{bucket}")).chain(["teams".to_owned(), "member-list".to_owned()]);
+    let replica = Replica::of(club.store(), tags.collect()).await;
+
+    election.change_helpers(&[], &hugo).await.unwrap();
+    club.administrator.members().remove("2").await.unwrap();
+    let (_, people) = club.gateway.get("/people", Some(&club.admin)).await;
+    let account = people["people"].as_array().unwrap().iter().find(|person| person["email"] == hugo[0]).unwrap();
+    let path = format!("/people/{}/remove", account["id"].as_str().unwrap());
+    assert!(club.gateway.post(&path, Some(&club.admin), json!({})).await.0 < 300);
+    replica.take_over(club.store()).await;
+
+    assert_eq!(club.outdated().await, ["accounts", "members", "team"]);
+    assert_eq!(club.olga.outdated().await.unwrap().outdated.len(), 1, "only her election's");
+    assert_eq!(code(election.fill_roll(&RollSource::members([])).await), "store_outdated");
+    assert_eq!(code(club.olga.confirm_checked(&CheckedData::new("members".into(), None)).await), "role_required");
+    let team = CheckedData::new("team".into(), Some(election.id().to_string()));
+    assert_eq!(code(club.olga.confirm_checked(&team).await), "role_required");
+    club.administrator.confirm_checked(&team).await.unwrap();
+    for topic in ["accounts", "members"] {
+        club.administrator.confirm_checked(&CheckedData::new(topic.into(), None)).await.unwrap();
+    }
+    assert_eq!(club.gateway.get("/network/troubles", Some(&club.admin)).await.1["troubles"], json!([]));
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn nobody_is_marked_on_paper_from_an_outdated_entry() {
+    let club = Club::start().await;
+    let id = club.gateway.draft(&club.admin, |new| new["paper"] = "paper-wins".into()).await;
+    let election = club.administrator.election(id.parse().unwrap()).with_patience(PATIENCE);
+    election.enrol_from_file_full(list(&[1, 6])).await.unwrap();
+    let replica = club.replica(&election).await;
+    election.remove_voters(["6"]).await.unwrap();
+    election.enrol_from_file_full(list(&[7])).await.unwrap();
+    election.open().await.unwrap();
+    let mark = async |label: &str| {
+        club.gateway.post(&format!("/elections/{id}/paper/mark"), Some(&club.admin), json!({"labels": [label]})).await
+    };
+    assert_eq!(mark("7").await.0, 200);
+    replica.take_over(club.store()).await;
+
+    assert_eq!(mark("6").await.1["code"], "store_outdated");
+    assert_eq!(mark("1").await.0, 200);
+    let refusal = election.request_repair(list(&[1, 6]), "Lost").await.unwrap_err().to_string();
+    assert!(refusal.contains("lacks 1 of the voters who have voted on paper"), "{refusal}");
+    club.gateway.stop().await;
+}
