@@ -175,6 +175,7 @@ async fn a_removed_voter_who_comes_back_cannot_vote_and_the_repair_admits_the_ri
     assert!(troubles["troubles"][0]["detail"].as_str().unwrap().starts_with("The roll of “Board” may be outdated"), "{troubles}");
     assert_eq!(club.shown(&election).await["roll_outdated"], true);
     assert_eq!(code(election.mail_link("6").await), "store_outdated");
+    assert_eq!(code(election.hand_out_link("6").await), "store_outdated");
     assert_eq!(
         code(club.olga.confirm_checked(&CheckedData::new("roll".into(), Some(election.id().to_string()))).await),
         "invalid_repair"
@@ -186,7 +187,8 @@ async fn a_removed_voter_who_comes_back_cannot_vote_and_the_repair_admits_the_ri
     let right = list(&[1, 2, 3, 4, 5, 7]).replace("m2@", "stranger@");
     assert_eq!(code(election.request_repair(right.clone(), "").await), "invalid_reason");
     let request = election.request_repair(right, "A replica lagged").await.unwrap();
-    assert_eq!(actions(&request), ["removed 6", "added 7"]);
+    assert_eq!(actions(&request), ["removed 6", "added 7", "new-link 5"]);
+    assert_eq!(request.voters[2].details, ["to m5@example.org"]);
     assert_eq!((request.new_links, request.kept), (2, 1), "5 shares a bucket with 6, and 2 is not in doubt");
     assert_eq!(code(election.agree_to_repair(1).await), "second_person_needed");
     let second = club.administrator.election(election.id());
@@ -274,7 +276,7 @@ async fn a_replaced_link_does_not_come_back_and_a_certified_key_goes_on_voting()
     assert_eq!(club.gateway.cast(&id, &club.gateway.ballot(&id, &key_of(4), 1, marks(&[0])).await).await.0, 201);
 
     let repaired = club.repair(&election, list(&[1, 2, 3, 4])).await;
-    assert_eq!((repaired.voters.len(), repaired.new_links), (0, 2));
+    assert_eq!(actions(&repaired), ["new-link 3", "new-link 4"]);
     assert_eq!(club.vote(&astray).await, "access_code_replaced");
     assert_eq!(club.vote(&club.link(&election, 3).await).await, "none");
     club.gateway.stop().await;
@@ -463,9 +465,19 @@ async fn lost_removals_of_people_are_reported_until_somebody_has_checked() {
     assert_eq!(code(club.olga.confirm_checked(&CheckedData::new("members".into(), None)).await), "role_required");
     let team = CheckedData::new("team".into(), Some(election.id().to_string()));
     assert_eq!(code(club.olga.confirm_checked(&team).await), "role_required");
-    club.administrator.confirm_checked(&team).await.unwrap();
-    for topic in ["accounts", "members"] {
-        club.administrator.confirm_checked(&CheckedData::new(topic.into(), None)).await.unwrap();
+    assert_eq!(
+        code(club.administrator.confirm_checked(&team).await),
+        "invalid_repair",
+        "the administrator might have been removed"
+    );
+    let accounts = CheckedData::new("accounts".into(), None);
+    assert_eq!(code(club.administrator.confirm_checked(&accounts).await), "role_required");
+    let Backend { genesis, officer, clock, .. } = club.gateway.state.backend();
+    let operator =
+        Client::new(club.gateway.url("")).unwrap().with_token(voting_gateway::office::token(genesis, officer, clock.now()));
+    operator.office().confirm_checked(&accounts).await.unwrap();
+    for checked in [team, CheckedData::new("members".into(), None)] {
+        club.administrator.confirm_checked(&checked).await.unwrap();
     }
     assert_eq!(club.gateway.get("/network/troubles", Some(&club.admin)).await.1["troubles"], json!([]));
     election.fill_roll(&RollSource::members([])).await.unwrap();
@@ -492,5 +504,21 @@ async fn nobody_is_marked_on_paper_from_an_outdated_entry() {
     assert_eq!(mark("1").await.0, 200);
     let refusal = election.request_repair(list(&[1, 6]), "Lost").await.unwrap_err().to_string();
     assert!(refusal.contains("lacks 1 of the voters who have voted on paper"), "{refusal}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_lost_hold_is_reported() {
+    let club = Club::start().await;
+    let election = club.draft(&[1]).await;
+    election.open().await.unwrap();
+    election.cancel("A dispute").await.unwrap();
+    let replica = Replica::of(club.store(), vec!["retention".to_owned()]).await;
+    let path = format!("/elections/{}/erasure/hold", election.id());
+    let (status, held) =
+        club.gateway.ask(reqwest::Method::PUT, &path, Some(&club.admin), Some(json!({"reason": "Challenged"}))).await;
+    assert_eq!(status, 200, "{held}");
+    replica.take_over(club.store()).await;
+    assert_eq!(club.outdated().await, ["holds"]);
     club.gateway.stop().await;
 }

@@ -216,7 +216,7 @@ const TABLE: &[Row] = &[
     ("agreeToAddVoters", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("declineToAddVoters", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("listOutdated", ORGANISERS, ORGANISERS, nothing),
-    ("confirmChecked", ADMINISTRATORS, ADMINISTRATORS, || json!({"topic": "accounts"})),
+    ("confirmChecked", ADMINISTRATORS, ADMINISTRATORS, || json!({"topic": "members"})),
     ("askToRepairRoll", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"voters": []})),
     ("listRepairRequests", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("agreeToRepairRoll", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),

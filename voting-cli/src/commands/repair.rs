@@ -10,6 +10,7 @@ use crate::context::Context;
 use crate::exit::Result;
 use crate::lists::{ListArgs, print_findings, read_file};
 use crate::naming::managed;
+use crate::office::Office;
 use crate::output::{pluralize, sanitize, table};
 use crate::requests::note_who_can_agree;
 
@@ -22,7 +23,7 @@ use crate::requests::note_who_can_agree;
 Examples:
   voting repair
   voting repair roll \"Board 2026\" voters.csv --reason \"The database lost an hour of changes\"
-  voting repair checked accounts")]
+  voting repair checked members")]
 pub(crate) struct Args {
     #[command(subcommand)]
     command: Option<Command>,
@@ -68,21 +69,27 @@ struct RollArgs {
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting repair checked accounts
+  voting repair checked accounts --config gateway-0.toml
   voting repair checked nominations \"Board 2026\"")]
 struct CheckedArgs {
     /// What you have checked, as `voting repair` names it
     topic: String,
-    /// The election or meeting, unless it is about the accounts or the member list
+    /// The election or meeting, unless it is about the accounts, the member list or holds
     election: Option<String>,
+    /// On the server itself: the configuration of `voting serve` or of a gateway. The accounts can be confirmed only there
+    #[arg(long, value_name = "FILE")]
+    config: Option<PathBuf>,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let client = context.client()?;
     let list = match args.command {
-        None => client.office().outdated().await?,
+        None => context.client()?.office().outdated().await?,
         Some(Command::Roll(args)) => return roll(*args, context).await,
         Some(Command::Checked(args)) => {
+            let client = match &args.config {
+                Some(config) => Office::load(config, &[])?.client(context.out)?,
+                None => context.client()?,
+            };
             let election = match &args.election {
                 Some(typed) => Some(managed(&client, typed).await?.id().to_string()),
                 None => None,
@@ -147,7 +154,8 @@ fn describe_request(request: &RepairRequest, id: ElectionId) -> String {
         lines.push(table(["voter", "name", "repair", "details"], rows));
     }
     if request.new_links > 0 {
-        lines.push(format!("{} a new link.", pluralize(request.new_links, "voter gets", "voters get")));
+        let voters = pluralize(request.new_links, "voter gets", "voters get");
+        lines.push(format!("{voters} a new link. Check the addresses: the correction of one may be what was lost."));
     }
     if request.kept > 0 {
         let kept = pluralize(request.kept, "voter has", "voters have");

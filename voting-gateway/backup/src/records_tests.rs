@@ -31,7 +31,7 @@ fn sample_keys() -> BTreeSet<StoreKey> {
     keys
 }
 
-/// A restore parses mailings and the member list's summary. Other values can be anything.
+/// A restore parses mailings, revisions and the member list's summary. Other values can be anything.
 fn value_of(key: &StoreKey) -> Vec<u8> {
     if classify(key.tag(), key.path()) == Some(RecordKind::Mailing) {
         let mut mailing = Mailing::new(Kind::Invitation, Language::ENGLISH, "Ann".to_owned(), None, TestChain::FOUNDED);
@@ -40,6 +40,9 @@ fn value_of(key: &StoreKey) -> Vec<u8> {
     }
     if key.path() == RecordKind::MemberSummary.prefix() {
         return br#"{"version":"sample","imported_at":"2026-05-01T08:00:00Z","members":1,"parts":1,"groups":[]}"#.to_vec();
+    }
+    if key.path().starts_with("@revision") {
+        return br#"{"repairs":0,"writes":{"sample":1}}"#.to_vec();
     }
     key.to_string().into_bytes()
 }

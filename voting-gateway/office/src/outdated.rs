@@ -64,9 +64,11 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
     Ok(losses.into_iter().collect())
 }
 
-/// Like [`survey`], for a program that has no ledger.
+/// Like [`survey`], for a program that has no ledger. It leaves out teams, because some are stored under ids that no election has.
 pub async fn survey_store(revisions: &Revisions) -> Result<Vec<Loss>, StoreError> {
-    revisions.outdated(&revisions.known()).await?;
+    let mut subjects = revisions.known();
+    subjects.retain(|subject| subject.topic != Topic::Team);
+    revisions.outdated(&subjects).await?;
     revisions.exchange().await?;
     let losses: BTreeSet<Loss> = revisions.suspects().into_iter().map(Loss::of).collect();
     Ok(losses.into_iter().collect())
@@ -85,9 +87,23 @@ async fn forget_erased(revisions: &Revisions, ledgers: &Ledgers) -> Result<(), S
     Ok(())
 }
 
-/// Whether only an administrator may confirm a topic. An organiser might owe their place in a team to the loss itself.
-pub fn needs_administrator(topic: &str) -> bool {
-    [Topic::Team, Topic::Accounts, Topic::Members].into_iter().any(|own| word_for(own) == topic)
+/// Who may confirm a topic. Nobody may who could owe their rights to the loss itself.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Confirmer {
+    Organiser,
+    Administrator,
+    /// Whoever has the server's own keys.
+    Operator,
+}
+
+impl Confirmer {
+    pub fn of(topic: &str) -> Self {
+        match Topic::ALL.into_iter().find(|own| word_for(*own) == topic) {
+            Some(Topic::Accounts) => Self::Operator,
+            Some(Topic::Team | Topic::Members | Topic::Holds) => Self::Administrator,
+            _ => Self::Organiser,
+        }
+    }
 }
 
 /// Ends the alarm about a topic that somebody has checked and put right by hand.
@@ -97,9 +113,14 @@ pub async fn confirm(revisions: &Revisions, topic: &str, election: Option<Electi
     let refused = |detail: &str| Err(Problem::new(Code::InvalidRepair, detail));
     match subjects.first() {
         None if election.is_some() => return refused("name one of revoked-keys, groups, representatives, nominations and team"),
-        None => return refused("name accounts or members; any other topic needs its election"),
+        None => return refused("name accounts, members or holds; any other topic needs its election"),
         Some(subject) if subject.topic.is_of_roll() => return refused("a roll is repaired with its list of voters"),
         Some(_) => {}
+    }
+    let mut accounts = Subject::all_of(None);
+    accounts.retain(|subject| subject.topic == Topic::Accounts && !subjects.contains(subject));
+    if !revisions.outdated(&accounts).await?.is_empty() {
+        return refused("the accounts may be outdated too, and must be checked first");
     }
     let outdated = revisions.outdated(&subjects).await?;
     if outdated.is_empty() {
@@ -137,6 +158,7 @@ const fn word_for(topic: Topic) -> &'static str {
         Topic::Team => "team",
         Topic::Accounts => "accounts",
         Topic::Members => "members",
+        Topic::Holds => "holds",
     }
 }
 
@@ -172,6 +194,7 @@ impl Loss {
             Topic::Team => format!("the team that runs {name}"),
             Topic::Accounts => "the accounts".to_owned(),
             Topic::Members => "the member list".to_owned(),
+            Topic::Holds => "the holds on elections".to_owned(),
         }
     }
 
@@ -180,21 +203,27 @@ impl Loss {
         let steps = match self.topic {
             Topic::Voters | Topic::Links => {
                 return format!(
-                    "Some voters may be unable to vote or to get their links. Restore a newer backup if there is one, or give the \
-                     complete, correct list of voters: voting repair roll{id} FILE --reason TEXT"
+                    "Some voters may be unable to vote or to get their links. Unless restoring a newer backup ends this warning, give \
+                     the complete, correct list of voters: voting repair roll{id} FILE --reason TEXT"
                 );
             }
             Topic::RevokedKeys => "Somebody who used a link before it was replaced may be able to vote. Replace those links again",
             Topic::Groups => "Check who is in each group, and correct the draft",
             Topic::Representatives => "Check who they are, and replace again any link that you replaced recently",
             Topic::Nominations => {
-                "Compare them with the ballot, enter any that are missing, and close them again if they were closed"
+                "Enter any that are missing, and take off the ballot anybody whose admission is missing, so that you can admit them \
+                 again. Close nominations again if they were closed"
             }
             Topic::Team => "Check who runs it and who may see it, and remove again anybody whom you removed recently",
             Topic::Accounts => "Check everybody's roles, and remove again anybody whom you removed recently",
             Topic::Members => "Import the current list, and erase again anybody whom you erased recently",
+            Topic::Holds => "Meanwhile, the retention period erases nothing. Place again any hold that you placed recently",
         };
-        let who = if needs_administrator(word_for(self.topic)) { "an administrator confirms" } else { "confirm" };
-        format!("{steps}. Then {who} it: voting repair checked {}{id}", word_for(self.topic))
+        let topic = word_for(self.topic);
+        match Confirmer::of(topic) {
+            Confirmer::Organiser => format!("{steps}. Then confirm it: voting repair checked {topic}{id}"),
+            Confirmer::Administrator => format!("{steps}. Then an administrator confirms it: voting repair checked {topic}{id}"),
+            Confirmer::Operator => format!("{steps}. Then confirm it on the server: voting repair checked {topic} --config FILE"),
+        }
     }
 }

@@ -9,7 +9,8 @@ use super::models::{CheckedData, OutdatedList, RepairRequest, RepairRequests};
 use super::upload::{VoterList, read_list};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
-use crate::outdated;
+use crate::codes::Code;
+use crate::outdated::{self, Confirmer};
 use crate::problem::Problem;
 use crate::proposals::Request;
 use crate::roll::{Repair, Repairing};
@@ -23,7 +24,7 @@ impl RepairsApi {
     /// List what may be outdated
     ///
     /// For organisers and administrators. The store can lose recent changes when a replica takes over, or a backup is restored.
-    /// Organisers learn of their own elections; administrators also of the accounts and the member list.
+    /// Organisers learn of their own elections; administrators also of the accounts, the member list and holds.
     #[oai(path = "/network/outdated", method = "get", operation_id = "listOutdated")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<OutdatedList>, Problem> {
         let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
@@ -32,12 +33,17 @@ impl RepairsApi {
 
     /// Confirm that outdated data has been checked
     ///
-    /// For those who run the election, or for administrators if it is about its team, the accounts or the member list. Repeat
-    /// the lost changes first. Responds with what is still outdated.
+    /// For those who run the election, or for administrators if it is about its team, the member list or holds. The accounts
+    /// need an office token. Repeat the lost changes first. Responds with what is still outdated.
     #[oai(path = "/network/outdated/checked", method = "post", operation_id = "confirmChecked")]
     async fn confirm(&self, headers: &HeaderMap, body: Json<CheckedData>) -> Result<Json<OutdatedList>, Problem> {
-        if outdated::needs_administrator(&body.topic) {
-            self.0.access.require(headers, Role::Admin).await?;
+        let confirmer = Confirmer::of(&body.topic);
+        if confirmer != Confirmer::Organiser {
+            let caller = self.0.access.require(headers, Role::Admin).await?;
+            if confirmer == Confirmer::Operator && !caller.account.is_office() {
+                let detail = "an account cannot vouch for the accounts; run this on the server, with --config";
+                return Err(Problem::new(Code::RoleRequired, detail));
+            }
         }
         let (caller, election) = match &body.election_id {
             Some(id) => {

@@ -58,6 +58,10 @@ pub(super) async fn run(args: LinksArgs, context: &Context) -> Result<()> {
     } else {
         context.out.note("Keep these links secret: anyone who has one can vote in that voter's place.");
     }
+    // Only a hint: the list stands without it.
+    if election.show().await.is_ok_and(|shown| shown.election.full.roll_outdated == Some(true)) {
+        context.out.warn("the roll is outdated, so some of these links will never work; `voting repair` says what to do first");
+    }
     match &args.csv {
         Some(path) => save(&invitations, path, args.force, context)?,
         None => print(&invitations, context)?,

@@ -16,9 +16,9 @@ pub struct OutdatedList {
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct OutdatedData {
-    /// `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `team`, `accounts` or `members`. Later versions may add topics.
+    /// `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `team`, `accounts`, `members` or `holds`. Later versions may add topics.
     pub topic: String,
-    /// The election or meeting. Omitted for the accounts and the member list.
+    /// The election or meeting. Omitted for the accounts, the member list and holds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub election_id: Option<String>,
     /// What is wrong, in English.
@@ -34,7 +34,7 @@ pub struct OutdatedData {
 pub struct CheckedData {
     /// Any topic but `roll`, which has a repair of its own.
     pub topic: String,
-    /// The election or meeting. Leave it out for the accounts and the member list.
+    /// The election or meeting. Leave it out for the accounts, the member list and holds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub election_id: Option<String>,
 }
@@ -90,7 +90,7 @@ pub struct RepairedVoter {
     pub label: String,
     /// The name, or an empty text.
     pub name: String,
-    /// added, removed or changed.
+    /// added, removed, changed, or new-link if only the link is replaced. At most 1,000 of those are listed.
     pub action: String,
     /// The details that it sets or changes, in English.
     pub details: Vec<String>,

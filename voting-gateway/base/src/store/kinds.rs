@@ -168,6 +168,7 @@ kinds! {
     SavedRules       "rulebook"                  "saved"                              Always      Kept;
     RetentionPeriod  "retention"                 "period"                             Always      Kept;
     ErasureStage     "retention"                 "election:{election}"                Always      Kept;
+    HoldsRevision    "retention"                 "@revision"                          Always      Kept;
     CopyPlaces       "retention"                 "copies"                             Always      Kept;
     PurgeOrder       "retention"                 "purge"                              Never       Kept;
     LastRestore      "retention"                 "restored"                           Never       Kept;

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use voting_core::election::MAX_WEIGHT;
-use voting_core::text::check_paragraph;
+use voting_core::text::{check_paragraph, text_of_cell};
 pub use voting_gateway_base::text::one_line;
 
 use super::address::{self, Mailbox};
@@ -162,7 +162,7 @@ fn read(row: Record<'_>, decimal_mark: Option<char>) -> Result<RawVoter, Issue> 
         weight.map(|cell| Weight::parse_with(without_unit(cell), decimal_mark).map_err(|kind| issue(kind, cell))).transpose()?;
     Ok(RawVoter {
         number: row.get(Field::Number).to_owned(),
-        email: row.email().to_owned(),
+        email: text_of_cell(row.email()).to_owned(),
         name: row.name(),
         weight,
         language: language::of_cell(row.get(Field::Language)),

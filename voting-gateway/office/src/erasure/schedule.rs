@@ -17,6 +17,7 @@ use super::storage::{self, Stage};
 use crate::audit::Record;
 use crate::ledger::visibility::is_visible;
 use crate::problem::Problem;
+use crate::store::revisions::{Subject, Topic};
 use crate::store::{RecordKind, to_json, was_written};
 
 /// The shortest and the longest pause between two looks.
@@ -65,6 +66,8 @@ impl Erasures {
         let with_rolls = if has_erased { self.rolls.elections().await? } else { BTreeSet::new() };
 
         let finished: Vec<_> = all.elections().filter(|one| has_own_data(one)).collect();
+        let holds = Subject { election: None, topic: Topic::Holds, bucket: None };
+        let may_lack_holds = !self.rolls.revisions().outdated(&[holds]).await?.is_empty();
         let mut outcome = Ok(());
         for election in finished {
             let id = election.id();
@@ -74,6 +77,7 @@ impl Erasures {
                 Some(Stage::Erasing(_)) => "resumed",
                 _ if self.ledgers.erased_at(id).is_some() => "restored",
                 Some(Stage::Held(_)) => continue,
+                _ if may_lack_holds => continue,
                 _ if self.rolls.lineage().heir(election).is_some() => continue,
                 _ if period.and_then(|period| period.due_at(election)).is_some_and(|due| due <= now) => "retention period",
                 _ => continue,

@@ -39,6 +39,7 @@ impl Helpdesk {
         is_for_letter: bool,
     ) -> Result<Voter, Problem> {
         let voter = self.rolls.voter_with_link(election, label).await?;
+        self.rolls.check_entry(election.id(), &voter.label).await?;
         let deed = if is_for_letter { Deed::LetterPrinted } else { Deed::CodeShown };
         self.mail.note_help(election.id(), &voter.label, Some(name_of(account)), deed).await?;
         Ok(voter)

@@ -123,6 +123,8 @@ async fn fill(
 
     let secret = state.rolls.secret(id).await?;
     let (own, simulated) = voters.split_first().ok_or_else(|| Problem::internal("a practice has no voters"))?;
+    // An entry gets its link when it is put on the roll.
+    let own = state.rolls.voter(id, &own.label).await?.ok_or_else(|| Problem::internal("a practice has lost its first voter"))?;
     let mut model = PracticeModel::default();
     model.id = practice.id.clone();
     model.genesis = state.backend().genesis.digest().to_string();
@@ -133,7 +135,7 @@ async fn fill(
     model.title = draft.definition().title.clone();
     model.voters = order.voters;
     model.voter_name = own.name.clone();
-    model.voter_link = state.rolls.link_of(&secret, own).unwrap_or_default();
+    model.voter_link = state.rolls.link_of(&secret, &own).unwrap_or_default();
     model.key = practice.key.clone();
     model.organiser_link = format!("{url}/app/practice#{}", practice.key);
     model.url = url;

@@ -35,6 +35,8 @@ pub enum Topic {
     /// Removed accounts, and changed roles.
     Accounts,
     Members,
+    /// The holds that keep elections from being erased.
+    Holds,
 }
 
 /// The records of one topic that share a tag, so that the store loses their writes in the order in which they were made.
@@ -47,7 +49,7 @@ pub struct Subject {
 }
 
 impl Topic {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Voters,
         Self::Links,
         Self::RevokedKeys,
@@ -57,6 +59,7 @@ impl Topic {
         Self::Team,
         Self::Accounts,
         Self::Members,
+        Self::Holds,
     ];
 
     /// Returns the kind of its records, and that of their revision.
@@ -70,6 +73,7 @@ impl Topic {
             Self::Team => (RecordKind::Team, RecordKind::TeamRevision),
             Self::Accounts => (RecordKind::Account, RecordKind::AccountsRevision),
             Self::Members => (RecordKind::MemberSummary, RecordKind::MembersRevision),
+            Self::Holds => (RecordKind::ErasureStage, RecordKind::HoldsRevision),
         }
     }
 
@@ -82,13 +86,15 @@ impl Topic {
     }
 
     const fn is_of_server(self) -> bool {
-        matches!(self, Self::Accounts | Self::Members)
+        matches!(self, Self::Accounts | Self::Members | Self::Holds)
     }
 
     /// Whether it would matter to lose a write that turns `old` into `new`.
     pub fn is_changed_by(self, old: Option<&[u8]>, new: Option<&[u8]>) -> bool {
         let (old, new) = match (old, new) {
             (None, None) => return false,
+            // The other stages of an erasure are on the ledger too.
+            (None, Some(new)) if self == Self::Holds => (&[][..], new),
             // No earlier link or role can come back.
             (None, Some(_)) => return !matches!(self, Self::Links | Self::Accounts),
             (Some(_), None) => return true,
@@ -98,6 +104,7 @@ impl Topic {
             Self::Voters => differ_in(old, new, &ENTITLEMENT),
             Self::Links => differ_in(old, new, &LINK),
             Self::Accounts => differ_in(old, new, &["roles"]),
+            Self::Holds => differ_in(old, new, &["held"]),
             // Every write of a nomination replaces the call too, even with the same value.
             Self::Nominations => true,
             _ => old != new,
@@ -149,7 +156,8 @@ impl Subject {
             return None;
         }
         let bucket = if topic.has_buckets() { key.tag().chars().last() } else { None };
-        Some(Self { election: kind.election_in(key.tag(), key.path()), topic, bucket })
+        let election = if topic.is_of_server() { None } else { kind.election_in(key.tag(), key.path()) };
+        Some(Self { election, topic, bucket })
     }
 
     /// Returns the key of its revision.

@@ -98,6 +98,11 @@ fn a_membership_list_tells_all_that_it_knows() {
 }
 
 #[test]
+fn an_address_that_an_export_has_guarded_against_formulas_comes_back_as_it_was() {
+    assert_eq!(voters(&reading("Member no,Name,Email\n17,Bo,'+bo@example.org\n")), ["17|Bo||+bo@example.org"]);
+}
+
+#[test]
 fn workbooks_are_read_like_text() {
     let rows: [&[Value<'_>]; 3] = [
         &[Value::Text("Members")],

@@ -136,10 +136,11 @@ impl Rolls {
         let _one_at_a_time = self.lock.lock().await;
         let after = self.stored_roll(id).await?.entries;
         self.write_repair(id, &[]).await?;
-        let new_links = count_new_links(&before, &after, &Doubt { election: id, parts: &parts });
+        let doubt = Doubt { election: id, parts: &parts };
+        let new_links = count_new_links(&before, &after, &doubt);
         Ok(Repair {
             reason: String::new(),
-            voters: describe(draft, &before, &after),
+            voters: describe(draft, &before, &after, &doubt),
             new_links,
             kept: 0,
             parts,
@@ -162,7 +163,7 @@ impl Rolls {
         let list = without_own_keys(list, &stored.entries);
         let (after, kept) = self.repaired_roll(election, &stored.entries, &list, &doubt).await?;
         let new_links = count_new_links(&stored.entries, &after, &doubt);
-        let voters = describe(election, &stored.entries, &after);
+        let voters = describe(election, &stored.entries, &after, &doubt);
         Ok(Repair { reason: reason.to_owned(), voters, new_links, kept, changes: stored.changes_to(&after), parts })
     }
 

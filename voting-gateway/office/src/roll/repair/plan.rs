@@ -7,6 +7,7 @@ use voting_core::election::Headcount;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
+use voting_gateway_base::text::one_line;
 
 use super::refused;
 use crate::problem::Problem;
@@ -14,6 +15,9 @@ use crate::roll::assign::{bit, each_voter};
 use crate::roll::plan::{Edit, Unlisted};
 use crate::roll::{Change, List, Progress, Rolls, Voter, differences};
 use crate::store::revisions::{Subject, Topic};
+
+/// The most unchanged voters whose new link a request lists. Nobody would read more, and the request must fit into the store.
+const MAX_LISTED_LINKS: usize = 1_000;
 
 /// A whole roll, by label.
 pub(super) type Entries = BTreeMap<String, Voter>;
@@ -245,8 +249,9 @@ fn group_sizes(election: &ElectionState, roll: &Entries) -> Vec<Headcount> {
     sizes
 }
 
-/// Describes each entry that differs between two states of a roll, for those who are to agree.
-pub(super) fn describe(election: &ElectionState, before: &Entries, after: &Entries) -> Vec<RepairedVoter> {
+/// Describes each entry that differs between two states of a roll, for those who are to agree. They also see where the other new
+/// links will go, because the correction of an address may be what was lost.
+pub(super) fn describe(election: &ElectionState, before: &Entries, after: &Entries, doubt: &Doubt<'_>) -> Vec<RepairedVoter> {
     let mut described = Vec::new();
     let mut add = |voter: &Voter, action: &str, details: Vec<String>| {
         let mut entry = RepairedVoter::default();
@@ -263,15 +268,23 @@ pub(super) fn describe(election: &ElectionState, before: &Entries, after: &Entri
     }
     for (label, voter) in after {
         match before.get(label) {
-            None => add(voter, "added", details(election, &Voter { name: voter.name.clone(), ..Voter::new(label) }, voter)),
-            Some(old) if old != voter => add(voter, "changed", details(election, old, voter)),
+            None => add(voter, "added", details(election, None, voter)),
+            Some(old) if old != voter => add(voter, "changed", details(election, Some(old), voter)),
             Some(_) => {}
         }
+    }
+    let unchanged = after.values().filter(|voter| before.get(&voter.label) == Some(*voter));
+    for voter in unchanged.filter(|voter| voter.key.is_none() && doubt.covers_link(&voter.label)).take(MAX_LISTED_LINKS) {
+        let address = voter.mail_address().or(voter.postal.as_deref());
+        add(voter, "new-link", address.map(|address| format!("to {}", one_line(address))).into_iter().collect());
     }
     described
 }
 
-fn details(election: &ElectionState, old: &Voter, new: &Voter) -> Vec<String> {
+fn details(election: &ElectionState, old: Option<&Voter>, new: &Voter) -> Vec<String> {
+    let is_added = old.is_none();
+    let plain = Voter { name: new.name.clone(), ..Voter::new(&new.label) };
+    let old = old.unwrap_or(&plain);
     let groups = |voter: &Voter| {
         let all = election.terms().audiences().iter().enumerate();
         let own: Vec<&str> = all.filter(|(index, _)| voter.audiences & bit(*index) != 0).map(|(_, name)| name.as_str()).collect();
@@ -284,7 +297,7 @@ fn details(election: &ElectionState, old: &Voter, new: &Voter) -> Vec<String> {
     let mut details = Vec::new();
     for (fact, old, new) in facts {
         let new = if new.is_empty() { "none" } else { new.as_str() };
-        details.push(if old.is_empty() { format!("{fact}: {new}") } else { format!("{fact}: {new}, not {old}") });
+        details.push(if is_added || old.is_empty() { format!("{fact}: {new}") } else { format!("{fact}: {new}, not {old}") });
     }
     details
 }
