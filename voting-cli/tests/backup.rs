@@ -15,10 +15,10 @@ use crate::support::{Ended, Person};
 /// Matches the Redis keys, in every namespace, of data that exists only in the store.
 const ACCOUNT_KEYS: &str = "*:account:*";
 
-/// Deletes the accounts and rolls, and returns the number of their keys. A gateway keeps writing notes about such a loss.
+/// Deletes all that a restore brings back, and returns the number of keys. A gateway keeps writing notes about such a loss.
 fn delete_data(network: &Deployment) -> usize {
-    network.servers.delete("*{troubles}*");
-    network.servers.delete(ACCOUNT_KEYS)
+    let tags = ["accounts", "roll", "teams", "secrets", "trustee", "retention"];
+    tags.iter().map(|tag| network.servers.delete(&format!("*{{{tag}{ACCOUNT_KEYS}"))).sum()
 }
 
 fn login(url: &str, name: &str) -> u16 {
