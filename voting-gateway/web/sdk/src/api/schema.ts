@@ -4874,7 +4874,7 @@ export interface paths {
         /**
          * List what may be outdated
          * @description For organisers and administrators. The store can lose recent changes when a replica takes over, or a backup is restored.
-         *     Organisers learn of their own elections; administrators also of the accounts and the member list.
+         *     Organisers learn of their own elections; administrators also of the accounts, the member list and holds.
          */
         get: operations["listOutdated"];
         put?: never;
@@ -4896,8 +4896,8 @@ export interface paths {
         put?: never;
         /**
          * Confirm that outdated data has been checked
-         * @description For those who run the election, or for administrators if it is about its team, the accounts or the member list. Repeat
-         *     the lost changes first. Responds with what is still outdated.
+         * @description For those who run the election, or for administrators if it is about its team, the member list or holds. The accounts
+         *     need an office token. Repeat the lost changes first. Responds with what is still outdated.
          */
         post: operations["confirmChecked"];
         delete?: never;
@@ -6686,7 +6686,7 @@ export interface components {
          * @description The statement that something which was outdated has been checked, and is right again.
          */
         CheckedData: {
-            /** @description The election or meeting. Leave it out for the accounts and the member list. */
+            /** @description The election or meeting. Leave it out for the accounts, the member list and holds. */
             election_id?: string;
             /** @description Any topic but `roll`, which has a repair of its own. */
             topic: string;
@@ -12539,11 +12539,11 @@ export interface components {
         OutdatedData: {
             /** @description What is wrong, in English. */
             detail: string;
-            /** @description The election or meeting. Omitted for the accounts and the member list. */
+            /** @description The election or meeting. Omitted for the accounts, the member list and holds. */
             election_id?: string;
             /** @description What to do about it, in English. */
             remedy: string;
-            /** @description `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `team`, `accounts` or `members`. Later versions may add topics. */
+            /** @description `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `team`, `accounts`, `members` or `holds`. Later versions may add topics. */
             topic: string;
         };
         /**
@@ -13590,7 +13590,7 @@ export interface components {
          * @description What a repair does to one entry of a roll.
          */
         RepairedVoter: {
-            /** @description added, removed or changed. */
+            /** @description added, removed, changed, or new-link if only the link is replaced. At most 1,000 of those are listed. */
             action: string;
             /** @description The details that it sets or changes, in English. */
             details: string[];
