@@ -15,7 +15,8 @@ import { Candidate, Extra, linked, QuestionTerms, Remarks, Ruled, Wording } from
 import { Facts } from './elections/Facts';
 import { FrozenRoll } from './elections/FrozenRoll';
 import { WithdrawnOptions } from './elections/WithdrawnOptions';
-import { GoneElection, MissingBallots, Restores } from './elections/Restores';
+import { GoneElection, MissingBallots } from './elections/Restores';
+import { Restores } from './restore/Restores';
 import { RuleLines } from './elections/RuleLines';
 import { Start } from './elections/Start';
 import { Erased } from './erasure';

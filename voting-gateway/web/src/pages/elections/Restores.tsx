@@ -1,4 +1,4 @@
-/** Tells of restores from a backup, and of ballots that went missing. The code and texts load only when there is something to tell. */
+/** Tells of ballots that went missing, as they can in a restore. The code and texts load only when there is something to tell. */
 import { useQuery } from '@tanstack/react-query';
 import { Suspense } from 'react';
 import type { Election, Receipt } from 'voting-sdk/api/types';
@@ -6,14 +6,6 @@ import type { MissingBallot } from '../../services/missingBallots';
 import { allReceipts, lastReceipts } from '../../services/receipts';
 import { useAccount } from '../../session';
 import { Extra } from './Extras';
-
-/** The public notices of an election's restores, and of a roll that has lost changes. The organiser's also say what to do. */
-export const Restores = ({ election, forOrganiser = false }: { election: Election; forOrganiser?: boolean }) => (
-  <>
-    {election.restores && <Extra part="restores" election={election} forOrganiser={forOrganiser} />}
-    {(election.roll_outdated || election.roll_repairs) && <Extra part="roll" election={election} forOrganiser={forOrganiser} />}
-  </>
-);
 
 interface OwnMissing {
   missing: MissingBallot[];

@@ -25,7 +25,7 @@ import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
 import { CancelReason } from '../cancelled';
 import { Remarks, Ruled } from '../elections/Extras';
-import { Restores } from '../elections/Restores';
+import { Restores } from '../restore/Restores';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
 import { WithdrawnOptions } from '../elections/WithdrawnOptions';
