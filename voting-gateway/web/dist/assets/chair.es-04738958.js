@@ -1,0 +1,1 @@
+export{default}from"./chair.en-04738958.js"

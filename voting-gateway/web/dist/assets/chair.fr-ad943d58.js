@@ -1,1 +1,0 @@
-export{default}from"./chair.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./count.en-04738958.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-ad943d58.js"

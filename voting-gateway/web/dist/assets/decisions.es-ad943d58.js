@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-04738958.js"

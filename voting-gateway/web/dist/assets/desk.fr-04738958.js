@@ -1,0 +1,1 @@
+export{default}from"./desk.en-04738958.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-ad943d58.js"

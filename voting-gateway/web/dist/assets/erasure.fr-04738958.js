@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-04738958.js"

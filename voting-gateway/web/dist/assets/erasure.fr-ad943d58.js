@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-ad943d58.js"

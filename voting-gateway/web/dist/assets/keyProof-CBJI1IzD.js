@@ -1,1 +1,0 @@
-import{Nt as e,nn as t,qt as n}from"./ballot-FDuclBhJ.js";import{h as r,m as i}from"./casting-B8p2J3xX.js";async function a(a,o){let s=i(o),c=r(o,t(await e(`voting/key-proof/v1`,t(a),s)));return`key.${a}.${n(s)}.${n(c)}`}export{a as keyProof};

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-04738958.js"

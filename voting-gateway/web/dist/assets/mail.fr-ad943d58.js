@@ -1,1 +1,0 @@
-export{default}from"./mail.en-ad943d58.js"

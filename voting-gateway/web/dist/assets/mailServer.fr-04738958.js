@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-04738958.js"

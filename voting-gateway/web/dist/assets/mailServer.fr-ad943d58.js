@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-ad943d58.js"

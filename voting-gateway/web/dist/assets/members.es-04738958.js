@@ -1,0 +1,1 @@
+export{default}from"./members.en-04738958.js"

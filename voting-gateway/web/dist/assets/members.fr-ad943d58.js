@@ -1,1 +1,0 @@
-export{default}from"./members.en-ad943d58.js"

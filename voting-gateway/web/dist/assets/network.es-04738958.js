@@ -1,0 +1,1 @@
+export{default}from"./network.en-04738958.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-04738958.js"

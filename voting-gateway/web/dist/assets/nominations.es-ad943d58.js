@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-ad943d58.js"

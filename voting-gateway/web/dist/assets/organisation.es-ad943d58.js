@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-ad943d58.js"

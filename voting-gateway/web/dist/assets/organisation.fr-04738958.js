@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-04738958.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-04738958.js"

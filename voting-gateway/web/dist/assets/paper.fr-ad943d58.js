@@ -1,1 +1,0 @@
-export{default}from"./paper.en-ad943d58.js"

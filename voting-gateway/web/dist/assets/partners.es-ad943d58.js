@@ -1,1 +1,0 @@
-export{default}from"./partners.en-ad943d58.js"

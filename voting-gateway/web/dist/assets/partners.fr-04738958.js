@@ -1,0 +1,1 @@
+export{default}from"./partners.en-04738958.js"

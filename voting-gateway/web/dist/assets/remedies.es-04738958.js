@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-04738958.js"

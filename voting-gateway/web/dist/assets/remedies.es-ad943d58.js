@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-ad943d58.js"

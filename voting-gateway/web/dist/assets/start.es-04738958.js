@@ -1,0 +1,1 @@
+export{default}from"./start.en-04738958.js"

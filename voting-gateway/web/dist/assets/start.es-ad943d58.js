@@ -1,1 +1,0 @@
-export{default}from"./start.en-ad943d58.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-04738958.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-ad943d58.js"

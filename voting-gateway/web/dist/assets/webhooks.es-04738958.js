@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-04738958.js"

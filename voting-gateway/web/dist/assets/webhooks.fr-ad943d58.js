@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-ad943d58.js"
