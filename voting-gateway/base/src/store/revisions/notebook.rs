@@ -51,7 +51,14 @@ impl Notebook {
         }
     }
 
+    /// Saves in this folder from now on. Its files may have been copied there with looser permissions.
     pub(super) fn save_in(&self, folder: PathBuf) {
+        private::tighten(&folder);
+        if let Ok(entries) = fs::read_dir(&folder) {
+            for entry in entries.flatten() {
+                private::tighten(&entry.path());
+            }
+        }
         self.folder.get_or_init(|| folder);
     }
 
