@@ -158,7 +158,8 @@ fn write_all<'a>(
         }
         let made = checked.created_at;
         let mut restorer = Restorer::new(store, options, made);
-        let (kept_list, mut has_members) = (if options.overwrite { None } else { members::version(store).await? }, false);
+        let kept_list = if options.overwrite { None } else { members::version(store).await? };
+        let mut has_members = false;
         let mut has_guarded = false;
         while let Some((key, value)) = reader.next()? {
             if erased.covers(store, &key).await? {
@@ -225,6 +226,9 @@ impl<'a> Restorer<'a> {
 
     async fn take(&mut self, key: StoreKey, mut value: Versioned) -> Result<(), BackupError> {
         if let Some(subject) = Subject::of_revision(&key) {
+            if !self.options.dry_run {
+                relist(self.store, &key).await?;
+            }
             return Ok(self.subjects.hold_back(self.store, subject, &value.value).await?);
         }
         let bytes: usize = self.group.iter().map(|(_, value)| value.value.len()).sum();

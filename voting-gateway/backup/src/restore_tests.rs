@@ -1,10 +1,13 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
+use voting_cluster::projection::{ElectionModel, election_key};
 use voting_cluster::store::MemoryStore;
+use voting_core::election::Phase;
 use voting_core::ids::Height;
 use voting_core::seams::{KeyClass, ManualClock};
 use voting_core::time::Timestamp;
@@ -12,6 +15,7 @@ use voting_core::time::Timestamp;
 use super::*;
 use crate::accounts::{Accounts, PasswordRule, Role};
 use crate::roll::Voter;
+use crate::store::revisions::{Revisions, Topic};
 use crate::{Metadata, create};
 
 const GENESIS: Digest = Digest([7; 32]);
@@ -299,4 +303,137 @@ async fn who_runs_an_election_comes_back_with_it() {
     let file = backup_of(&store).await;
     restore(&lost, &file.path, GENESIS, Options::default()).await.unwrap();
     assert_eq!(lost.get(&key).await.unwrap().unwrap().value, team);
+}
+
+const NOMINATIONS: Subject = Subject { election: Some(FIRST), topic: Topic::Nominations, bucket: None };
+
+fn put(key: StoreKey, value: &str) -> Op {
+    Op::Put { key, value: value.as_bytes().to_vec(), condition: Condition::Any, expires_in: None }
+}
+
+async fn value_at(store: &dyn Store, key: &StoreKey) -> Option<Vec<u8>> {
+    store.get(key).await.unwrap().map(|found| found.value)
+}
+
+fn photo_key() -> StoreKey {
+    RecordKind::NomineePhoto.key(&[&FIRST, &"1"]).unwrap()
+}
+
+/// Writes a nomination as a gateway does: with its photo, and with a call that stays the same.
+async fn nominate(gateway: &Revisions, state: &str, photo: Option<&str>) {
+    let call = put(RecordKind::NominationCall.key(&[&FIRST]).unwrap(), "open");
+    let nomination = put(RecordKind::Nomination.key(&[&FIRST, &"1"]).unwrap(), state);
+    let photo = match photo {
+        Some(photo) => put(photo_key(), photo),
+        None => Op::Delete { key: photo_key(), condition: Condition::Any },
+    };
+    gateway.batch(vec![call, nomination, photo]).await.unwrap();
+}
+
+#[tokio::test]
+async fn nominations_stay_outdated_until_each_is_that_of_the_backup() {
+    let gateway = Revisions::new(Arc::new(empty()));
+    nominate(&gateway, "admitted", Some("a face")).await;
+    let older = backup_of(&gateway).await;
+    nominate(&gateway, "withdrawn", None).await;
+    let newer = backup_of(&gateway).await;
+    let revision = NOMINATIONS.key().unwrap();
+    let newest = value_at(&gateway, &revision).await;
+
+    let lagging = empty();
+    restore(&lagging, &older.path, GENESIS, KEEP).await.unwrap();
+    restore(&lagging, &newer.path, GENESIS, KEEP).await.unwrap();
+    assert_ne!(value_at(&lagging, &revision).await, newest, "the withdrawal is still missing");
+    let overwrite = Options { overwrite: true, ..KEEP };
+    restore(&lagging, &newer.path, GENESIS, overwrite).await.unwrap();
+    assert_ne!(value_at(&lagging, &revision).await, newest, "the photo is still there");
+    lagging.delete(photo_key(), Condition::Any).await.unwrap();
+    restore(&lagging, &newer.path, GENESIS, KEEP).await.unwrap();
+    assert_eq!(value_at(&lagging, &revision).await, newest);
+}
+
+#[tokio::test]
+async fn the_photo_of_an_erased_nominee_does_not_come_back() {
+    let store: Arc<dyn Store> = Arc::new(empty());
+    let gateway = Revisions::new(Arc::clone(&store));
+    nominate(&gateway, "proposed", Some("a face")).await;
+    let file = backup_of(store.as_ref()).await;
+    nominate(&gateway, "erased", None).await;
+    restore(store.as_ref(), &file.path, GENESIS, KEEP).await.unwrap();
+    assert_eq!(value_at(store.as_ref(), &photo_key()).await, None);
+}
+
+#[tokio::test]
+async fn a_restore_does_not_warn_of_what_a_finished_election_no_longer_needs() {
+    let store: Arc<dyn Store> = Arc::new(empty());
+    let gateway = Revisions::new(Arc::clone(&store));
+    roll::add(&gateway, FIRST, &voters(0..1)).await.unwrap();
+    let revoked = RecordKind::RevokedKey.key(&[&FIRST, &"a".repeat(64)]).unwrap();
+    gateway.batch(vec![put(revoked, "a key")]).await.unwrap();
+    for subject in gateway.known() {
+        store.delete(subject.key().unwrap(), Condition::Any).await.unwrap();
+    }
+    let topics = async || Vec::from_iter(review::still_outdated(&gateway).await.unwrap().into_iter().map(|data| data.topic));
+    assert_eq!(topics().await, ["roll", "revoked-keys"], "without a read model");
+
+    let cases: [(Phase, &[&str]); 3] =
+        [(Phase::Open, &["roll", "revoked-keys"]), (Phase::Published, &["roll"]), (Phase::Cancelled, &[])];
+    for (phase, expected) in cases {
+        let model = ElectionModel {
+            id: FIRST,
+            title: "Board".to_owned(),
+            phase,
+            opens_at: metadata().created_at,
+            closes_at: metadata().created_at,
+            entitled: 1,
+            certified: 1,
+            voted: 0,
+            state: Digest::ZERO,
+        };
+        store.batch(vec![put(election_key(FIRST).unwrap(), &serde_json::to_string(&model).unwrap())]).await.unwrap();
+        assert_eq!(topics().await, expected, "{phase}");
+    }
+}
+
+/// A store whose indexes were evicted. It lists only what has been written since.
+struct Unlisted {
+    store: Arc<dyn Store>,
+    written: Mutex<BTreeSet<StoreKey>>,
+}
+
+#[async_trait]
+impl Store for Unlisted {
+    async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
+        self.store.get(key).await
+    }
+
+    async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
+        self.written.lock().extend(ops.iter().map(|op| op.key().clone()));
+        self.store.batch(ops).await
+    }
+
+    async fn list(
+        &self,
+        tag: &str,
+        class: KeyClass,
+        prefix: &str,
+        after: Option<&str>,
+        limit: usize,
+    ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
+        let mut found = self.store.list(tag, class, prefix, after, limit).await?;
+        found.retain(|(key, _)| self.written.lock().contains(key));
+        Ok(found)
+    }
+}
+
+#[tokio::test]
+async fn after_an_evicted_index_the_next_backup_has_the_revisions_again() {
+    let store: Arc<dyn Store> = Arc::new(empty());
+    let gateway = Revisions::new(Arc::clone(&store));
+    nominate(&gateway, "proposed", None).await;
+    let before = backup_of(store.as_ref()).await;
+    let evicted = Unlisted { store, written: Mutex::default() };
+    restore(&evicted, &before.path, GENESIS, KEEP).await.unwrap();
+    let after = backup_of(&evicted).await;
+    assert!(std::fs::read_to_string(&after.path).unwrap().contains(r#""path":"@revision"#));
 }

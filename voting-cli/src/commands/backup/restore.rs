@@ -16,8 +16,8 @@ use crate::output::{fields, pluralize};
 /// Restore missing data from a backup
 ///
 /// The whole file is verified first, and it must belong to the same network. Existing values stay unless you give --overwrite,
-/// nothing is deleted, and voters and accounts that were removed since the backup stay removed. A network of several machines can keep running; `voting serve` must be stopped. To complete an
-/// interrupted restore, run the command again.
+/// nothing is deleted, and voters and accounts that were removed since the backup stay removed. A network of several machines can
+/// keep running; `voting serve` must be stopped. To complete an interrupted restore, run the command again.
 ///
 /// If a server has lost its ledgers, put its identity.json into an empty data folder first. The restore then brings back the
 /// whole server, and records in each unfinished election that later ballots may be missing. If you have a continuous copy, use
@@ -69,8 +69,11 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     if overwrite && !dry_run && rebuild.consent.needs_prompt(&context.out) {
         let lost = target.restore(&file, Options { overwrite, dry_run: true }).await.map_err(broke_off)?.overwritten;
         if lost > 0 {
-            let differing = pluralize(lost, "account or voter is", "accounts and voters are");
-            let question = format!("{differing} different from the backup; the current values would be lost.\nOverwrite them?");
+            let differing = pluralize(lost, "record differs", "records differ");
+            let question = format!(
+                "{differing} from the backup. The current values would be lost, and voters and accounts that were removed since \
+                 would come back.\nOverwrite them?"
+            );
             rebuild.consent.confirm(&context.out, &question, "nothing was written")?;
         }
     }
@@ -102,13 +105,15 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         context.out.note(super::REPEAT_CHANGES);
     }
     if left_out > 0 {
-        let records = pluralize(left_out, "voter, account or other record was", "voters, accounts or other records were");
-        context
-            .out
-            .note(format!("{records} removed after this backup was made, and will not come back unless you give --overwrite"));
+        let records = pluralize(left_out, "voter, account or other record seems", "voters, accounts or other records seem");
+        context.out.note(format!("{records} to have been removed since the backup, and will come back only with --overwrite"));
     }
     for data in &outdated {
         context.out.warn(format!("{} {}", data.detail, data.remedy));
+    }
+    // A single server has no read models, so the restore cannot tell which elections are over.
+    if matches!(location, Location::Folder(_)) && outdated.iter().any(|data| data.election_id.is_some()) {
+        context.out.note("a finished election may need no repair. Once the server is running, `voting repair` lists those that do");
     }
     if summary.chains.is_empty() && matches!(location, Location::Folder(_)) {
         context.out.warn("this backup has no ledger, so it brings back no election, ballot or result");

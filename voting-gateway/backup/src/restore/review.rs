@@ -3,7 +3,13 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use voting_api::OutdatedData;
+use voting_cluster::projection::{ElectionModel, has_record};
 use voting_core::codec::Canonical as _;
+use voting_core::election::Phase;
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Store, StoreError};
+use voting_core::state::Record;
 use voting_gateway_office::outdated;
 
 use super::{Options, RestoreReport, restore_reporting};
@@ -27,8 +33,37 @@ impl NetworkStore {
         if !options.dry_run {
             let revisions = Revisions::new(Arc::clone(&self.store));
             revisions.read_notebook(data);
-            report.outdated = outdated::survey_store(&revisions).await?.iter().map(outdated::Loss::describe).collect();
+            report.outdated = still_outdated(&revisions).await?;
         }
         Ok(report)
+    }
+}
+
+/// Returns the losses that somebody must repair.
+pub(super) async fn still_outdated(revisions: &Revisions) -> Result<Vec<OutdatedData>, StoreError> {
+    let mut all = Vec::new();
+    for loss in outdated::survey_store(revisions).await? {
+        let data = loss.describe();
+        if let Some(election) = loss.election
+            && !still_matters(revisions, election, &data.topic).await
+        {
+            continue;
+        }
+        all.push(data);
+    }
+    Ok(all)
+}
+
+/// Asks the read models what [`outdated::survey`] asks the ledger. If they do not tell, the loss counts.
+async fn still_matters(store: &dyn Store, election: ElectionId, topic: &str) -> bool {
+    if has_record(store, election, &Record::Erased).await.unwrap_or(false) {
+        return false;
+    }
+    let Ok(Some(model)) = ElectionModel::read(store, election).await else { return true };
+    match model.phase {
+        // If a replacement still depends on its roll, the gateways report that.
+        Phase::Cancelled => false,
+        Phase::Published => matches!(topic, "roll" | "team"),
+        _ => true,
     }
 }
