@@ -241,7 +241,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The gateway {{ $labels.instance }} cannot write backups
-          description: It tries again, at last every hour. Mostly the disk is full, or the service may not write there (ReadWritePaths).
+          description: >-
+            It tries again at least once an hour. The disk may be full, the service may not be allowed to write there (ReadWritePaths),
+            or the store may have lost data.
           next: journalctl -u 'voting*' --since=-2h | grep backup
 
       - alert: VotingCopyFails

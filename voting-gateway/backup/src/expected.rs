@@ -4,7 +4,7 @@
 //! |---|---|
 //! | all secrets and rolls, although the ledger has elections | the store has one again, or a restore has brought none back |
 //! | all accounts, or an election's secret, key or voters, which the backup before it has | that backup is restored, or moved away |
-//! | the secret, key or announced roll of an unfinished election | that is back, the election is cancelled, or a restore has not brought it back |
+//! | the secret, key or announced roll of a running election | that is back, the election is cancelled, or a restore has not brought it back |
 //!
 //! So data that no backup has does not stop backups for ever.
 
@@ -67,9 +67,12 @@ pub(crate) struct Needs {
     most_voters: u64,
 }
 
-/// Whether an election or a meeting is announced and unfinished. A meeting's votes use the meeting's keys and roll.
-pub fn is_running(election: &ElectionState) -> bool {
-    election.meeting_id().is_none() && !election.phase().is_finished() && election.was_announced()
+/// Whether an election or a meeting is announced, and still needs its keys and its roll. A meeting's votes use the meeting's.
+///
+/// One that is counted needs neither, although it stays unfinished for as long as its result is held.
+pub fn is_running(ledgers: &Ledgers, election: &ElectionState) -> bool {
+    let is_uncounted = election.was_announced() && election.phase() < Phase::Tallied;
+    is_uncounted && election.meeting_id().is_none() && !ledgers.is_concluded(election)
 }
 
 /// Returns when the last restore began, once it has had the time to finish.
@@ -91,7 +94,7 @@ impl Expected {
             if let Some(announcement) = election.acts().iter().find(|act| act.phase == Phase::Scheduled) {
                 expected.has_elections |= election.roll_size() > 0;
                 expected.has_own_elections |= has_secret;
-                expected.announced.push(Needs::of(election, announcement.timestamp, has_secret));
+                expected.announced.push(Needs::of(ledgers, election, announcement.timestamp, has_secret));
             } else if has_secret && !election.phase().is_finished() {
                 expected.has_own_elections = true;
             }
@@ -99,7 +102,7 @@ impl Expected {
         expected
     }
 
-    /// Returns the elections that are announced and unfinished.
+    /// Returns the elections that [are running](is_running).
     pub fn running(&self) -> impl Iterator<Item = ElectionId> + '_ {
         self.announced.iter().filter(|needs| needs.is_running).map(|needs| needs.election)
     }
@@ -171,7 +174,7 @@ impl Expected {
 }
 
 impl Needs {
-    fn of(election: &ElectionState, announced_at: Timestamp, has_secret: bool) -> Self {
+    fn of(ledgers: &Ledgers, election: &ElectionState, announced_at: Timestamp, has_secret: bool) -> Self {
         let late: u64 = election.roll_extensions().iter().map(|extension| extension.voters).sum();
         // Other programs can put elections on the ledger and certify voters' keys, and then keep the roll themselves.
         let has_stored_roll = has_secret && election.frozen_roll().is_none();
@@ -179,7 +182,7 @@ impl Needs {
             election: election.id(),
             title: election.definition().title.clone(),
             announced_at,
-            is_running: is_running(election),
+            is_running: is_running(ledgers, election),
             has_secret,
             key: server_in(election.definition()).map(|(_, key)| key.to_string()),
             least_voters: if has_stored_roll { election.roll_size().saturating_sub(late) } else { 0 },

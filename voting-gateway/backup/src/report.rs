@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use voting_cluster::projection::ElectionModel;
+use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
@@ -27,9 +28,9 @@ pub struct Report {
     pub newest: Option<Timestamp>,
     /// Whether its backups are off, or failing.
     pub is_stalled: bool,
-    /// The unfinished elections whose secret, key and roll it has backed up.
+    /// The running elections whose secret, key and roll it has backed up.
     pub saved: BTreeSet<ElectionId>,
-    /// It has only the unfinished elections.
+    /// It has only the running elections.
     expected: Expected,
 }
 
@@ -63,7 +64,7 @@ pub(crate) async fn expected_in(store: &dyn Store) -> Result<Expected, StoreErro
     for needs in &mut expected.announced {
         // The authorities write these, so they are current even if no gateway is running.
         if let Some(model) = ElectionModel::read(store, needs.election).await? {
-            needs.is_running = !model.phase.is_finished();
+            needs.is_running = model.phase < Phase::Tallied;
             needs.title = model.title;
         }
     }

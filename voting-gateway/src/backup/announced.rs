@@ -53,7 +53,7 @@ pub(crate) async fn lacks_backup(state: &GatewayState, election: &ElectionState)
 
 /// A whole server loses its ledger and its store together.
 fn needs_backup(state: &GatewayState, election: &ElectionState) -> bool {
-    state.is_in_network.load(Ordering::Relaxed) && is_running(election)
+    state.is_in_network.load(Ordering::Relaxed) && is_running(&state.ledgers, election)
 }
 
 /// Tells the administrators that this gateway of a network makes no backups.
@@ -89,7 +89,8 @@ pub(super) async fn publish(state: &GatewayState, report: &Report) {
 }
 
 pub(super) fn running_elections(state: &GatewayState) -> BTreeSet<ElectionId> {
-    state.ledgers.chains().snapshot().elections().filter(|election| is_running(election)).map(|election| election.id()).collect()
+    let snapshot = state.ledgers.chains().snapshot();
+    snapshot.elections().filter(|election| is_running(&state.ledgers, election)).map(|election| election.id()).collect()
 }
 
 /// Waits until the next poll is due, or an election has been announced, has finished or has been erased.

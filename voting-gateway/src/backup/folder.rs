@@ -161,9 +161,9 @@ pub(super) fn name_of(genesis: Digest, at: Timestamp) -> String {
 fn time_of(genesis: Digest, name: &str) -> Option<Timestamp> {
     let text = name.strip_prefix(&prefix_of(genesis))?.strip_suffix(EXTENSION)?;
     let (date, time) = text.split_once('T')?;
-    let (year, month, day) = (date.get(..4)?, date.get(4..6)?, date.get(6..)?);
-    let (hour, minute, second) = (time.get(..2)?, time.get(2..4)?, time.get(4..)?);
-    let at: Timestamp = format!("{year}-{month}-{day}T{hour}:{minute}:{second}").parse().ok()?;
+    let date = format!("{}-{}-{}", date.get(..4)?, date.get(4..6)?, date.get(6..)?);
+    let time = format!("{}:{}:{}", time.get(..2)?, time.get(2..4)?, time.get(4..)?);
+    let at: Timestamp = format!("{date}T{time}").parse().ok()?;
     (name_of(genesis, at) == name).then_some(at)
 }
 

@@ -12,7 +12,7 @@ use crate::store::RecordKind;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Marks {
-    /// For each announced and unfinished election, the versions of the records that change with its voters and their links.
+    /// For each running election, the versions of the records that change with its voters and their links.
     pub(super) rolls: BTreeMap<ElectionId, Vec<Option<u64>>>,
     pub(super) has_secrets: bool,
     pub(super) restored_at: Option<Timestamp>,

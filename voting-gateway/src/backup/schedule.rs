@@ -370,8 +370,10 @@ async fn back_up_store(
     to: &Path,
     check: impl FnOnce(&Holdings) -> Result<(), BackupError> + Send,
 ) -> Result<Summary, BackupError> {
-    let (backend, snapshot) = (state.backend(), state.ledgers.chains().snapshot());
-    let (network, genesis) = (backend.genesis.network.clone(), backend.genesis.digest());
+    let backend = state.backend();
+    let snapshot = state.ledgers.chains().snapshot();
+    let network = backend.genesis.network.clone();
+    let genesis = backend.genesis.digest();
     let metadata = Metadata { network, genesis, created_at: now, height: Some(backend.replica.state().height()) };
     let elections: Vec<_> = snapshot.elections().map(|election| election.id()).collect();
     create_if(backend.store.as_ref(), &metadata, elections, to, false, check).await

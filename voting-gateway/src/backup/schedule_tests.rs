@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 use tempfile::TempDir;
 use voting_client::{Draft, Question};
 use voting_core::seams::{Clock as _, ManualClock, Store};
+use voting_core::state::Record;
 
 use super::*;
 use crate::backup::{Options, announced, restore, verify};
@@ -256,5 +257,22 @@ async fn no_backup_is_deleted_while_the_store_is_outdated() {
     network.duty.troubles.set(Trouble::Outdated, Some("The accounts may be outdated.".to_owned()));
     network.after(DAY).await.unwrap().unwrap();
     assert_eq!(files(&network.folder).len(), 2);
+    network.server.shutdown().await.unwrap();
+}
+
+/// A counted election cannot be cancelled, and a meeting with held figures is erased without ever finishing.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_election_that_is_counted_or_erased_awaits_no_backup_and_stops_none() {
+    let mut network = Network::start().await;
+    let running = network.announce().await;
+    let counted = network.server.office().election(draft(&network.server).await);
+    counted.open().await.unwrap();
+    counted.close_unpublished().await.unwrap();
+    network.lose(&[RecordKind::ElectionSecret], counted.id()).await;
+    let erased = network.announce().await;
+    network.server.gateway().ledgers.ensure_record(erased, Record::Erased).await.unwrap();
+
+    assert_eq!(running_elections(&network.duty), BTreeSet::from([running]));
+    network.after(Duration::ZERO).await.unwrap().unwrap();
     network.server.shutdown().await.unwrap();
 }

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
 
-/** Warns while a network has no backup of an announced election or meeting. */
+/** Warns while the gateway on duty has made no backup of a running election or meeting. An older one may exist. */
 export function BackupWarning({ election }: { election: Election }) {
   const t = useTranslations('desk.noBackup');
   if (!election.lacks_backup) return null;
