@@ -16,7 +16,7 @@ fn whole_voters_are_measured_in_both_forms_and_at_three_loads() {
     });
     let loads = |form| [(form, Some(5), 1), (form, Some(50), 3), (form, None, 3)];
     assert_eq!(measured.collect::<Vec<_>>(), [&loads("summed")[..], &loads("ranked"), &[("summed", None, 30)]].concat());
-    for figure in ["server_ms", "client_ms", "disk_bytes"] {
+    for figure in ["server_ms", "check_ms", "client_ms", "disk_bytes"] {
         assert!(parts[6][figure].as_f64().unwrap() > 0.0, "{}", parts[6]);
     }
 }
@@ -28,6 +28,7 @@ fn chosen_rows_are_repeated_and_their_memory_is_compared() {
     assert_eq!(ended.stdout.matches(", burst").count(), 2, "{ended:?}");
     assert!(!ended.stdout.contains("ranked"), "{ended:?}");
     assert!(ended.stdout.contains("MB for 10 voters, "), "{ended:?}");
+    assert!(ended.stdout.contains("Checking that the roll is up to date takes "), "{ended:?}");
 }
 
 #[test]

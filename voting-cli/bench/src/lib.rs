@@ -2,6 +2,7 @@
 
 mod bench;
 mod chains;
+mod check;
 mod copy;
 mod cores;
 mod deployed;

@@ -19,6 +19,7 @@ use voting_core::ids::Digest;
 use voting_core::sealed::SealVerifier;
 
 use crate::bench::{Bench, temporary_folder};
+use crate::check::time_check;
 use crate::error::{Result, failed};
 use crate::figures::{Measurement, median, medians};
 use crate::gateways::wait_until_open;
@@ -43,6 +44,8 @@ pub struct VoterFigures {
     pub voting: Measurement,
     /// The processor time of all the server's processes, with what they use when idle.
     pub server_ms: f64,
+    /// The part of that which goes to checking that the store has lost no change to the voter's entry.
+    pub check_ms: f64,
     /// The processor time of the client.
     pub client_ms: f64,
     /// The yardstick for those: verifying the ballot's proofs once, alone.
@@ -87,6 +90,11 @@ impl Bench {
         }
         let mut figures: Vec<_> = measured.iter().filter_map(|runs| VoterFigures::median_of(runs)).collect();
         share_fastest_verification(&mut figures);
+        self.step("checks of the roll …");
+        let check = time_check(layout).await?;
+        for part in &mut figures {
+            part.check_ms = check.as_secs_f64() * 1e3;
+        }
         Ok(figures)
     }
 
@@ -137,6 +145,7 @@ impl Bench {
             arrivals_per_second: rate,
             voting: Measurement::of("whole voters", self.http_in_flight, took, latencies, heights.len() as u64),
             server_ms: ms_per_voter(after.server_time.saturating_sub(before.server_time)),
+            check_ms: 0.0, // measured once, for all parts
             client_ms: ms_per_voter(after.own_time.saturating_sub(before.own_time)),
             verification_ms: time_verification(&verifier, ballot)?.as_secs_f64() * 1e3,
             disk_bytes: after.disk.saturating_sub(before.disk) as f64 / voters as f64,

@@ -167,10 +167,21 @@ fn describe_voters(parts: &[VoterFigures], layout: Layout) -> String {
     };
     let head = ["ballot", "voters", "a second", "server", "client", "p50 / p99", "disk", "memory", "voters/block"];
     format!(
-        "{}\nProcessor time and disk are per voter, with their ratios to verifying that ballot once, and to its size.\n{server}{}",
+        "{}\nProcessor time and disk are per voter, with their ratios to verifying that ballot once, and to its size.\n{server}{}{}",
         table(head, rows),
+        check_share(parts).unwrap_or_default(),
         memory_growth(parts).unwrap_or_default()
     )
+}
+
+/// Compares the check of the roll with the cheapest voter, where it weighs most.
+fn check_share(parts: &[VoterFigures]) -> Option<String> {
+    let cheapest = parts.iter().min_by(|a, b| a.server_ms.total_cmp(&b.server_ms))?;
+    let check = cheapest.check_ms;
+    let percent = 100.0 * check / cheapest.server_ms;
+    Some(format!(
+        "\nChecking that the roll is up to date takes {check:.3} ms per voter, at most {percent:.1} % of the server's time."
+    ))
 }
 
 /// Compares the memory of the largest and the smallest burst of summed ballots, if they differ in size.

@@ -140,6 +140,11 @@ impl Subject {
         Self { election: Some(election), topic, bucket: sha256_hex(label).chars().next() }
     }
 
+    /// Returns the parts of a roll that must be up to date before this voter is admitted or mailed.
+    pub fn of_entry(election: ElectionId, label: &str) -> Vec<Self> {
+        vec![Self::of_voter(Topic::Voters, election, label), Self::of_voter(Topic::Links, election, label)]
+    }
+
     /// Returns the subjects that a record belongs to.
     pub fn of_record(key: &StoreKey) -> Vec<Self> {
         Topic::ALL.into_iter().filter_map(|topic| Self::at(topic, topic.kinds().0, key)).collect()
