@@ -66,7 +66,7 @@ pub(crate) fn warn_of_use(election: &Election, voter: &CardVoter, out: &Output) 
     }
     if used.is_tied_to_device {
         let advice = if used.has_voted { String::new() } else { format!(". If that is not theirs, {remedy}") };
-        out.warn(format!("the new link can vote only on the device that was set up earlier{advice}"));
+        out.warn(format!("the new link lets them vote only on the device that used the old one{advice}"));
     }
     if used.has_given_proxy {
         out.warn(format!(
@@ -83,7 +83,7 @@ pub(crate) fn warn_of_use(election: &Election, voter: &CardVoter, out: &Output) 
     }
 }
 
-/// Warns of the voters whose address differs from the member list's, or whose link was mailed to an earlier one.
+/// Warns of the voters whose address differs from the member list's, or whose link went to an earlier address or name.
 pub(crate) async fn warn_of_addresses(election: &Election, out: &Output) {
     let id = election.id();
     let check: AddressCheck = match election.client().get(&format!("/elections/{id}/addresses")).await {
@@ -94,7 +94,8 @@ pub(crate) async fn warn_of_addresses(election: &Election, out: &Output) {
     };
     if check.outdated.count > 0 {
         out.warn(format!(
-            "the member list has a different address or name for {} on this roll:{}\nTo use an address: voting members edit MEMBER --update-rolls; to correct a name: voting voters edit",
+            "the member list has a different address or name for {} on this roll:{}\n\
+             To correct the roll: voting voters edit {id} MEMBER --email ADDRESS (or --postal, or --name)",
             pluralize(check.outdated.count, "voter", "voters"),
             lines(&check.outdated)
         ));
@@ -107,6 +108,14 @@ pub(crate) async fn warn_of_addresses(election: &Election, out: &Output) {
             lines(&check.mailed_elsewhere)
         ));
     }
+    if check.renamed.count > 0 {
+        out.warn(format!(
+            "{} a new name, but the link that was handed out under the old name still works:{}\n\
+             If that was a different person, replace it: voting members code MEMBER --election {id} --new-link",
+            pluralize(check.renamed.count, "voter has", "voters have"),
+            lines(&check.renamed)
+        ));
+    }
 }
 
 fn lines(findings: &AddressFindings) -> String {
@@ -116,7 +125,10 @@ fn lines(findings: &AddressFindings) -> String {
     for voter in &findings.first {
         let who = format!("{} {}", voter.label, voter.name);
         let facts: Vec<_> = voter.facts.iter().map(fact).collect();
-        text += &format!("\n  {}: {}", sanitize(who.trim_end()), sanitize(&facts.join("; ")));
+        text += &format!("\n  {}", sanitize(who.trim_end()));
+        if !facts.is_empty() {
+            text += &format!(": {}", sanitize(&facts.join("; ")));
+        }
     }
     let rest = findings.count.saturating_sub(findings.first.len() as u64);
     if rest > 0 {

@@ -14,6 +14,7 @@ pub(crate) const NOT_PRESENT: &str = "a vote is for those who were present or re
 
 /// The next step for each error code. Other codes get general advice by HTTP status.
 const ADVICE: &[(&str, &str)] = &[
+    ("access_code_replaced", "if you have no newer link, ask whoever runs the election for it"),
     ("account_full", "see `voting tokens list`, and make room with `voting tokens revoke ID`"),
     ("adjourned", "resume it first: voting meetings open MEETING"),
     ("alarm_is_final", "tell the organisation that runs the election: they must cancel it, and hold it again"),
@@ -68,7 +69,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("key_already_certified", "vote with the key that was made for you before voting opened, from where it is kept"),
     (
         "key_replaced",
-        "you have switched to another device, and this ballot does not count; to vote from here, run the command again with your choices",
+        "this ballot does not count; to vote from here, run the command again with your choices, and with your new link if you were given one",
     ),
     ("last_administrator", "make somebody else an administrator first, or run the command on the server with --config"),
     ("no_nominations", "call for them first: voting nominations call ELECTION --deadline TIME"),
@@ -171,7 +172,10 @@ const ADVICE: &[(&str, &str)] = &[
         "unknown_nomination",
         "`voting nominations show ELECTION` has the numbers; members see a nomination only once its nominee has accepted it",
     ),
-    ("unknown_access_code", "use the link in your latest mail or letter, or ask whoever runs the election"),
+    (
+        "unknown_access_code",
+        "use the link in your latest mail or letter; if that is the one you tried, ask whoever runs the election for a new one",
+    ),
     ("invalid_access_code", "copy the whole link or code from your mail or letter, and put a link in single quotes"),
     ("short_link_expired", "get a new link where you got this one, and use it within ten minutes"),
     ("return_url_not_allowed", "ask the operator to add the address to the setting `return_urls`"),

@@ -77,11 +77,14 @@ fn gateways_on_redis_cluster_share_the_list() {
 fn a_changed_address_is_pointed_out_and_a_new_link_is_offered() {
     let server = Server::start("");
     let admin = server.administrator("secretary@example.org");
-    let list = "Member no;Name;Email\n1;Ann Lee;ann@example.org\n2;Ben Ott;stranger@example.org\n3;Cy Fox;\n";
+    let list =
+        "Member no;Name;Email\n1;Ann Lee;ann@example.org\n2;Ben Ott;stranger@example.org\n3;Cy Fox;\n4;Al Poe;al@example.org\n";
     admin.with_stdin(list, &["members", "import", "-"]).exits(0);
     admin.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
     admin.line("voters fill Board --members").exits(0);
-    admin.with_stdin(&list.replace("stranger", "ben"), &["members", "import", "-"]).exits(0).says("keep the old addresses");
+    let later = list.replace("stranger", "ben").replace("Al Poe;al", "Jo Ray;jo");
+    admin.with_stdin(&later, &["members", "import", "-"]).exits(0).says("keep the old addresses");
+    admin.line("voters fill Board --members --dry-run").exits(0).says("1 voter gets a new link");
     admin.line("elections announce Board").exits(0).says("2 Ben Ott: email `stranger@example.org` → `ben@example.org`");
     admin.line("elections open Board").exits(0);
     let astray = admin.json(&["members", "code", "2", "--election", "Board"]);
@@ -89,6 +92,7 @@ fn a_changed_address_is_pointed_out_and_a_new_link_is_offered() {
 
     admin.line("members edit 2 --update-rolls").exits(0).says("their link has not changed").says("--new-link");
     admin.line("members code 2 --election Board --new-link").exits(0).says("already been cast").says("voting elections replace");
+    Person::at(&server.url).run(&["vote", astray["link"].as_str().unwrap(), "--choice", "Bob"]).exits(3).says("no newer link");
     admin.line("voters edit Board 3 --name Eve").exits(0).says("--new-link");
     admin.line("voters edit Board 1 --name Di --email di@example.org").exits(0).says("their link was replaced");
 }

@@ -178,6 +178,16 @@ impl Election {
         self.review_list_full(list).await.map(Into::into)
     }
 
+    /// Like [`Self::fill_roll_full`], but returns the deprecated view.
+    pub async fn fill_roll(&self, source: &api::RollSource) -> Result<api::RollFilled> {
+        self.fill_roll_full(source).await.map(Into::into)
+    }
+
+    /// Like [`Self::preview_fill_full`], but returns the deprecated view.
+    pub async fn preview_fill(&self, source: &api::RollSource) -> Result<api::RollFilled> {
+        self.preview_fill_full(source).await.map(Into::into)
+    }
+
     /// Like [`Self::remove_listed_full`], but returns the deprecated view.
     pub async fn remove_listed(&self, list: impl Into<VoterList>) -> Result<api::VotersRemoved> {
         self.remove_listed_full(list).await.map(Into::into)

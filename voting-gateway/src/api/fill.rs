@@ -6,8 +6,8 @@ use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiRequest, OpenApi};
 use voting_core::ids::ElectionId;
 
-use super::models::full::VotersRemoved;
-use super::models::{ListProblem, ListUpload, RollFilled, RollSource, VoterLabels};
+use super::models::full::{RollFilled, VotersRemoved};
+use super::models::{ListProblem, ListUpload, RollSource, VoterLabels};
 use super::upload::{VoterList, blocking, read_list};
 use crate::audit::note_about;
 use crate::codes::Code;
@@ -169,8 +169,16 @@ fn one_per_line(bytes: &[u8]) -> Option<Vec<String>> {
 }
 
 fn filled(source: &Source, difference: &Difference, total: u64) -> RollFilled {
-    let Difference { added, corrected, removed, unlisted: others, ref issues, .. } = *difference;
-    let already = (source.list.voters.len() as u64).saturating_sub(added + corrected + issues.len() as u64);
-    let errors = issues.iter().take(MAX_REPORTED).map(ListProblem::from).collect();
-    RollFilled { added, corrected, already, others, removed, skipped: source.skipped, total, errors }
+    let Difference { added, corrected, renewed, removed, unlisted, ref issues, .. } = *difference;
+    let mut filled = RollFilled::default();
+    filled.added = added;
+    filled.corrected = corrected;
+    filled.already = (source.list.voters.len() as u64).saturating_sub(added + corrected + issues.len() as u64);
+    filled.others = unlisted;
+    filled.removed = removed;
+    filled.skipped = source.skipped;
+    filled.total = total;
+    filled.errors = issues.iter().take(MAX_REPORTED).map(ListProblem::from).collect();
+    filled.renewed = (renewed > 0).then_some(renewed);
+    filled
 }

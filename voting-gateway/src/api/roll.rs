@@ -56,7 +56,8 @@ impl RollApi {
     /// Check a roll's addresses
     ///
     /// For those who run the election. Names the voters for whom the member list has another address, and those whose link was
-    /// mailed to an earlier address. Ask before announcing, and after an import. It finds nobody once voting is over.
+    /// mailed to an earlier address or handed out under another name. Ask before announcing, and after an import. It finds nobody
+    /// once voting is over.
     #[oai(path = "/elections/:id/addresses", method = "get", operation_id = "checkAddresses")]
     async fn addresses(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<AddressCheck>, Problem> {
         let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;

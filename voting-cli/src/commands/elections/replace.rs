@@ -14,7 +14,7 @@ use crate::naming::managed;
 ///
 /// This sets up a draft with the same questions, rules, voters and team, and a key of its own. Edit it in the web application, and then
 /// announce it. That cancels the earlier election, whose ballots do not count. Old links and access codes admit the same voters to the
-/// new election, unless you remove a voter from the draft and add them again, or change both their name and their address.
+/// new election, unless you remove a voter from the draft and add them again, or keep neither their name nor their address.
 ///
 /// It works until the election is counted, and after its cancellation. Running it again sets up no second draft.
 #[derive(Debug, clap::Args)]

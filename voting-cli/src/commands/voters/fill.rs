@@ -1,6 +1,7 @@
 //! `voting voters fill`: copies voters from the member list or from another election.
 
-use voting_gateway::api::{MemberGroup, RollFilled, RollSource};
+use voting_gateway::api::full::RollFilled;
+use voting_gateway::api::{MemberGroup, RollSource};
 
 use super::follow_up;
 use crate::context::Context;
@@ -50,11 +51,17 @@ pub(super) async fn run(args: FillArgs, context: &Context) -> Result<()> {
     };
     let source = if args.replace { source.replacing() } else { source };
     let bar = context.out.progress(1, "filling the roll {bar:40} {percent} %");
-    let filled = if args.dry_run { election.preview_fill(&source).await } else { election.fill_roll(&source).await }?;
+    let filled = if args.dry_run { election.preview_fill_full(&source).await } else { election.fill_roll_full(&source).await }?;
     bar.finish_and_clear();
     context.out.result(&filled, || describe(&filled, args.dry_run))?;
     if !filled.errors.is_empty() {
         return Err(CliError::new(Exit::Refused, "some voters conflict with the roll", "remove the others, or add --replace"));
+    }
+    if let Some(renewed) = filled.renewed {
+        let who = pluralize(renewed, "voter gets", "voters get");
+        context.out.warn(format!(
+            "{who} a new link, because both their name and their address have changed; any earlier link stops working"
+        ));
     }
     if filled.others > filled.removed {
         let others = pluralize(filled.others, "other voter stays", "other voters stay");

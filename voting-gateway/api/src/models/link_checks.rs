@@ -53,6 +53,9 @@ pub struct AddressCheck {
     pub outdated: AddressFindings,
     /// Those whose link was mailed to an earlier address, where it still works. That is `old`, and `new` is on the roll.
     pub mailed_elsewhere: AddressFindings,
+    /// In a draft: those without an email address whose name has changed since their link was handed out, perhaps for the election
+    /// that it replaces. That link still works, though it may be another person's. They have no `facts`.
+    pub renamed: AddressFindings,
 }
 
 /// Voters with one kind of doubtful address.

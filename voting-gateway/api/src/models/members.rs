@@ -220,6 +220,8 @@ impl RollSource {
 }
 
 /// What filling a roll does, or would do.
+///
+/// Deprecated: use [`full::RollFilled`](crate::full::RollFilled), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]

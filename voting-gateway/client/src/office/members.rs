@@ -2,7 +2,7 @@
 
 use http::Method;
 use voting_api::full::{self, MemberChanges, MemberReview};
-use voting_api::{MemberGroup, MemberItem, MemberPage, MemberSummary, RollFilled, RollSource, VoterLabels, VotersRemoved};
+use voting_api::{MemberGroup, MemberItem, MemberPage, MemberSummary, RollSource, VoterLabels, VotersRemoved};
 
 use super::{Election, Member, Office, VoterList};
 use crate::client::{Client, Request, with_query};
@@ -136,12 +136,12 @@ impl Election {
     /// Copies voters from the member list or from another election, until this one is published. Either all are taken or none.
     ///
     /// Later, it succeeds only if it would change nothing.
-    pub async fn fill_roll(&self, source: &RollSource) -> Result<RollFilled> {
+    pub async fn fill_roll_full(&self, source: &RollSource) -> Result<full::RollFilled> {
         self.client().request(Method::POST, self.path("/roll/fill")).json(source).patient().fetch().await
     }
 
-    /// Shows what [`Self::fill_roll`] would do. Changes nothing.
-    pub async fn preview_fill(&self, source: &RollSource) -> Result<RollFilled> {
+    /// Shows what [`Self::fill_roll_full`] would do. Changes nothing.
+    pub async fn preview_fill_full(&self, source: &RollSource) -> Result<full::RollFilled> {
         self.client().request(Method::POST, self.path("/roll/fill/preview")).json(source).patient().fetch().await
     }
 

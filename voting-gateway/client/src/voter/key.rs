@@ -9,7 +9,7 @@ use crate::error::{Result, TrustError, VoteError};
 use crate::notice::Notice;
 use crate::wallet::VoterWallet;
 
-/// The error code for a key and its ballots after the voter has switched to another device.
+/// The error code for a key and its ballots after the voter has switched to another device, or their link was replaced.
 pub(super) const KEY_REPLACED: &str = "key_replaced";
 
 /// The error code for a ballot whose key the ledger does not know.

@@ -125,7 +125,10 @@ pub(crate) fn vacant_key(election: &ElectionState, pseudonym: &Pseudonym) -> Res
 /// Returns the problem for a key that is, or was, certified for `holder`.
 pub(super) fn key_conflict(voter: &Pseudonym, holder: &Pseudonym) -> Problem {
     if voter == holder {
-        Problem::new(Code::KeyReplaced, "you have switched to another device; to continue here, make another key")
+        Problem::new(
+            Code::KeyReplaced,
+            "you have switched to another device, or been given a new link; to continue here, make another key",
+        )
     } else {
         Problem::new(Code::KeyInUse, "the key is certified for another voter")
     }

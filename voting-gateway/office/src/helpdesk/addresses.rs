@@ -10,6 +10,7 @@ use voting_core::state::ElectionState;
 use super::service::Helpdesk;
 use crate::codes::Code;
 use crate::limits::MAX_PAGE_LEN;
+use crate::mail::Deed;
 use crate::mail::template::Kind;
 use crate::problem::Problem;
 use crate::roll::columns::display_address;
@@ -20,7 +21,7 @@ use crate::roll::{ListedVoter, Voter, differences};
 const MAX_NAMED: usize = 20;
 
 impl Helpdesk {
-    /// Compares a roll with the member list, and with the addresses that its links were mailed to. It reads the whole roll.
+    /// Compares a roll with the member list, and with the addresses and names that its links went to. It reads the whole roll.
     pub async fn check_addresses(&self, election: &ElectionState) -> Result<AddressCheck, Problem> {
         let id = election.id();
         let mut check = AddressCheck::default();
@@ -31,9 +32,12 @@ impl Helpdesk {
             Err(problem) if problem.is(Code::NoMembers) => Vec::new(),
             list => list?.voters,
         };
-        let may_have_mailed =
-            election.was_announced() || self.rolls.lineage().predecessor(id).is_some() || !self.mail.mailings(id).await?.is_empty();
-        if members.is_empty() && !may_have_mailed {
+        let is_draft = !election.was_announced();
+        let may_be_out = !is_draft
+            || self.rolls.lineage().predecessor(id).is_some()
+            || !self.mail.mailings(id).await?.is_empty()
+            || self.rolls.has_letters_out(id).await?;
+        if members.is_empty() && !may_be_out {
             return Ok(check);
         }
         let list_has_emails = members.iter().any(|member| member.email.is_some() || member.label.contains('@'));
@@ -45,9 +49,16 @@ impl Helpdesk {
             after = Some(last.clone());
             for (_, voter) in page.iter().filter(|(_, voter)| voter.key.is_none()) {
                 if let Some(member) = members.get(voter.label.as_str()) {
-                    note(&mut check.outdated, voter, listed_otherwise(voter, member, list_has_emails));
+                    let facts = listed_otherwise(voter, member, list_has_emails);
+                    if !facts.is_empty() {
+                        note(&mut check.outdated, voter, facts);
+                    }
                 }
-                if may_have_mailed
+                // Only a draft takes imports. A correction by hand offers a new link there and then.
+                if is_draft && self.went_to_another_name(id, voter).await? {
+                    note(&mut check.renamed, voter, Vec::new());
+                }
+                if may_be_out
                     && voter.has_moved()
                     && let Some(old) = self.link_also_at(id, voter).await?
                 {
@@ -56,6 +67,20 @@ impl Helpdesk {
                 }
             }
         }
+    }
+
+    /// Whether a link that admits a voter without an email address was handed out under another name, as to the seller of their flat.
+    async fn went_to_another_name(&self, election: ElectionId, voter: &Voter) -> Result<bool, Problem> {
+        if voter.mail_address().is_some() || !voter.is_renamed() {
+            return Ok(false);
+        }
+        let history = self.mail.history(election, &voter.label).await?;
+        let was_handed_out = history.iter().any(|help| matches!(help.deed, Deed::CodeShown | Deed::LetterPrinted));
+        if was_handed_out || self.rolls.is_letter_out(election, voter).await? {
+            return Ok(true);
+        }
+        let earlier = self.rolls.earlier_entries(election, &voter.label).await?;
+        Ok(earlier.iter().any(|(_, entry)| plain_spelling(&entry.name) != plain_spelling(&voter.name)))
     }
 
     /// Returns an earlier address that has a link which admits this voter. It may be that of an election which this one replaces.
@@ -94,9 +119,6 @@ fn listed_otherwise(voter: &Voter, member: &ListedVoter, list_has_emails: bool) 
 }
 
 fn note(findings: &mut AddressFindings, voter: &Voter, facts: Vec<FactCorrection>) {
-    if facts.is_empty() {
-        return;
-    }
     findings.count += 1;
     if findings.first.len() < MAX_NAMED {
         let mut finding = AddressFinding::default();

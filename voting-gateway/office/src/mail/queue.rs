@@ -170,8 +170,13 @@ impl Delivery {
 
     /// Returns an address other than `current` that has got this mail's link.
     pub(crate) fn sent_elsewhere(&self, current: Option<&str>) -> Option<&str> {
-        let sent_to = self.address.as_deref().filter(|_| self.became == DeliveryStatus::Sent);
-        [sent_to, self.also_at.as_deref()].into_iter().flatten().find(|address| Some(*address) != current)
+        if self.became == DeliveryStatus::Sent
+            && let Some(address) = self.address.as_deref()
+            && Some(address) != current
+        {
+            return Some(address);
+        }
+        self.also_at.as_deref().filter(|address| Some(*address) != current)
     }
 
     /// Whether the voter's link is still the one that they had at the time of this mail.

@@ -64,6 +64,11 @@ impl Rolls {
         Ok(Reach::new(directory.people().iter(), sends_mail, &sent_letters))
     }
 
+    /// Whether any letter is marked as sent.
+    pub(crate) async fn has_letters_out(&self, election: ElectionId) -> Result<bool, StoreError> {
+        Ok(!sent_letters(self.store.as_ref(), election).await?.is_empty())
+    }
+
     /// Whether a letter with a voter's current code is marked as sent.
     pub(crate) async fn is_letter_out(&self, election: ElectionId, voter: &Voter) -> Result<bool, StoreError> {
         let mark = LetterMark::of(voter);

@@ -196,6 +196,26 @@ it('does not call a draft ready while the member list has another address', asyn
   await api('DELETE', `/elections/${next}`);
 });
 
+it('says before a roll is filled that an entry passes to another person', async () => {
+  const next = await draft(`Next ${title}`, { timing: 'officer' }, [{ email: 'guest@members.example' }]);
+  await api('POST', `/elections/${next}/roll/fill`, { members: [] });
+  await api('PUT', '/members/1', { name: 'Di Ng', email: 'di@members.example' });
+  await visit(`/app/admin/${next}/edit?step=voters`);
+  await sees('1 voter gets a new link');
+  await api('DELETE', `/elections/${next}`);
+});
+
+it('does not call a draft ready while a letter has gone to another name', async () => {
+  const next = await draft(`Next ${title}`, { timing: 'officer' }, [{ email: 'guest@members.example' }]);
+  const none = { count: 0, first: [] };
+  const renamed = { count: 1, first: [{ label: '2', name: 'Jo Ray', facts: [] }] };
+  intercept('GET', `/elections/${next}/addresses`, async () => Response.json({ outdated: none, mailed_elsewhere: none, renamed }));
+  await visit(`/app/admin/${next}/edit?step=check`);
+  await sees('1 voter has a new name, but the same link');
+  expect(shownText()).not.toContain('Everything is ready');
+  await api('DELETE', `/elections/${next}`);
+});
+
 it('mails a lost code from the home page, or says whom to ask', async () => {
   await invite();
   signOut();

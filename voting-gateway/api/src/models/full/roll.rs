@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::{Ignored, ListFinding, ListPreview, ListReading, MemberDetails, NewVoter, VoterItem};
+use crate::models::{Ignored, ListFinding, ListPreview, ListProblem, ListReading, MemberDetails, NewVoter, VoterItem};
 
 /// People as data, for a roll or for the member list. Give either `members` or `voters`.
 #[derive(Debug, Clone, Default, Serialize)]
@@ -68,6 +68,33 @@ impl ListReview {
     pub const fn new(preview: ListPreview, reading: ListReading, ignored: Option<Ignored>) -> Self {
         Self { preview, reading, ignored }
     }
+}
+
+/// What filling a roll does, or would do.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct RollFilled {
+    /// Number of new voters.
+    pub added: u64,
+    /// Number of voters whose details are corrected.
+    pub corrected: u64,
+    /// Number of voters who are already on the roll with the same details.
+    pub already: u64,
+    /// Number of voters on the roll who are not in the source. They stay, unless `replace` is set.
+    pub others: u64,
+    /// Number of voters who are removed.
+    pub removed: u64,
+    /// Number of the other election's voters who are not taken, because they have a pre-registered key.
+    pub skipped: u64,
+    /// Number of voters on the roll afterwards.
+    pub total: u64,
+    /// In a preview, the first 1,000 reasons why the roll cannot be filled.
+    pub errors: Vec<ListProblem>,
+    /// Number of corrected voters who get a new link, because both their name and their address have changed. Omitted if there are
+    /// none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub renewed: Option<u64>,
 }
 
 /// The outcome of removing several voters.

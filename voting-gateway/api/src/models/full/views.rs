@@ -104,6 +104,9 @@ convert!(it: full::VotersAdded => view::VotersAdded {
 convert!(it: full::ListReview => view::ListReview {
     preview reading;
 });
+convert!(it: full::RollFilled => view::RollFilled {
+    added corrected already others removed skipped total errors;
+});
 convert!(it: full::VotersRemoved => view::VotersRemoved {
     removed absent absent_labels total findings;
 });

@@ -150,6 +150,12 @@ impl Voter {
         self.origin.made_for.zip(self.details()).is_some_and(|(first, now)| first.address != now.address)
     }
 
+    /// Whether they had another name when the link was made.
+    pub(crate) fn is_renamed(&self) -> bool {
+        let Some((first, now)) = self.origin.made_for.zip(self.details()) else { return false };
+        first.name != now.name && first.name != short_hash("")
+    }
+
     pub(in crate::roll) fn details(&self) -> Option<Details> {
         Details::of(&self.name, self.link_address())
     }

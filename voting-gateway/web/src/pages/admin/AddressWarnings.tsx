@@ -1,4 +1,4 @@
-/** Warns if a roll's addresses differ from the member list's, or from those that its links were mailed to. */
+/** Warns if a roll's addresses differ from the member list's, or its links went to earlier addresses or names. */
 import { useQuery } from '@tanstack/react-query';
 import { lazy, type ReactNode, Suspense } from 'react';
 import { api } from '../../api/client';
@@ -16,7 +16,7 @@ export function useAddressFindings(id: string | null): AddressFindingsProps['che
     enabled: id !== null,
     staleTime: 0,
   });
-  return data && data.outdated.count + data.mailed_elsewhere.count > 0 ? data : undefined;
+  return data && data.outdated.count + data.mailed_elsewhere.count + data.renamed.count > 0 ? data : undefined;
 }
 
 export function AddressWarnings({ id }: { id: string }): ReactNode {

@@ -129,7 +129,8 @@ const isComplete = ({ added, corrected, removed, already, errors }: RollFilled):
 /** What filling the roll would do. */
 function Outcome({ filled }: { filled: RollFilled }): ReactElement {
   const t = useTranslations('admin.fill');
-  const { added, corrected, already, others, removed, skipped, errors } = filled;
+  const finding = useTranslations('admin.import.findings');
+  const { added, corrected, already, others, removed, skipped, errors, renewed } = filled;
   const counts = { added, corrected, already, removed, others: others - removed, skipped };
   const sentences = (Object.keys(counts) as (keyof typeof counts)[])
     .filter((kind) => counts[kind] > 0)
@@ -149,6 +150,7 @@ function Outcome({ filled }: { filled: RollFilled }): ReactElement {
     <p>
       <strong>{(added + corrected + already === 0 ? [t('nobody'), ...sentences] : sentences).join(' ')}</strong>{' '}
       {isComplete(filled) && t('complete')}
+      {renewed !== undefined && finding('links_renewed', { count: renewed })}
     </p>
   );
 }

@@ -24,7 +24,7 @@ const oneLine = (text: string): string => text.replaceAll('\n', ', ') || '–';
 export default function AddressFindings({ election, check }: AddressFindingsProps): ReactElement {
   const t = useTranslations('members.addresses');
   const queries = useQueryClient();
-  const { outdated, mailed_elsewhere: mailed } = check;
+  const { outdated, mailed_elsewhere: mailed, renamed } = check;
   const shown = outdated.first.slice(0, MAX_SHOWN);
   // With another name too, the entry would pass to another person and lose its link. That is for the organiser to decide.
   const moved = shown.filter(({ facts }) => facts.every(({ fact }) => fact !== 'name'));
@@ -59,6 +59,12 @@ export default function AddressFindings({ election, check }: AddressFindingsProp
           <p>{t('mailedAdvice')}</p>
         </Notice>
       )}
+      {renamed.count > 0 && (
+        <Notice tone="warning" title={t('renamed', { count: renamed.count })}>
+          <Voters election={election} findings={renamed} />
+          <p>{t('renamedAdvice')}</p>
+        </Notice>
+      )}
     </>
   );
 }
@@ -66,7 +72,7 @@ export default function AddressFindings({ election, check }: AddressFindingsProp
 interface VotersProps {
   election: string;
   findings: Schemas['AddressFindings'];
-  describe: (fact: Schemas['FactCorrection']) => string;
+  describe?: (fact: Schemas['FactCorrection']) => string;
 }
 
 function Voters({ election, findings: { count, first }, describe }: VotersProps): ReactNode {
@@ -75,7 +81,8 @@ function Voters({ election, findings: { count, first }, describe }: VotersProps)
     <ul className="lines">
       {first.slice(0, MAX_SHOWN).map(({ label, name, facts }) => (
         <li key={label}>
-          <Link href={cardPath(label, election)}>{name ? `${name} (${label})` : label}</Link>: {facts.map(describe).join('; ')}
+          <Link href={cardPath(label, election)}>{name ? `${name} (${label})` : label}</Link>
+          {describe && `: ${facts.map(describe).join('; ')}`}
         </li>
       ))}
       {count > MAX_SHOWN && <li>{t('more', { count: count - MAX_SHOWN })}</li>}
