@@ -59,20 +59,24 @@ impl Access {
             return Box::pin(self.authenticate_visit(token)).await;
         }
         if let Some(proof) = KeyProof::parse(token) {
-            return Ok(self.authenticate_key(&proof).ok());
+            return Ok(Box::pin(self.authenticate_key(&proof)).await.ok());
         }
         // Boxed, because this future is large, and would be part of every handler's.
         Box::pin(self.auth.authenticate_token(token)).await
     }
 
-    /// Authenticates a voter by key proof.
-    pub(crate) fn authenticate_key(&self, proof: &KeyProof) -> Result<Caller, Problem> {
+    /// Authenticates a voter by a proof of their current key.
+    pub(crate) async fn authenticate_key(&self, proof: &KeyProof) -> Result<Caller, Problem> {
         let KeyProof { election, key, .. } = proof;
         let known = self.ledgers.meeting_of(&self.ledgers.election(&election.to_string(), false)?);
         // Look up the key first, so that unknown keys cost no signature verification.
-        let (pseudonym, _) = known.voter_of_key(key).ok_or(Code::UnknownVoterKey)?;
+        let (pseudonym, record) = known.voter_of_key(key).ok_or(Code::UnknownVoterKey)?;
         if !proof.verify() {
             return Err(Code::UnknownVoterKey.into());
+        }
+        // Whoever had a replaced link still has its key, and could otherwise grant, revoke and decline proxies.
+        if record.key != *key || self.elections.is_key_revoked(known.id(), key).await {
+            return Err(Problem::new(Code::UnknownVoterKey, "this key has been replaced: sign in with your newest link"));
         }
         let expires_at = self.clock.now().saturating_add(REFRESH_TTL);
         Ok(Caller::stateless(Account::of_key(known.id(), key, pseudonym), expires_at))

@@ -48,7 +48,7 @@ impl AuthApi {
     #[oai(path = "/auth/link", method = "post", operation_id = "enterByLink")]
     async fn link(&self, device: Sender, body: Json<AccessCodeModel>) -> Result<Json<Session>, Problem> {
         if let Some(proof) = KeyProof::parse(&body.code) {
-            let entered = self.0.access.authenticate_key(&proof);
+            let entered = Box::pin(self.0.access.authenticate_key(&proof)).await;
             let Caller { account, expires_at, .. } = self.0.access.conceal_refusal(Some(proof.election), entered).await?;
             let access_token = body.0.code;
             return Ok(Json(Session {

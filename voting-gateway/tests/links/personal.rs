@@ -11,6 +11,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::seams::{Condition, KeyClass};
 use voting_gateway::Backend;
 use voting_gateway::mail::Post;
+use voting_gateway::proofs::proof;
 
 use crate::support::mailing::{PUBLIC_URL, until};
 use crate::support::site::text;
@@ -175,6 +176,34 @@ async fn a_replacement_admits_an_old_link_only_to_the_entry_that_was_carried_ove
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_draft_points_out_a_letter_that_went_to_another_name() {
+    let house = House::start().await;
+    let owner = |name: &str| format!("Member no;Name;Postal address\n4;{name};Flat 4\n");
+    let renamed = async |draft: &Election| house.get(draft, "addresses").await["renamed"].clone();
+    let first = house.election(json!({}), &[]).await;
+    first.enrol_from_file(owner("Al Poe")).await.unwrap();
+    first.enrol_from_file(owner("Bo Lim")).await.unwrap();
+    assert_eq!(renamed(&first).await["count"], 0, "nobody has the link yet");
+    first.mark_letters(true).await.unwrap();
+    first.enrol_from_file(owner("Flo Orr")).await.unwrap();
+    assert_eq!(renamed(&first).await["count"], 1);
+    let sellers = first.replace_link("4").await.unwrap().code;
+    assert_eq!(renamed(&first).await["count"], 0);
+
+    for step in ["publish", "open"] {
+        house.post(&first, step, json!({})).await;
+    }
+    let second = house.replacement(&first).await;
+    second.enrol_from_file(owner("Jo Ray")).await.unwrap();
+    assert_eq!(renamed(&second).await, json!({"count": 1, "first": [{"label": "4", "name": "Jo Ray", "facts": []}]}));
+    second.replace_link("4").await.unwrap();
+    assert_eq!(renamed(&second).await["count"], 0);
+    house.post(&second, "publish", json!({})).await;
+    assert_eq!(house.enter(&second, &sellers).await.unwrap_err(), "access_code_replaced");
+    house.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_link_that_is_replaced_again_after_the_store_went_back_is_another() {
     let house = House::start().await;
     let election = house.election(json!({}), &["publish", "open"]).await;
@@ -249,6 +278,8 @@ async fn every_gateway_refuses_a_key_that_the_ledger_keeps_until_it_comes_with_t
     let old_session = house.enter(&election, &code(&election, "1").await).await.unwrap();
     let new = election.replace_link("1").await.unwrap().code;
     assert_eq!(cast_at_other(1).await.1["code"], "key_replaced");
+    let by_key = proof(election.id(), &key_of(1));
+    assert_eq!(house.enter(&election, &by_key).await.unwrap_err(), "unknown_voter_key");
     let used = card(&election, "1").await.link_use.unwrap();
     assert_eq!((used.has_voted, used.is_tied_to_device, used.remedy), (false, true, Some(LinkRemedy::Paper)));
 
@@ -257,6 +288,7 @@ async fn every_gateway_refuses_a_key_that_the_ledger_keeps_until_it_comes_with_t
     assert_eq!(house.gateway.post(&route, Some(&old_session), key.clone()).await.0, 401);
     assert_eq!(house.cast(&election, 1, 1).await.as_deref(), Some("key_replaced"));
     assert_eq!(house.gateway.post(&route, Some(&house.enter(&election, &new).await.unwrap()), key).await.0, 200);
+    assert!(house.enter(&election, &by_key).await.is_ok());
     assert_eq!(cast_at_other(1).await.0, 201);
     other.stop().await;
     house.gateway.stop().await;
@@ -285,6 +317,23 @@ async fn a_holder_who_has_voted_goes_on_with_the_new_link_on_the_same_device() {
     assert_eq!((used.has_voted, used.has_given_proxy), (false, true));
     election.mail_link("2").await.unwrap();
     assert!(house.mail("ben@example.org", "Board").await.contains("A proxy has been given in your name"));
+    house.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_key_of_a_replaced_link_cannot_end_a_proxy() {
+    let house = House::start().await;
+    let election = house.election(json!({"proxies": {"most_held": 2}}), &["publish", "open"]).await;
+    house.certify(&election, "1", 1).await;
+    election.record_proxy_full("2", Some("1")).await.unwrap();
+    let by_key = proof(election.id(), &key_of(1));
+    let me = format!("/elections/{}/me", election.id());
+    assert_eq!(house.gateway.get(&me, Some(&by_key)).await.1["holds"][0]["number"], 1);
+
+    election.replace_link("1").await.unwrap();
+    assert_eq!(house.gateway.post(&format!("{me}/proxies/1/decline"), Some(&by_key), json!({})).await.0, 401);
+    assert_eq!(house.gateway.get(&me, Some(&by_key)).await.0, 401);
+    assert!(card(&election, "2").await.link_use.unwrap().has_given_proxy);
     house.gateway.stop().await;
 }
 
