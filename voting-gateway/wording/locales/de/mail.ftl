@@ -372,8 +372,8 @@ mail-troubles-copy-outcome = Die Kopie wird wieder geschrieben, sofern kein Admi
 mail-troubles-copy-voters-waiting = Neue Stimmzettel werden erst bestätigt, wenn die Kopie wieder funktioniert.
 
 mail-troubles-backup-headline = Ihr Wahlserver kann keine Sicherungen erstellen
-mail-troubles-backup-problem = Seine letzte planmäßige Sicherung ist fehlgeschlagen, oder es ist keine geplant.
-mail-troubles-backup-voters = Das allein hindert niemanden an der Stimmabgabe. Gingen die Daten des Servers jetzt verloren, würden in seinen Sicherungen aber die neuesten Änderungen fehlen.
+mail-troubles-backup-problem = Entweder ließ sich die letzte planmäßige Sicherung nicht erstellen, oder die Sicherungen sind ausgeschaltet.
+mail-troubles-backup-voters = Die Stimmabgabe hängt nicht von den Sicherungen ab. Gingen die Daten des Servers jetzt verloren, würden in seinen Sicherungen aber die neuesten Änderungen fehlen.
 mail-troubles-backup-action = Bitten Sie die Person, die den Server betreibt, die unten genannte Ursache zu beheben. Der Server versucht es mindestens einmal pro Stunde und nach jedem Neustart erneut. Bewahren Sie die vorhandenen Sicherungen auf.
 mail-troubles-backup-over = Die Sicherungen schlagen nicht mehr fehl
 mail-troubles-backup-outcome = Sofern die Sicherungen nicht abgeschaltet wurden, gibt es wieder eine aktuelle.
@@ -386,18 +386,18 @@ mail-troubles-old-backups-over = Bei den alten Sicherungen ist nichts mehr zu tu
 mail-troubles-old-backups-outcome = Der Server findet keine überfälligen Sicherungen mehr. Ordner, die er nicht lesen kann oder nicht mehr verwendet, und die Ordner anderer Gateways kann er nicht prüfen.
 
 mail-troubles-redis-headline = Es gibt ein Problem mit der Datenbank Ihres Wahlservers
-mail-troubles-redis-problem = Er speichert Konten, Wählerlisten und die Schlüssel geheimer Wahlen in Redis. Redis könnte Daten verlieren oder keine mehr annehmen.
+mail-troubles-redis-problem = Er speichert Konten, Wählerlisten und die Schlüssel geheimer Wahlen in einer Redis-Datenbank. Diese könnte Daten verlieren oder keine Änderungen mehr speichern.
 mail-troubles-redis-voters = Gespeicherte Stimmzettel sind sicher. Es kann aber sein, dass sich manche nicht anmelden oder nicht abstimmen können.
 mail-troubles-redis-action = Bitten Sie die Person, die den Server betreibt, die unten genannte Ursache zu beheben. Bewahren Sie die vorhandenen Sicherungen auf.
 mail-troubles-redis-over = Die Datenbank arbeitet wieder normal
-mail-troubles-redis-outcome = Der Server findet bei Redis keine Fehler mehr.
+mail-troubles-redis-outcome = Die letzte Prüfung seiner Datenbank war in Ordnung.
 
 mail-troubles-outdated-headline = Ihr Wahlserver hat die neuesten Änderungen verloren
 mail-troubles-outdated-problem = Ein Teil seiner Daten ist veraltet. Das kann nach einem Ausfall der Datenbank oder nach dem Einspielen einer Sicherung vorkommen.
 mail-troubles-outdated-voters = Gespeicherte Stimmzettel sind sicher. Bei den betroffenen Wahlen können manche aber womöglich erst wieder abstimmen, wenn das behoben ist.
 mail-troubles-outdated-action = Auf der Seite „Heute“ sehen Sie, was betroffen ist. Wie Sie es beheben, steht im Handbuch unter „When something fails“.
-mail-troubles-outdated-over = Wegen der verlorenen Änderungen ist nichts mehr zu tun
-mail-troubles-outdated-outcome = Der Server findet keine veralteten Daten mehr.
+mail-troubles-outdated-over = Der Datenverlust ist geklärt
+mail-troubles-outdated-outcome = Es muss nichts mehr repariert werden.
 
 mail-troubles-disk-headline = Der Speicherplatz Ihres Wahlservers wird knapp
 mail-troubles-disk-problem = Seine Festplatte ist voll oder fast voll.

@@ -1,6 +1,6 @@
 mail-guarded-about = { $partner } schützt „{ $title }“ für { $home }: Der dortige Server führt eine eigene Kopie der Aufzeichnungen, verwahrt die Hälfte des Schlüssels und teilt den Mitgliedern mit, was in ihrem Namen erfasst wird. Dafür hat { $partner } von { $home } deren Namen und E-Mail-Adressen erhalten.
 
-mail-guarded-deed-key = Ihr Wahlschlüssel wurde ersetzt, wie es auf einem neuen Gerät geschieht oder wenn die Wahlleitung Ihren Link ersetzt
+mail-guarded-deed-key = Ihr Wahlschlüssel wurde nach einem Wechsel des Geräts oder des Links ersetzt
 mail-guarded-deed-proxy = In Ihrem Namen wurde eine Vollmacht erteilt
 mail-guarded-deed-ballot = In Ihrem Namen wurde ein Stimmzettel abgegeben
 mail-guarded-deed-ballots = In Ihrem Namen wurden Stimmzettel abgegeben

@@ -375,8 +375,8 @@ mail-troubles-copy-outcome = Unless an administrator has turned the copy off, it
 mail-troubles-copy-voters-waiting = New ballots stay pending, and nobody gets a receipt until the copy works again.
 
 mail-troubles-backup-headline = Your voting server cannot make backups
-mail-troubles-backup-problem = Its last scheduled backup failed, or none is scheduled.
-mail-troubles-backup-voters = This alone does not stop them from voting. But if the server lost its data now, its backups would not have the latest changes.
+mail-troubles-backup-problem = Either its last scheduled backup could not be made, or backups are turned off.
+mail-troubles-backup-voters = Voting does not depend on backups. But if the server lost its data now, its backups would not have the latest changes.
 mail-troubles-backup-action = Ask whoever runs the server to fix the cause given below. The server tries again at least once an hour, and whenever it is restarted. Keep the backups that you have.
 mail-troubles-backup-over = Backups are no longer failing
 mail-troubles-backup-outcome = Unless backups have been turned off, there is a recent one again.
@@ -389,18 +389,18 @@ mail-troubles-old-backups-over = Old backups no longer need your attention
 mail-troubles-old-backups-outcome = The server no longer finds any overdue backups. It cannot check a folder that it cannot read or no longer uses, or another gateway’s folder.
 
 mail-troubles-redis-headline = Your voting server’s database needs attention
-mail-troubles-redis-problem = It keeps accounts, voter lists and the keys of secret elections in Redis, which could lose data or stop accepting it.
-mail-troubles-redis-voters = Ballots that have been recorded are safe. But people may be unable to sign in or vote.
+mail-troubles-redis-problem = It keeps accounts, voter lists and the keys of secret elections in a Redis database. That database could lose data, or stop saving changes.
+mail-troubles-redis-voters = Recorded ballots are safe, but people may be unable to sign in or vote.
 mail-troubles-redis-action = Ask whoever runs the server to fix the cause given below. Keep the backups that you have.
 mail-troubles-redis-over = The database is working normally again
-mail-troubles-redis-outcome = The server no longer finds anything wrong with Redis.
+mail-troubles-redis-outcome = Its database passed the latest check.
 
 mail-troubles-outdated-headline = Your voting server has lost recent changes
-mail-troubles-outdated-problem = Some of its data is older than it should be. This can happen after a database failure, or when a backup is restored.
-mail-troubles-outdated-voters = Ballots that have been recorded are safe. But in the affected elections, some people may be unable to vote until this is put right.
+mail-troubles-outdated-problem = Some of its data has gone back to an earlier state. This can happen after a database failure, or when a backup is restored.
+mail-troubles-outdated-voters = Recorded ballots are safe, but some people may be unable to vote in the affected elections until this is put right.
 mail-troubles-outdated-action = Open the page “Today” to see what is affected. The manual explains how to repair it, under “When something fails”.
-mail-troubles-outdated-over = Lost changes no longer need your attention
-mail-troubles-outdated-outcome = The server no longer finds any outdated data.
+mail-troubles-outdated-over = The lost changes have been dealt with
+mail-troubles-outdated-outcome = There is nothing left to repair.
 
 mail-troubles-disk-headline = Your voting server is running out of disk space
 mail-troubles-disk-problem = Its disk is full, or nearly full.

@@ -3,7 +3,7 @@
 
 mail-guarded-about = { $partner } guards “{ $title }” for { $home }. It keeps its own copy of the records, holds half the key, and tells members what is recorded in their name. For this, { $home } has given it their names and email addresses.
 
-mail-guarded-deed-key = Your voting key was replaced, as happens on a new device, or when the organisers replace your link
+mail-guarded-deed-key = Your voting key was replaced after a change of device or link
 mail-guarded-deed-proxy = A proxy was appointed in your name
 mail-guarded-deed-ballot = A ballot was cast in your name
 mail-guarded-deed-ballots = Ballots were cast in your name

@@ -16,4 +16,4 @@ result-replaced-known = Somebody may have seen the running totals before voting 
 result-replaced-reason = Reason for the cancellation: { $reason }
 
 result-roll-repaired = The server lost recent changes to the roll, and some voters may have been unable to vote for a while. Two organisers repaired it on { $at }. Reason: { $reason }
-result-roll-outdated = The server has lost recent changes to the roll, and it has not been repaired. Some voters may have been unable to vote.
+result-roll-outdated = The server has lost recent changes to the roll, which has not been repaired. Some voters may have been unable to vote.

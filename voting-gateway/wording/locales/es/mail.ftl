@@ -372,8 +372,8 @@ mail-troubles-copy-outcome = La copia vuelve a escribirse, salvo que un administ
 mail-troubles-copy-voters-waiting = Las nuevas papeletas quedan pendientes y nadie recibe su comprobante hasta que la copia vuelva a funcionar.
 
 mail-troubles-backup-headline = Su servidor de votación no puede hacer copias de seguridad
-mail-troubles-backup-problem = Su última copia de seguridad programada ha fallado, o no hay ninguna programada.
-mail-troubles-backup-voters = Esto, por sí solo, no impide votar. Pero si el servidor perdiera ahora sus datos, sus copias de seguridad no incluirían los últimos cambios.
+mail-troubles-backup-problem = No se ha podido hacer la última copia de seguridad programada, o bien las copias están desactivadas.
+mail-troubles-backup-voters = La votación no depende de las copias de seguridad. Pero si el servidor perdiera ahora sus datos, sus copias de seguridad no incluirían los últimos cambios.
 mail-troubles-backup-action = Pida a quien gestione el servidor que corrija el problema indicado más abajo. El servidor vuelve a intentarlo al menos una vez por hora y cada vez que se reinicia. Conserve las copias de seguridad que ya tiene.
 mail-troubles-backup-over = Las copias de seguridad ya no fallan
 mail-troubles-backup-outcome = Salvo que se hayan desactivado las copias de seguridad, vuelve a haber una reciente.
@@ -386,18 +386,18 @@ mail-troubles-old-backups-over = Las copias de seguridad antiguas ya no requiere
 mail-troubles-old-backups-outcome = El servidor ya no encuentra copias de seguridad caducadas. No puede comprobar las carpetas que no puede leer o que ya no usa, ni las de otra pasarela.
 
 mail-troubles-redis-headline = La base de datos de su servidor de votación requiere atención
-mail-troubles-redis-problem = Guarda las cuentas, las listas de votantes y las claves de las votaciones secretas en Redis, que podría perder datos o dejar de aceptarlos.
-mail-troubles-redis-voters = Las papeletas ya registradas están a salvo. Pero es posible que algunas personas no puedan iniciar sesión ni votar.
+mail-troubles-redis-problem = Guarda las cuentas, las listas de votantes y las claves de las votaciones secretas en una base de datos Redis, que podría perder datos o dejar de guardar cambios.
+mail-troubles-redis-voters = Las papeletas ya registradas están a salvo, pero es posible que algunas personas no puedan iniciar sesión ni votar.
 mail-troubles-redis-action = Pida a quien gestione el servidor que corrija el problema indicado más abajo. Conserve las copias de seguridad que ya tiene.
 mail-troubles-redis-over = La base de datos vuelve a funcionar con normalidad
-mail-troubles-redis-outcome = El servidor ya no detecta ningún problema en Redis.
+mail-troubles-redis-outcome = Su base de datos ha superado la última comprobación.
 
 mail-troubles-outdated-headline = Su servidor de votación ha perdido cambios recientes
 mail-troubles-outdated-problem = Parte de sus datos está desactualizada. Puede ocurrir tras un fallo de la base de datos o al restaurar una copia de seguridad.
-mail-troubles-outdated-voters = Las papeletas ya registradas están a salvo. Pero en las votaciones afectadas, es posible que algunas personas no puedan votar hasta que se corrija.
+mail-troubles-outdated-voters = Las papeletas ya registradas están a salvo, pero es posible que algunas personas no puedan votar en las votaciones afectadas hasta que se corrija.
 mail-troubles-outdated-action = Abra la página «Hoy» para ver qué se ha visto afectado. El manual explica cómo repararlo, en «When something fails».
-mail-troubles-outdated-over = Los cambios perdidos ya no requieren su atención
-mail-troubles-outdated-outcome = El servidor ya no encuentra datos desactualizados.
+mail-troubles-outdated-over = La pérdida de cambios está resuelta
+mail-troubles-outdated-outcome = Ya no queda nada por reparar.
 
 mail-troubles-disk-headline = Su servidor de votación se está quedando sin espacio en disco
 mail-troubles-disk-problem = Su disco está lleno o casi lleno.

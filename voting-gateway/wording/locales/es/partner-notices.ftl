@@ -1,6 +1,6 @@
 mail-guarded-about = { $partner } protege «{ $title }» para { $home }. Conserva su propia copia del registro, guarda la mitad de la clave e informa a los miembros de lo que se registra a su nombre. Para ello, { $home } le ha facilitado sus nombres y direcciones de correo.
 
-mail-guarded-deed-key = Se ha sustituido su clave de voto, como ocurre al cambiar de dispositivo o cuando la organización sustituye su enlace
+mail-guarded-deed-key = Se ha sustituido su clave de voto tras un cambio de dispositivo o de enlace
 mail-guarded-deed-proxy = Se ha delegado el voto en su nombre
 mail-guarded-deed-ballot = Se ha emitido una papeleta a su nombre
 mail-guarded-deed-ballots = Se han emitido papeletas a su nombre

@@ -372,8 +372,8 @@ mail-troubles-copy-outcome = La copie est de nouveau écrite, sauf si un adminis
 mail-troubles-copy-voters-waiting = Les nouveaux bulletins restent en attente, et personne ne reçoit de reçu tant que la copie ne fonctionne pas.
 
 mail-troubles-backup-headline = Votre serveur de vote ne parvient pas à faire ses sauvegardes
-mail-troubles-backup-problem = Sa dernière sauvegarde planifiée a échoué, ou aucune n’est planifiée.
-mail-troubles-backup-voters = Cela n’empêche pas à lui seul de voter. Mais si le serveur perdait ses données maintenant, ses sauvegardes ne contiendraient pas les dernières modifications.
+mail-troubles-backup-problem = Soit sa dernière sauvegarde planifiée n’a pas pu être faite, soit les sauvegardes sont désactivées.
+mail-troubles-backup-voters = Le vote ne dépend pas des sauvegardes. Mais si le serveur perdait ses données maintenant, ses sauvegardes ne contiendraient pas les dernières modifications.
 mail-troubles-backup-action = Demandez à la personne qui gère le serveur de corriger le problème indiqué ci-dessous. Le serveur réessaie au moins une fois par heure, ainsi qu’à chaque redémarrage. Conservez les sauvegardes existantes.
 mail-troubles-backup-over = Les sauvegardes n’échouent plus
 mail-troubles-backup-outcome = À moins que les sauvegardes aient été désactivées, il en existe de nouveau une récente.
@@ -386,18 +386,18 @@ mail-troubles-old-backups-over = Les anciennes sauvegardes ne posent plus de pro
 mail-troubles-old-backups-outcome = Le serveur ne trouve plus de sauvegarde expirée. Il ne peut pas vérifier un dossier illisible ou qu’il n’utilise plus, ni celui d’une autre passerelle.
 
 mail-troubles-redis-headline = La base de données de votre serveur de vote demande votre attention
-mail-troubles-redis-problem = Il conserve les comptes, les listes électorales et les clés des scrutins secrets dans Redis, qui risque de perdre des données ou de ne plus en accepter.
-mail-troubles-redis-voters = Les bulletins déjà enregistrés sont en sécurité. Mais certaines personnes risquent de ne pas pouvoir se connecter ou voter.
+mail-troubles-redis-problem = Il conserve les comptes, les listes électorales et les clés des scrutins secrets dans une base Redis. Celle-ci risque de perdre des données ou de ne plus enregistrer les modifications.
+mail-troubles-redis-voters = Les bulletins déjà enregistrés sont en sécurité, mais certaines personnes risquent de ne pas pouvoir se connecter ou voter.
 mail-troubles-redis-action = Demandez à la personne qui gère le serveur de corriger le problème indiqué ci-dessous. Conservez les sauvegardes existantes.
 mail-troubles-redis-over = La base de données fonctionne de nouveau normalement
-mail-troubles-redis-outcome = Le serveur ne détecte plus de problème avec Redis.
+mail-troubles-redis-outcome = Le dernier contrôle de sa base de données n’a révélé aucun problème.
 
 mail-troubles-outdated-headline = Votre serveur de vote a perdu des modifications récentes
 mail-troubles-outdated-problem = Une partie de ses données n’est plus à jour. Cela peut arriver après une panne de la base de données ou la restauration d’une sauvegarde.
-mail-troubles-outdated-voters = Les bulletins déjà enregistrés sont en sécurité. Mais dans les scrutins concernés, certaines personnes risquent de ne pas pouvoir voter tant que ce n’est pas corrigé.
+mail-troubles-outdated-voters = Les bulletins déjà enregistrés sont en sécurité, mais certaines personnes risquent de ne pas pouvoir voter dans les scrutins concernés tant que ce n’est pas corrigé.
 mail-troubles-outdated-action = Ouvrez la page « Aujourd’hui » pour voir ce qui est concerné. Le manuel explique comment y remédier, au chapitre « When something fails ».
-mail-troubles-outdated-over = Les modifications perdues ne posent plus de problème
-mail-troubles-outdated-outcome = Le serveur ne trouve plus de données périmées.
+mail-troubles-outdated-over = La perte de modifications est réglée
+mail-troubles-outdated-outcome = Il ne reste plus rien à réparer.
 
 mail-troubles-disk-headline = Votre serveur de vote manque d’espace disque
 mail-troubles-disk-problem = Son disque est plein ou presque plein.

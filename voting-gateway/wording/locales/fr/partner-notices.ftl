@@ -1,6 +1,6 @@
 mail-guarded-about = { $partner } protège « { $title } » pour { $home }. Ce partenaire conserve sa propre copie du registre, détient la moitié de la clé et informe les membres de ce qui est enregistré en leur nom. À cette fin, { $home } lui a communiqué leurs noms et adresses e-mail.
 
-mail-guarded-deed-key = Votre clé de vote a été remplacée, comme lors d’un changement d’appareil ou du remplacement de votre lien par les organisateurs
+mail-guarded-deed-key = Votre clé de vote a été remplacée après un changement d’appareil ou de lien
 mail-guarded-deed-proxy = Une procuration a été donnée en votre nom
 mail-guarded-deed-ballot = Un bulletin a été déposé en votre nom
 mail-guarded-deed-ballots = Des bulletins ont été déposés en votre nom
