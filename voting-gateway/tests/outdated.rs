@@ -11,11 +11,13 @@ use voting_api::{CheckedData, RepairRequest, RollSource, TodayKind};
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Audience, Choice, Client, Draft, Office, Question};
 use voting_core::Canonical as _;
+use voting_core::election::ProxyRules;
 use voting_core::seams::{Condition, KeyClass, Store, StoreKey};
 use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::mail::Post;
 use voting_gateway::{Backend, Role};
 
+use crate::minutes::{assert_has, pdf_text};
 use crate::organisers::someone;
 use crate::support::mailing::{PUBLIC_URL, until};
 use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
@@ -170,7 +172,9 @@ async fn a_removed_voter_who_comes_back_cannot_vote_and_the_repair_admits_the_ri
     assert_eq!(club.vote(&newcomer).await, "store_outdated");
     assert_eq!(club.vote(&neighbour).await, "store_outdated");
     assert_eq!(club.vote(&club.link(&election, 1).await).await, "none", "another bucket");
-    assert_eq!(club.olga.today().await.unwrap().needs[0].kind, TodayKind::Outdated);
+    let need = club.olga.today().await.unwrap().needs.remove(0);
+    assert_eq!(need.kind, TodayKind::Outdated);
+    assert!(need.detail.unwrap().ends_with("run: voting repair"), "pages and mails show it as plain text");
     let (_, troubles) = club.gateway.get("/network/troubles", Some(&club.admin)).await;
     assert!(troubles["troubles"][0]["detail"].as_str().unwrap().starts_with("The roll of “Board” may be outdated"), "{troubles}");
     assert_eq!(club.shown(&election).await["roll_outdated"], true);
@@ -508,7 +512,7 @@ async fn nobody_is_marked_on_paper_from_an_outdated_entry() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_lost_hold_is_reported() {
+async fn nothing_is_erased_while_a_hold_may_be_lost() {
     let club = Club::start().await;
     let election = club.draft(&[1]).await;
     election.open().await.unwrap();
@@ -520,5 +524,130 @@ async fn a_lost_hold_is_reported() {
     assert_eq!(status, 200, "{held}");
     replica.take_over(club.store()).await;
     assert_eq!(club.outdated().await, ["holds"]);
+
+    let members = club.administrator.members();
+    members.import_full(&MemberImport::new(list(&[1, 2]))).await.unwrap();
+    assert_eq!(code(members.erase_full("1").await), "store_outdated");
+    let held = club.administrator.election(election.id());
+    assert_eq!(code(held.erase_full().await), "store_outdated");
+    club.administrator.confirm_checked(&CheckedData::new("holds".into(), None)).await.unwrap();
+    held.erase_full().await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_erasure_that_one_shard_has_lost_is_repeated() {
+    let club = Club::start().await;
+    let mut replicas = Vec::new();
+    for loses_secret in [false, true] {
+        let election = club.draft(&[1]).await;
+        election.open().await.unwrap();
+        election.cancel("Called off").await.unwrap();
+        let tag = if loses_secret { "secrets".to_owned() } else { format!("roll:{}:6", election.id()) };
+        replicas.push(Replica::of(club.store(), vec![tag]).await);
+        club.administrator.election(election.id()).erase_full().await.unwrap();
+    }
+    for replica in &replicas {
+        assert!(!replica.records.is_empty());
+        replica.take_over(club.store()).await;
+    }
+    let tags: Vec<_> = replicas.into_iter().flat_map(|replica| replica.tags).collect();
+    until("the second erasures", async || Replica::of(club.store(), tags.clone()).await.records.is_empty().then_some(())).await;
+    assert_eq!(club.outdated().await, [""; 0]);
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_removed_helper_who_is_back_in_a_finished_election_is_reported() {
+    let club = Club::start().await;
+    let election = club.draft(&[1]).await;
+    someone(&club.gateway, "hugo", Role::Organiser).await;
+    let hugo = ["hugo@example.com".to_owned()];
+    election.change_helpers(&hugo, &[]).await.unwrap();
+    let replica = Replica::of(club.store(), vec!["teams".to_owned()]).await;
+    election.change_helpers(&[], &hugo).await.unwrap();
+    election.open().await.unwrap();
+    election.cancel("Called off").await.unwrap();
+    replica.take_over(club.store()).await;
+
+    assert_eq!(club.outdated().await, ["team"]);
+    let team = CheckedData::new("team".into(), Some(election.id().to_string()));
+    assert!(club.administrator.confirm_checked(&team).await.unwrap().outdated.is_empty());
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_minutes_tell_of_a_loss_that_nobody_has_noticed_yet() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2, 3, 6]).await;
+    let replica = club.replica(&election).await;
+    election.remove_voters(["6"]).await.unwrap();
+    election.open().await.unwrap();
+    for number in [1, 2, 3] {
+        assert_eq!(club.vote(&club.link(&election, number).await).await, "none");
+    }
+    election.close().await.unwrap();
+    election.publish_result().await.ok();
+    replica.take_over(club.store()).await;
+
+    let minutes = pdf_text(&club.gateway, &format!("/elections/{}/minutes.pdf", election.id()), Some(&club.admin)).await;
+    assert_has(&minutes, &["The server has lost recent changes to the roll"]);
+    assert!(club.administrator.outdated().await.unwrap().outdated[0].remedy.starts_with("Voting is over"));
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_roll_that_is_lost_whole_is_not_added_again_as_late_voters() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2]).await;
+    election.open().await.unwrap();
+    club.lose_roll(&election).await;
+    Replica { tags: vec!["rolls".to_owned()], records: Vec::new() }.take_over(club.store()).await;
+
+    let new = club.gateway.another(|_| {}).await;
+    let client = Client::new(format!("http://{}", new.address)).unwrap();
+    let unaware = client.with_token(club.admin.clone()).office().election(election.id());
+    assert_eq!(code(unaware.request_late_voters_full(list(&[1, 2]), "Forgotten").await), "store_outdated");
+    new.stop().await;
+
+    assert_eq!(actions(&club.repair(&election, list(&[1, 2])).await), ["added 1", "added 2"]);
+    assert_eq!(Replica::of(club.store(), vec!["rolls".to_owned()]).await.records.len(), 1, "it is in the index again");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn late_voters_wait_while_the_groups_are_outdated() {
+    let club = Club::start().await;
+    let members = MemberImport::new("Member no;Name;Section\n1;Ann;Youth\n2;Ben;Seniors\n".to_owned()).group_by(["Section"]);
+    club.administrator.members().import_full(&members).await.unwrap();
+    let seat = Question::choose_one("Youth seat", ["Ada", "Bob"]).audience(Audience::group("Section", "Youth"));
+    let election = club.olga.create(Draft::new("Board").open_ballots().question(seat)).await.unwrap().with_patience(PATIENCE);
+    let replica = Replica::of(club.store(), vec!["audiences".to_owned()]).await;
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    election.open().await.unwrap();
+    replica.take_over(club.store()).await;
+
+    assert_eq!(code(election.request_late_voters_full(list(&[7]), "Forgotten").await), "store_outdated");
+    assert!(club.olga.outdated().await.unwrap().outdated[0].remedy.starts_with("Voters keep their groups"));
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_voter_whom_a_repair_has_put_back_can_hold_a_proxy() {
+    let club = Club::start().await;
+    let rules = ProxyRules { most_held: 2, most_percent: None, is_either: false };
+    let draft = Draft::new("Board").open_ballots().question(Question::choose_one("Chair", ["Ada", "Bob"])).proxies(rules);
+    let election = club.olga.create(draft).await.unwrap().with_patience(PATIENCE);
+    election.enrol_from_file_full(list(&[1, 2, 3, 6])).await.unwrap();
+    let replica = club.replica(&election).await;
+    election.remove_voters(["6"]).await.unwrap();
+    election.enrol_from_file_full(list(&[7])).await.unwrap();
+    election.open().await.unwrap();
+    replica.take_over(club.store()).await;
+
+    // This makes the gateway index the outdated roll, which has as many voters as the right one.
+    election.record_proxy_full("1", Some("2")).await.unwrap();
+    club.repair(&election, list(&[1, 2, 3, 7])).await;
+    assert_eq!(election.record_proxy_full("3", Some("7")).await.unwrap().holder.unwrap().label, "7");
     club.gateway.stop().await;
 }

@@ -123,7 +123,7 @@ fn sentence(item: &TodayItem) -> String {
             Some("outdated") => "The server has lost recent changes".to_owned(),
             trouble => format!("Check the server's {}", trouble.unwrap_or("state")),
         },
-        TodayKind::Outdated => "Repair what the server has lost".to_owned(),
+        TodayKind::Outdated => "Recover lost changes".to_owned(),
         TodayKind::MeetingInSession => "The meeting is in session".to_owned(),
         TodayKind::ApproveLateVoters => with_count("Answer requests to add voters"),
         TodayKind::ApproveWithdrawal => with_count("Answer requests to withdraw a candidate"),

@@ -11,12 +11,15 @@ use voting_core::state::ElectionState;
 use crate::codes::Code;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_visible;
+use crate::nominations;
 use crate::problem::Problem;
 use crate::roll::Rolls;
 use crate::store::revisions::{Revisions, Subject, Topic};
 
 /// The most losses that one sentence names.
 const MAX_NAMED: usize = 5;
+/// Revisions of finished elections that are read at a time, so that voters' requests do not queue behind thousands.
+const READ_BATCH_LEN: usize = 64;
 
 /// Something that may be outdated, as people think of it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,10 +29,12 @@ pub struct Loss {
     topic: Topic,
     /// How to refer to the election.
     name: String,
+    /// Whether the election has moved on, so that the usual remedy no longer applies.
+    is_past: bool,
 }
 
-/// Compares the store with what the gateways have seen, and each announced roll with the ledger. A finished election is looked at
-/// only if it was found outdated before.
+/// Compares the store with what the gateways have seen, and each announced roll with the ledger. It reads nothing about a finished
+/// election, unless [`survey_finished`] or a use of its roll has found it outdated.
 pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Problem> {
     let revisions = rolls.revisions();
     let mut losses = BTreeSet::new();
@@ -56,12 +61,36 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
             continue;
         };
         let Some(election) = ledgers.chains().election(id) else { continue };
-        let still_matters = !ledgers.is_concluded(&election) || subject.topic.is_of_roll() || subject.topic == Topic::Team;
-        if still_matters && (election.phase() != Phase::Cancelled || replaced.contains(&id)) {
+        let has_links_in_use = subject.topic.is_of_roll() && replaced.contains(&id);
+        if has_links_in_use || still_matters(subject.topic, &election, ledgers) {
             losses.insert(Loss::in_election(subject.topic, &election));
         }
     }
     Ok(losses.into_iter().collect())
+}
+
+/// Checks the finished elections, whose losses the next [`survey`] then reports. Its cost grows with their number.
+pub async fn survey_finished(revisions: &Revisions, ledgers: &Ledgers) -> Result<(), StoreError> {
+    let mut subjects = revisions.known();
+    subjects.retain(|subject| {
+        let election = subject.election.and_then(|id| ledgers.chains().election(id));
+        election.is_some_and(|election| ledgers.is_concluded(&election) && still_matters(subject.topic, &election, ledgers))
+    });
+    for some in subjects.chunks(READ_BATCH_LEN) {
+        revisions.outdated(some).await?;
+    }
+    Ok(())
+}
+
+/// A team can read its election's roll until that is erased, so a removed helper must never be back unnoticed.
+fn still_matters(topic: Topic, election: &ElectionState, ledgers: &Ledgers) -> bool {
+    if ledgers.erased_at(election.id()).is_some() {
+        return false;
+    }
+    if topic == Topic::Team || !ledgers.is_concluded(election) {
+        return true;
+    }
+    topic.is_of_roll() && election.phase() != Phase::Cancelled
 }
 
 /// Like [`survey`], for a program that has no ledger. It leaves out teams, because some are stored under ids that no election has.
@@ -140,7 +169,7 @@ pub fn summary(losses: &[Loss]) -> Option<String> {
     }
     let last = names.pop()?;
     let all = if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) };
-    Some(format!("{} `voting repair` says what to do.", statement(&all)))
+    Some(format!("{} To see what to do, run: voting repair", statement(&all)))
 }
 
 fn statement(what: &str) -> String {
@@ -166,12 +195,18 @@ impl Loss {
     fn of(subject: Subject) -> Self {
         let topic = if subject.topic.is_of_roll() { Topic::Voters } else { subject.topic };
         let name = subject.election.map(|id| format!("election {id}")).unwrap_or_default();
-        Self { election: subject.election, topic, name }
+        Self { election: subject.election, topic, name, is_past: false }
     }
 
     fn in_election(topic: Topic, election: &ElectionState) -> Self {
         let subject = Subject { election: Some(election.id()), topic, bucket: None };
-        Self { name: format!("“{}”", election.definition().title), ..Self::of(subject) }
+        let is_past = match topic {
+            Topic::Voters | Topic::Links => election.phase() > Phase::Open,
+            Topic::Groups => election.was_announced(),
+            Topic::Nominations => nominations::is_over(election),
+            _ => false,
+        };
+        Self { name: format!("“{}”", election.definition().title), is_past, ..Self::of(subject) }
     }
 
     pub fn describe(&self) -> OutdatedData {
@@ -202,22 +237,34 @@ impl Loss {
         let id = self.election.map(|id| format!(" {id}")).unwrap_or_default();
         let steps = match self.topic {
             Topic::Voters | Topic::Links => {
+                let effect = if self.is_past {
+                    "Voting is over, so erasing the election's personal data will end this warning. To end it sooner"
+                } else {
+                    "Some voters may be unable to vote or to get their links. To put that right"
+                };
                 return format!(
-                    "Some voters may be unable to vote or to get their links. Unless restoring a newer backup ends this warning, give \
-                     the complete, correct list of voters: voting repair roll{id} FILE --reason TEXT"
+                    "{effect}, restore a newer backup. If that is not enough, give the complete, correct list of voters: voting \
+                     repair roll{id} FILE --reason TEXT"
                 );
             }
             Topic::RevokedKeys => "Somebody who used a link before it was replaced may be able to vote. Replace those links again",
-            Topic::Groups => "Check who is in each group, and correct the draft",
-            Topic::Representatives => "Check who they are, and replace again any link that you replaced recently",
-            Topic::Nominations => {
-                "Enter any that are missing, and take off the ballot anybody whose admission is missing, so that you can admit them \
-                 again. Close nominations again if they were closed"
+            Topic::Groups if self.is_past => {
+                "Voters keep their groups, but late voters could be put in the wrong ones. Restore a newer backup if you can, and \
+                 check how each group is chosen"
             }
-            Topic::Team => "Check who runs it and who may see it, and remove again anybody whom you removed recently",
-            Topic::Accounts => "Check everybody's roles, and remove again anybody whom you removed recently",
-            Topic::Members => "Import the current list, and erase again anybody whom you erased recently",
-            Topic::Holds => "Meanwhile, the retention period erases nothing. Place again any hold that you placed recently",
+            Topic::Groups => "Check who is in each group, and correct the draft",
+            Topic::Representatives => "Check who they are. If you replaced one of their links recently, replace it again",
+            Topic::Nominations if self.is_past => {
+                "The ballot is fixed, so it is not affected. Make a note of anything that is missing from the list of nominations"
+            }
+            Topic::Nominations => {
+                "Enter any missing nominations, and repeat recent withdrawals and refusals. A nominee whose admission was lost is \
+                 still on the ballot: remove them from it, and admit them again. If nominations were closed, close them again"
+            }
+            Topic::Team => "Check who runs it and who may see it. If you removed somebody recently, remove them again",
+            Topic::Accounts => "Check everybody's roles. If you removed somebody recently, remove them again",
+            Topic::Members => "Import the current list. If you erased somebody recently, erase them again",
+            Topic::Holds => "Nothing can be erased in the meantime. Check the holds, and put back any that are missing",
         };
         let topic = word_for(self.topic);
         match Confirmer::of(topic) {

@@ -232,7 +232,7 @@ impl MinutesApi {
             replaces: self.0.access.replaced_election(None, election).await?,
             partner: self.0.partners.of_election(election).await?,
             repairs: self.0.rolls.repairs(roll).await?,
-            is_roll_outdated: self.0.rolls.seems_outdated(roll),
+            is_roll_outdated: self.0.rolls.is_outdated(roll).await?,
             now: self.0.clock.now(),
         };
         issuer.minutes(election, Personal { names, text }, reader, if is_editable { Format::Docx } else { Format::Pdf }).await

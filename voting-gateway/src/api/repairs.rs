@@ -28,6 +28,7 @@ impl RepairsApi {
     #[oai(path = "/network/outdated", method = "get", operation_id = "listOutdated")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<OutdatedList>, Problem> {
         let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        losses::survey_finished(&self.0).await?;
         self.outdated_for(&caller).await
     }
 

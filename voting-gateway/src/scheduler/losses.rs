@@ -18,6 +18,8 @@ const MIN_PAUSE: Duration = Duration::from_secs(2);
 const MAX_PAUSE: Duration = Duration::from_secs(30);
 /// With many elections, the pause is this many times as long as a survey, so that surveys stay a small part of the work.
 const PAUSE_FACTOR: u32 = 50;
+/// Finished elections admit nobody, and there may be thousands.
+const MIN_FINISHED_PAUSE: Duration = Duration::from_secs(60);
 
 /// Returns what is outdated now, and raises or ends the trouble.
 pub(crate) async fn survey(state: &GatewayState) -> Result<Vec<Loss>, Problem> {
@@ -30,10 +32,20 @@ pub(crate) async fn survey(state: &GatewayState) -> Result<Vec<Loss>, Problem> {
     Ok(losses)
 }
 
+/// Checks the finished elections, for the next [`survey`] to report.
+pub(crate) async fn survey_finished(state: &GatewayState) -> Result<(), Problem> {
+    Ok(Box::pin(outdated::survey_finished(state.rolls.revisions(), &state.ledgers)).await?)
+}
+
 /// Surveys until `stop` becomes true. A single server's store cannot go back while it runs, so that stops once all is well.
 pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     let surveys = async {
+        let mut finished_due = Instant::now();
         loop {
+            let now = Instant::now();
+            if now >= finished_due && survey_finished(&state).await.is_ok() {
+                finished_due = now + now.elapsed().saturating_mul(PAUSE_FACTOR).max(MIN_FINISHED_PAUSE);
+            }
             let began = Instant::now();
             match survey(&state).await {
                 Ok(losses) if losses.is_empty() && !state.is_in_network.load(Ordering::Relaxed) => return,

@@ -166,8 +166,10 @@ impl Site {
     }
 
     pub(crate) fn office(&self) -> Office {
-        let (backend, clock, same_clock) = (self.backend(), self.clock.clone(), self.clock.clone());
-        let (genesis, officer) = (Arc::clone(&backend.genesis), backend.officer.clone());
+        let genesis = Arc::clone(&self.backend().genesis);
+        let officer = self.backend().officer.clone();
+        let clock = self.clock.clone();
+        let same_clock = self.clock.clone();
         let client = self.device().with_token_source(move || office::token(&genesis, &officer, clock.now()));
         client.office().with_clock(move || same_clock.now())
     }
@@ -184,7 +186,9 @@ impl Site {
     }
 
     pub(crate) async fn traces(&self, home: ElectionId) -> Traces {
-        let (backend, of_home, mut mails) = (self.backend(), format!("mail:{home}"), Vec::new());
+        let backend = self.backend();
+        let of_home = format!("mail:{home}");
+        let mut mails = Vec::new();
         for tag in ["mail", "outbox", of_home.as_str()] {
             mails.push(backend.store.list(tag, KeyClass::Account, "", None, 1_000).await.unwrap().len());
         }

@@ -8,14 +8,18 @@ use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::StoreError;
 
 use crate::limits::MAX_PAGE_LEN;
-use crate::roll::{Rolls, Voter};
+use crate::roll::{Rolls, Voter, stamp};
 
 /// The most rolls whose index is kept. Few meetings are in session at once.
 const MAX_INDEXES: usize = 32;
 
-type Index = HashMap<Pseudonym, String>;
+struct Index {
+    labels: HashMap<Pseudonym, String>,
+    /// Shows whether the roll has changed. Its size would not, because a repair can exchange voters.
+    stamp: Vec<Option<u64>>,
+}
 
-/// The labels of announced elections, by pseudonym. Such a roll can only grow, so an index is never wrong, only incomplete.
+/// The labels of announced elections, by pseudonym. A pseudonym never changes, so an index is never wrong, only incomplete.
 pub(super) struct Labels {
     rolls: Arc<Rolls>,
     /// Locked while a roll is read, so that a burst of requests reads it once.
@@ -42,28 +46,32 @@ impl Labels {
     async fn label(&self, election: ElectionId, pseudonym: &Pseudonym) -> Result<Option<String>, StoreError> {
         let mut indexes = self.indexes.lock().await;
         indexes.retain(|election, _| !self.rolls.keyring().is_erased(*election));
-        if let Some(index) = indexes.get(&election)
-            && (index.contains_key(pseudonym) || index.len() as u64 == self.rolls.len(election).await?)
-        {
-            return Ok(index.get(pseudonym).cloned());
+        if let Some(label) = indexes.get(&election).and_then(|index| index.labels.get(pseudonym)) {
+            return Ok(Some(label.clone()));
         }
-        let index = self.read(election).await?;
-        let label = index.get(pseudonym).cloned();
+        let current = stamp(self.rolls.revisions().as_ref(), election).await?;
+        if indexes.get(&election).is_some_and(|index| index.stamp == current) {
+            return Ok(None);
+        }
+        let Some(labels) = self.read(election).await? else { return Ok(None) };
+        let label = labels.get(pseudonym).cloned();
         if indexes.len() >= MAX_INDEXES {
             indexes.clear();
         }
-        indexes.insert(election, index);
+        indexes.insert(election, Index { labels, stamp: current });
         Ok(label)
     }
 
-    async fn read(&self, election: ElectionId) -> Result<Index, StoreError> {
-        let (mut index, mut after) = (Index::new(), None::<String>);
-        let Some(secret) = self.rolls.keyring().load(election).await? else { return Ok(index) };
+    /// Returns `None` if the election's secret is gone.
+    async fn read(&self, election: ElectionId) -> Result<Option<HashMap<Pseudonym, String>>, StoreError> {
+        let Some(secret) = self.rolls.keyring().load(election).await? else { return Ok(None) };
+        let mut labels = HashMap::new();
+        let mut after = None::<String>;
         loop {
             let page = self.rolls.page(election, after.as_deref(), MAX_PAGE_LEN).await?;
-            let Some((last, _)) = page.last() else { return Ok(index) };
+            let Some((last, _)) = page.last() else { return Ok(Some(labels)) };
             after = Some(last.clone());
-            index.extend(page.into_iter().map(|(_, voter)| (secret.pseudonym(&voter.label), voter.label)));
+            labels.extend(page.into_iter().map(|(_, voter)| (secret.pseudonym(&voter.label), voter.label)));
         }
     }
 }

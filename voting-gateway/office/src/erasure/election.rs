@@ -88,6 +88,7 @@ impl Erasures {
             let detail = "personal data can be erased only after the result is published, or the election is cancelled";
             return Err(Problem::new(Code::WrongPhase, detail));
         }
+        self.check_holds().await?;
         if let Some(heir) = self.rolls.lineage().heir(election) {
             let title = &heir.definition().title;
             let detail =
@@ -133,6 +134,9 @@ impl Erasures {
 
     /// Nobody can open a deleted draft, so its roll and the text of its minutes go with the next erasure of anything.
     pub(super) async fn erase_deleted_drafts(&self) -> Result<(), Problem> {
+        if self.may_lack_holds().await? {
+            return Ok(());
+        }
         let mut with_data = self.rolls.elections().await?;
         with_data.extend(RecordKind::MinutesText.elections(self.store.as_ref()).await?);
         with_data.extend(RecordKind::NominationCall.elections(self.store.as_ref()).await?);

@@ -53,6 +53,7 @@ impl Erasures {
     /// Erases a member from the member list and from nominations. Rolls keep their copies, because their elections depend on them.
     pub async fn erase_member(&self, typed: &str) -> Result<MemberErased, Problem> {
         let (member, labels) = self.members.find(&typed_label(typed)).await?.ok_or(Code::UnknownMember)?;
+        self.check_holds().await?;
         self.order_purge().await?;
         // Once the list has lost them, a repetition would not find them.
         self.erase_nominations(&labels).await?;

@@ -4,8 +4,8 @@
 //!  request or retention period ─▶ begin (unless on hold) ─▶ ledger ─▶ delete records ─▶ forget secrets ─▶ purge ─▶ report
 //! ```
 //!
-//! Every step is safe to repeat. The scheduler finishes an erasure that has begun, and repeats one whose data a restore has
-//! brought back.
+//! Every step is safe to repeat. The scheduler finishes an erasure that has begun, and repeats one whose data a restore or
+//! a failover has brought back.
 
 pub mod copies;
 mod election;

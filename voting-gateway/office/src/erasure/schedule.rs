@@ -1,4 +1,4 @@
-//! The scheduler's part: erasures that are due, unfinished, or undone by a restore.
+//! The scheduler's part: erasures that are due, unfinished, or undone by a restore or a failover.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,10 +15,11 @@ use voting_core::time::Timestamp;
 use super::service::Erasures;
 use super::storage::{self, Stage};
 use crate::audit::Record;
+use crate::elections::custody::server_in;
+use crate::elections::forget::shared_keys;
 use crate::ledger::visibility::is_visible;
 use crate::problem::Problem;
-use crate::store::revisions::{Subject, Topic};
-use crate::store::{RecordKind, to_json, was_written};
+use crate::store::{Backup, Erasure, RecordKind, to_json, was_written};
 
 /// The shortest and the longest pause between two looks.
 const PAUSE_RANGE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
@@ -26,6 +27,8 @@ const PAUSE_RANGE: (Duration, Duration) = (Duration::from_secs(2), Duration::fro
 const PAUSE_FACTOR: u32 = 100;
 /// By then, the remembered responses of jobs have expired. They may name members, and the store cannot list them.
 const SECOND_PURGE_DELAY: Duration = Duration::from_secs(180);
+/// A replica that has missed an erasure takes over within minutes, if at all.
+const FAILOVER_WINDOW: Duration = Duration::from_secs(3_600);
 
 impl Erasures {
     /// Runs until `stop` becomes true. An erasure that this interrupts is finished by the next gateway on duty.
@@ -66,13 +69,13 @@ impl Erasures {
         let with_rolls = if has_erased { self.rolls.elections().await? } else { BTreeSet::new() };
 
         let finished: Vec<_> = all.elections().filter(|one| has_own_data(one)).collect();
-        let holds = Subject { election: None, topic: Topic::Holds, bucket: None };
-        let may_lack_holds = !self.rolls.revisions().outdated(&[holds]).await?.is_empty();
+        let may_lack_holds = self.may_lack_holds().await?;
         let mut outcome = Ok(());
         for election in finished {
             let id = election.id();
             let cause = match stages.get(&id) {
                 Some(Stage::Erased(_)) if with_rolls.contains(&id) => "restored",
+                Some(Stage::Erased(_)) if self.is_partly_undone(election, now).await? => "restored",
                 Some(Stage::Erased(_)) => continue,
                 Some(Stage::Erasing(_)) => "resumed",
                 _ if self.ledgers.erased_at(id).is_some() => "restored",
@@ -89,6 +92,39 @@ impl Erasures {
         }
         self.purge_if_due().await?;
         outcome
+    }
+
+    /// Whether one shard has lost its part of a recent erasure. The other shards then show no sign of that.
+    async fn is_partly_undone(&self, election: &ElectionState, now: Timestamp) -> Result<bool, StoreError> {
+        let id = election.id();
+        if self.ledgers.erased_at(id).is_none_or(|at| at.saturating_add(FAILOVER_WINDOW) < now) {
+            return Ok(false);
+        }
+        let store = self.store.as_ref();
+        for kind in RecordKind::ALL {
+            let is_deleted = matches!(kind.erasure(), Erasure::WithMail | Erasure::WithRoll | Erasure::WithTexts);
+            if !is_deleted || kind.backup() == Backup::Never {
+                continue;
+            }
+            let pagers = kind.pagers(store, &[&id]);
+            for pager in pagers {
+                if pager.with_page_len(1).page().await?.is_some() {
+                    return Ok(true);
+                }
+            }
+        }
+        let mut secrets = vec![RecordKind::ElectionSecret.key(&[&id])?];
+        if let Some((_, key)) = server_in(election.definition())
+            && !shared_keys(&self.ledgers.chains().snapshot(), election).contains(&key)
+        {
+            secrets.push(RecordKind::TrusteeKey.key(&[&key])?);
+        }
+        for secret in &secrets {
+            if store.get(secret).await?.is_some() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     async fn log(&self, election: ElectionId, cause: &str) {

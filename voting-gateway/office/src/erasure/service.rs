@@ -26,6 +26,7 @@ use crate::mail::Mail;
 use crate::members::Members;
 use crate::problem::Problem;
 use crate::roll::Rolls;
+use crate::store::revisions::{Subject, Topic};
 use crate::store::{RecordKind, Stored, to_json};
 
 /// Ten years. For longer, leave the period off.
@@ -120,6 +121,21 @@ impl Erasures {
     pub async fn release(&self, election: ElectionId) -> Result<(), Problem> {
         let lift = |stage: Stage| Ok(if matches!(stage, Stage::Held(_)) { Stage::Kept } else { stage });
         storage::advance(self.store.as_ref(), election, lift).await.map(drop)
+    }
+
+    /// Whether the store has lost a change to the holds.
+    pub(super) async fn may_lack_holds(&self) -> Result<bool, StoreError> {
+        let holds = Subject { election: None, topic: Topic::Holds, bucket: None };
+        Ok(!self.rolls.revisions().outdated(&[holds]).await?.is_empty())
+    }
+
+    /// Guards an erasure that a lost hold might have forbidden.
+    pub(super) async fn check_holds(&self) -> Result<(), Problem> {
+        if self.may_lack_holds().await? {
+            let detail = "the store has lost recent changes to the holds on elections; an administrator must check those first";
+            return Err(Problem::new(Code::StoreOutdated, detail));
+        }
+        Ok(())
     }
 
     /// Returns the retention period in days, if there is one.

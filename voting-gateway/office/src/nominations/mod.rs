@@ -32,3 +32,4 @@ mod view;
 
 pub use admission::{Visitor, nominee_with};
 pub use service::Nominations;
+pub(crate) use service::is_over;

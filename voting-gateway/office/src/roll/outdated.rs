@@ -28,6 +28,11 @@ impl Rolls {
         self.revisions.suspects_any(|subject| subject.election == Some(id) && subject.topic.is_of_roll())
     }
 
+    /// Whether a part of a roll is outdated.
+    pub async fn is_outdated(&self, id: ElectionId) -> Result<bool, StoreError> {
+        Ok(!self.outdated_parts(id).await?.is_empty())
+    }
+
     /// Returns the outdated parts of a roll.
     pub(crate) async fn outdated_parts(&self, id: ElectionId) -> Result<Vec<Subject>, StoreError> {
         let mut subjects = Subject::all_of(Some(id));
@@ -58,7 +63,7 @@ impl Rolls {
     /// Whether a mailing must wait for a repair. The news of a cancellation carries no link, and nobody would repair that roll.
     pub(crate) async fn holds_mailings(&self, id: ElectionId) -> Result<bool, StoreError> {
         let is_cancelled = self.ledgers.chains().election(id).is_some_and(|election| election.phase() == Phase::Cancelled);
-        Ok(!is_cancelled && !self.outdated_parts(id).await?.is_empty())
+        Ok(!is_cancelled && self.is_outdated(id).await?)
     }
 
     /// Guards what relies on a voter's or a representative's link. The links of the elections that this one replaces lead here too.
@@ -108,13 +113,21 @@ impl Rolls {
 
     /// Guards a copy of the roll, in which nothing would show the loss any more.
     pub async fn check_parts(&self, id: ElectionId) -> Result<(), Problem> {
-        if self.outdated_parts(id).await?.is_empty() { Ok(()) } else { Err(repair_first(id)) }
+        if self.is_outdated(id).await? { Err(repair_first(id)) } else { Ok(()) }
     }
 
     /// Guards a change of the totals on the ledger.
     pub(super) async fn check_whole(&self, id: ElectionId) -> Result<(), Problem> {
         self.check_parts(id).await?;
-        if self.is_miscounted(id).await? { Err(repair_first(id)) } else { Ok(()) }
+        if self.is_miscounted(id).await? {
+            return Err(repair_first(id));
+        }
+        // Late voters would be put into groups by rules that may have changed.
+        let groups = Subject { election: Some(id), topic: Topic::Groups, bucket: None };
+        if self.outdated_among(id, &[groups]).await?.is_empty() {
+            return Ok(());
+        }
+        Err(Problem::new(Code::StoreOutdated, "the store has lost recent changes to the groups; check those first"))
     }
 
     /// Guards an approval by a second person, who might have been removed.
@@ -160,7 +173,8 @@ impl Rolls {
         }
         let stored = len(store, id).await?;
         // A program that signs its own acts keeps no roll here.
-        Ok(stored > 0 && stored != election.roll_size())
+        let is_kept_here = stored > 0 || self.keyring.is_own(id);
+        Ok(is_kept_here && stored != election.roll_size())
     }
 
     async fn outdated_among(&self, id: ElectionId, subjects: &[Subject]) -> Result<Vec<Subject>, StoreError> {

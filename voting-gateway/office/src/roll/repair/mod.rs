@@ -19,7 +19,7 @@ use super::change::{MAX_ATTEMPTS, check_changeable, check_extendable};
 use super::plan::Edit;
 use super::service::Rolls;
 use super::write::write;
-use super::{Change, List, Progress, Unlisted, recount};
+use super::{Change, List, Progress, Unlisted, recount, register};
 use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -209,6 +209,8 @@ impl Rolls {
     async fn write_repair(&self, id: ElectionId, changes: &[Change]) -> Result<(), Problem> {
         let store = self.store.as_ref();
         let parts = self.outdated_parts(id).await?;
+        // The store may have lost the roll's place in its index too.
+        register(store, id).await?;
         if write(store, id, changes, None, &Progress::default()).await? != changes.len() as u64 {
             return Err(Code::ChangedMeanwhile.into());
         }
