@@ -1,19 +1,37 @@
 // Pages say that the server has lost changes to a roll, and that it was repaired.
 import { expect, it } from 'vitest';
 import type { Election, Schemas } from 'voting-sdk/api/types';
-import { alter, openElection, sees, signIn, visit } from './kit';
+import { alter, api, emailOf, openElection, sees, signIn, visit } from './kit';
 
 it('tells everybody of an outdated roll and of its repairs, and only organisers of the command', async () => {
   const id = await openElection('Outdated roll');
   const repairs = [{ repaired_at: '2030-05-01T10:00:00Z', reason: 'A replica lagged' }];
   alter<Election>(`/elections/${id}`, (election) => ({ ...election, roll_outdated: true, roll_repairs: repairs }));
   await visit(`/app/elections/${id}`);
-  await sees('The list of voters needs a repair');
+  await sees('The list of voters is out of date');
   expect(document.body.textContent).toContain('Their reason: “A replica lagged”');
   expect(document.body.textContent).not.toContain('voting repair');
 
   await signIn('admin');
   await visit(`/app/admin/${id}`);
+  await sees(`voting repair roll ${id.slice(0, 8)} FILE --reason TEXT`);
+});
+
+it('does not say that people cannot vote once voting is over', async () => {
+  const id = await openElection('Outdated and closed');
+  alter<Election>(`/elections/${id}`, (election) => ({ ...election, phase: 'closed', roll_outdated: true }));
+  await visit(`/app/elections/${id}`);
+  await sees('The list of voters is out of date');
+  expect(document.body.textContent).not.toContain('unable to vote');
+});
+
+it('tells the chair of a meeting', async () => {
+  const { id } = await api<{ id: string }>('POST', '/meetings', { title: 'Outdated roll' });
+  await api('POST', `/elections/${id}/voters`, { voters: [{ email: emailOf('alice') }] });
+  await api('POST', `/meetings/${id}/open`, {});
+  alter<Election>(`/elections/${id}`, (election) => ({ ...election, roll_outdated: true }));
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
   await sees(`voting repair roll ${id.slice(0, 8)} FILE --reason TEXT`);
 });
 

@@ -48,6 +48,14 @@ it('the main action is that of the next task, or else of a later one', () => {
   expect(main(known('published', { mails: told }))).toBeUndefined();
 });
 
+it('an outdated roll comes first, and nothing is sent from it', () => {
+  const outdated = known('open', { election: { roll_outdated: true }, reach: { by_mail: 8, by_letter: 2, letters_out: 0, own_key: 0 } });
+  expect(next(outdated)).toBe('repair');
+  expect(list(outdated)).toContain('invite:later letters:later open:going');
+  expect(tasksOf(outdated).flatMap(({ actions }) => actions)).toEqual(['close']);
+  expect(mainActionOf(tasksOf(outdated))).toBeUndefined();
+});
+
 it('the turnout includes paper ballots, or says that it does not', () => {
   const paper = { voted: 5, election: { paper: 'online-wins' } } as const;
   expect(one('open', known('closed', paper))?.note).toEqual({ textKey: 'votedOnline', count: 5, of: 10 });

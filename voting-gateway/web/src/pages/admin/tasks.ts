@@ -12,7 +12,7 @@ import type { Summary } from './nominations/summary';
 import type { Reach } from './service';
 
 /** In chronological order. */
-export type TaskName = 'questions' | 'dates' | 'voters' | 'nominations' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'finalRoll' | 'paper' | 'decrypt' | 'tie' | 'count' | 'result' | 'tell';
+export type TaskName = 'repair' | 'questions' | 'dates' | 'voters' | 'nominations' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'finalRoll' | 'paper' | 'decrypt' | 'tie' | 'count' | 'result' | 'tell';
 
 /** `going`: in progress, automatically or by other people. */
 type TaskState = 'done' | 'todo' | 'going' | 'later';
@@ -46,7 +46,7 @@ export interface Task {
 
 /** The inputs of the task list. */
 export interface TaskInputs {
-  election: Pick<Election, 'phase' | 'timing' | 'sealing' | 'contests' | 'start_date' | 'closes_at' | 'discloses' | 'paper' | 'awaits_paper' | 'awaits' | 'struck'>;
+  election: Pick<Election, 'phase' | 'timing' | 'sealing' | 'contests' | 'start_date' | 'closes_at' | 'discloses' | 'paper' | 'awaits_paper' | 'awaits' | 'struck' | 'roll_outdated'>;
   /** Known only if people are trustees. */
   secrecy?: Pick<SecrecyStatus, 'shared_key' | 'mixes'>;
   voted: number;
@@ -93,7 +93,16 @@ export function tasksOf(inputs: TaskInputs): Task[] {
     resultTask(inputs),
     mails.can_send && tellTask(inputs),
   ];
-  return all.filter((one) => typeof one === 'object' && one !== null);
+  const tasks = all.filter((one) => typeof one === 'object' && one !== null);
+  return election.roll_outdated ? [task('repair', 'todo', { textKey: 'repair' }), ...tasks.map(untilRepaired)] : tasks;
+}
+
+/** The server holds these back while the roll is outdated, and letters could carry links that its repair replaces. */
+const NEEDS_ROLL: readonly TaskAction[] = ['write', 'remind', 'letters', 'lettersOut'];
+
+function untilRepaired(one: Task): Task {
+  if (!one.actions.some((action) => NEEDS_ROLL.includes(action))) return one;
+  return one.name === 'open' ? { ...one, actions: [] } : task(one.name, 'later');
 }
 
 /** Returns the first task that is due, or else in progress, or else upcoming. */
@@ -103,6 +112,8 @@ export const nextOf = (tasks: readonly Task[]): Task | undefined =>
 /** Returns the action that takes the election furthest now: that of the next task, or else of any other that is not done. */
 export function mainActionOf(tasks: readonly Task[]): { task: Task; action: TaskAction } | undefined {
   const next = nextOf(tasks);
+  // Nobody should be led to close the vote while some voters are locked out.
+  if (next?.name === 'repair') return undefined;
   const task = next?.actions.length ? next : tasks.find(({ state, actions }) => state !== 'done' && actions.length > 0);
   return task?.actions[0] && { task, action: task.actions[0] };
 }

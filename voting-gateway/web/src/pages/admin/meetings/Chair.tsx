@@ -9,6 +9,7 @@ import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { Restored } from '../../meeting/Restored';
 import { PartnerStatus } from '../../partner/PartnerStatus';
+import { RollNotices } from '../../restore/Restores';
 import { BackupWarning } from '../BackupWarning';
 import { type LoadedMeeting, MeetingFrame } from '../frame/MeetingFrame';
 import { LateRequests } from '../LateVoters';
@@ -41,6 +42,7 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
   const notices = (
     <>
       <Restored meeting={meeting} reader="chair" />
+      <RollNotices election={election} forOrganiser />
       <BackupWarning election={election} />
       <PartnerStatus election={election} votes={meeting.votes} />
       {!isDraft(phase) && !isOver(phase) && <LateRequests id={id} />}
