@@ -229,7 +229,7 @@ impl Loss {
             Topic::Team => format!("the team that runs {name}"),
             Topic::Accounts => "the accounts".to_owned(),
             Topic::Members => "the member list".to_owned(),
-            Topic::Holds => "the holds on elections".to_owned(),
+            Topic::Holds => "the holds on elections or the retention period".to_owned(),
         }
     }
 
@@ -264,7 +264,9 @@ impl Loss {
             Topic::Team => "Check who runs it and who may see it. If you removed somebody recently, remove them again",
             Topic::Accounts => "Check everybody's roles. If you removed somebody recently, remove them again",
             Topic::Members => "Import the current list. If you erased somebody recently, erase them again",
-            Topic::Holds => "Nothing can be erased in the meantime. Check the holds, and put back any that are missing",
+            Topic::Holds => {
+                "Nothing can be erased in the meantime. Check the retention period, and put back any holds that are missing"
+            }
         };
         let topic = word_for(self.topic);
         match Confirmer::of(topic) {

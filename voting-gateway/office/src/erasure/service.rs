@@ -123,7 +123,7 @@ impl Erasures {
         storage::advance(self.store.as_ref(), election, lift).await.map(drop)
     }
 
-    /// Whether the store has lost a change to the holds.
+    /// Whether the store has lost a change to the holds or to the retention period.
     pub(super) async fn may_lack_holds(&self) -> Result<bool, StoreError> {
         let holds = Subject { election: None, topic: Topic::Holds, bucket: None };
         Ok(!self.rolls.revisions().outdated(&[holds]).await?.is_empty())
@@ -132,7 +132,8 @@ impl Erasures {
     /// Guards an erasure that a lost hold might have forbidden.
     pub(super) async fn check_holds(&self) -> Result<(), Problem> {
         if self.may_lack_holds().await? {
-            let detail = "the store has lost recent changes to the holds on elections; an administrator must check those first";
+            let detail =
+                "the store has lost recent changes to the holds or the retention period; an administrator must check those first";
             return Err(Problem::new(Code::StoreOutdated, detail));
         }
         Ok(())

@@ -42,11 +42,7 @@ impl Rolls {
 
     /// Whether a voter's or a representative's entry may be outdated, or may be missing or present by mistake.
     pub(crate) async fn is_entry_outdated(&self, id: ElectionId, label: &str) -> Result<bool, StoreError> {
-        let subjects = if is_label_of_representative(label) {
-            vec![representatives_of(id)]
-        } else {
-            vec![Subject::of_voter(Topic::Voters, id, label), Subject::of_voter(Topic::Links, id, label)]
-        };
+        let subjects = if is_label_of_representative(label) { vec![representatives_of(id)] } else { Subject::of_entry(id, label) };
         Ok(!self.outdated_among(id, &subjects).await?.is_empty())
     }
 

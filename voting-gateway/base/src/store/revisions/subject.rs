@@ -35,7 +35,7 @@ pub enum Topic {
     /// Removed accounts, and changed roles.
     Accounts,
     Members,
-    /// The holds that keep elections from being erased.
+    /// The holds and the retention period, which decide when elections are erased.
     Holds,
 }
 
@@ -62,18 +62,18 @@ impl Topic {
         Self::Holds,
     ];
 
-    /// Returns the kind of its records, and that of their revision.
-    const fn kinds(self) -> (RecordKind, RecordKind) {
+    /// Returns the kinds of its records, and that of their revision.
+    const fn kinds(self) -> (&'static [RecordKind], RecordKind) {
         match self {
-            Self::Voters | Self::Links => (RecordKind::Voter, RecordKind::RollRevision),
-            Self::RevokedKeys => (RecordKind::RevokedKey, RecordKind::KeysRevision),
-            Self::Groups => (RecordKind::Audiences, RecordKind::GroupsRevision),
-            Self::Representatives => (RecordKind::Appointments, RecordKind::ProxiesRevision),
-            Self::Nominations => (RecordKind::NominationCall, RecordKind::CallRevision),
-            Self::Team => (RecordKind::Team, RecordKind::TeamRevision),
-            Self::Accounts => (RecordKind::Account, RecordKind::AccountsRevision),
-            Self::Members => (RecordKind::MemberSummary, RecordKind::MembersRevision),
-            Self::Holds => (RecordKind::ErasureStage, RecordKind::HoldsRevision),
+            Self::Voters | Self::Links => (&[RecordKind::Voter], RecordKind::RollRevision),
+            Self::RevokedKeys => (&[RecordKind::RevokedKey], RecordKind::KeysRevision),
+            Self::Groups => (&[RecordKind::Audiences], RecordKind::GroupsRevision),
+            Self::Representatives => (&[RecordKind::Appointments], RecordKind::ProxiesRevision),
+            Self::Nominations => (&[RecordKind::NominationCall], RecordKind::CallRevision),
+            Self::Team => (&[RecordKind::Team], RecordKind::TeamRevision),
+            Self::Accounts => (&[RecordKind::Account], RecordKind::AccountsRevision),
+            Self::Members => (&[RecordKind::MemberSummary], RecordKind::MembersRevision),
+            Self::Holds => (&[RecordKind::ErasureStage, RecordKind::RetentionPeriod], RecordKind::HoldsRevision),
         }
     }
 
@@ -104,7 +104,7 @@ impl Topic {
             Self::Voters => differ_in(old, new, &ENTITLEMENT),
             Self::Links => differ_in(old, new, &LINK),
             Self::Accounts => differ_in(old, new, &["roles"]),
-            Self::Holds => differ_in(old, new, &["held"]),
+            Self::Holds => differ_in(old, new, &["held", "days"]),
             // Every write of a nomination replaces the call too, even with the same value.
             Self::Nominations => true,
             _ => old != new,
@@ -147,7 +147,11 @@ impl Subject {
 
     /// Returns the subjects that a record belongs to.
     pub fn of_record(key: &StoreKey) -> Vec<Self> {
-        Topic::ALL.into_iter().filter_map(|topic| Self::at(topic, topic.kinds().0, key)).collect()
+        let mut subjects = Vec::new();
+        for topic in Topic::ALL {
+            subjects.extend(topic.kinds().0.iter().find_map(|kind| Self::at(topic, *kind, key)));
+        }
+        subjects
     }
 
     /// Returns the subject whose revision has this key.
@@ -187,7 +191,11 @@ impl Subject {
         // The key of a record in a bucket goes on with a hash, which is not among the parts.
         let parts: Vec<&(dyn Display + Sync)> = self.election.iter().map(|election| election as _).collect();
         let mut count = 0;
-        for mut pager in self.topic.kinds().0.pagers(store, &parts) {
+        let mut pagers = Vec::new();
+        for kind in self.topic.kinds().0 {
+            pagers.extend(kind.pagers(store, &parts));
+        }
+        for mut pager in pagers {
             if self.bucket.is_some_and(|bucket| !pager.tag().ends_with(bucket)) {
                 continue;
             }

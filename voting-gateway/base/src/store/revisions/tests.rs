@@ -50,6 +50,25 @@ async fn outdated(gateway: &Revisions) -> Vec<Subject> {
 }
 
 #[tokio::test]
+async fn a_shorter_retention_period_does_not_come_back_unnoticed() {
+    let period = RecordKind::RetentionPeriod.key(&[]).unwrap();
+    let holds = Subject { election: None, topic: Topic::Holds, bucket: None };
+    for longer in [Some(json!({"days": 365})), None] {
+        let store = empty_store();
+        let gateway = Revisions::new(store.clone());
+        put(&gateway, period.clone(), json!({"days": 30})).await;
+        let replica = Replica::of(store.as_ref(), period.tag()).await;
+        match longer {
+            Some(longer) => put(&gateway, period.clone(), longer).await,
+            None => gateway.delete(period.clone(), Condition::Any).await.unwrap(),
+        }
+        replica.take_over(store.as_ref()).await;
+        assert_eq!(outdated(&gateway).await, [holds]);
+        assert_eq!(holds.count(store.as_ref()).await.unwrap(), 1);
+    }
+}
+
+#[tokio::test]
 async fn only_the_loss_of_a_write_that_matters_is_an_alarm() {
     let cases = [
         (Some(json!({"weight": 2})), vec![Topic::Voters]),
