@@ -285,7 +285,7 @@ codes! {
     KeyInUse = "key_in_use", 409, "the key is certified for another voter";
     LabelInUse = "label_in_use", 409, "the label belongs to another key";
     KeyNotCertified = "key_not_certified", 403, "the ballot's key is not certified for this election";
-    KeyReplaced = "key_replaced", 409, "the voter has replaced this key from another device";
+    KeyReplaced = "key_replaced", 409, "this key was replaced, from another device or together with the voter's link";
     KeyStays = "key_stays", 409, "the key cannot be replaced: it was certified before voting opened, or was replaced too often";
 
     // Ballots

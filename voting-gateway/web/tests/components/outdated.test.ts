@@ -41,6 +41,6 @@ it('lists a loss on Today, with what was lost', async () => {
   alter<Schemas['Today']>('/today', (today) => ({ ...today, needs: [item] }));
   await signIn('admin');
   await visit('/app/admin');
-  await sees('Repair what the server has lost');
+  await sees('Recover lost changes');
   await sees(detail);
 });
