@@ -7,8 +7,12 @@ use voting_cluster::redis::{Redis, RedisBackends, RedisFault, slot_of};
 use voting_cluster::testing::RedisServers;
 use voting_core::seams::{Condition, KeyClass, Store as _, StoreError, StoreKey};
 
-async fn faults(servers: &RedisServers) -> Vec<RedisFault> {
-    Redis::lazy(servers.config("health")).health().await.unwrap().faults
+async fn connect(servers: &RedisServers) -> Redis {
+    Redis::connect(servers.config("health")).await.unwrap()
+}
+
+async fn faults(redis: &Redis) -> Vec<RedisFault> {
+    redis.health().await.unwrap().faults
 }
 
 #[track_caller]
@@ -21,29 +25,32 @@ fn assert_only(faults: &[RedisFault], what: &str, fix: &str, blocks_writes: bool
 async fn a_server_that_forgets_or_is_full_is_found_out() {
     let servers = RedisServers::single();
     let set = |settings: &[&str]| servers.ask::<()>(0, cmd("CONFIG").arg("SET").arg(settings));
-    let health = Redis::lazy(servers.config("health")).health().await.unwrap();
+    let redis = connect(&servers).await;
+    let health = redis.health().await.unwrap();
     assert!(health.faults.is_empty() && health.without_replica.len() == 1, "{health:?}");
     servers.ask::<()>(0, cmd("SET").arg("a voter").arg("Ada"));
 
     set(&["maxmemory", "1"]);
-    assert_only(&faults(&servers).await, "MB of memory", "raise maxmemory", true);
+    assert_only(&faults(&redis).await, "MB of memory", "raise maxmemory", true);
     set(&["maxmemory", "0", "maxmemory-policy", "allkeys-lru"]);
-    assert_only(&faults(&servers).await, "allkeys-lru", "noeviction", false);
+    assert_only(&faults(&redis).await, "allkeys-lru", "noeviction", false);
 
     set(&["maxmemory", "1"]);
     servers.until("an eviction", |servers| servers.ask::<u64>(0, &cmd("DBSIZE")) == 0);
     set(&["maxmemory", "0", "maxmemory-policy", "noeviction"]);
-    assert_only(&faults(&servers).await, "has evicted keys (1 so far)", "RESETSTAT", false);
+    assert_only(&faults(&redis).await, "has evicted keys (1 so far)", "RESETSTAT", false);
     servers.ask::<()>(0, cmd("CONFIG").arg("RESETSTAT"));
 
     set(&["appendonly", "no"]);
-    assert_only(&faults(&servers).await, "does not persist", "appendonly yes", false);
+    assert_only(&faults(&redis).await, "does not persist", "appendonly yes", false);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_stuck_slot_a_dead_replica_and_an_isolated_master_are_named() {
     let mut servers = RedisServers::cluster(3);
-    assert!(faults(&servers).await.is_empty());
+    let redis = connect(&servers).await;
+    let found = faults(&redis).await;
+    assert!(found.is_empty(), "{found:#?}");
     let slot = slot_of("{roll}");
     let from = servers.master_of_slot(slot);
     let to = servers.masters().into_iter().find(|id| *id != from).unwrap();
@@ -55,7 +62,7 @@ async fn a_stuck_slot_a_dead_replica_and_an_isolated_master_are_named() {
         let other: String = servers.ask(other, cmd("CLUSTER").arg("MYID"));
         servers.ask::<()>(at, cmd("CLUSTER").arg("SETSLOT").arg(slot).arg(state).arg(other));
     }
-    let (found, written) = tokio::join!(faults(&servers), hasty.put(key.clone(), vec![2], Condition::Absent, None));
+    let (found, written) = tokio::join!(faults(&redis), hasty.put(key.clone(), vec![2], Condition::Absent, None));
     assert_only(&found, &format!("migrating slot {slot}"), "--cluster fix", true);
     assert!(matches!(written, Err(StoreError::Unavailable(_))), "the new server must not take it for absent: {written:?}");
     servers.migrate_slot(slot, to);
@@ -64,7 +71,7 @@ async fn a_stuck_slot_a_dead_replica_and_an_isolated_master_are_named() {
     let replica = servers.replica_of(from);
     servers.kill(replica);
     let address = servers.urls()[replica].replace("redis://", "");
-    assert_only(&faults(&servers).await, &format!("{address} is not online"), "start", false);
+    assert_only(&faults(&redis).await, &format!("{address} is not online"), "start", false);
 
     // It still answers us, and takes itself for a master.
     servers.cut_off(to);
@@ -72,6 +79,6 @@ async fn a_stuck_slot_a_dead_replica_and_an_isolated_master_are_named() {
         servers.ask::<String>(from, cmd("CLUSTER").arg("NODES")).contains("master,fail ")
     });
     let address = servers.urls()[to].replace("redis://", "");
-    let found = faults(&servers).await;
+    let found = faults(&redis).await;
     assert!(found.iter().any(|fault| fault.what.contains(&address) && fault.what.contains("cut off")), "{found:#?}");
 }

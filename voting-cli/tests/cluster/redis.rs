@@ -14,6 +14,11 @@ fn doctor(network: &Deployment, check: &str) -> Value {
     Person::at(&network.urls()[0]).finding(check, &["--config", network.config(Part::Gateway(0)).to_str().unwrap()])
 }
 
+/// Returns the `HOST:PORT` of a server with TLS.
+fn address(servers: &RedisServers, id: usize) -> String {
+    servers.urls()[id].split(['@', '?']).nth(1).unwrap().to_owned()
+}
+
 #[test]
 fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
     let user = MANUAL.split("ACL SETUSER ").nth(1).unwrap().split("```").next().unwrap();
@@ -45,7 +50,9 @@ fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
     network.servers.ask::<()>(master, cmd("SET").arg("{trustee}:late").arg(1));
     vote(2, "Ada").exits(0);
     vote(3, "Bob").exits(0);
-    assert!(doctor(&network, "redis")["detail"].as_str().unwrap().contains("is cut off"));
+    let lagging = address(&network.servers, replica);
+    let cut_off = format!("Redis at {lagging} is not online, or is cut off from the other servers");
+    network.until("the doctor to name the replica", |network| doctor(network, "redis")["detail"] == cut_off);
 
     network.servers.kill(master);
     network.servers.until("the replica to take over", |servers| servers.masters().contains(&replica));
@@ -73,7 +80,9 @@ fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
     admin.line("elections create --title Secretary --candidate Ada --candidate Bob").exits(0);
     admin.with_stdin(ROLL, &["voters", "add", "Secretary", "-"]).exits(0);
     admin.line("elections publish Secretary").exits(0);
-    assert!(network.log(Part::Gateway(0)).contains("go on without a replica"), "{}", network.logs());
+    network.until("a warning about the new master", |network| {
+        network.log(Part::Gateway(0)).lines().any(|line| line.contains("go on without a replica") && line.contains(&lagging))
+    });
     for part in (0..4).map(Part::Authority).chain([Part::Gateway(0)]) {
         let log = network.log(part);
         assert!(!log.contains("PASSWORD") && !log.contains("NOPERM"), "{part:?}: {log}");

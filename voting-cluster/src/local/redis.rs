@@ -16,6 +16,8 @@ use crate::redis::{Namespace, RedisConfig, Topology};
 const START_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long the cluster may take to form or recover.
 const CLUSTER_TIMEOUT: Duration = Duration::from_secs(40);
+/// How long a server may take to accept us, if it is expected to answer. It may be waiting for a busy disk, or for handshakes.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 /// The interval at which a condition is polled.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// The servers' `cluster-node-timeout`.
@@ -439,7 +441,7 @@ impl RedisServers {
     /// # Panics
     /// If it does not respond, or returns an error.
     pub fn ask<T: FromRedisValue>(&self, id: ServerId, command: &Cmd) -> T {
-        self.try_ask(id, command).unwrap_or_else(|error| panic!("server {id}: {error}"))
+        self.ask_within(id, command, ANSWER_TIMEOUT).unwrap_or_else(|error| panic!("server {id}: {error}"))
     }
 
     /// Sends a command to one server.
@@ -447,13 +449,16 @@ impl RedisServers {
     /// # Errors
     /// The server's error, or a timeout.
     pub fn try_ask<T: FromRedisValue>(&self, id: ServerId, command: &Cmd) -> RedisResult<T> {
+        self.ask_within(id, command, if self.tls.is_some() { ANSWER_TIMEOUT } else { Duration::from_secs(1) })
+    }
+
+    fn ask_within<T: FromRedisValue>(&self, id: ServerId, command: &Cmd, connect_timeout: Duration) -> RedisResult<T> {
         let second = Duration::from_secs(1);
         let client = Client::open(match self.tls {
             Some(_) => Tls::admin_url(&self.folder.path().join(id.to_string())),
             None => format!("redis://127.0.0.1:{}", self.servers[id].port),
         })?;
-        // A server with TLS can be busy with handshakes for a while.
-        let mut connection = client.get_connection_with_timeout(if self.tls.is_some() { 5 * second } else { second })?;
+        let mut connection = client.get_connection_with_timeout(connect_timeout)?;
         connection.set_read_timeout(Some(5 * second))?;
         connection.set_write_timeout(Some(second))?;
         command.query(&mut connection)
