@@ -4,9 +4,24 @@ use voting_core::seams::{KeyClass, StoreKey};
 
 use crate::store::{Backup, RecordKind};
 
+/// No backup holds these, but nothing writes them again after a failover either.
+const NOT_REBUILT: [RecordKind; 5] = [
+    // Only a restore rebuilds these two indexes. Without its entry, a roll is missed by backups.
+    RecordKind::RollIndex,
+    RecordKind::Identity,
+    // A revoked token would work again.
+    RecordKind::ProgramToken,
+    // An erasure would come too early, or leave its data in Redis's files.
+    RecordKind::LastRestore,
+    RecordKind::PurgeOrder,
+];
+
 /// What needs a backup cannot be rebuilt after a failover either. Sessions and the notes about voting are not among it.
 pub fn needs_replica(key: &StoreKey) -> bool {
-    key.class() == KeyClass::Account && RecordKind::of(key.tag(), key.path()).is_some_and(|kind| kind.backup() != Backup::Never)
+    if key.class() != KeyClass::Account {
+        return false;
+    }
+    RecordKind::of(key.tag(), key.path()).is_some_and(|kind| kind.backup() != Backup::Never || NOT_REBUILT.contains(&kind))
 }
 
 #[cfg(test)]
@@ -22,6 +37,7 @@ mod tests {
         assert!(
             [RecordKind::Voter, RecordKind::TrusteeKey, RecordKind::ElectionSecret, RecordKind::Account].into_iter().all(waits)
         );
+        assert!([RecordKind::RollIndex, RecordKind::ProgramToken, RecordKind::LastRestore].into_iter().all(waits));
         assert!(![RecordKind::Session, RecordKind::AccessToken, RecordKind::CertifiedVoter].into_iter().any(waits));
     }
 }
