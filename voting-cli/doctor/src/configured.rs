@@ -12,13 +12,11 @@ use voting_cluster::deploy::{
 };
 use voting_gateway::mail::{MailAccountSettings, Post, SmtpPostman};
 use voting_gateway::{SignIn, local_url};
-use voting_gateway_base::troubles::Space;
+use voting_gateway_base::troubles::{Space, is_renewal_overdue};
 
 use crate::finding::Finding;
 use crate::frontend::Frontend;
 
-/// Certificates are renewed a month before they expire. Fewer days than this mean that renewal is failing.
-const MIN_CERTIFICATE_DAYS: i64 = 14;
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The settings of any kind of server.
@@ -213,28 +211,40 @@ async fn check_public_url(url: &str, has_https: bool) -> Finding {
     };
     match response {
         Err(error) => Finding::bad("public_url", format!("{url} does not lead here: {}", root_cause(&error)), fix),
-        Ok(response) => match days_left(&response) {
-            // The check `certificate` knows when the server's own is due, however short its life is.
-            Some(days) if days < MIN_CERTIFICATE_DAYS && !has_https => {
-                let found = format!("the certificate of {url} ends in {days} days");
-                Finding::bad("public_url", found, "renew it, and find out why that does not happen by itself")
-            }
-            Some(days) => Finding::good("public_url", format!("{url} leads here; its certificate holds for {days} days")),
+        Ok(response) => match validity(&response) {
+            Some((lifetime, left)) => judge_certificate(url, lifetime, left, has_https),
             None => Finding::good("public_url", format!("{url} leads here")),
         },
     }
 }
 
+fn judge_certificate(url: &str, lifetime: Duration, left: Duration, has_https: bool) -> Finding {
+    let expires = match left.as_secs() / 3_600 {
+        0..2 => "expires in less than two hours".to_owned(),
+        hours @ 2..48 => format!("expires in {hours} hours"),
+        hours => format!("expires in {} days", hours / 24),
+    };
+    // The check `certificate` reports on the server's own.
+    if !has_https && is_renewal_overdue(lifetime, left) {
+        let found = format!("the certificate of {url} {expires}");
+        return Finding::bad("public_url", found, "renew it, and find out why that does not happen by itself");
+    }
+    Finding::good("public_url", format!("{url} leads here; its certificate {expires}"))
+}
+
+/// Returns the whole lifetime of the certificate, and how much of it is left.
 #[cfg(feature = "tls")]
-fn days_left(response: &reqwest::Response) -> Option<i64> {
+fn validity(response: &reqwest::Response) -> Option<(Duration, Duration)> {
     let info = response.extensions().get::<reqwest::tls::TlsInfo>()?;
     let (_, certificate) = x509_parser::parse_x509_certificate(info.peer_certificate()?).ok()?;
     let now = i64::try_from(voting_client::system::now().as_millis() / 1_000).ok()?;
-    Some((certificate.validity().not_after.timestamp() - now) / 86_400)
+    let end = certificate.validity().not_after.timestamp();
+    let until_end = |from: i64| Duration::from_secs(u64::try_from(end - from).unwrap_or(0));
+    Some((until_end(certificate.validity().not_before.timestamp()), until_end(now)))
 }
 
 #[cfg(not(feature = "tls"))]
-fn days_left(_: &reqwest::Response) -> Option<i64> {
+fn validity(_: &reqwest::Response) -> Option<(Duration, Duration)> {
     None
 }
 
@@ -252,6 +262,14 @@ async fn check_mail_server(settings: &SmtpSettings, account: &MailAccountSetting
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_proxys_certificate_is_judged_by_its_own_lifetime() {
+        let day = Duration::from_secs(86_400);
+        let is_well = |lifetime: u32, left: u32| judge_certificate("https://example.org", day * lifetime, day * left, false).ok;
+        assert!(is_well(6, 2) && is_well(90, 15));
+        assert!(!is_well(6, 1) && !is_well(90, 13));
+    }
 
     #[test]
     fn a_large_disk_with_plenty_of_room_is_well_however_full_it_is() {

@@ -19,7 +19,7 @@ use crate::{copy, state};
 /// faulty, or more than a second from the agreed time. This machine's clock fails if it is more than five seconds from the server's.
 ///
 /// With --config, it also checks settings, keys and their permissions, Redis, the authorities, the public address, the mail login
-/// and sign-in providers. It reports a disk with less than 2 GB and less than 10 % free, a certificate that expires within 14 days, a newest
+/// and sign-in providers. It reports a disk with less than 2 GB and less than 10 % free, a certificate that is overdue for renewal, a newest
 /// backup older than twice `backup.every_hours`, backups that fail or still hold erased data,
 /// a continuous copy that fails or lags, and machines that differ in version or commit, or report none. It reports a Redis that evicts
 /// keys, has no append-only file, is short of memory or has a slot stuck in migration. If the server is stopped, it reads its ledgers

@@ -28,7 +28,10 @@ pub(super) fn parse_all(urls: &[String]) -> Result<(Vec<ConnectionInfo>, Option<
         }
         servers.push(server);
     }
-    let Some(first) = urls.first().filter(|_| servers.iter().any(uses_tls)) else { return Ok((servers, None)) };
+    if !servers.iter().any(uses_tls) {
+        return Ok((servers, None));
+    }
+    let first = urls.first().ok_or(RedisConfigError::NoServer)?;
     // The driver takes the process's provider, and panics if a program has two and chose neither.
     let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
     let (url, source, roots) = match authority {

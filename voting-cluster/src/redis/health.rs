@@ -20,6 +20,8 @@ pub struct RedisFault {
     pub what: String,
     /// The remedy, to follow a colon.
     pub fix: &'static str,
+    /// One word for each affected server. It stays the same while the figures in `what` change.
+    pub causes: Vec<String>,
     /// Whether Redis may be refusing writes, heartbeats among them.
     pub blocks_writes: bool,
 }

@@ -8,7 +8,7 @@ pub(super) async fn info(link: &mut MultiplexedConnection, section: &str) -> Red
 }
 
 /// The response to `INFO`.
-pub(super) struct Info(String);
+pub(super) struct Info(pub(super) String);
 
 impl Info {
     pub(super) fn field(&self, name: &str) -> Option<&str> {

@@ -48,8 +48,10 @@ impl Redis {
         let mut affected: BTreeMap<Symptom, Vec<String>> = BTreeMap::new();
         let mut without_replica = Vec::new();
         let failed: BTreeSet<_> = reports.iter().flatten().flat_map(|report| report.failed.clone()).collect();
-        for (server, report) in servers.iter().zip(reports) {
-            let report = report.filter(|_| !failed.contains(&server.id) && !server.health.starts_with("fail"));
+        for (server, mut report) in servers.iter().zip(reports) {
+            if failed.contains(&server.id) || server.health.starts_with("fail") {
+                report = None;
+            }
             for symptom in report.as_ref().map_or_else(|| vec![Symptom::Offline], Report::symptoms) {
                 affected.entry(symptom).or_default().push(server.address());
             }
@@ -57,7 +59,7 @@ impl Redis {
                 without_replica.push(server.address());
             }
         }
-        let faults = affected.iter().map(|(symptom, servers)| symptom.fault(&servers.join(", "))).collect();
+        let faults = affected.iter().map(|(symptom, servers)| symptom.fault(servers)).collect();
         Ok(RedisHealth { servers: servers.len(), without_replica, faults })
     }
 
@@ -101,7 +103,8 @@ impl Report {
     fn symptoms(&self) -> Vec<Symptom> {
         let info = &self.info;
         let mut symptoms: Vec<_> = self.open_slots.iter().copied().map(Symptom::StuckSlot).collect();
-        if info.number("loading") == 1 || info.field("master_link_status") == Some("down") {
+        let is_loading = info.number("loading") == 1 || info.number("async_loading") == 1;
+        if is_loading || info.field("master_link_status") == Some("down") {
             symptoms.push(Symptom::Offline);
         }
         let limit = info.number("maxmemory");
@@ -121,7 +124,8 @@ impl Report {
         {
             symptoms.push(Symptom::MayEvict(policy.to_owned()));
         }
-        if info.field("aof_enabled") == Some("0") {
+        // Redis turns its append-only file off while it loads data.
+        if info.field("aof_enabled") == Some("0") && !is_loading {
             symptoms.push(Symptom::NoPersistence);
         }
         symptoms
@@ -129,7 +133,21 @@ impl Report {
 }
 
 impl Symptom {
-    fn fault(&self, servers: &str) -> RedisFault {
+    /// Gateways store these words, to remember what they have mailed.
+    const fn word(&self) -> &'static str {
+        match self {
+            Self::Offline => "offline",
+            Self::MemoryShort { .. } => "memory",
+            Self::CannotSave => "disk",
+            Self::StuckSlot(_) => "slot",
+            Self::Evicted(_) => "evicted",
+            Self::MayEvict(_) => "policy",
+            Self::NoPersistence => "persistence",
+        }
+    }
+
+    fn fault(&self, addresses: &[String]) -> RedisFault {
+        let servers = addresses.join(", ");
         let (what, fix) = match self {
             Self::Offline => (
                 format!("Redis at {servers} is not online, or is cut off from the other servers"),
@@ -163,7 +181,8 @@ impl Symptom {
             ),
         };
         let blocks_writes = matches!(self, Self::MemoryShort { .. } | Self::CannotSave | Self::StuckSlot(_));
-        RedisFault { what, fix, blocks_writes }
+        let causes = addresses.iter().map(|address| format!("{}@{address}", self.word())).collect();
+        RedisFault { what, fix, causes, blocks_writes }
     }
 }
 
@@ -184,4 +203,24 @@ fn failed_servers(nodes: &str) -> Vec<String> {
         }
     }
     failed
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_server_that_is_loading_is_not_blamed_for_its_append_only_file() {
+        let symptoms =
+            |info: &str| Report { info: Info(info.to_owned()), open_slots: BTreeSet::new(), failed: Vec::new() }.symptoms();
+        assert_eq!(symptoms("loading:1\r\naof_enabled:0\r\n"), [Symptom::Offline]);
+        assert_eq!(symptoms("loading:0\r\naof_enabled:0\r\n"), [Symptom::NoPersistence]);
+    }
+
+    #[test]
+    fn a_cause_names_its_server_and_no_figures() {
+        let causes = |keys: u64| Symptom::Evicted(keys).fault(&["a:1".to_owned(), "b:1".to_owned()]).causes;
+        assert_eq!(causes(1), ["evicted@a:1", "evicted@b:1"]);
+        assert_eq!(causes(1), causes(2));
+    }
 }

@@ -10,8 +10,7 @@ use rustls::server::{ClientHello, ParsedCertificate, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use voting_core::Timestamp;
 
-/// The earliest warning about a certificate that somebody else renews. Tools for that start a month ahead.
-const MAX_WARNING: Duration = Duration::from_secs(14 * 86_400);
+use crate::troubles::is_renewal_overdue;
 
 /// A certificate that fits its key and the server's name.
 #[derive(Debug, Clone)]
@@ -51,7 +50,7 @@ impl Certificate {
 
     /// Whether whoever renews it should have done so by now.
     pub(super) fn is_overdue(&self, now: Timestamp) -> bool {
-        now.saturating_add(MAX_WARNING.min(self.lifetime / 6)) >= self.expires_at
+        is_renewal_overdue(self.lifetime, self.expires_at.since(now))
     }
 }
 

@@ -83,17 +83,18 @@ impl Alarm {
         self.check_copy(now);
         self.check_disk(space);
         self.partner.look(now.monotonic).await;
-        let current = self.state.troubles.current();
+        let reports = self.state.troubles.reports();
         for trouble in Trouble::ALL {
-            let detail = current.get(&trouble);
-            let lasted = self.timetable.observe(trouble, detail.is_some(), now);
+            let report = reports.get(&trouble);
+            let lasted = self.timetable.observe(trouble, report.is_some(), now);
+            self.timetable.observe_causes(trouble, report.map(|report| report.causes.clone()).unwrap_or_default(), now);
             let cannot_wait = trouble == Trouble::Disk && space.is_some_and(Space::is_full);
             let is_next = self.next_round.get(&trouble).is_none_or(|next| now.monotonic >= *next);
             if is_next && (cannot_wait || self.timetable.is_settled(trouble, now)) {
                 self.next_round.insert(trouble, now.monotonic + ROUND_INTERVAL);
                 // Where nothing can be noted, a server that keeps restarting would send the mail at every start.
                 if self.write_diary().await || lasted >= ROUND_INTERVAL {
-                    self.tell(trouble, detail.map_or("", String::as_str), now).await;
+                    self.tell(trouble, report.map_or("", |report| report.detail.as_str()), now).await;
                 }
             }
         }

@@ -19,7 +19,7 @@ use crate::backup::schedule::{Plan, Schedule};
 use crate::mail::{Letter, Post, PostError, Postman};
 use crate::partner::PairingRecord;
 use crate::settings::CopySettings;
-use crate::troubles::News;
+use crate::troubles::{News, Report};
 
 const MINUTE: u64 = 60;
 const DAY: u64 = 24 * 60 * MINUTE;
@@ -194,6 +194,33 @@ async fn the_next_gateway_on_duty_repeats_nothing_and_sends_what_is_owed() {
     let over = club.mails(&mut next, None, &[10 * MINUTE, 20 * MINUTE, 30 * MINUTE]).await;
     assert_eq!(names(&over), ["ann", "ben"]);
     assert!(over[0].subject.starts_with("Behoben: "), "{}", over[0].subject);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn each_further_fault_of_redis_is_mailed_once_even_if_the_duty_changes() {
+    let club = Club::start(Server::builder(), "en").await;
+    let report = |causes: &[&str]| {
+        let report = Report { detail: causes.join(" and "), causes: causes.iter().copied().map(str::to_owned).collect() };
+        club.server.gateway().troubles.report(Trouble::Redis, Some(report));
+    };
+    report(&["policy"]);
+    let mut alarm = club.alarm(None, 0).await;
+    assert_eq!(names(&club.mails(&mut alarm, None, &[0, MINUTE]).await), ["ann", "ben"]);
+
+    report(&["policy", "memory"]);
+    assert!(club.mails(&mut alarm, None, &[10 * MINUTE]).await.is_empty(), "it may pass within a minute");
+    let second = club.mails(&mut alarm, None, &[15 * MINUTE, 20 * MINUTE]).await;
+    assert_eq!(names(&second), ["ann", "ben"]);
+    assert!(second[0].text.contains("policy and memory") && !second[0].subject.starts_with("Reminder"), "{}", second[0].text);
+
+    // A failover also ends the duty.
+    report(&["policy", "offline"]);
+    let mut next = club.alarm(None, 21 * MINUTE).await;
+    assert_eq!(names(&club.mails(&mut next, None, &[21 * MINUTE, 22 * MINUTE]).await), ["ann", "ben"]);
+
+    report(&["policy", "memory", "offline"]);
+    let mut third = club.alarm(None, 30 * MINUTE).await;
+    assert!(club.mails(&mut third, None, &[30 * MINUTE, 31 * MINUTE, 60 * MINUTE]).await.is_empty());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

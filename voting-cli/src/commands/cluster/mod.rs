@@ -250,7 +250,12 @@ async fn create_network(init: Init, context: &Context) -> Result<()> {
 /// Backs the server up, and then moves it. The move takes only keys and ledgers, and cannot be undone.
 async fn move_server(plan: &Plan, dir: &Path, from: &Path, out: &Output) -> Result<(NetworkFiles, Option<PathBuf>)> {
     let settings = settings_of(from)?;
-    let data = settings.as_ref().filter(|_| from.is_file()).map_or(from, |(_, settings)| settings.data.as_path());
+    let mut data = from;
+    if from.is_file()
+        && let Some((_, settings)) = &settings
+    {
+        data = settings.data.as_path();
+    }
     let backup = data.join(MOVE_BACKUP);
     let is_repeated = backup.exists();
     let saved = super::backup::for_network(data, &backup).await;

@@ -23,7 +23,7 @@ const FIRST_RECORD: &str = "told";
 /// The record for all others.
 const LATER_RECORD: &str = "told-later";
 
-/// When each account, by its id, was last told of each trouble.
+/// When each account was last told of each trouble. Its id is followed by the causes that it knows of, with a space before each.
 pub(super) type Entries = BTreeMap<Trouble, BTreeMap<String, Timestamp>>;
 
 /// Where the entries are kept. They are no part of a backup, because they concern this machine.

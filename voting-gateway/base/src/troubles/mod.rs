@@ -7,13 +7,15 @@
 //!
 //! `scheduler::alarm` drives this. Nothing here depends on a disk with room, or on the right date.
 
+mod certificate;
 mod diary;
 mod disk;
 mod service;
 pub mod shared;
 mod timetable;
 
+pub use certificate::is_renewal_overdue;
 pub use diary::Diary;
 pub use disk::Space;
-pub use service::{Trouble, Troubles};
+pub use service::{Report, Trouble, Troubles};
 pub use timetable::{Moment, News, Timetable};

@@ -1,6 +1,6 @@
 //! The troubles that this gateway has at the moment.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -49,22 +49,41 @@ impl Trouble {
     ];
 }
 
+/// What is known about a trouble.
+#[derive(Debug, Clone)]
+pub struct Report {
+    /// In English sentences.
+    pub detail: String,
+    /// One word for each cause, if it can have several at once. A further cause is worth a further mail.
+    pub causes: BTreeSet<String>,
+}
+
 /// The current troubles. They are kept in memory, because a full disk is one of them.
 #[derive(Debug, Default)]
-pub struct Troubles(Mutex<BTreeMap<Trouble, String>>);
+pub struct Troubles(Mutex<BTreeMap<Trouble, Report>>);
 
 impl Troubles {
     /// Reports a trouble in one English sentence, or its end with `None`. Repeating a report is harmless.
     pub fn set(&self, trouble: Trouble, detail: Option<String>) {
+        self.report(trouble, detail.map(|detail| Report { detail, causes: BTreeSet::new() }));
+    }
+
+    /// Like [`Self::set`], for a trouble that can have several causes.
+    pub fn report(&self, trouble: Trouble, report: Option<Report>) {
         let mut current = self.0.lock();
-        match detail {
-            Some(detail) => current.insert(trouble, detail),
+        match report {
+            Some(report) => current.insert(trouble, report),
             None => current.remove(&trouble),
         };
     }
 
     /// Returns each current trouble with its sentence.
     pub fn current(&self) -> BTreeMap<Trouble, String> {
+        self.0.lock().iter().map(|(trouble, report)| (*trouble, report.detail.clone())).collect()
+    }
+
+    /// Returns each current trouble with its report.
+    pub fn reports(&self) -> BTreeMap<Trouble, Report> {
         self.0.lock().clone()
     }
 }

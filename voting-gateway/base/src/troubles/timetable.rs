@@ -2,7 +2,7 @@
 //!
 //! It measures time by the monotonic clock, because a wrong date is one of the troubles. Dates only bridge a restart.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use voting_core::time::Timestamp;
@@ -32,10 +32,12 @@ pub enum News {
     Over,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug)]
 struct Told {
     date: Timestamp,
     remind_at: Duration,
+    /// The causes that the last reminder, and the mails since then, have named.
+    causes: BTreeSet<String>,
 }
 
 /// The course of one trouble. Its times are monotonic.
@@ -44,10 +46,19 @@ struct Course {
     is_present: bool,
     /// When it last came or went.
     since: Duration,
+    /// When each of its present causes came.
+    causes: BTreeMap<String, Duration>,
     /// By the account's id.
     told: BTreeMap<String, Told>,
     /// When the last all-clear was complete.
     cleared_at: Option<Duration>,
+}
+
+impl Course {
+    /// Whether a cause that an account does not know of has lasted long enough for a mail.
+    fn has_new_cause(&self, told: &Told, now: Moment) -> bool {
+        self.causes.iter().any(|(cause, since)| !told.causes.contains(cause) && now.monotonic.saturating_sub(*since) >= GRACE)
+    }
 }
 
 /// The courses of all troubles.
@@ -57,20 +68,35 @@ pub struct Timetable(BTreeMap<Trouble, Course>);
 impl Timetable {
     /// Goes on from a diary's entries.
     pub fn resume(mut entries: Entries, now: Moment) -> Self {
-        let resumed = |date: Timestamp| Told { date, remind_at: now.monotonic + DAY.saturating_sub(now.date.since(date)) };
         let course = |trouble: Trouble| {
-            let dates = entries.remove(&trouble).unwrap_or_default();
-            // A date in the future was noted under a wrong clock.
-            let told = dates.into_iter().map(|(id, date)| (id, resumed(date.min(now.date)))).collect();
+            let mut told = BTreeMap::new();
+            for (name, date) in entries.remove(&trouble).unwrap_or_default() {
+                let mut words = name.split(' ').map(str::to_owned);
+                let id = words.next().unwrap_or_default();
+                // A date in the future was noted under a wrong clock.
+                let date = date.min(now.date);
+                let remind_at = now.monotonic + DAY.saturating_sub(now.date.since(date));
+                told.insert(id, Told { date, remind_at, causes: words.collect() });
+            }
             (trouble, Course { since: now.monotonic, told, ..Course::default() })
         };
         Self(Trouble::ALL.into_iter().map(course).collect())
     }
 
     pub fn entries(&self) -> Entries {
-        let dates = |course: &Course| course.told.iter().map(|(id, told)| (id.clone(), told.date)).collect();
-        // An older version cannot read a file that names a newer kind of trouble, so name no more than necessary.
-        self.0.iter().filter(|(_, course)| !course.told.is_empty()).map(|(trouble, course)| (*trouble, dates(course))).collect()
+        let mut entries = Entries::new();
+        for (trouble, course) in &self.0 {
+            for (id, told) in &course.told {
+                let mut name = id.clone();
+                for cause in &told.causes {
+                    name.push(' ');
+                    name.push_str(cause);
+                }
+                // An older version cannot read a file that names a newer kind of trouble, so name only those that were mailed.
+                entries.entry(*trouble).or_default().insert(name, told.date);
+            }
+        }
+        entries
     }
 
     /// Notes whether a trouble is there, and returns for how long that has been so.
@@ -80,6 +106,15 @@ impl Timetable {
             (course.is_present, course.since) = (is_present, now.monotonic);
         }
         now.monotonic.saturating_sub(course.since)
+    }
+
+    /// Notes which causes a trouble has at the moment.
+    pub fn observe_causes(&mut self, trouble: Trouble, causes: BTreeSet<String>, now: Moment) {
+        let course = self.0.entry(trouble).or_default();
+        course.causes.retain(|cause, _| causes.contains(cause));
+        for cause in causes {
+            course.causes.entry(cause).or_insert(now.monotonic);
+        }
     }
 
     /// Whether a trouble has been there, or gone, for long enough to say so.
@@ -98,6 +133,7 @@ impl Timetable {
         let course = self.0.get(&trouble)?;
         match (course.is_present, course.told.get(account)) {
             (true, None) => Some(News::Begun),
+            (true, Some(told)) if course.has_new_cause(told, now) => Some(News::Begun),
             (true, Some(told)) => (now.monotonic >= told.remind_at).then_some(News::Lasts),
             (false, told) => told.map(|_| News::Over),
         }
@@ -110,7 +146,14 @@ impl Timetable {
             course.told.remove(account);
             course.cleared_at = course.told.is_empty().then_some(now.monotonic);
         } else {
-            course.told.insert(account.to_owned(), Told { date: now.date, remind_at: now.monotonic + DAY });
+            let mut causes: BTreeSet<_> = course.causes.keys().cloned().collect();
+            // Causes that take turns must not send a mail at every turn.
+            if news == News::Begun
+                && let Some(before) = course.told.remove(account)
+            {
+                causes.extend(before.causes);
+            }
+            course.told.insert(account.to_owned(), Told { date: now.date, remind_at: now.monotonic + DAY, causes });
         }
     }
 

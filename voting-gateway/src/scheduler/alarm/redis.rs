@@ -8,7 +8,7 @@ use voting_cluster::redis::RedisFault;
 use voting_cluster::shutdown;
 
 use crate::state::GatewayState;
-use crate::troubles::Trouble;
+use crate::troubles::{Report, Trouble};
 
 /// Each look asks every server, from every gateway.
 const POLL_INTERVAL: Duration = Duration::from_secs(10);
@@ -17,16 +17,17 @@ const POLL_INTERVAL: Duration = Duration::from_secs(10);
 pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     let watching = async {
         while let Some(health) = state.backend().network.redis_health().await {
-            let detail = match health {
+            let report = match health {
                 Ok(health) => describe(&health.faults),
-                Err(error) => Some(error.to_string()),
+                Err(error) => Some(Report { detail: error.to_string(), causes: ["silent".to_owned()].into() }),
             };
-            if let Some(detail) = &detail
-                && !state.troubles.current().contains_key(&Trouble::Redis)
+            let known = state.troubles.reports().remove(&Trouble::Redis).map(|before| before.causes).unwrap_or_default();
+            if let Some(report) = &report
+                && !report.causes.is_subset(&known)
             {
-                warn!("{detail}");
+                warn!("{}", report.detail);
             }
-            state.troubles.set(Trouble::Redis, detail);
+            state.troubles.report(Trouble::Redis, report);
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     };
@@ -36,7 +37,11 @@ pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     }
 }
 
-fn describe(faults: &[RedisFault]) -> Option<String> {
+fn describe(faults: &[RedisFault]) -> Option<Report> {
+    if faults.is_empty() {
+        return None;
+    }
     let sentences: Vec<_> = faults.iter().map(|fault| format!("{}. To fix it: {}.", fault.what, fault.fix)).collect();
-    if sentences.is_empty() { None } else { Some(sentences.join(" ")) }
+    let causes = faults.iter().flat_map(|fault| fault.causes.iter().cloned()).collect();
+    Some(Report { detail: sentences.join(" "), causes })
 }
