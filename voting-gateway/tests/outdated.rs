@@ -651,3 +651,129 @@ async fn a_voter_whom_a_repair_has_put_back_can_hold_a_proxy() {
     assert_eq!(election.record_proxy_full("3", Some("7")).await.unwrap().holder.unwrap().label, "7");
     club.gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_key_of_a_replaced_link_stays_revoked_whichever_shards_go_back() {
+    let club = Club::start().await;
+    for loses_roll in [false, true] {
+        let id = club.gateway.draft(&club.admin, |_| {}).await;
+        let election = club.administrator.election(id.parse().unwrap()).with_patience(PATIENCE);
+        election.enrol_from_file_full(list(&[1, 2])).await.unwrap();
+        let step = async |step: &str| club.gateway.post(&format!("/elections/{id}/{step}"), Some(&club.admin), json!({})).await.0;
+        let token = async |number: u32| format!("link.{id}.{}", club.link(&election, number).await.rsplit('#').next().unwrap());
+        let cast = async |key: u64| club.gateway.cast(&id, &club.gateway.ballot(&id, &key_of(key), 1, marks(&[0])).await).await;
+        // The ledger cannot replace a key that was certified before voting opened.
+        assert_eq!(step("publish").await, 200);
+        club.gateway.certify(&id, &token(1).await, &key_of(1)).await;
+        club.gateway.certify(&id, &token(2).await, &key_of(2)).await;
+        assert_eq!(step("open").await, 200);
+        let mut tags = if loses_roll { tags_of_roll(&election) } else { Vec::new() };
+        tags.push(format!("keys:{id}"));
+        let replica = Replica::of(club.store(), tags).await;
+        election.replace_link("1").await.unwrap();
+        replica.take_over(club.store()).await;
+
+        assert_eq!(cast(1).await.1["code"], "store_outdated");
+        if loses_roll {
+            assert_eq!(club.outdated().await, ["roll", "revoked-keys"]);
+            let checked = CheckedData::new("revoked-keys".into(), Some(id.clone()));
+            assert_eq!(code(club.administrator.confirm_checked(&checked).await), "invalid_repair");
+            let request = election.request_repair(list(&[1, 2]), "A replica lagged").await.unwrap();
+            election.change_helpers(&["olga@example.com".to_owned()], &[]).await.unwrap();
+            club.olga.election(election.id()).agree_to_repair(request.number.unwrap()).await.unwrap();
+        }
+        assert_eq!(club.outdated().await, [""; 0]);
+        until("the marks to be read again", async || (cast(2).await.0 == 201).then_some(())).await;
+        assert_eq!(cast(1).await.1["code"], "key_replaced");
+        let key = json!({"key": key_of(1).public().to_string()});
+        assert_eq!(club.gateway.post(&format!("/elections/{id}/key"), Some(&token(1).await), key).await.0, 200);
+        assert_eq!(cast(1).await.0, 201, "with the new link");
+    }
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_removed_helper_who_is_back_can_do_nothing() {
+    let club = Club::start().await;
+    let election = club.draft(&[1]).await;
+    let token = someone(&club.gateway, "hugo", Role::Organiser).await;
+    let his = Client::new(club.gateway.url("")).unwrap().with_token(token).office().election(election.id());
+    let hugo = ["hugo@example.com".to_owned()];
+    election.change_helpers(&hugo, &[]).await.unwrap();
+    election.open().await.unwrap();
+    let replica = Replica::of(club.store(), vec!["teams".to_owned()]).await;
+    election.change_helpers(&[], &hugo).await.unwrap();
+    replica.take_over(club.store()).await;
+
+    assert_eq!(code(his.hand_out_link("1").await), "store_outdated");
+    assert_eq!(code(his.request_late_voters_full(list(&[7]), "Forgotten").await), "store_outdated");
+    club.administrator.election(election.id()).change_helpers(&[], &hugo).await.unwrap();
+    club.administrator.confirm_checked(&CheckedData::new("team".into(), Some(election.id().to_string()))).await.unwrap();
+    assert_eq!(code(election.hand_out_link("1").await), "none");
+    assert_ne!(code(his.hand_out_link("1").await), "none");
+    club.gateway.stop().await;
+}
+
+fn tags_of_accounts() -> Vec<String> {
+    BUCKETS.chars().map(|bucket| format!("accounts:{bucket}")).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_removed_administrator_who_is_back_only_learns_of_the_loss() {
+    let club = Club::start().await;
+    someone(&club.gateway, "hugo", Role::Admin).await;
+    let replica = Replica::of(club.store(), tags_of_accounts()).await;
+    let (_, people) = club.gateway.get("/people", Some(&club.admin)).await;
+    let account = people["people"].as_array().unwrap().iter().find(|person| person["email"] == "hugo@example.com").unwrap();
+    let path = format!("/people/{}/remove", account["id"].as_str().unwrap());
+    assert!(club.gateway.post(&path, Some(&club.admin), json!({})).await.0 < 300);
+    replica.take_over(club.store()).await;
+
+    let (_, session) = club.gateway.post("/auth/login", None, json!({"email": "hugo@example.com", "password": "a password"})).await;
+    let hugo = session["access_token"].as_str();
+    assert_eq!(club.gateway.get("/people", hugo).await.1["code"], "store_outdated");
+    assert_eq!(club.gateway.get("/network/outdated", hugo).await.1["outdated"][0]["topic"], "accounts");
+    assert_eq!(club.gateway.get("/today", hugo).await.0, 200);
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_revoked_token_does_not_come_back() {
+    let club = Club::start().await;
+    let election = club.draft(&[1]).await;
+    let new = json!({"name": "import", "scopes": ["rolls"], "days": 2});
+    let (_, made) = club.gateway.post("/account/tokens", Some(&club.admin), new).await;
+    let token = made["token"].as_str().unwrap();
+    let read_roll = async || club.gateway.get(&format!("/elections/{}/voters", election.id()), Some(token)).await;
+    assert_eq!(read_roll().await.0, 200);
+    let tokens = Replica::of(club.store(), vec![format!("tokens:{}", token.split('_').nth(1).unwrap())]).await;
+    let accounts = Replica::of(club.store(), tags_of_accounts()).await;
+    let path = format!("/account/tokens/{}", made["id"].as_str().unwrap());
+    assert_eq!(club.gateway.ask(reqwest::Method::DELETE, &path, Some(&club.admin), None).await.0, 204);
+
+    assert_eq!(tokens.records.len(), 1);
+    tokens.take_over(club.store()).await;
+    assert_eq!(read_roll().await.0, 401);
+    accounts.take_over(club.store()).await;
+    assert_eq!(read_roll().await.1["code"], "store_outdated");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_refused_copy_of_a_meeting_leaves_no_draft() {
+    let club = Club::start().await;
+    let (_, meeting) = club.gateway.post("/meetings", Some(&club.admin), json!({"title": "Assembly"})).await;
+    let id = meeting["id"].as_str().unwrap();
+    let election = club.administrator.election(id.parse().unwrap());
+    election.enrol_from_file_full(list(&[1, 6])).await.unwrap();
+    let replica = club.replica(&election).await;
+    election.remove_voters(["6"]).await.unwrap();
+    replica.take_over(club.store()).await;
+
+    let (_, refusal) = club.gateway.post(&format!("/meetings/{id}/copy"), Some(&club.admin), json!({"title": "Next year"})).await;
+    assert_eq!(refusal["code"], "store_outdated");
+    let (_, meetings) = club.gateway.get("/meetings", Some(&club.admin)).await;
+    let listed = meetings.to_string();
+    assert!(listed.contains("Assembly") && !listed.contains("Next year"), "{listed}");
+    club.gateway.stop().await;
+}

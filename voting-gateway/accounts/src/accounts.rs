@@ -84,6 +84,9 @@ pub struct Account {
     /// Fingerprints of the devices that have signed in, newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) devices: Vec<String>,
+    /// The ids of its revoked program tokens, and when those expire. A store that goes back in time could bring their records back.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) revoked_tokens: BTreeMap<String, Timestamp>,
     /// The person at OpenID Connect providers, at most one for each issuer.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[doc(hidden)]
@@ -204,6 +207,7 @@ impl Account {
             setup: None,
             factors: Factors::default(),
             devices: Vec::new(),
+            revoked_tokens: BTreeMap::new(),
             identities: Vec::new(),
             bound_labels: BTreeMap::new(),
             found_labels: BTreeMap::new(),

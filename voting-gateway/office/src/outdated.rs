@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use tracing::warn;
 use voting_api::OutdatedData;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
@@ -54,6 +55,7 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
         }
     }
     forget_erased(revisions, ledgers).await?;
+    renew_lost_marks(rolls).await;
     revisions.exchange().await?;
     for subject in revisions.suspects() {
         let Some(id) = subject.election else {
@@ -103,6 +105,17 @@ pub async fn survey_store(revisions: &Revisions) -> Result<Vec<Loss>, StoreError
     Ok(losses.into_iter().collect())
 }
 
+/// This is the one loss that needs nobody's help. If that fails, it is reported like the others.
+async fn renew_lost_marks(rolls: &Rolls) {
+    for subject in rolls.revisions().suspects() {
+        if let Subject { topic: Topic::RevokedKeys, election: Some(id), .. } = subject
+            && let Err(problem) = Box::pin(rolls.renew_lost_marks(id)).await
+        {
+            warn!(election = %id, code = problem.code(), "cannot revoke the keys of replaced links again");
+        }
+    }
+}
+
 /// Another gateway may have done the erasure.
 async fn forget_erased(revisions: &Revisions, ledgers: &Ledgers) -> Result<(), StoreError> {
     let known: BTreeSet<ElectionId> = revisions.known().into_iter().filter_map(|subject| subject.election).collect();
@@ -141,9 +154,10 @@ pub async fn confirm(revisions: &Revisions, topic: &str, election: Option<Electi
     subjects.retain(|subject| word_for(subject.topic) == topic);
     let refused = |detail: &str| Err(Problem::new(Code::InvalidRepair, detail));
     match subjects.first() {
-        None if election.is_some() => return refused("name one of revoked-keys, groups, representatives, nominations and team"),
+        None if election.is_some() => return refused("name one of groups, representatives, nominations and team"),
         None => return refused("name accounts, members or holds; any other topic needs its election"),
         Some(subject) if subject.topic.is_of_roll() => return refused("a roll is repaired with its list of voters"),
+        Some(subject) if subject.topic == Topic::RevokedKeys => return refused("the gateways repair this by themselves"),
         Some(_) => {}
     }
     let mut accounts = Subject::all_of(None);
@@ -243,11 +257,15 @@ impl Loss {
                     "Some voters may be unable to vote or to get their links. To put that right"
                 };
                 return format!(
-                    "{effect}, restore a newer backup. If that is not enough, give the complete, correct list of voters: voting \
-                     repair roll{id} FILE --reason TEXT"
+                    "{effect}, restore a backup that has the lost changes; after a failover, that is the last one made before \
+                     it. If that is not enough, give the complete, correct list of voters: voting repair roll{id} FILE --reason TEXT"
                 );
             }
-            Topic::RevokedKeys => "Somebody who used a link before it was replaced may be able to vote. Replace those links again",
+            Topic::RevokedKeys => {
+                return "Some devices cannot vote in the meantime. The gateways repair this by themselves, as soon as the roll and \
+                        any representatives are up to date."
+                    .to_owned();
+            }
             Topic::Groups if self.is_past => {
                 "Voters keep their groups, but late voters could be put in the wrong ones. Restore a newer backup if you can, and \
                  check how each group is chosen"
@@ -261,8 +279,14 @@ impl Loss {
                 "Enter any missing nominations, and repeat recent withdrawals and refusals. A nominee whose admission was lost is \
                  still on the ballot: remove them from it, and admit them again. If nominations were closed, close them again"
             }
-            Topic::Team => "Check who runs it and who may see it. If you removed somebody recently, remove them again",
-            Topic::Accounts => "Check everybody's roles. If you removed somebody recently, remove them again",
+            Topic::Team => {
+                "Only administrators can run it in the meantime. Check who runs it and who may see it. If you removed somebody \
+                 recently, remove them again"
+            }
+            Topic::Accounts => {
+                "Some people cannot use their roles in the meantime. Check everybody's roles. \
+                 If somebody was removed recently, remove them again. If a program's token was revoked, revoke it again"
+            }
             Topic::Members => "Import the current list. If you erased somebody recently, erase them again",
             Topic::Holds => {
                 "Nothing can be erased in the meantime. Check the retention period, and put back any holds that are missing"

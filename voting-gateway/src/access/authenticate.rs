@@ -75,7 +75,7 @@ impl Access {
             return Err(Code::UnknownVoterKey.into());
         }
         // Whoever had a replaced link still has its key, and could otherwise grant, revoke and decline proxies.
-        if record.key != *key || self.elections.is_key_revoked(known.id(), key).await {
+        if record.key != *key || self.elections.is_key_revoked(known.id(), key).await? {
             return Err(Problem::new(Code::UnknownVoterKey, "this key has been replaced: sign in with your newest link"));
         }
         let expires_at = self.clock.now().saturating_add(REFRESH_TTL);
@@ -111,8 +111,17 @@ impl Access {
         self.require_any(headers, &[role]).await
     }
 
-    /// Authenticates a request, and requires one of `roles`.
+    /// Authenticates a request, and requires one of `roles`, from an account that is known to be up to date.
     pub(crate) async fn require_any(&self, headers: &HeaderMap, roles: &[Role]) -> Result<Caller, Problem> {
+        let caller = self.require_even_if_outdated(headers, roles).await?;
+        if !matches!(caller.credential, Credential::Stateless) {
+            Box::pin(self.rolls.check_account(&caller.account.email)).await?;
+        }
+        Ok(caller)
+    }
+
+    /// Like [`Self::require_any`], for the routes that say what the store has lost.
+    pub(crate) async fn require_even_if_outdated(&self, headers: &HeaderMap, roles: &[Role]) -> Result<Caller, Problem> {
         let caller = self.signed_in(headers).await?;
         if roles.iter().any(|role| caller.is(*role)) {
             return Ok(caller);

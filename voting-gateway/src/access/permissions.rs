@@ -120,7 +120,13 @@ impl Access {
         let caller = self.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let election = self.ledgers.election(id, true)?;
         self.rolls.keyring().load(roll_id(&election)).await?;
-        if self.runs(&caller, election.id()).await? { Ok((caller, election)) } else { Err(unknown_election(id)) }
+        if !self.runs(&caller, election.id()).await? {
+            return Err(unknown_election(id));
+        }
+        if !caller.is(Role::Admin) {
+            Box::pin(self.rolls.check_team(self.team_owner(election.id()))).await?;
+        }
+        Ok((caller, election))
     }
 
     /// Like [`Self::require_manager`], for an action that cannot be undone.

@@ -27,7 +27,7 @@ impl RepairsApi {
     /// Organisers learn of their own elections; administrators also of the accounts, the member list and holds.
     #[oai(path = "/network/outdated", method = "get", operation_id = "listOutdated")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<OutdatedList>, Problem> {
-        let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        let caller = self.0.access.require_even_if_outdated(headers, &[Role::Admin, Role::Organiser]).await?;
         losses::survey_finished(&self.0).await?;
         self.outdated_for(&caller).await
     }
@@ -40,7 +40,7 @@ impl RepairsApi {
     async fn confirm(&self, headers: &HeaderMap, body: Json<CheckedData>) -> Result<Json<OutdatedList>, Problem> {
         let confirmer = Confirmer::of(&body.topic);
         if confirmer != Confirmer::Organiser {
-            let caller = self.0.access.require(headers, Role::Admin).await?;
+            let caller = self.0.access.require_even_if_outdated(headers, &[Role::Admin]).await?;
             if confirmer == Confirmer::Operator && !caller.account.is_office() {
                 let detail = "an account cannot vouch for the accounts; run this on the server, with --config";
                 return Err(Problem::new(Code::RoleRequired, detail));

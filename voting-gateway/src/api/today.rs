@@ -23,7 +23,7 @@ impl TodayApi {
     #[oai(path = "/today", method = "get", operation_id = "getToday")]
     async fn get(&self, headers: &HeaderMap) -> Result<Json<Today>, Problem> {
         let state = &self.0;
-        let caller = state.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        let caller = state.access.require_even_if_outdated(headers, &[Role::Admin, Role::Organiser]).await?;
         let run = state.access.run_by(Some(&caller)).await?;
         let desk = Desk {
             elections: &state.elections,

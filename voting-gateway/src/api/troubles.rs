@@ -23,7 +23,7 @@ impl TroublesApi {
     /// For administrators. They are also mailed about a trouble that lasts for a minute.
     #[oai(path = "/network/troubles", method = "get", operation_id = "listTroubles")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<ServerTroubles>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?;
+        self.0.access.require_even_if_outdated(headers, &[Role::Admin]).await?;
         // If the store is away, the last findings stand, and the other troubles matter all the more.
         let _ = losses::survey(&self.0).await;
         let current = current(&self.0).await.into_iter();

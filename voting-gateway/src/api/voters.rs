@@ -181,7 +181,7 @@ impl VotersApi {
         if is_new {
             return revoke_key_if_signed_out(&self.0, headers, election, label).await;
         }
-        if self.0.elections.is_key_revoked(election, &key).await {
+        if self.0.elections.is_key_revoked(election, &key).await? {
             // A link is replaced before its key is marked, so from here on the old one cannot pass.
             self.0.access.signed_in(headers).await?;
             self.0.rolls.check_entry(election, label).await?;

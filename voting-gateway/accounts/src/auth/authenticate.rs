@@ -17,6 +17,9 @@ impl Auth {
         let now = self.clock.now();
         if let Some(token) = self.use_token(token).await? {
             let Some(account) = self.account_of(&token.holder).await? else { return Ok(None) };
+            if account.revoked_tokens.contains_key(&token.id) {
+                return Ok(None);
+            }
             token.check_scope()?;
             return Ok(Some(self.account_caller(account, token.has_factor, token.expires_at, Credential::ProgramToken)));
         }

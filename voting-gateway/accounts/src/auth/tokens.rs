@@ -15,7 +15,7 @@ use super::caller::Owner;
 use super::scopes::{REQUIRED_SCOPE, TokenScope};
 use super::service::Auth;
 use super::sessions::Holder;
-use crate::accounts::account_id;
+use crate::accounts::{Account, account_id};
 use crate::codes::Code;
 use crate::limits::{MAX_TOKEN_DAYS, MAX_TOKENS};
 use crate::problem::Problem;
@@ -125,15 +125,26 @@ impl Auth {
 
     pub async fn revoke_token(&self, account_id: &str, id: &str) -> Result<(), Problem> {
         let key = key(account_id, id).map_err(|_| Code::NotInAccount)?;
-        self.store.get(&key).await?.ok_or(Code::NotInAccount)?;
-        Ok(self.store.delete(key, Condition::Any).await?)
+        let found = self.store.get(&key).await?.ok_or(Code::NotInAccount)?;
+        self.revoke(account_id, &from_json(&found.value)?).await
     }
 
     pub(crate) async fn revoke_all_tokens(&self, email: &str) -> Result<(), Problem> {
         let account_id = account_id(email);
         for token in self.tokens_of(&account_id).await? {
-            self.store.delete(key(&account_id, &token.id)?, Condition::Any).await?;
+            self.revoke(&account_id, &token).await?;
         }
         Ok(())
+    }
+
+    async fn revoke(&self, account_id: &str, token: &ProgramToken) -> Result<(), Problem> {
+        let now = self.clock.now();
+        let note = |account: &mut Account| {
+            account.revoked_tokens.retain(|_, expires_at| now < *expires_at);
+            account.revoked_tokens.insert(token.id.clone(), token.expires_at);
+            true
+        };
+        self.people.change(&token.holder.email, note).await?;
+        Ok(self.store.delete(key(account_id, &token.id)?, Condition::Any).await?)
     }
 }

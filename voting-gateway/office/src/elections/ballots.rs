@@ -105,7 +105,7 @@ impl Elections {
             }
         }
         let election = self.ledgers.check_ballot(ballot)?;
-        if Box::pin(self.is_key_revoked(roll.id(), &ballot.voter)).await {
+        if Box::pin(self.is_key_revoked(roll.id(), &ballot.voter)).await? {
             let detail = "this key came with a voting link that has been replaced: open the new link to vote";
             return Ok(Checked::KeyRefused(Problem::new(Code::KeyReplaced, detail)));
         }

@@ -14,7 +14,9 @@ use tokio::time::{Instant, timeout};
 use tracing::warn;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::ElectionId;
+use voting_core::seams::StoreError;
 
+use crate::problem::Problem;
 use crate::roll::Rolls;
 
 /// Far more than take ballots at once.
@@ -28,6 +30,8 @@ pub(super) struct RevokedKeys(Mutex<LruCache<ElectionId, Arc<tokio::sync::Mutex<
 #[derive(Default)]
 struct Marks {
     keys: HashSet<PublicKey>,
+    /// Whether the store has lost some.
+    are_incomplete: bool,
     valid_until: Option<Instant>,
 }
 
@@ -43,26 +47,37 @@ impl Marks {
         if self.valid_until.is_some_and(|until| began < until) {
             return;
         }
-        if let Ok(Ok(keys)) = timeout(MAX_READ_TIME, rolls.marked_keys(election)).await {
-            self.keys = keys.into_iter().collect();
+        if let Ok(Ok(())) = timeout(MAX_READ_TIME, self.read(rolls, election)).await {
             self.valid_until = Some(began + Rolls::MARKS_TTL);
         } else {
             warn!(%election, "cannot read which keys came with replaced links; going by those that are known");
             self.valid_until = Some(Instant::now() + Rolls::MARKS_TTL);
         }
     }
+
+    async fn read(&mut self, rolls: &Rolls, election: ElectionId) -> Result<(), StoreError> {
+        // In this order, because a loss ends only after its marks are written.
+        let are_incomplete = rolls.has_lost_marks(election).await?;
+        self.are_incomplete |= are_incomplete;
+        self.keys = rolls.marked_keys(election).await?.into_iter().collect();
+        self.are_incomplete = are_incomplete;
+        Ok(())
+    }
 }
 
 impl RevokedKeys {
-    pub(super) async fn contains(&self, rolls: &Rolls, election: ElectionId, key: &PublicKey) -> bool {
+    pub(super) async fn contains(&self, rolls: &Rolls, election: ElectionId, key: &PublicKey) -> Result<bool, Problem> {
         let marks = Arc::clone(self.0.lock().get_or_insert(election, Arc::default));
         let mut marks = marks.lock().await;
         marks.refresh(rolls, election).await;
+        if marks.are_incomplete {
+            rolls.check_unmarked_key(election, key)?;
+        }
         if !marks.keys.contains(key) {
-            return false;
+            return Ok(false);
         }
         drop(marks);
         // The voter may just have opened their new link on the same device.
-        rolls.is_key_marked(election, key).await.unwrap_or(true)
+        Ok(rolls.is_key_marked(election, key).await.unwrap_or(true))
     }
 }

@@ -70,8 +70,9 @@ impl Elections {
         }
     }
 
-    /// Whether a key of this election or meeting came with a link that was replaced, although the ledger still takes it.
-    pub async fn is_key_revoked(&self, election: ElectionId, key: &PublicKey) -> bool {
+    /// Whether a key of this election or meeting came with a link that was replaced, although the ledger still takes it. It fails
+    /// if the store has lost the answer.
+    pub async fn is_key_revoked(&self, election: ElectionId, key: &PublicKey) -> Result<bool, Problem> {
         self.revoked_keys.contains(&self.rolls, election, key).await
     }
 

@@ -12,6 +12,7 @@
 //! In a link the code follows the `#`. Browsers do not send that part, so it appears in no log and no `Referer`. Some mail programs
 //! turn the `#` into `%23`, so the gateway must never log the path of a page. A link can be used any number of times.
 
+mod lost_marks;
 mod revocation;
 mod usage;
 

@@ -137,6 +137,25 @@ impl Rolls {
         Err(Problem::new(Code::StoreOutdated, detail))
     }
 
+    /// Guards what somebody does as a member of an election's team, from which they might have been removed.
+    pub async fn check_team(&self, id: ElectionId) -> Result<(), Problem> {
+        let team = Subject { election: Some(id), topic: Topic::Team, bucket: None };
+        if self.outdated_among(id, &[team]).await?.is_empty() {
+            return Ok(());
+        }
+        let detail = "the store has lost recent changes to the team that runs this; an administrator must check it first";
+        Err(Problem::new(Code::StoreOutdated, detail))
+    }
+
+    /// Guards the use of an account's roles, which might have been taken away.
+    pub async fn check_account(&self, email: &str) -> Result<(), Problem> {
+        if self.revisions.outdated(&[Subject::of_account(email)]).await?.is_empty() {
+            return Ok(());
+        }
+        let detail = "the store has lost recent changes to the accounts; whoever runs the server must check them first";
+        Err(Problem::new(Code::StoreOutdated, detail))
+    }
+
     /// Guards an announcement, which fixes all that the draft has.
     pub(super) async fn check_draft(&self, id: ElectionId) -> Result<(), Problem> {
         if self.outdated_among(id, &Subject::all_of(Some(id))).await?.is_empty() {
@@ -173,7 +192,7 @@ impl Rolls {
         Ok(is_kept_here && stored != election.roll_size())
     }
 
-    async fn outdated_among(&self, id: ElectionId, subjects: &[Subject]) -> Result<Vec<Subject>, StoreError> {
+    pub(super) async fn outdated_among(&self, id: ElectionId, subjects: &[Subject]) -> Result<Vec<Subject>, StoreError> {
         if self.ledgers.erased_at(id).is_some() {
             return Ok(Vec::new());
         }
@@ -181,7 +200,7 @@ impl Rolls {
     }
 }
 
-const fn representatives_of(id: ElectionId) -> Subject {
+pub(super) const fn representatives_of(id: ElectionId) -> Subject {
     Subject { election: Some(id), topic: Topic::Representatives, bucket: None }
 }
 

@@ -32,7 +32,7 @@ pub enum Topic {
     Nominations,
     /// Who runs an election, and who may see it.
     Team,
-    /// Removed accounts, and changed roles.
+    /// Removed accounts, changed roles, and revoked program tokens.
     Accounts,
     Members,
     /// The holds and the retention period, which decide when elections are erased.
@@ -103,7 +103,7 @@ impl Topic {
         match self {
             Self::Voters => differ_in(old, new, &ENTITLEMENT),
             Self::Links => differ_in(old, new, &LINK),
-            Self::Accounts => differ_in(old, new, &["roles"]),
+            Self::Accounts => differ_in(old, new, &["roles", "revoked_tokens"]),
             Self::Holds => differ_in(old, new, &["held", "days"]),
             // Every write of a nomination replaces the call too, even with the same value.
             Self::Nominations => true,
@@ -143,6 +143,11 @@ impl Subject {
     /// Returns the parts of a roll that must be up to date before this voter is admitted or mailed.
     pub fn of_entry(election: ElectionId, label: &str) -> Vec<Self> {
         vec![Self::of_voter(Topic::Voters, election, label), Self::of_voter(Topic::Links, election, label)]
+    }
+
+    /// Returns the part of the accounts that has, or would have, the one with this address.
+    pub fn of_account(email: &str) -> Self {
+        Self { election: None, topic: Topic::Accounts, bucket: sha256_hex(email).chars().next() }
     }
 
     /// Returns the subjects that a record belongs to.

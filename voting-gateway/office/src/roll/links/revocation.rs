@@ -40,6 +40,17 @@ pub(super) fn keys_left(election: &ElectionState, owner: &Pseudonym) -> usize {
     usize::from(MAX_REPRESENTATIVE_KEYS).saturating_sub(used)
 }
 
+/// Whether the owner's key can still cast a ballot, or act in a meeting or as a proxy.
+pub(super) fn is_key_in_use(election: &ElectionState, owner: &Pseudonym) -> bool {
+    let is_spent = has_final_ballot(election, owner) && !election.terms().have_attendance();
+    election.phase() <= Phase::Open && !is_spent
+}
+
+/// Whether the ledger can stop the owner's key. The owner needs one more after that, for their own device.
+pub(super) fn can_replace_key(election: &ElectionState, owner: &Pseudonym) -> bool {
+    keys_left(election, owner) > 1
+}
+
 impl Rolls {
     /// How long a gateway may go by the marks that it has read. Whoever sets one waits that long.
     pub(crate) const MARKS_TTL: Duration = Duration::from_secs(1);
@@ -63,16 +74,14 @@ impl Rolls {
         let election = self.current_election(id)?;
         let owner = self.secret(id).await?.pseudonym(label);
         let Some(key) = own_key(&election, &owner) else { return Ok(()) };
-        let is_spent = has_final_ballot(&election, &owner) && !election.terms().have_attendance();
         let participant = self.participant(&election, label).await?;
         let is_made_offline = matches!(participant, Some(Participant::Member(Voter { key: Some(_), .. })));
-        if election.phase() > Phase::Open || is_spent || is_made_offline {
+        if !is_key_in_use(&election, &owner) || is_made_offline {
             return Ok(());
         }
         // The mark comes first, because the authorities may not answer.
-        Stored::at(self.store.as_ref(), mark_of(id, &key)?).write_if(Condition::Any, &key).await?;
-        // The owner needs one more for their own device.
-        if keys_left(&election, &owner) > 1 {
+        self.mark_key(id, &key).await?;
+        if can_replace_key(&election, &owner) {
             match self.replace_with_unheld_key(id, owner, key).await {
                 Ok(()) => return Ok(self.unmark_key(id, &key).await?),
                 Err(problem) => warn!(election = %id, code = problem.code(), "only the gateways refuse the key of a replaced link"),
@@ -97,6 +106,11 @@ impl Rolls {
                 }))
             })
             .await
+    }
+
+    pub(super) async fn mark_key(&self, id: ElectionId, key: &PublicKey) -> Result<(), StoreError> {
+        Stored::at(self.store.as_ref(), mark_of(id, key)?).write_if(Condition::Any, key).await?;
+        Ok(())
     }
 
     /// Returns the keys that only the gateways refuse.

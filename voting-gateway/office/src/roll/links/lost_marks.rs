@@ -1,0 +1,85 @@
+//! Makes up for marks of revoked keys that the store has lost.
+//!
+//! Nobody knows which keys had one. But a mark costs the rightful voter nothing, because their link lifts it. So every key that
+//! may have had one is marked again. That takes an up-to-date roll; until there is one, such keys wait.
+
+use voting_core::crypto::PublicKey;
+use voting_core::ids::{ElectionId, Pseudonym};
+use voting_core::seams::StoreError;
+use voting_core::state::ElectionState;
+
+use super::revocation::{can_replace_key, is_key_in_use};
+use crate::codes::Code;
+use crate::ledger::members::{own_key, signer_of};
+use crate::limits::MAX_PAGE_LEN;
+use crate::problem::Problem;
+use crate::roll::Rolls;
+use crate::roll::outdated::representatives_of;
+use crate::store::revisions::{Subject, Topic};
+
+const fn marks_of(id: ElectionId) -> Subject {
+    Subject { election: Some(id), topic: Topic::RevokedKeys, bucket: None }
+}
+
+/// Whether only a mark would stop the owner's key.
+fn needs_mark(election: &ElectionState, owner: &Pseudonym) -> bool {
+    is_key_in_use(election, owner) && !can_replace_key(election, owner)
+}
+
+impl Rolls {
+    pub(crate) async fn has_lost_marks(&self, id: ElectionId) -> Result<bool, StoreError> {
+        Ok(!self.outdated_among(id, &[marks_of(id)]).await?.is_empty())
+    }
+
+    /// Guards a key while marks are lost.
+    pub(crate) fn check_unmarked_key(&self, id: ElectionId, key: &PublicKey) -> Result<(), Problem> {
+        let election = self.current_election(id)?;
+        if signer_of(&election, key).is_some_and(|owner| needs_mark(&election, &owner)) {
+            let detail = "the store has lost track of which links were replaced, so this device cannot vote until that is repaired";
+            return Err(Problem::new(Code::StoreOutdated, detail));
+        }
+        Ok(())
+    }
+
+    /// Marks every key that may have lost its mark. It does nothing while the roll or the representatives are outdated too.
+    pub(crate) async fn renew_lost_marks(&self, id: ElectionId) -> Result<(), Problem> {
+        if !self.has_lost_marks(id).await? || self.is_outdated(id).await? || self.is_miscounted(id).await? {
+            return Ok(());
+        }
+        if !self.outdated_among(id, &[representatives_of(id)]).await?.is_empty() {
+            return Ok(());
+        }
+        let election = self.current_election(id)?;
+        let secret = self.secret(id).await?;
+        for label in self.with_replaced_links(&election).await? {
+            let owner = secret.pseudonym(&label);
+            if let Some(key) = own_key(&election, &owner)
+                && needs_mark(&election, &owner)
+            {
+                self.mark_key(id, &key).await?;
+            }
+        }
+        Ok(self.revisions.adopt(marks_of(id)).await?)
+    }
+
+    /// Returns the labels of the voters and representatives whose link has ever been replaced.
+    async fn with_replaced_links(&self, election: &ElectionState) -> Result<Vec<String>, StoreError> {
+        let mut labels = Vec::new();
+        for representative in self.appointments(election).await?.representatives {
+            if representative.link > 0 {
+                labels.push(representative.label());
+            }
+        }
+        let mut after = None::<String>;
+        loop {
+            let page = self.page(election.id(), after.as_deref(), MAX_PAGE_LEN).await?;
+            let Some((last, _)) = page.last() else { return Ok(labels) };
+            after = Some(last.clone());
+            for (_, voter) in page {
+                if voter.link > 0 && voter.key.is_none() {
+                    labels.push(voter.label);
+                }
+            }
+        }
+    }
+}
