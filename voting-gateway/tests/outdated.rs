@@ -448,17 +448,17 @@ async fn a_mailing_waits_for_the_repair() {
 async fn lost_removals_of_people_are_reported_until_somebody_has_checked() {
     let club = Club::start().await;
     let election = club.draft(&[1]).await;
-    someone(&club.gateway, "hugo", Role::Organiser).await;
-    let hugo = ["hugo@example.com".to_owned()];
-    election.change_helpers(&hugo, &[]).await.unwrap();
+    someone(&club.gateway, "ivo", Role::Organiser).await;
+    let ivo = ["ivo@example.com".to_owned()];
+    election.change_helpers(&ivo, &[]).await.unwrap();
     club.administrator.members().import_full(&MemberImport::new(list(&[1, 2]))).await.unwrap();
     let tags = BUCKETS.chars().map(|bucket| format!("accounts:{bucket}")).chain(["teams".to_owned(), "member-list".to_owned()]);
     let replica = Replica::of(club.store(), tags.collect()).await;
 
-    election.change_helpers(&[], &hugo).await.unwrap();
+    election.change_helpers(&[], &ivo).await.unwrap();
     club.administrator.members().remove("2").await.unwrap();
     let (_, people) = club.gateway.get("/people", Some(&club.admin)).await;
-    let account = people["people"].as_array().unwrap().iter().find(|person| person["email"] == hugo[0]).unwrap();
+    let account = people["people"].as_array().unwrap().iter().find(|person| person["email"] == ivo[0]).unwrap();
     let path = format!("/people/{}/remove", account["id"].as_str().unwrap());
     assert!(club.gateway.post(&path, Some(&club.admin), json!({})).await.0 < 300);
     replica.take_over(club.store()).await;
@@ -671,9 +671,11 @@ async fn the_key_of_a_replaced_link_stays_revoked_whichever_shards_go_back() {
         tags.push(format!("keys:{id}"));
         let replica = Replica::of(club.store(), tags).await;
         election.replace_link("1").await.unwrap();
+        assert_eq!(cast(1).await.1["code"], "key_replaced");
         replica.take_over(club.store()).await;
 
-        assert_eq!(cast(1).await.1["code"], "store_outdated");
+        assert_eq!(cast(1).await.0, 409, "while the gateway still remembers the mark");
+        until("the loss to be found", async || (cast(1).await.1["code"] == "store_outdated").then_some(())).await;
         if loses_roll {
             assert_eq!(club.outdated().await, ["roll", "revoked-keys"]);
             let checked = CheckedData::new("revoked-keys".into(), Some(id.clone()));
@@ -697,7 +699,7 @@ async fn a_removed_helper_who_is_back_can_do_nothing() {
     let club = Club::start().await;
     let election = club.draft(&[1]).await;
     let token = someone(&club.gateway, "hugo", Role::Organiser).await;
-    let his = Client::new(club.gateway.url("")).unwrap().with_token(token).office().election(election.id());
+    let his = Client::new(club.gateway.url("")).unwrap().with_token(token.clone()).office().election(election.id());
     let hugo = ["hugo@example.com".to_owned()];
     election.change_helpers(&hugo, &[]).await.unwrap();
     election.open().await.unwrap();
@@ -707,6 +709,8 @@ async fn a_removed_helper_who_is_back_can_do_nothing() {
 
     assert_eq!(code(his.hand_out_link("1").await), "store_outdated");
     assert_eq!(code(his.request_late_voters_full(list(&[7]), "Forgotten").await), "store_outdated");
+    let withdraw = format!("/elections/{}/nominations/1/withdraw", election.id());
+    assert_eq!(club.gateway.post(&withdraw, Some(&token), json!({})).await.1["code"], "store_outdated");
     club.administrator.election(election.id()).change_helpers(&[], &hugo).await.unwrap();
     club.administrator.confirm_checked(&CheckedData::new("team".into(), Some(election.id().to_string()))).await.unwrap();
     assert_eq!(code(election.hand_out_link("1").await), "none");

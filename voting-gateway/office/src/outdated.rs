@@ -55,8 +55,8 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
         }
     }
     forget_erased(revisions, ledgers).await?;
-    renew_lost_marks(rolls).await;
     revisions.exchange().await?;
+    renew_lost_marks(rolls).await;
     for subject in revisions.suspects() {
         let Some(id) = subject.election else {
             losses.insert(Loss::of(subject));

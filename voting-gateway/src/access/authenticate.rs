@@ -59,7 +59,10 @@ impl Access {
             return Box::pin(self.authenticate_visit(token)).await;
         }
         if let Some(proof) = KeyProof::parse(token) {
-            return Ok(Box::pin(self.authenticate_key(&proof)).await.ok());
+            return match Box::pin(self.authenticate_key(&proof)).await {
+                Err(problem) if problem.is(Code::StoreOutdated) => Err(problem),
+                entered => Ok(entered.ok()),
+            };
         }
         // Boxed, because this future is large, and would be part of every handler's.
         Box::pin(self.auth.authenticate_token(token)).await

@@ -61,6 +61,9 @@ impl Access {
         let runs_it = self.runs(&caller, election.id()).await?;
         if !runs_it {
             self.linked_election(id).await?;
+        } else if binds {
+            // They might owe their place in the team to a loss in the store.
+            Box::pin(self.require_manager(headers, id)).await?;
         }
         let (mut account, mut member) = (caller.account.clone(), None);
         self.identify(&mut account, &election).await?;

@@ -59,8 +59,14 @@ impl Marks {
         // In this order, because a loss ends only after its marks are written.
         let are_incomplete = rolls.has_lost_marks(election).await?;
         self.are_incomplete |= are_incomplete;
-        self.keys = rolls.marked_keys(election).await?.into_iter().collect();
+        let keys: HashSet<_> = rolls.marked_keys(election).await?.into_iter().collect();
+        let has_news = !keys.is_subset(&self.keys);
+        self.keys = keys;
         self.are_incomplete = are_incomplete;
+        // Whoever knows of a mark must know of its new link too, or they would renew lost marks from an older roll.
+        if has_news {
+            rolls.has_lost_links(election).await?;
+        }
         Ok(())
     }
 }
@@ -78,6 +84,10 @@ impl RevokedKeys {
         }
         drop(marks);
         // The voter may just have opened their new link on the same device.
-        Ok(rolls.is_key_marked(election, key).await.unwrap_or(true))
+        if rolls.is_key_marked(election, key).await.unwrap_or(true) {
+            return Ok(true);
+        }
+        // Or a replica that lacks the mark may just have taken over.
+        Ok(rolls.has_lost_marks(election).await.unwrap_or(true))
     }
 }

@@ -4,7 +4,7 @@
 //! may have had one is marked again. That takes an up-to-date roll; until there is one, such keys wait.
 
 use voting_core::crypto::PublicKey;
-use voting_core::ids::{ElectionId, Pseudonym};
+use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
 
@@ -21,20 +21,21 @@ const fn marks_of(id: ElectionId) -> Subject {
     Subject { election: Some(id), topic: Topic::RevokedKeys, bucket: None }
 }
 
-/// Whether only a mark would stop the owner's key.
-fn needs_mark(election: &ElectionState, owner: &Pseudonym) -> bool {
-    is_key_in_use(election, owner) && !can_replace_key(election, owner)
-}
-
 impl Rolls {
     pub(crate) async fn has_lost_marks(&self, id: ElectionId) -> Result<bool, StoreError> {
         Ok(!self.outdated_among(id, &[marks_of(id)]).await?.is_empty())
     }
 
-    /// Guards a key while marks are lost.
+    /// Whether the roll or the representatives are outdated.
+    pub(crate) async fn has_lost_links(&self, id: ElectionId) -> Result<bool, StoreError> {
+        let are_representatives_outdated = !self.outdated_among(id, &[representatives_of(id)]).await?.is_empty();
+        Ok(self.is_outdated(id).await? || are_representatives_outdated)
+    }
+
+    /// Guards a key while marks are lost. It refuses those that only a mark can stop.
     pub(crate) fn check_unmarked_key(&self, id: ElectionId, key: &PublicKey) -> Result<(), Problem> {
         let election = self.current_election(id)?;
-        if signer_of(&election, key).is_some_and(|owner| needs_mark(&election, &owner)) {
+        if signer_of(&election, key).is_some_and(|owner| is_key_in_use(&election, &owner) && !can_replace_key(&election, &owner)) {
             let detail = "the store has lost track of which links were replaced, so this device cannot vote until that is repaired";
             return Err(Problem::new(Code::StoreOutdated, detail));
         }
@@ -43,18 +44,16 @@ impl Rolls {
 
     /// Marks every key that may have lost its mark. It does nothing while the roll or the representatives are outdated too.
     pub(crate) async fn renew_lost_marks(&self, id: ElectionId) -> Result<(), Problem> {
-        if !self.has_lost_marks(id).await? || self.is_outdated(id).await? || self.is_miscounted(id).await? {
-            return Ok(());
-        }
-        if !self.outdated_among(id, &[representatives_of(id)]).await?.is_empty() {
+        if !self.has_lost_marks(id).await? || self.has_lost_links(id).await? || self.is_miscounted(id).await? {
             return Ok(());
         }
         let election = self.current_election(id)?;
         let secret = self.secret(id).await?;
         for label in self.with_replaced_links(&election).await? {
             let owner = secret.pseudonym(&label);
+            // Even a key that the ledger can replace keeps its mark if the authorities did not answer.
             if let Some(key) = own_key(&election, &owner)
-                && needs_mark(&election, &owner)
+                && is_key_in_use(&election, &owner)
             {
                 self.mark_key(id, &key).await?;
             }
