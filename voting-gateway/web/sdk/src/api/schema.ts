@@ -890,7 +890,8 @@ export interface paths {
         /**
          * Check a roll's addresses
          * @description For those who run the election. Names the voters for whom the member list has another address, and those whose link was
-         *     mailed to an earlier address. Ask before announcing, and after an import. It finds nobody once voting is over.
+         *     mailed to an earlier address or handed out under another name. Ask before announcing, and after an import. It finds nobody
+         *     once voting is over.
          */
         get: operations["checkAddresses"];
         put?: never;
@@ -5782,6 +5783,11 @@ export interface components {
              *     it is among the facts.
              */
             outdated: components["schemas"]["AddressFindings"];
+            /**
+             * @description In a draft: those without an email address whose name has changed since their link was handed out, perhaps for the election
+             *     that it replaces. That link still works, though it may be another person's. They have no `facts`.
+             */
+            renamed: components["schemas"]["AddressFindings"];
         };
         /**
          * AddressFinding
@@ -13957,6 +13963,12 @@ export interface components {
              * @description Number of voters who are removed.
              */
             removed: number;
+            /**
+             * Format: uint64
+             * @description Number of corrected voters who get a new link, because both their name and their address have changed. Omitted if there are
+             *     none.
+             */
+            renewed?: number;
             /**
              * Format: uint64
              * @description Number of the other election's voters who are not taken, because they have a pre-registered key.
