@@ -1,1 +1,0 @@
-import{it as e}from"./ballot-NSL_h7r5.js";import{vn as t}from"./application-DyDhNFXa.js";var n=t(),r=({election:t,forOrganiser:r=!1})=>(0,n.jsxs)(n.Fragment,{children:[t.restores&&(0,n.jsx)(e,{part:`restores`,election:t,forOrganiser:r}),(t.roll_outdated||t.roll_repairs)&&(0,n.jsx)(e,{part:`roll`,election:t,forOrganiser:r})]});export{r as t};

@@ -1,1 +1,0 @@
-export{default}from"./chair.en-04738958.js"

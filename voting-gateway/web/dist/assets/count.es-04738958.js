@@ -1,1 +1,0 @@
-export{default}from"./count.en-04738958.js"

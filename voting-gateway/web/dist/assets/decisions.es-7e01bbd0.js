@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-7e01bbd0.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-04738958.js"

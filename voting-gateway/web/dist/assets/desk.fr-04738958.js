@@ -1,1 +1,0 @@
-export{default}from"./desk.en-04738958.js"

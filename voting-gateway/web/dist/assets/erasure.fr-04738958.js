@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-04738958.js"

@@ -1,1 +1,0 @@
-import{Kt as e,Mt as t,tn as n}from"./ballot-NSL_h7r5.js";import{h as r,m as i}from"./casting-ZhEqUekj.js";async function a(a,o){let s=i(o),c=r(o,n(await t(`voting/key-proof/v1`,n(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-04738958.js"

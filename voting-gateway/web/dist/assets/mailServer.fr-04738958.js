@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-04738958.js"

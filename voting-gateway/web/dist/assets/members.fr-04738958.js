@@ -1,1 +1,0 @@
-export{default}from"./members.en-04738958.js"

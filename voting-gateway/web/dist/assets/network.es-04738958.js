@@ -1,1 +1,0 @@
-export{default}from"./network.en-04738958.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-04738958.js"

@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-04738958.js"

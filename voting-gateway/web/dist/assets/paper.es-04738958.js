@@ -1,1 +1,0 @@
-export{default}from"./paper.en-04738958.js"

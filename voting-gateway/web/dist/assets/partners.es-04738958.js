@@ -1,1 +1,0 @@
-export{default}from"./partners.en-04738958.js"

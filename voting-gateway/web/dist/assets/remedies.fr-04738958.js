@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-04738958.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-04738958.js"

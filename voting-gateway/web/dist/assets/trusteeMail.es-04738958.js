@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-04738958.js"

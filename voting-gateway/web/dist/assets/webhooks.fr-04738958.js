@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-04738958.js"
