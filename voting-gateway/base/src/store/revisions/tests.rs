@@ -1,3 +1,4 @@
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use proptest::prelude::*;
@@ -97,6 +98,7 @@ async fn only_the_loss_of_a_write_that_matters_is_an_alarm() {
 async fn the_loss_of_a_removal_is_noticed_for_every_topic() {
     let store = empty_store();
     let gateway = Revisions::new(store.clone());
+    let mut records = BTreeMap::<Subject, u64>::new();
     for kind in RecordKind::ALL {
         let key = kind.sample(ELECTION, 'c').unwrap();
         let subjects = Subject::of_record(&key);
@@ -109,7 +111,9 @@ async fn the_loss_of_a_removal_is_noticed_for_every_topic() {
         replica.take_over(store.as_ref()).await;
         for subject in subjects {
             assert_eq!(Subject::of_revision(&subject.key().unwrap()), Some(subject));
-            assert_eq!(subject.count(store.as_ref()).await.unwrap(), 1, "{subject:?}");
+            let expected = records.entry(subject).or_default();
+            *expected += 1;
+            assert_eq!(subject.count(store.as_ref()).await.unwrap(), *expected, "{subject:?}");
         }
     }
     let mut topics: Vec<_> = outdated(&gateway).await.iter().map(|subject| subject.topic).collect();
