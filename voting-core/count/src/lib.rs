@@ -72,6 +72,7 @@ mod rules;
 pub mod sentences;
 mod settings;
 mod share;
+mod sides;
 mod sorting;
 mod statutes;
 mod tabulate;
@@ -121,7 +122,8 @@ pub mod internal {
     pub use crate::hex_id::{from_hex, to_hex};
     pub use crate::ledger::{CountsTally, FirstPreference};
     pub use crate::majority::Turnout;
-    pub use crate::pipeline::{Choice, Contender, Counted, Crowd, Figures, OfficeHolder, Question, TieOutlook};
+    pub use crate::pipeline::{Choice, Contender, Counted, Crowd, Figures, OfficeHolder, Question, Seating, TieOutlook};
+    pub use crate::sides::Sides;
 }
 
 #[cfg(doctest)]

@@ -2,38 +2,10 @@
 
 use voting_core::count::Role;
 use voting_core::count::bylaws::Bylaws;
+use voting_core::count::internal::Sides;
 use voting_core::election::Contest;
 
 use crate::full::{NewContest, NewElection};
-
-/// What the names of a motion's options say about their order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Sides {
-    /// Nothing contradicts that the first is for the motion, and the second against it.
-    InOrder,
-    /// The first says no, and the second yes.
-    Reversed,
-    /// A name contradicts its place, and the other does not confirm that they were swapped.
-    Unclear,
-}
-
-impl Sides {
-    fn of(first: &str, second: &str) -> Self {
-        match (role_alone(first), role_alone(second)) {
-            (Role::For | Role::Person, Role::Against | Role::NoneOfThese | Role::Person) => Self::InOrder,
-            (Role::Against, Role::For) => Self::Reversed,
-            _ => Self::Unclear,
-        }
-    }
-}
-
-/// Reads one name by itself, since the other may be in words that we do not know.
-fn role_alone(name: &str) -> Role {
-    let role = Role::of_names([name]).pop().unwrap_or(Role::Person);
-    // Only beside a candidate does "None of the above" differ from an abstention.
-    let rejects_candidates = Role::of_names(["A candidate", name]).contains(&Role::NoneOfThese);
-    if role == Role::Answer && rejects_candidates { Role::NoneOfThese } else { role }
-}
 
 /// Says why a motion with these two options would be counted against what they say, if it would.
 #[must_use]

@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 use voting_count::bylaws::{Bylaws, TieDecision};
 use voting_count::findings::Findings;
-use voting_count::internal::{Crowd, Figures, OfficeHolder, Question};
+use voting_count::internal::{Crowd, Figures, OfficeHolder, Question, Sides};
 use voting_count::ranking::Ranking;
 use voting_count::{BallotForm, Contest, Digest, Edition, Lot, Role, Tie};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -105,6 +105,7 @@ struct Answer {
     roles: Vec<Role>,
     new_office_holders: Vec<Holder>,
     depends_on_edition: bool,
+    has_misleading_sides: bool,
 }
 
 #[derive(Serialize)]
@@ -157,6 +158,7 @@ impl Request {
                 .map(|OfficeHolder { person, question }| Holder { person, question })
                 .collect(),
             depends_on_edition: Edition::matters_for(contest, &self.asked.bylaws),
+            has_misleading_sides: Sides::mislead_in(contest),
         })
     }
 }

@@ -1,9 +1,8 @@
 //! Notices a motion that is counted against what its options say. Earlier releases announced such motions.
 
 use serde::{Deserialize, Serialize};
+use voting_core::count::internal::Sides;
 use voting_core::election::Contest;
-
-use crate::motions::misleading_sides;
 
 /// What a motion's options count for, although their names suggest otherwise.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,7 +18,6 @@ pub struct MisleadingSides {
 impl MisleadingSides {
     pub(super) fn of(contest: &Contest) -> Option<Self> {
         let [first, second] = contest.options.as_slice() else { return None };
-        let misleads = contest.thresholds.is_motion() && misleading_sides(&first.name, &second.name).is_some();
-        misleads.then(|| Self { in_favour: first.name.clone(), against: second.name.clone() })
+        Sides::mislead_in(contest).then(|| Self { in_favour: first.name.clone(), against: second.name.clone() })
     }
 }

@@ -72,6 +72,8 @@ export interface Count {
   newOfficeHolders: OfficeHolder[];
   /** Whether the editions can give this question different reports. */
   dependsOnEdition: boolean;
+  /** Present for a motion whose options count against what they say. */
+  hasMisleadingSides?: true;
 }
 
 interface Answer extends Pick<Count, 'order' | 'seats' | 'findings' | 'roles'> {
@@ -81,6 +83,7 @@ interface Answer extends Pick<Count, 'order' | 'seats' | 'findings' | 'roles'> {
   verdict: { needed: string | null; quorum: string; ballots: string } | null;
   new_office_holders: OfficeHolder[];
   depends_on_edition: boolean;
+  has_misleading_sides: boolean;
 }
 
 export function countQuestion(counter: Counter, contest: AskedContest, request: CountRequest): Count {
@@ -106,6 +109,7 @@ export function countQuestion(counter: Counter, contest: AskedContest, request: 
     roles,
     newOfficeHolders: answer.new_office_holders,
     dependsOnEdition: answer.depends_on_edition,
+    ...(answer.has_misleading_sides && { hasMisleadingSides: true }),
   };
 }
 

@@ -37,6 +37,8 @@ export interface QuestionOutcome {
   today?: Recount;
   /** Present if its paper is counted alone, and the count was repeated here. */
   unopened?: UnopenedEffect;
+  /** Present for a recounted motion whose options count against what they say. The first counts in favour. */
+  misleadingSides?: { first: string; second: string };
 }
 
 export interface Recount {
@@ -83,6 +85,8 @@ export function countSummary(replay: ElectionReplay, certified: Certified | null
       recount: count && recountOf(contest, count),
     };
     if (hasRules(contest)) outcome.rules = counter ? describeRules(counter, contest) : [];
+    const [first, second] = contest.options;
+    if (count?.hasMisleadingSides && first && second) outcome.misleadingSides = { first: first.name, second: second.name };
     const today = latest?.[at] ?? null;
     if (latest && winnersOf(contest, today) !== winnersOf(contest, count))
       outcome.today = today ? recountOf(contest, today) : NOBODY;

@@ -354,6 +354,17 @@ describe('a decision', () => {
     required_majority: { ...THREE_QUARTERS, ...fields },
   });
 
+  it('points out a motion that lists No first', () => {
+    const sidesOf = (...names: string[]) => {
+      const definition = definitionOf({ contests: [{ ...MOTION, options: names.map((name) => ({ name })) }] });
+      const terms = { ...NO_TERMS, questions: [asked({ motion: true })] };
+      const sums = { options: [3n, 1n], ballots: 4n, weight: 4n, blank: 0n };
+      return countOf({ definition, terms }, [sums]).summary.questions[0]?.misleadingSides;
+    };
+    expect(sidesOf('No', 'Yes')).toEqual({ first: 'No', second: 'Yes' });
+    expect(sidesOf('Yes', 'No')).toBeUndefined();
+  });
+
   it('meets a majority at its exact boundary', () => {
     expect(seats(needing({}), [6, 2])).toEqual([1, 0]);
     expect(seats(needing({ comparison: 'more-than' }), [6, 2])).toEqual([0, 0]);

@@ -72,13 +72,18 @@ export function QuestionFacts({ question, translatedFor }: { question: QuestionO
   const locale = useLocale();
   const titleOf = useMethodTitle();
   const winnersText = useWinnersText();
-  const { contest, method, rules, recount, today, unopened } = question;
+  const { contest, method, rules, recount, today, unopened, misleadingSides } = question;
   const title = method === 'yes-no' || method === 'yes-no-by-share' ? t(`rules.methods.${method}`) : titleOf(method);
   return (
     <>
       {recount?.missesQuorum && <p>{t('rules.inquorate')}</p>}
       {!!recount?.drawn.length && <p>{t('rules.drawn', { names: formatList(recount.drawn, locale) })}</p>}
       {unopened && <p>{t(`count.unopened.${unopened}`)}</p>}
+      {misleadingSides && (
+        <Notice tone="warning" title={t('count.sides.title')}>
+          <p>{t('count.sides.body', misleadingSides)}</p>
+        </Notice>
+      )}
       {today && (
         <Notice tone="warning" title={t('count.today.title')}>
           <p>{winnersText(today, rules !== undefined)}</p>

@@ -59,6 +59,12 @@ it('marks every decision as the chair’s word, and keeps those that were taken 
   ]);
 });
 
+it('says what the browser has not checked', () => {
+  const text = render(<ProceedingFindings proceedings={[DECISION]} />).textContent;
+  expect(text).toMatch(/has not checked that a decision had the majority it needed.*voting verify/);
+  expect(text).not.toContain('follow the meeting’s rules');
+});
+
 it('lists amendments and adjournments', () => {
   expect(
     listed(
@@ -92,10 +98,14 @@ it('says beside a vote what the chair has declared', () => {
   expect(textOf({ count, result: [tie] })).toMatch(/Today’s counting rules apply.*Result fingerprintab12.*Not carried/);
   expect(textOf({ result: [tie] })).toContain('Only the totals were checked here');
   expect(textOf({ isPrepared: false, amends: 'Roof' })).toContain('By name, on an amendment to “Roof”');
-  expect(textOf({ isPrepared: false, asAmended: 'Roof' })).toContain('By name, on “Roof” as amended');
+  expect(textOf({ isPrepared: false, asAmended: 'Roof' })).toContain('By name, on “Roof”, in the wording of an amendment');
   expect(textOf({ isDeclared: true })).toContain('Decided without a ballot, on the chair’s word');
   expect(textOf({ count, result: [{ ...tie, castingVote: { kind: 'carried' } }] })).toMatch(
     /Not carried.*casting vote decided this\. Carried/,
   );
+  const board = { ...count, questions: [{ ...question, recount: { ...recount, isCarried: undefined, elected: [], vacant: 3 } }] };
+  expect(textOf({ count: board, result: [{ ...tie, castingVote: { kind: 'elected', names: ['Ada'] } }] })).toContain('2 seats');
   expect(textOf({ result: [tie] })).not.toContain('chair');
+  const reversed = { ...count, questions: [{ ...question, misleadingSides: { first: 'No', second: 'Yes' } }] };
+  expect(textOf({ count: reversed, result: [tie] })).toContain('votes for “No” count in favour of the motion');
 });

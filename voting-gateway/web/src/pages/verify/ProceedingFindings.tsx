@@ -11,6 +11,7 @@ export function ProceedingFindings({ proceedings }: { proceedings: Minuted[] }) 
     <>
       <h3 className="verify-vote">{t('title')}</h3>
       <p>{t('limits')}</p>
+      <p>{t('unchecked')}</p>
       <ol className="stack">
         {[...proceedings.entries()].map(([place, minuted]) => (
           <li key={place} className="stack-tight verify-vote">

@@ -12,15 +12,19 @@ import { useRulingText } from './ProceedingFindings';
 
 /** A partner has no boards to link to, and cannot translate rules. */
 export function MeetingFindings({ votes, scale, hasBoards = true }: { votes: VoteSummary[]; scale: Scale; hasBoards?: boolean }) {
+  const t = useTranslations('verify.votes');
   return (
-    <ol className="stack">
-      {votes.map((vote) => (
-        <li key={vote.id} className="stack-tight verify-vote">
-          <h3>{vote.call && hasBoards ? <Link href={`/app/elections/${vote.id}/board`}>{vote.title}</Link> : vote.title}</h3>
-          <VoteFacts vote={vote} scale={scale} isAtHome={hasBoards} />
-        </li>
-      ))}
-    </ol>
+    <>
+      <ol className="stack">
+        {votes.map((vote) => (
+          <li key={vote.id} className="stack-tight verify-vote">
+            <h3>{vote.call && hasBoards ? <Link href={`/app/elections/${vote.id}/board`}>{vote.title}</Link> : vote.title}</h3>
+            <VoteFacts vote={vote} scale={scale} isAtHome={hasBoards} />
+          </li>
+        ))}
+      </ol>
+      {votes.length > 1 && <p>{t('oneByOne')}</p>}
+    </>
   );
 }
 
@@ -107,8 +111,9 @@ function Outcome({ outcome, question, scale, hasTitle, translatedFor }: OutcomeP
   const decision = (): string => {
     if (isWithheld) return t('votes.withheld');
     if (!question?.recount) return t('votes.notRecounted');
-    // A casting vote fills seats that the count has left open.
-    return winnersText(castingVote ? { ...question.recount, vacant: 0 } : question.recount, true);
+    // A casting vote fills some of the seats that the count has left open.
+    const filled = castingVote?.kind === 'elected' ? castingVote.names.length : 0;
+    return winnersText({ ...question.recount, vacant: Math.max(0, (question.recount.vacant ?? 0) - filled) }, true);
   };
   const named = isMotion ? options.map((option) => ({ ...option, name: answerIn(answers, option.name) })) : options;
   const figure = ({ votes, against }: { votes: number; against?: number }): string =>
