@@ -15,6 +15,8 @@ use crate::units::count_votes;
 
 /// The rule of a contest in which weights do not apply.
 pub(crate) const BY_HEAD: &str = "counted by head: every voter has the same weight";
+/// The rule of a motion that names no majority.
+pub(crate) const MORE_FOR: &str = "the motion needs more votes for than against";
 /// The choice that leaves a motion blank. Its figure is called abstentions.
 pub(crate) const ABSTAIN: &str = "Abstain";
 
@@ -302,7 +304,7 @@ pub(crate) fn rules(contest: &Contest) -> Vec<String> {
         Majority::Absolute => Some(format!("{who} needs more than half of the {votes} of the whole roll, however many vote")),
         _ => match thresholds.required() {
             Some(required) => Some(format!("{who} needs {required}")),
-            None => thresholds.is_motion().then(|| format!("{who} needs more votes for than against")),
+            None => thresholds.is_motion().then(|| MORE_FOR.to_owned()),
         },
     };
     let quorum = (thresholds.quorum_percent > 0).then(|| match thresholds.quorum_of() {

@@ -1,6 +1,13 @@
 //! `voting verify` on a meeting with proceedings: the one that `voting-core/tests/proceedings_kept.rs` pins.
 
-use serde_json::json;
+use serde_json::{Value, json};
+use voting_core::count::bylaws::{Bar, Bylaws, Condition, Measure};
+use voting_core::count::{Comparison, MajorityBase};
+use voting_core::election::Question;
+use voting_core::entry::{Hands, Manner, Ruling};
+use voting_core::testing::TestChain;
+use voting_core::testing::proceedings::{amendment, decision, in_session, item};
+use voting_core::testing::sealed::SealedChain;
 
 use crate::former_results::{vector, verify};
 use crate::support::{Person, nobody};
@@ -21,7 +28,8 @@ fn decisions_are_listed_as_the_chairs_word_beside_amendments_and_adjournments() 
         "Ada and Bob elected unopposed",
         "The chair's word on Motion 3: carried by the chair's casting vote.",
         "Representatives: 1 person who is not a member was admitted to hold proxies.",
-        "Every check holds.",
+        "Original wording:\n> Motion 2\nProposed wording:\n> The fee rises to 20 euros.",
+        "Original wording:\n> Motion 2\nWording decided on:\n> The fee rises to 20 euros.",
     ] {
         assert!(text.contains(said), "{said}: {text}");
     }
@@ -36,6 +44,58 @@ fn decisions_are_listed_as_the_chairs_word_beside_amendments_and_adjournments() 
     assert_eq!((&part["amendments"][1]["withdrawn"], &part["representatives"]), (&json!(true), &json!(1)));
     let adjournment = &part["adjournments"][0];
     assert_eq!((&adjournment["present"]["voters"], &adjournment["quorum"]["met"]), (&json!(1), &json!(false)));
+}
+
+/// Verifies a meeting's bundle, which must pass, as text and as JSON.
+fn verified(meeting: &SealedChain) -> (String, Value) {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(file.path(), meeting.bundle()).unwrap();
+    let arguments = ["verify", file.path().to_str().unwrap()];
+    let auditor = Person::at(&nobody());
+    (auditor.run(&arguments).exits(0).stdout, auditor.json(&arguments))
+}
+
+#[test]
+fn a_decision_has_the_rule_of_its_vote_and_says_if_hands_cannot_be_checked_against_it() {
+    let mut meeting = in_session(TestChain::new(4)).unwrap();
+    let mut bylaws = Bylaws::default();
+    bylaws.conditions.push(Condition::new(Measure::Votes, Bar::share(Comparison::AtLeast, 3, 4)));
+    let mut charter = meeting.motion(2, false, MajorityBase::Cast);
+    charter.definition.contests[0] = voting_core::Contest::motion("Statutes", ["For", "Against"]);
+    let charter = charter.with_questions(Vec::new(), vec![Question { is_motion: true, ..Question::default() }]);
+    meeting.within(item(2).vote(), |vote| vote.act(charter.with_bylaws(vec![bylaws]).into_act())).unwrap();
+    // The four members weigh 1, 2, 3 and 1, so it matters whose hand was against.
+    meeting.proceed(decision(2, Manner::Hands, Some(Hands::new(3, 1, Some(0))), Ruling::Carried)).unwrap();
+
+    let (text, shown) = verified(&meeting);
+    let decision = &shown["proceedings"]["decisions"][0];
+    let rule = decision["rules"][0].as_str().unwrap();
+    assert!(rule.contains("three quarters") || rule.contains("3/4"), "{rule}");
+    assert!(text.contains(rule) && !text.contains("needs more votes for than against"), "{text}");
+    assert!(decision["not_checked"].as_str().unwrap().contains("weight") && text.contains("not checked"), "{text}");
+    assert!(text.ends_with("Every check holds.\n") && shown.get("contradictions").is_none(), "{text}");
+}
+
+#[test]
+fn a_contradiction_fails_no_check_but_has_the_last_word() {
+    let mut meeting = in_session(TestChain::new(4)).unwrap();
+    meeting.proceed(amendment(20, 2)).unwrap();
+    meeting.proceed(decision(20, Manner::Hands, Some(Hands::new(0, 4, Some(0))), Ruling::Rejected)).unwrap();
+    let mut charter = meeting.motion(2, false, MajorityBase::Cast);
+    charter.definition.id = item(2).vote().successor();
+    charter.definition.contests[0].title = "The fee rises to 20 euros.".to_owned();
+    meeting.ask(charter, false).unwrap();
+
+    let (text, shown) = verified(&meeting);
+    assert!(text.contains("WARNING: the meeting's record contradicts itself in 1 place."), "{text}");
+    assert!(text.ends_with("as amended, although that amendment had not been carried.\n"), "{text}");
+    assert!(!text.contains("Every check holds") && !text.contains("of vote 1 as amended"), "{text}");
+    assert!(text.contains("Original wording:\n> Motion 2\nWording put to the vote:\n> The fee rises to 20 euros."), "{text}");
+    let vote = &shown["votes"][1];
+    assert_eq!(shown["contradictions"][0]["kind"], "wording");
+    assert_eq!(shown["contradictions"][0]["subject"], vote["id"]);
+    assert_eq!(vote["original_wording"], "Motion 2");
+    assert_eq!(vote["amended_wording"], "The fee rises to 20 euros.");
 }
 
 #[test]

@@ -100,6 +100,13 @@ impl ElectionId {
         bytes.copy_from_slice(&digest.0[..Self::LEN]);
         Self::on_chain(partition, bytes)
     }
+
+    /// Returns the id of the vote that takes the place of this one, if it cannot be put as it was set up (docs/SPEC.md, 25.2).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn successor(self) -> Self {
+        Self::derived(PartitionId::of_election(self), Digest::of_parts("voting/amended-vote/v1", &[&self.0]))
+    }
 }
 
 impl ItemId {

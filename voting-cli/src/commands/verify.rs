@@ -1,6 +1,5 @@
 //! `voting verify`: checks a bundle offline, on all cores, and trusts no server.
 
-mod amended;
 mod counting;
 mod history;
 mod meeting;
@@ -8,15 +7,17 @@ mod own_rules;
 mod paper;
 mod partner;
 mod proceedings;
+mod rules;
 mod wording;
 
 use std::fs::File;
 use std::io::{BufReader, Read as _};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use serde::Serialize;
 use voting_client::api::{DecidedTie, LevelOfSecrecy, QuestionKind, ResultAccount, Scale, StruckModel};
-use voting_client::audit::Replay;
+use voting_client::audit::{Contradiction, MeetingRecord, Replay};
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
 use voting_core::bundle::BundleReader;
@@ -27,7 +28,7 @@ use voting_core::verify::{CheckResult, Findings, Options, Outcome, Report, Summa
 use voting_core::{BallotHash, Canonical as _, Digest, Timestamp};
 
 use self::counting::{CountingPart, describe_edition, describe_other_results};
-use self::history::{describe_breaches, describe_history};
+use self::history::{describe_breaches, describe_contradictions, describe_history};
 use self::meeting::{Steps, VotePart, describe_votes};
 use self::own_rules::RulesPart;
 use self::paper::PaperPart;
@@ -62,7 +63,8 @@ use crate::state;
 ///
 /// For a meeting, the command replays who was entitled in each vote, its quorum and its majority. It also says how many check-ins
 /// and proxies the members signed, and how many rest on the officer's word. It lists adjournments, amendments and decisions
-/// without ballots. Those decisions are the chair's word, which no check can prove.
+/// without ballots. Those decisions are the chair's word, which no check can prove. But the command warns of whatever the bundle
+/// contradicts, such as a casting vote without a tie, or a repeat under another majority. That fails no check either.
 ///
 /// A bundle has weights in whole units. If the roll's weights had decimals, the minutes name the --decimals that gives their figures.
 #[derive(Debug, clap::Args)]
@@ -112,6 +114,8 @@ struct Shown<'a> {
     votes: Vec<VotePart<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     proceedings: Option<ProceedingsPart<'a>>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    contradictions: &'a [Contradiction],
     #[serde(flatten)]
     wording: Option<WordingPart<'a>>,
     #[serde(flatten)]
@@ -136,6 +140,8 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let findings = Findings::new(report, election.as_deref());
     let secrecy = election.as_ref().map(|election| election.definition().secrecy.level().into());
     let paper = election.as_deref().and_then(PaperPart::of);
+    let record = election.as_deref().map(|meeting| MeetingRecord::new(meeting, votes.iter().map(Arc::as_ref)));
+    let contradictions = record.as_ref().map(MeetingRecord::contradictions).unwrap_or_default();
     let shown = Shown {
         findings: &findings,
         secrecy,
@@ -148,8 +154,9 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         withheld: election.as_deref().map(withheld).unwrap_or_default(),
         own_rules: election.as_deref().map(RulesPart::all).unwrap_or_default(),
         steps: election.as_deref().and_then(Steps::of),
-        votes: votes.iter().map(VotePart::of).collect(),
-        proceedings: election.as_deref().and_then(|meeting| ProceedingsPart::of(meeting, &votes)),
+        votes: record.iter().flat_map(|record| votes.iter().map(|vote| VotePart::of(vote, record, &contradictions))).collect(),
+        proceedings: record.as_ref().and_then(ProceedingsPart::of),
+        contradictions: &contradictions,
         wording: election.as_deref().map(WordingPart::of),
         counting: election.as_deref().filter(|election| !election.is_meeting()).map(CountingPart::of),
     };
@@ -333,7 +340,8 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
     text.extend(election.map(|meeting| describe_votes(&shown.votes, meeting.proceedings(), scale)));
     text.extend(shown.proceedings.as_ref().map(|proceedings| proceedings.describe(scale)));
     text.extend(election.and_then(Steps::of).map(|steps| format!("\n{}", steps.describe())));
-    text.push_str("\nEvery check holds.\n");
+    text.push_str(if shown.contradictions.is_empty() { "\nEvery check holds.\n" } else { "\nNo check fails, but see below.\n" });
+    text.push_str(&describe_contradictions(shown.contradictions));
     text.extend(election.map(|election| describe_breaches(election.breaches(), scale)));
     text.push_str(&describe_other_results(shown.counting.iter().chain(shown.votes.iter().map(|vote| &vote.counting))));
     text

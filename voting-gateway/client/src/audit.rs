@@ -3,6 +3,8 @@
 //! A bundle holds every act, certification and ballot of one election, with the authorities' signatures. Verifying it replays the
 //! election, so its result rests on no server's word. A meeting's bundle holds all its votes, which have none of their own.
 
+mod review;
+
 use std::io::{self, BufReader, Seek as _, Write as _};
 use std::sync::Arc;
 
@@ -12,6 +14,9 @@ use voting_core::state::ElectionState;
 use voting_core::verify::{Options, Progress, Report, Summary, verify_meeting};
 use voting_core::{Canonical as _, Digest, ElectionId};
 
+pub use self::review::{Contradiction, ContradictionKind};
+#[doc(hidden)]
+pub use self::review::{MeetingRecord, wording_of};
 use crate::client::{Client, Download};
 use crate::error::{Result, StorageError, TrustError};
 use crate::system::random_seed;
@@ -89,6 +94,12 @@ pub(crate) async fn audit_download(mut download: Download, genesis: Digest, elec
 }
 
 impl Replay {
+    /// Lists what a meeting's own bundle contradicts. It is empty for any other election, and if a check failed.
+    #[must_use]
+    pub fn contradictions(&self) -> Vec<Contradiction> {
+        self.election.as_deref().map(|meeting| contradictions_of(meeting, &self.votes)).unwrap_or_default()
+    }
+
     /// Returns the election, meeting or vote with this id, if every check has passed and the bundle holds it.
     pub fn accept(self, id: ElectionId) -> Result<VerifiedElection> {
         let Self { report, election, votes } = self;
@@ -137,6 +148,16 @@ impl VerifiedElection {
     pub fn votes(&self) -> &[Arc<ElectionState>] {
         &self.votes
     }
+
+    /// Lists what a meeting's own bundle contradicts. Ask the meeting: it is empty for one of its votes, as for any other election.
+    #[must_use]
+    pub fn contradictions(&self) -> Vec<Contradiction> {
+        contradictions_of(&self.state, &self.votes)
+    }
+}
+
+fn contradictions_of(meeting: &ElectionState, votes: &[Arc<ElectionState>]) -> Vec<Contradiction> {
+    MeetingRecord::new(meeting, votes.iter().map(Arc::as_ref)).contradictions()
 }
 
 /// Verifies a bundle on all cores, and blocks meanwhile. Also returns the replayed election if all checks pass.

@@ -1,6 +1,7 @@
 //! The client against real servers.
 #![allow(clippy::unwrap_used, reason = "a test fails by panicking")]
 
+mod contradictions;
 mod outcomes;
 mod reruns;
 mod retries;

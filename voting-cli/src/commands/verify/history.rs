@@ -1,6 +1,7 @@
 //! What happened during an election or a vote that fails no check, but that a reader of the result should know.
 
 use voting_client::api::{DecidedTie, Scale, StruckModel};
+use voting_client::audit::Contradiction;
 use voting_core::state::{Breach, ElectionState, RecordedBreach, RollExtension, Withdrawal};
 
 use super::counting::ListWithdrawal;
@@ -52,6 +53,20 @@ pub(super) fn describe_breaches(breaches: &[RecordedBreach], scale: Scale) -> St
     let entries = pluralize(breaches.len() as u64, "entry", "entries");
     let list: String = breaches.iter().map(|breach| format!("- {}\n", sanitize(&in_votes(breach, scale)))).collect();
     format!("\nWARNING: the ledger has {entries} that this version would refuse. A certified result stands all the same.\n{list}")
+}
+
+/// Formats the warning about what a meeting's bundle contradicts. It is empty if there is nothing.
+pub(super) fn describe_contradictions(all: &[Contradiction]) -> String {
+    if all.is_empty() {
+        return String::new();
+    }
+    let places = pluralize(all.len() as u64, "place", "places");
+    let mut text =
+        format!("\nWARNING: the meeting's record contradicts itself in {places}. Ask the chair before you rely on it.\n");
+    for contradiction in all {
+        text.push_str(&format!("- {contradiction}\n"));
+    }
+    text
 }
 
 /// The ledger words a breach in its own units.

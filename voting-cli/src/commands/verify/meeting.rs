@@ -4,22 +4,22 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use voting_client::api::{QuorumStatus, Scale};
+use voting_client::audit::{Contradiction, ContradictionKind, MeetingRecord, wording_of};
 use voting_core::election::{Headcount, Phase};
 use voting_core::state::{Breach, ElectionState, Proceedings, Restore, VoteState, Withdrawal};
 use voting_core::tally::ElectionReport;
 use voting_core::{Canonical as _, Digest, ElectionId, Timestamp};
 
-use super::amended::amended_motion;
 use super::counting::{CountingPart, describe_edition};
 use super::history::describe_history;
 use super::own_rules::RulesPart;
 use super::paper::PaperPart;
-use super::proceedings::describe_decisions_on;
+use super::proceedings::{describe_decisions_on, quote};
+use super::rules::{all_rules, usual_rules};
 use super::wording::WordingPart;
 use super::{describe_outcome, withheld};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_secrecy, quorum_status};
 use crate::output::{fields, pluralize};
-use crate::question::conditions;
 use crate::vote_numbers::order_of_minutes;
 
 /// The arrivals, departures, grants and revocations of a meeting, or of an election with proxies.
@@ -39,6 +39,8 @@ pub(super) struct VotePart<'a> {
     prepared: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     follows: Option<ElectionId>,
+    #[serde(flatten)]
+    amended: Option<AmendedPart<'a>>,
     #[serde(flatten)]
     call: Option<CallPart>,
     voted: u64,
@@ -63,6 +65,17 @@ pub(super) struct VotePart<'a> {
     pub(super) counting: CountingPart,
     #[serde(skip)]
     state: &'a ElectionState,
+}
+
+/// The motion whose place a vote takes, in the wording of an amendment.
+#[derive(Serialize)]
+struct AmendedPart<'a> {
+    amended_motion: ElectionId,
+    original_wording: &'a str,
+    amended_wording: &'a str,
+    /// Whether the meeting had not agreed on that wording.
+    #[serde(skip)]
+    is_contradicted: bool,
 }
 
 /// The attendance when a vote was called.
@@ -105,7 +118,14 @@ impl Steps {
 }
 
 impl<'a> VotePart<'a> {
-    pub(super) fn of(vote: &'a Arc<ElectionState>) -> Self {
+    pub(super) fn of(vote: &'a Arc<ElectionState>, record: &MeetingRecord<'a>, contradictions: &[Contradiction]) -> Self {
+        let is_about_it = |found: &Contradiction| found.kind == ContradictionKind::Wording && found.subject.vote() == vote.id();
+        let amended = record.motion_reworded_in(vote).map(|motion| AmendedPart {
+            amended_motion: motion.id(),
+            original_wording: wording_of(motion).unwrap_or_default(),
+            amended_wording: wording_of(vote).unwrap_or_default(),
+            is_contradicted: contradictions.iter().any(is_about_it),
+        });
         let call = vote.vote().and_then(VoteState::call).map(|call| CallPart {
             called_at: call.timestamp,
             present: call.present,
@@ -121,6 +141,7 @@ impl<'a> VotePart<'a> {
             secret: vote.definition().secrecy.trustees().is_some(),
             prepared: vote.vote().is_some_and(VoteState::is_prepared),
             follows: vote.terms().vote().and_then(|of| of.follows).filter(|_| !asks_another_question),
+            amended,
             call,
             voted: vote.voted(),
             cancel_reason: vote.cancel_reason(),
@@ -142,8 +163,12 @@ impl<'a> VotePart<'a> {
         let number = |id: ElectionId| all.iter().position(|other| other.id == id).map(|at| at + 1);
         let on_amendment = proceedings.amendment(self.id.into()).and_then(|amendment| number(amendment.motion));
         let secrecy = describe_secrecy(self.secret);
-        match (on_amendment, amended_motion(self.state, proceedings).and_then(number)) {
+        let is_contradicted = self.amended.as_ref().is_some_and(|amended| amended.is_contradicted);
+        match (on_amendment, self.amended.as_ref().and_then(|amended| number(amended.amended_motion))) {
             (Some(motion), _) => format!("{secrecy}, on an amendment to the motion of vote {motion}"),
+            (None, Some(motion)) if is_contradicted => {
+                format!("{secrecy}, on the motion of vote {motion} in a wording not agreed on")
+            }
             (None, Some(motion)) => format!("{secrecy}, on the motion of vote {motion} as amended"),
             (None, None) => describe_kind(self.secret, self.prepared, self.follows.is_some()),
         }
@@ -168,17 +193,26 @@ impl<'a> VotePart<'a> {
             rows.push(("quorum", describe_quorum(call.quorum, scale)));
             rows.push(("edition", describe_edition(self.state)));
         }
-        for (at, contest) in self.state.rules().contests.iter().enumerate() {
-            rows.extend(conditions(contest, self.state.terms().question(at)).into_iter().map(|rule| ("rule", rule)));
+        for at in 0..self.state.rules().contests.len() {
+            let rules = if self.report.is_some() { usual_rules(self.state, at) } else { all_rules(self.state, at) };
+            rows.extend(rules.into_iter().map(|rule| ("rule", rule)));
         }
         rows.extend(self.cancel_reason.map(|reason| ("cancelled", reason.to_owned())));
         if self.report.is_none() && self.cancel_reason.is_none() {
             rows.push(("phase", self.phase.to_string()));
         }
         let heading = format!("Vote {number}: {} ({})", self.title, self.kind(all, proceedings));
+        let wordings = self.amended.as_ref().map(|amended| {
+            format!(
+                "Original wording:\n{}Wording put to the vote:\n{}",
+                quote(amended.original_wording),
+                quote(amended.amended_wording)
+            )
+        });
         format!(
-            "\n{heading}\n{}{}{}{}",
+            "\n{heading}\n{}{}{}{}{}",
             fields(&rows),
+            wordings.unwrap_or_default(),
             describe_history(self.state),
             self.wording.describe(),
             describe_outcome(self.report, self.state, scale)

@@ -1,15 +1,15 @@
 //! What a meeting did besides its ballots: decisions on the chair's word, amendments, adjournments and representatives.
 
-use std::sync::Arc;
-
 use serde::Serialize;
 use voting_client::api::{HandCount, QuorumStatus, Scale};
+use voting_client::audit::{MeetingRecord, wording_of};
+use voting_core::declared::Judgement;
 use voting_core::election::Headcount;
 use voting_core::entry::{Amendment, Decision, Manner, Proceeding, Ruling};
 use voting_core::state::{ElectionState, Minuted, Proceedings};
 use voting_core::{ElectionId, Timestamp};
 
-use super::amended::amendment_of;
+use super::rules::{all_rules, amendment_rules};
 use crate::meeting::{describe_members, describe_quorum, quorum_status};
 use crate::output::{fields, join_with_and, pluralize};
 use crate::proceedings::describe_hands;
@@ -54,6 +54,8 @@ struct AmendmentPart<'a> {
     at: Timestamp,
     #[serde(flatten)]
     amendment: &'a Amendment,
+    /// The motion as it was set up.
+    original_wording: &'a str,
     withdrawn: bool,
     #[serde(skip)]
     motion_title: &'a str,
@@ -75,6 +77,14 @@ struct DecisionPart<'a> {
     /// The motion's title, if the decision is on an amendment.
     #[serde(skip_serializing_if = "Option::is_none")]
     amends: Option<&'a str>,
+    /// The motion as it was set up, if it was decided in other words after an amendment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    original_wording: Option<&'a str>,
+    /// The rules of the vote that it stands in for. A matter from the floor has none on the ledger.
+    rules: Vec<String>,
+    /// Why it could not be compared with those rules, or with the attendance.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    not_checked: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     retracted: Option<Retraction<'a>>,
 }
@@ -87,16 +97,17 @@ struct Retraction<'a> {
 
 impl<'a> ProceedingsPart<'a> {
     /// Returns `None` for a meeting without proceedings, and for any other election.
-    pub(super) fn of(meeting: &'a ElectionState, votes: &'a [Arc<ElectionState>]) -> Option<Self> {
-        let all = Some(meeting.proceedings()).filter(|all| !all.is_empty())?;
+    pub(super) fn of(record: &MeetingRecord<'a>) -> Option<Self> {
+        let all = Some(record.proceedings).filter(|all| !all.is_empty())?;
         let mut part = Self { representatives: all.representatives().len() as u64, ..Self::default() };
         for minuted in all.iter() {
-            part.add(minuted, all, votes);
+            part.add(minuted, record);
         }
         Some(part)
     }
 
-    fn add(&mut self, minuted: &'a Minuted, all: &'a Proceedings, votes: &'a [Arc<ElectionState>]) {
+    fn add(&mut self, minuted: &'a Minuted, record: &MeetingRecord<'a>) {
+        let all = record.proceedings;
         let (moment, at) = (Moment::of(minuted), minuted.timestamp);
         match &minuted.proceeding {
             Proceeding::Adjournment { until, place } => {
@@ -121,15 +132,13 @@ impl<'a> ProceedingsPart<'a> {
                 number: minuted.number,
                 at,
                 amendment,
+                original_wording: record.vote(amendment.motion).and_then(wording_of).unwrap_or_default(),
                 withdrawn: all.is_withdrawn(amendment.id),
-                motion_title: title_of(amendment.motion, votes),
+                motion_title: title_of(amendment.motion, record),
                 decision: all.decision(amendment.id, 0).map(|(_, decision)| decision),
-                vote: votes.iter().position(|vote| vote.id() == amendment.id.vote()).map(|place| place + 1),
+                vote: record.votes.iter().position(|vote| vote.id() == amendment.id.vote()).map(|place| place + 1),
             }),
-            Proceeding::Decision(decision) => {
-                let amends = amendment_of(decision.subject.vote(), all, votes).map(|amendment| title_of(amendment.motion, votes));
-                self.decisions.push(DecisionPart { moment, decision, on_chairs_word: true, amends, retracted: None });
-            }
+            Proceeding::Decision(decision) => self.decisions.push(DecisionPart::of(minuted, decision, record)),
             Proceeding::Retraction { decision, reason } => {
                 if let Some(taken_back) = self.decisions.iter_mut().find(|part| part.moment.number == *decision) {
                     taken_back.retracted = Some(Retraction { at, reason: reason.as_str() });
@@ -192,27 +201,64 @@ impl AmendmentPart<'_> {
         } else if self.vote.is_none() && self.decision.is_none() {
             rows.push(("outcome", "not decided".to_owned()));
         }
-        format!("\nAmendment to: {}\n{}{}", self.motion_title, fields(&rows), quote(&self.amendment.wording))
+        let original = quote(self.original_wording);
+        let proposed = quote(&self.amendment.wording);
+        format!(
+            "\nAmendment to: {}\n{}Original wording:\n{original}Proposed wording:\n{proposed}",
+            self.motion_title,
+            fields(&rows)
+        )
     }
 }
 
-impl DecisionPart<'_> {
+impl<'a> DecisionPart<'a> {
+    fn of(minuted: &Minuted, decision: &'a Decision, record: &MeetingRecord<'a>) -> Self {
+        let amendment = record.amendment_of(decision.subject);
+        let vote = record.vote(decision.subject.vote());
+        let rules = match (amendment.and_then(|amendment| record.vote(amendment.motion)), vote) {
+            (Some(motion), _) => amendment_rules(motion),
+            (None, Some(vote)) => all_rules(vote, decision.contest.into()),
+            (None, None) => Vec::new(),
+        };
+        let is_amended = record.amendments_to(decision.subject).any(|amendment| amendment.wording == decision.wording);
+        let not_checked = match record.judge(minuted, decision) {
+            Judgement::Unchecked(why) => Some(why.to_string()),
+            _ => None,
+        };
+        Self {
+            moment: Moment::of(minuted),
+            decision,
+            on_chairs_word: true,
+            amends: amendment.map(|amendment| title_of(amendment.motion, record)),
+            original_wording: vote.filter(|_| is_amended).and_then(wording_of),
+            rules,
+            not_checked,
+            retracted: None,
+        }
+    }
+
     fn describe(&self, scale: Scale) -> String {
         let mut rows = vec![("outcome", describe_ruling(self.decision))];
         let hands = self.decision.hands.map(|hands| HandCount::new(hands.in_favour, hands.against, hands.abstaining));
         rows.extend(hands.map(|hands| ("hands", describe_hands(hands))));
+        rows.extend(self.rules.iter().map(|rule| ("rule", rule.clone())));
+        rows.extend(self.not_checked.clone().map(|why| ("not checked", why)));
         rows.push(("recorded", self.moment.at.to_string()));
         rows.extend(self.moment.attendance(scale));
         rows.extend(self.retracted.as_ref().map(|Retraction { at, reason }| ("retracted", format!("{at}: {reason}"))));
         let what = if self.retracted.is_some() { "RETRACTED decision" } else { "Decision" };
         let about = if self.amends.is_some() { " on an amendment to" } else { "" };
         let title = self.amends.unwrap_or(self.decision.title.as_str());
-        format!("\n{what}{about}: {title} (the chair's word)\n{}{}", fields(&rows), quote(&self.decision.wording))
+        let mut text = format!("\n{what}{about}: {title} (the chair's word)\n{}", fields(&rows));
+        if let Some(original) = self.original_wording {
+            text.push_str(&format!("Original wording:\n{}Wording decided on:\n", quote(original)));
+        }
+        text + &quote(&self.decision.wording)
     }
 }
 
-fn title_of(id: ElectionId, votes: &[Arc<ElectionState>]) -> &str {
-    votes.iter().find(|vote| vote.id() == id).map_or("?", |vote| vote.definition().title.as_str())
+fn title_of<'a>(id: ElectionId, record: &MeetingRecord<'a>) -> &'a str {
+    record.vote(id).map_or("?", |vote| vote.definition().title.as_str())
 }
 
 /// Formats the decisions that stand on a vote, to go beside its count.

@@ -1,0 +1,126 @@
+//! Adds up the winners of a question's rounds, and compares them with its seats, its limits and the other offices.
+//!
+//! A round keeps the winners of the one that it follows if none of them is on its ballot. Otherwise it is a repeat, and supersedes them.
+
+use std::collections::BTreeMap;
+
+use voting_core::count::bylaws::Labelled;
+use voting_core::count::findings::Reason;
+use voting_core::count::internal::Seating;
+use voting_core::entry::Wording;
+use voting_core::ids::ItemId;
+use voting_core::state::Position;
+use voting_core::text::{join_with_and, pluralize};
+
+use super::contradiction::{Contradiction, ContradictionKind};
+use super::record::{Business, MeetingRecord, called_at, is_ballot};
+use super::round::Round;
+
+/// Who holds the seats of a question after one of its rounds.
+struct Office<'a> {
+    item: ItemId,
+    first: Round<'a>,
+    last: Round<'a>,
+    holders: Vec<&'a str>,
+    /// When the last round was called, or decided without a ballot.
+    since: Position,
+}
+
+pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Business<'_>>) -> Vec<Contradiction> {
+    let mut found = Vec::new();
+    let mut standing: BTreeMap<(ItemId, u16), Office<'_>> = BTreeMap::new();
+    for round in record.votes.iter().flat_map(|vote| Round::all(vote)) {
+        let Some(office) = Office::after(round, record) else { continue };
+        // The count keeps to the rules within one round, and so must a decision, which is judged on its own.
+        if office.holders.len() > round.winners(record.proceedings).len() {
+            found.extend(office.excess().map(|message| Contradiction::in_vote(ContradictionKind::Seats, round.vote, message)));
+        }
+        let question = (office.item, office.first.index);
+        if standing.get(&question).is_none_or(|earlier| earlier.since < office.since) {
+            standing.insert(question, office);
+        }
+    }
+    let mut offices: Vec<Office<'_>> = standing.into_values().filter(|office| !office.holders.is_empty()).collect();
+    offices.sort_by_cached_key(|office| (businesses.get(&office.item).and_then(first_put), office.first.index));
+    for (place, later) in offices.iter().enumerate().filter(|(_, office)| office.first.bylaws().one_office) {
+        for earlier in offices.iter().take(place) {
+            found.extend(later.shared_with(earlier));
+        }
+    }
+    found
+}
+
+/// Returns when a vote on an item was first called, or a decision first recorded.
+fn first_put(item: &Business<'_>) -> Option<Position> {
+    let calls = item.votes.iter().filter_map(|vote| called_at(vote));
+    calls.chain(item.decisions.iter().map(|declared| declared.minuted.position)).min()
+}
+
+impl<'a> Office<'a> {
+    /// Returns `None` for a round that was neither held nor decided without a ballot.
+    fn after(last: Round<'a>, record: &MeetingRecord<'a>) -> Option<Self> {
+        let id = ItemId::from(last.vote.id());
+        let since =
+            if is_ballot(last.vote) { called_at(last.vote)? } else { record.proceedings.decision(id, last.index)?.0.position };
+        let mut first = last;
+        let mut holders = last.winners(record.proceedings);
+        // The ledger does not keep drafts from following each other in a circle.
+        for _ in 0..record.votes.len() {
+            let Some(earlier) = record.followed_by(first.vote).and_then(|vote| first.asked_in(vote)) else { break };
+            let mut winners = earlier.winners(record.proceedings);
+            if !winners.iter().any(|winner| first.has_option(winner)) {
+                winners.append(&mut holders);
+                holders = winners;
+            }
+            first = earlier;
+        }
+        Some(Self { item: record.first_id(id), first, last, holders, since })
+    }
+
+    /// Says why the rules of the first round do not let all the holders have a seat, if they do not.
+    fn excess(&self) -> Option<String> {
+        let contest = self.first.contest;
+        let bylaws = self.first.bylaws();
+        if bylaws.apportions(contest) {
+            return None;
+        }
+        let names: Vec<&str> = self.holders.iter().map(|holder| self.corrected(holder)).collect();
+        let elected = format!("The rounds of “{}” have elected {}", contest.title, join_with_and(&names));
+        if self.holders.len() > usize::from(contest.seats) {
+            return Some(format!("{elected}, but it has only {}.", pluralize(contest.seats, "seat", "seats")));
+        }
+        let options: Vec<u16> = self.holders.iter().filter_map(|holder| self.first.option_named(holder)).collect();
+        let Err((_, Some(Reason::Maximum { limit, value }))) = Seating::new(contest, bylaws, &options).seat_all(&options) else {
+            return None;
+        };
+        let label = &bylaws.limits.get(usize::from(limit))?.label;
+        Some(format!("{elected}, but its rules do not allow so many whose {label} is {value}."))
+    }
+
+    fn shared_with(&self, earlier: &Self) -> Vec<Contradiction> {
+        let mut found = Vec::new();
+        for &holder in &self.holders {
+            if earlier.holders.iter().any(|other| earlier.person(other) == self.person(holder)) {
+                let message = format!(
+                    "{} is elected in both “{}” and “{}”, although the rules allow one person only one of these offices.",
+                    self.corrected(holder),
+                    earlier.first.contest.title,
+                    self.first.contest.title
+                );
+                found.push(Contradiction::in_vote(ContradictionKind::OneOffice, self.last.vote, message));
+            }
+        }
+        found
+    }
+
+    /// Returns what identifies a holder across questions.
+    fn person(&self, name: &'a str) -> &'a str {
+        let label = self.first.bylaws().labels_of(name).and_then(|labels| labels.get(Labelled::PERSON));
+        label.unwrap_or_else(|| self.corrected(name))
+    }
+
+    fn corrected(&self, name: &'a str) -> &'a str {
+        let place = self.first.option_named(name).map(|option| Wording::Option { question: self.first.index, option });
+        place.and_then(|place| self.first.vote.wording(&place)).unwrap_or(name)
+    }
+}
