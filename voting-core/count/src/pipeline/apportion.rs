@@ -10,7 +10,7 @@ use crate::chain::Chain;
 use crate::findings::{Findings, ListResult, Seated};
 use crate::sorting::SortOptions as _;
 use crate::ties::Draw;
-use crate::{Amount, CountMethodId, Outcome, Round, Step, Ties};
+use crate::{Amount, Outcome, Round, Step, Ties};
 
 impl Pipeline<'_> {
     pub(super) fn apportion(&self, chain: Chain<'_>, sheet: &mut Sheet) {
@@ -59,8 +59,7 @@ impl Pipeline<'_> {
                 Quota::HagenbachBischoff => Rule::Quota(((2 * votes + seats + 1) / (2 * (seats + 1))).max(1), 1),
             };
         }
-        let method = question.bylaws.method.map_or(question.contest.method, FurtherMethod::carrier);
-        Rule::Divisors(if method == CountMethodId::SainteLague { 2 } else { 1 })
+        Rule::Divisors(question.divisor_step())
     }
 
     fn places_in_draw(&self, lists: usize) -> Vec<usize> {

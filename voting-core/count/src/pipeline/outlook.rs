@@ -1,6 +1,7 @@
 //! Shows a person who must decide a tie its figures, and what each choice leads to.
 
 use super::{Counted, Question};
+use crate::bylaws::FurtherMethod;
 use crate::findings::{Findings, OpenTie};
 use crate::{Amount, Outcome, TiePurpose};
 
@@ -29,6 +30,8 @@ pub struct Contender {
     pub name: String,
     /// The votes or points at the tie. Lists can be tied with different votes.
     pub figure: Amount,
+    /// What a list's votes are divided by, where that shows how the tied lists come to the same average.
+    pub divisor: Option<u64>,
 }
 
 /// One way to decide a tie.
@@ -48,6 +51,7 @@ impl Question<'_> {
         let findings = so_far.findings.as_ref()?;
         let tie = findings.open_tie.clone()?;
         let mut contenders = Vec::new();
+        let mut divisors = self.divisors_at(&tie, findings).into_iter().flatten();
         for &index in &tie.among {
             let name = self.bylaws.contender_name(self.contest, index)?;
             let figure = if self.bylaws.apportions(self.contest) {
@@ -55,7 +59,7 @@ impl Question<'_> {
             } else {
                 figure_at(&tie, index, &so_far.outcome)
             };
-            contenders.push(Contender { index, name: name.to_owned(), figure });
+            contenders.push(Contender { index, name: name.to_owned(), figure, divisor: divisors.next() });
         }
         let ways = ways_to_decide(&tie, MAX_CHOICES).unwrap_or_default();
         let choices = ways.into_iter().map(|picked| Choice { counted: self.count_after(&tie, &picked), picked }).collect();
@@ -67,6 +71,24 @@ impl Question<'_> {
     pub fn count_after(&self, tie: &OpenTie, picked: &[u16]) -> Counted {
         let decisions = [self.decisions, &[tie.decide(picked.to_vec(), "")]].concat();
         Question { decisions: &decisions, ..*self }.count()
+    }
+
+    /// Returns the next divisor of each tied list, if those explain the tie and are not all 1.
+    fn divisors_at(&self, tie: &OpenTie, findings: &Findings) -> Option<Vec<u64>> {
+        // Under a minimum, the tie need not be about the next seat of each list.
+        let is_for_next_seat = tie.purpose == TiePurpose::Election && self.bylaws.limits.is_empty();
+        if !is_for_next_seat || self.bylaws.method == Some(FurtherMethod::LargestRemainder) {
+            return None;
+        }
+        let mut votes = Vec::new();
+        let mut divisors = Vec::new();
+        for &index in &tie.among {
+            let list = findings.lists.get(usize::from(index)).filter(|list| list.average.is_none())?;
+            votes.push(u128::from(list.votes));
+            divisors.push(self.divisor_step() * u64::from(list.seats) + 1);
+        }
+        let are_equal = (1..votes.len()).all(|at| votes[0] * u128::from(divisors[at]) == votes[at] * u128::from(divisors[0]));
+        (are_equal && divisors.iter().any(|divisor| *divisor > 1)).then_some(divisors)
     }
 
     /// Returns the votes of a list, or of somebody on one.

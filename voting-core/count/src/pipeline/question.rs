@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 
 use super::Figures;
-use crate::bylaws::{Bylaws, Labelled, TieDecision, TieStep};
+use crate::bylaws::{Bylaws, FurtherMethod, Labelled, TieDecision, TieStep};
 use crate::findings::{Findings, PassedOver, Reason, Who};
 use crate::sorting::SortOptions as _;
 use crate::working::Working;
-use crate::{Amount, Contest, Edition, Lot, Outcome, Role, Settings, Sums, Tie, Verdict};
+use crate::{Amount, Contest, CountMethodId, Edition, Lot, Outcome, Role, Settings, Sums, Tie, Verdict};
 
 /// Somebody who has won an earlier contest on the same ballot.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -96,6 +96,12 @@ impl<'a> Question<'a> {
 
     pub(super) fn labels(&self) -> Vec<Option<&'a Labelled>> {
         self.options().map(|option| self.bylaws.labels_of(self.name(option))).collect()
+    }
+
+    /// Returns the step from one divisor to the next under highest averages.
+    pub(super) fn divisor_step(&self) -> u64 {
+        let method = self.bylaws.method.map_or(self.contest.method, FurtherMethod::carrier);
+        if method == CountMethodId::SainteLague { 2 } else { 1 }
     }
 
     /// Returns the no votes of an option on a ballot of yes and no.

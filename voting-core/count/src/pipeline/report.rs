@@ -73,7 +73,7 @@ impl Pipeline<'_> {
         let question = self.question;
         let by = Draw::new(question.settings, question.lot).by();
         let mut divisors = vec![1; outcome.seats.len()];
-        let step = if question.contest.method == crate::CountMethodId::SainteLague { 2 } else { 1 };
+        let step = u128::from(question.divisor_step());
         let mut ties = Vec::new();
         for (round, seat) in (0..).zip(&outcome.rounds) {
             let Step::Seat { option, votes, divisor } = seat.step else { continue };

@@ -114,7 +114,7 @@ fn total(people: &[Person<'_>]) -> u64 {
 
 /// Sorts those with equal votes by the labels that break ties, since a list in a tie has the labels of its next person.
 fn order_equals(people: &mut [Person<'_>], steps: &[TieStep]) {
-    // Each sort is stable, so the first step comes last.
+    // Each sort is stable, so the first step is applied last.
     for step in steps.iter().rev() {
         let TieStep::Lowest(label) = step else { continue };
         for equal in people.chunk_by_mut(Person::is_tied_with) {

@@ -1,7 +1,7 @@
 //! Describes a tie to the person who must decide it: what to ask them, who has which figure, and what each choice leads to.
 
 use voting_api::{AskedFor, OpenTieModel, Scale, TieChoice};
-use voting_core::count::bylaws::{Bylaws, FurtherMethod};
+use voting_core::count::bylaws::Bylaws;
 use voting_core::count::findings::Findings;
 use voting_core::count::internal::{Choice, TieOutlook};
 use voting_core::count::{Amount, BallotForm, Edition, TiePurpose};
@@ -37,7 +37,6 @@ pub fn tie_in_words(
     tie.ask_for = what_to_ask(outlook, contest, bylaws);
     if let Some(scale) = scale {
         add_figures(&mut tie, outlook, contest.method, scale.in_contest(election.terms(), at.into()), language);
-        add_divisors(&mut tie, outlook, contest, bylaws);
     }
     if !choices.is_empty() {
         tie.choices = Some(choices_in_words(choices, &Consequences::new(election, at, &outlook.so_far, language)?));
@@ -54,7 +53,6 @@ pub fn tie_without_election(contest: &Contest, bylaws: &Bylaws, edition: Edition
     tie.stake = stake_in_words(outlook.so_far.findings.as_ref()?, bylaws, contest, language);
     tie.ask_for = what_to_ask(outlook, contest, bylaws);
     add_figures(&mut tie, outlook, contest.method, Scale::WHOLE, language);
-    add_divisors(&mut tie, outlook, contest, bylaws);
     if !outlook.choices.is_empty() {
         let consequences = Consequences::without_election(contest, bylaws, edition, &outlook.so_far, language)?;
         tie.choices = Some(choices_in_words(&outlook.choices, &consequences));
@@ -69,31 +67,6 @@ fn stake_in_words(findings: &Findings, bylaws: &Bylaws, contest: &Contest, langu
     in_language(stake.as_slice(), language).pop()
 }
 
-/// Shows how lists with different votes come to the same average, as in "4 votes ÷ 2" and "2 votes ÷ 1".
-fn add_divisors(tie: &mut OpenTieModel, outlook: &TieOutlook, contest: &Contest, bylaws: &Bylaws) {
-    let Some(findings) = &outlook.so_far.findings else { return };
-    // Under a minimum, the tie need not be about the next seat of each list.
-    if outlook.tie.purpose != TiePurpose::Election
-        || !bylaws.limits.is_empty()
-        || bylaws.method == Some(FurtherMethod::LargestRemainder)
-    {
-        return;
-    }
-    let step: u128 = if bylaws.method.map_or(contest.method, FurtherMethod::carrier) == CountMethodId::SainteLague { 2 } else { 1 };
-    let mut averages = Vec::new();
-    for index in &outlook.tie.among {
-        let Some(list) = findings.lists.get(usize::from(*index)).filter(|list| list.average.is_none()) else { return };
-        averages.push((u128::from(list.votes), step * u128::from(list.seats) + 1));
-    }
-    let are_equal = averages.windows(2).all(|pair| pair[0].0 * pair[1].1 == pair[1].0 * pair[0].1);
-    if !are_equal || averages.iter().all(|(_, divisor)| *divisor == 1) {
-        return;
-    }
-    for (tied, (_, divisor)) in tie.among.iter_mut().zip(averages) {
-        tied.figure = tied.figure.take().map(|votes| format!("{votes} ÷ {divisor}"));
-    }
-}
-
 fn what_to_ask(outlook: &TieOutlook, contest: &Contest, bylaws: &Bylaws) -> Option<AskedFor> {
     if outlook.tie.purpose != TiePurpose::Exclusion {
         return None;
@@ -106,7 +79,11 @@ fn what_to_ask(outlook: &TieOutlook, contest: &Contest, bylaws: &Bylaws) -> Opti
 
 fn add_figures(tie: &mut OpenTieModel, outlook: &TieOutlook, method: CountMethodId, scale: Scale, language: Language) {
     for (tied, contender) in tie.among.iter_mut().zip(&outlook.contenders) {
-        tied.figure = Some(figure_in_words(contender.figure, method, scale, language));
+        let figure = figure_in_words(contender.figure, method, scale, language);
+        tied.figure = Some(match contender.divisor {
+            Some(divisor) => format!("{figure} ÷ {divisor}"),
+            None => figure,
+        });
     }
 }
 
