@@ -17,8 +17,11 @@ pub(crate) fn describe(tie: &OpenTieModel) -> String {
 pub(crate) fn describe_tied(tie: &OpenTieModel) -> String {
     let mut lines = vec![format!("In `{}`, these are tied:", sanitize(&tie.title))];
     for tied in &tie.among {
-        let figure = tied.figure.as_ref().map(|figure| format!(" ({})", sanitize(figure)));
-        lines.push(format!("  {}{}", sanitize(&tied.name), figure.unwrap_or_default()));
+        let name = sanitize(&tied.name);
+        lines.push(match &tied.figure {
+            Some(figure) => format!("  {name} ({})", sanitize(figure)),
+            None => format!("  {name}"),
+        });
     }
     if let Some(stake) = tie.stake.as_ref().filter(|_| tie.ask_for.is_none()) {
         lines.push(sanitize(stake));

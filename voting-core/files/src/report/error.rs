@@ -101,7 +101,7 @@ impl FileCountError {
             }
             Self::NoRounds(_) | Self::Overruled => "choose another kind of report",
             Self::OpenTie { .. } | Self::WhoGivesWay { .. } => "count again with that person's decision",
-            Self::TooFewPicked { .. } => "count again with everybody whom that person picks",
+            Self::TooFewPicked { .. } => "count again, and name everybody that person has picked",
             Self::NotTied { .. } => "correct the decision, or leave it out",
             Self::Json(_) => "report this",
         };

@@ -35,13 +35,15 @@ impl FileCounter {
         bylaws: &Bylaws,
         waiting: Option<&mut Option<WaitingTie>>,
     ) -> Result<Count> {
-        let (mut decisions, mut names) = (Vec::new(), self.decided.iter());
+        let mut decisions = Vec::new();
+        let mut names = self.decided.iter();
         loop {
             let count = ballots.count_under(rules, bylaws, &decisions)?;
             let Some(tie) = count.findings.as_ref().and_then(|findings| findings.open_tie.as_ref()) else {
-                return names
-                    .next()
-                    .map_or(Ok(count), |name| Err(FileCountError::NotTied { name: name.clone(), among: Vec::new() }));
+                return match names.next() {
+                    Some(name) => Err(FileCountError::NotTied { name: name.clone(), among: Vec::new() }),
+                    None => Ok(count),
+                };
             };
             let picked = match pick(&count, tie, &mut names) {
                 Ok(picked) => picked,
@@ -76,7 +78,8 @@ fn pick<'a>(count: &Count, tie: &OpenTie, names: &mut impl Iterator<Item = &'a S
         TiePurpose::Exclusion if count.bylaws.apportions(&contest) => FileCountError::WhoGivesWay { among: names_of(&tie.among) },
         purpose => FileCountError::OpenTie { among: names_of(&tie.among), places: tie.places, purpose },
     };
-    let (mut left, mut picked) = (tie.among.clone(), Vec::<u16>::new());
+    let mut left = tie.among.clone();
+    let mut picked = Vec::<u16>::new();
     for place in 0..tie.places.max(1) {
         let name = match names.next() {
             Some(name) => name,
@@ -91,7 +94,8 @@ fn pick<'a>(count: &Count, tie: &OpenTie, names: &mut impl Iterator<Item = &'a S
         };
         let alike = || left.iter().position(|index| name_of(*index).to_lowercase() == tidied(name).to_lowercase());
         let found = left.iter().position(|index| name_of(*index) == *name).or_else(alike);
-        picked.push(left.remove(found.ok_or_else(|| FileCountError::NotTied { name: name.clone(), among: names_of(&left) })?));
+        let at = found.ok_or_else(|| FileCountError::NotTied { name: name.clone(), among: names_of(&left) })?;
+        picked.push(left.remove(at));
     }
     Ok(picked)
 }
