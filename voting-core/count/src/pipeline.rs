@@ -20,8 +20,10 @@ mod minimums;
 mod outlook;
 mod places;
 mod question;
+mod ranks;
 mod report;
 mod room;
+mod seating;
 mod share;
 mod slates;
 mod standings;
@@ -32,6 +34,7 @@ use std::cell::RefCell;
 pub use self::figures::{Crowd, Figures};
 pub use self::outlook::{Choice, Contender, TieOutlook};
 pub use self::question::{Counted, OfficeHolder, Question};
+pub use self::seating::Seating;
 use crate::bylaws::TieStep;
 use crate::chain::{Chain, TieLog};
 use crate::findings::Findings;
@@ -73,17 +76,7 @@ impl<'a> Pipeline<'a> {
     fn run(&self, steps: &[TieStep]) -> Sheet {
         let question = self.question;
         let log = RefCell::new(TieLog::default());
-        let chain = Chain {
-            steps,
-            lot: question.lot,
-            drawn_order: &question.settings.tie_order,
-            decisions: question.decisions,
-            votes: &[],
-            victories: &[],
-            labels: &[],
-            copies_of: None,
-            log: &log,
-        };
+        let chain = self.chain(steps, &log);
         let mut sheet = Sheet { findings: self.check_conditions(), ..Sheet::default() };
         if question.bylaws.apportions(question.contest) {
             self.apportion(chain, &mut sheet);
@@ -99,6 +92,20 @@ impl<'a> Pipeline<'a> {
         }
         sheet.findings.open_tie = log.open;
         sheet
+    }
+
+    fn chain<'c>(&'c self, steps: &'c [TieStep], log: &'c RefCell<TieLog>) -> Chain<'c> {
+        Chain {
+            steps,
+            lot: self.question.lot,
+            drawn_order: &self.question.settings.tie_order,
+            decisions: self.question.decisions,
+            votes: &[],
+            victories: &[],
+            labels: &[],
+            copies_of: None,
+            log,
+        }
     }
 
     fn role(&self, option: u16) -> Role {
