@@ -1,0 +1,127 @@
+//! Gathers the history of each question of an item, and has it [folded](crate::elections::outcome) into one outcome.
+
+use voting_api::QuestionOutcome;
+use voting_core::election::{ElectionDefinition, Phase};
+use voting_core::entry::Wording;
+use voting_core::ids::ElectionId;
+use voting_core::state::{ElectionState, LedgerState};
+
+use super::business::Business;
+use super::item::{Item, Moved};
+use super::outline::Outline;
+use crate::elections::outcome::{Ballot, History, Ruled, Settled, is_run_off, same_question};
+
+/// Returns what stands on each question of a meeting's vote, whichever round that is.
+pub fn outcomes_of_vote(state: &LedgerState, vote: &ElectionState) -> Vec<QuestionOutcome> {
+    let Some(meeting) = vote.meeting_id().and_then(|id| state.election(id)) else { return Vec::new() };
+    let outline = Outline::of(state, meeting);
+    let (business, all) = match outline.find(vote.id().into()) {
+        Some((item, None)) => (&item.own, outline.outcomes(item)),
+        Some((_, Some(moved))) => (&moved.own, outline.amendment_outcomes(moved)),
+        None => return Vec::new(),
+    };
+    let mut outcomes = Vec::new();
+    for contest in (0..=u16::MAX).take(vote.definition().contests.len()) {
+        if let Some(mut outcome) = all.get(usize::from(business.question_of(vote, contest))).cloned() {
+            outcome.contest = contest;
+            outcomes.push(outcome);
+        }
+    }
+    outcomes
+}
+
+impl Outline<'_> {
+    /// Returns what stands on each question of an item. A topic has none until something is decided on it.
+    pub(crate) fn outcomes(&self, item: &Item<'_>) -> Vec<QuestionOutcome> {
+        let ties = self.offered_ties(item);
+        (0..item.questions()).map(|question| self.settle(item, question).awaiting(&ties)).collect()
+    }
+
+    /// Returns what stands on an amendment, which has one question.
+    pub(crate) fn amendment_outcomes(&self, moved: &Moved<'_>) -> Vec<QuestionOutcome> {
+        let Some(item) = self.item(moved.amendment.motion.into()) else { return Vec::new() };
+        let history = moved.own.history(self.state, item.title(), None, 0);
+        vec![Settled::of(&history).awaiting(&self.open_ties(item))]
+    }
+
+    pub(super) fn settle(&self, item: &Item<'_>, question: u16) -> Settled {
+        let title = item.vote().and_then(|vote| vote.wording(&Wording::Question { question })).unwrap_or(item.title());
+        Settled::of(&item.own.history(self.state, title, item.vote(), question))
+    }
+}
+
+impl Item<'_> {
+    /// Returns the number of questions that it asks.
+    pub(super) fn questions(&self) -> u16 {
+        match self.vote() {
+            Some(vote) => u16::try_from(vote.definition().contests.len()).unwrap_or(u16::MAX),
+            None => u16::from(!self.own.decisions.is_empty()),
+        }
+    }
+}
+
+impl<'a> Business<'a> {
+    /// Returns the index, in the first vote, of the question that a contest of one of its votes asks.
+    pub(super) fn question_of(&self, vote: &ElectionState, contest: u16) -> u16 {
+        self.question_after(follows(vote), vote.definition(), contest)
+    }
+
+    /// Like [`Self::question_of`], for a vote that may not exist yet.
+    pub(super) fn question_after(&self, earlier: Option<ElectionId>, later: &ElectionDefinition, mut contest: u16) -> u16 {
+        let mut earlier = earlier;
+        let mut later = later;
+        for vote in self.votes.iter().rev() {
+            if Some(vote.id()) == earlier {
+                contest = same_question(vote.definition(), later, contest);
+                later = vote.definition();
+                earlier = follows(vote);
+            }
+        }
+        contest
+    }
+
+    /// Whether a contest's question has been put again in a later vote that was not cancelled.
+    pub(crate) fn is_put_again(&self, vote: &ElectionState, contest: u16) -> bool {
+        let rounds = self.rounds(self.question_of(vote, contest));
+        let mut later = rounds.iter().skip_while(|round| round.vote.id() != vote.id()).skip(1);
+        later.any(|round| round.vote.phase() != Phase::Cancelled)
+    }
+
+    /// Returns the votes that were called on one question, the oldest first.
+    fn rounds(&self, question: u16) -> Vec<Ballot<'a>> {
+        let mut rounds: Vec<Ballot<'a>> = Vec::new();
+        for &vote in self.votes.iter().filter(|vote| vote.is_called()) {
+            let mut contests = (0..=u16::MAX).take(vote.definition().contests.len());
+            let Some(contest) = contests.find(|contest| self.question_of(vote, *contest) == question) else { continue };
+            let earlier = rounds.iter().position(|round| Some(round.vote.id()) == follows(vote));
+            let is_run_off = earlier.is_some_and(|at| is_run_off(rounds[at].vote, vote, contest));
+            rounds.push(Ballot { vote, contest, follows: earlier, is_run_off });
+        }
+        rounds
+    }
+
+    /// `first` is the vote that was set up for it.
+    fn history<'h>(
+        &'h self,
+        state: &'h LedgerState,
+        title: &'h str,
+        first: Option<&'h ElectionState>,
+        question: u16,
+    ) -> History<'h> {
+        let ballots = self.rounds(question);
+        let mut decisions = Vec::new();
+        for declared in &self.decisions {
+            let decision = declared.decision;
+            let is_tied = |round: &Ballot<'_>| round.vote.id() == decision.subject.vote() && round.contest == decision.contest;
+            let on = ballots.iter().position(is_tied).filter(|_| declared.is_on_ballot);
+            if on.is_some() || (!declared.is_on_ballot && question == 0) {
+                decisions.push(Ruled { minuted: declared.minuted, decision, on, is_retracted: !declared.stands() });
+            }
+        }
+        History { state, title, question: first.map(|vote| (vote, question)), ballots, decisions }
+    }
+}
+
+fn follows(vote: &ElectionState) -> Option<ElectionId> {
+    vote.terms().vote()?.follows
+}

@@ -1,0 +1,239 @@
+//! Folds the history of a question into what stands now.
+
+use voting_api::{
+    AnnouncedOutcome, OpenTie, OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, QuestionKind, QuestionOutcome, RoundStatus,
+};
+use voting_core::election::Phase;
+use voting_core::entry::{Ruling, Wording};
+use voting_core::state::ElectionState;
+use voting_core::text::is_same_name;
+
+use super::candidate::Candidate;
+use super::counted::{Counted, Seat};
+use super::history::{Ballot, History, Step};
+
+/// What stands on a question.
+pub(crate) struct Settled {
+    pub(crate) outcome: QuestionOutcome,
+    /// The winners who are people.
+    pub(crate) holders: Vec<Candidate>,
+    /// Those who stand in a round whose result is not public yet.
+    pub(crate) hopefuls: Vec<Candidate>,
+}
+
+/// A fold in progress.
+struct Fold<'h, 'a> {
+    history: &'h History<'a>,
+    steps: Vec<Step>,
+    settled: Settled,
+}
+
+impl Settled {
+    pub(crate) fn of(history: &History<'_>) -> Self {
+        let counting = history.counting();
+        let settled = Self { outcome: unanswered(history), holders: Vec::new(), hopefuls: Vec::new() };
+        let mut fold = Fold { history, steps: history.steps(), settled };
+        fold.settled.outcome.rounds = fold.steps.iter().map(|step| round(history, *step, &counting)).collect();
+        fold.add_decision();
+        for at in counting {
+            fold.add_ballot(at);
+        }
+        let outcome = &mut fold.settled.outcome;
+        outcome.open_seats = outcome.seats.saturating_sub(outcome.winners.iter().map(|winner| winner.seats).sum());
+        if outcome.verdict == OutcomeVerdict::Carried || outcome.verdict == OutcomeVerdict::Rejected {
+            outcome.open_seats = 0;
+        }
+        fold.settled
+    }
+
+    /// Returns the outcome, given the ties that the chair may still decide.
+    pub(crate) fn awaiting(self, ties: &[OpenTie]) -> QuestionOutcome {
+        let mut outcome = self.outcome;
+        let is_tied = |round: &OutcomeRound| {
+            let is_it = |tie: &OpenTie| round.vote.as_ref() == Some(&tie.vote) && round.contest == tie.contest;
+            round.status == RoundStatus::Stands && ties.iter().any(is_it)
+        };
+        if outcome.rounds.iter().any(is_tied) {
+            outcome.awaits = Some(OutcomeWait::CastingVote);
+            if outcome.winners.is_empty() {
+                outcome.verdict = OutcomeVerdict::Undecided;
+            }
+        }
+        outcome
+    }
+}
+
+impl Fold<'_, '_> {
+    /// Adds the decision that stands in place of a ballot, if there is one.
+    fn add_decision(&mut self) {
+        let history = self.history;
+        let Some((at, ruled)) = history.ruling(None) else { return };
+        let Ruling::Elected(names) = &ruled.decision.ruling else { return self.rule(&ruled.decision.ruling) };
+        let step = Step::Decision(at);
+        let Some((vote, question)) = history.question else {
+            for name in names {
+                self.add_winner(name, 1, None, step);
+                self.settled.holders.push(Candidate::named(name));
+            }
+            self.settled.outcome.kind = QuestionKind::Candidates;
+            self.settled.outcome.seats = u16::try_from(names.len()).unwrap_or(u16::MAX);
+            return self.rule(&ruled.decision.ruling);
+        };
+        let named = &vote.terms().bylaws(question.into()).named_seats;
+        let mut seat_names = named.iter().flat_map(|named| std::iter::repeat_n(&named.name, named.seats.into()));
+        let people = Candidate::placed_in(vote, question);
+        for name in names {
+            let seat = seat_names.next().cloned();
+            match place_of(vote, question, name) {
+                Some(place) => self.add_seat(vote, &people, Seat { place, seats: 1, name: seat }, step),
+                None => self.add_winner(name, 1, seat, step),
+            }
+        }
+        self.rule(&ruled.decision.ruling);
+    }
+
+    fn add_ballot(&mut self, at: usize) {
+        let history = self.history;
+        let ballot @ &Ballot { vote, contest, .. } = &history.ballots[at];
+        let counted = if history.is_public(ballot) { Counted::of(vote, contest) } else { None };
+        let Some(counted) = counted else {
+            let is_held = vote.phase() == Phase::Tallied;
+            self.settled.outcome.awaits = Some(if is_held { OutcomeWait::Publication } else { OutcomeWait::Vote });
+            self.settled.hopefuls = Candidate::all_in(vote, contest);
+            return self.conclude(OutcomeVerdict::Undecided);
+        };
+        let casting_vote = history.ruling(Some(at));
+        let mut seats = counted.seats.clone();
+        if let Some((_, ruled)) = casting_vote
+            && let Ruling::Elected(names) = &ruled.decision.ruling
+        {
+            seats = Seat::after_casting_vote(vote, ruled.decision, names).unwrap_or_else(|| with_named(seats, ballot, names));
+        } else if counted.announced == AnnouncedOutcome::Answered && !self.settled.outcome.winners.is_empty() {
+            // An answer that wins a run-off only leaves its seats open.
+            seats.clear();
+        }
+        if vote.phase() != Phase::Published {
+            // The order of finishing is held with the figures, and the names of the seats would show it.
+            seats.sort_by_key(Seat::position);
+            for seat in &mut seats {
+                seat.name = None;
+            }
+        }
+        let people = Candidate::placed_in(vote, contest);
+        for seat in seats {
+            let is_by_ballots = counted.seats.iter().any(|won| won.place == seat.place);
+            let step = match casting_vote {
+                Some((decision, _)) if !is_by_ballots => Step::Decision(decision),
+                _ => Step::Ballot(at),
+            };
+            self.add_seat(vote, &people, seat, step);
+        }
+        match casting_vote {
+            Some((_, ruled)) => self.rule(&ruled.decision.ruling),
+            None => self.conclude(self.verdict_of(counted.announced)),
+        }
+    }
+
+    fn verdict_of(&self, announced: AnnouncedOutcome) -> OutcomeVerdict {
+        match announced {
+            AnnouncedOutcome::Carried => OutcomeVerdict::Carried,
+            AnnouncedOutcome::Rejected if self.settled.outcome.kind == QuestionKind::Motion => OutcomeVerdict::Rejected,
+            AnnouncedOutcome::Rejected | AnnouncedOutcome::Nobody => OutcomeVerdict::Nobody,
+            AnnouncedOutcome::Elected => OutcomeVerdict::Elected,
+            AnnouncedOutcome::Answered => OutcomeVerdict::Answered,
+            _ => OutcomeVerdict::Undecided,
+        }
+    }
+
+    /// Concludes with the chair's word.
+    fn rule(&mut self, ruling: &Ruling) {
+        let is_proposal = self.settled.outcome.kind.is_proposal();
+        self.conclude(match ruling {
+            Ruling::Carried => OutcomeVerdict::Carried,
+            Ruling::Elected(_) if is_proposal => OutcomeVerdict::Answered,
+            Ruling::Elected(_) => OutcomeVerdict::Elected,
+            _ if is_proposal => OutcomeVerdict::Rejected,
+            _ => OutcomeVerdict::Nobody,
+        });
+    }
+
+    /// Takes a round's verdict, unless an earlier round has elected somebody.
+    fn conclude(&mut self, verdict: OutcomeVerdict) {
+        let outcome = &mut self.settled.outcome;
+        if outcome.verdict != OutcomeVerdict::Elected {
+            outcome.verdict = verdict;
+        }
+    }
+
+    /// `people` are those who stand in the vote's contest.
+    fn add_seat(&mut self, vote: &ElectionState, people: &[(Wording, Candidate)], seat: Seat, step: Step) {
+        let person = people.iter().find(|(place, _)| *place == seat.place);
+        self.settled.holders.extend(person.map(|(_, candidate)| candidate.clone()));
+        self.add_winner(vote.wording(&seat.place).unwrap_or_default(), seat.seats, seat.name, step);
+    }
+
+    fn add_winner(&mut self, name: &str, seats: u16, seat: Option<String>, step: Step) {
+        let mut winner = OutcomeWinner::default();
+        name.clone_into(&mut winner.name);
+        winner.seats = seats;
+        winner.seat = seat;
+        winner.round = (0..=u16::MAX).zip(&self.steps).find(|(_, other)| **other == step).map_or(0, |(round, _)| round);
+        self.settled.outcome.winners.push(winner);
+    }
+}
+
+/// Returns the outcome of the question before any round.
+fn unanswered(history: &History<'_>) -> QuestionOutcome {
+    let mut outcome = QuestionOutcome::new(0, history.title.to_owned(), QuestionKind::Motion);
+    if let Some((vote, contest)) = history.question
+        && let Some(rules) = vote.rules().contests.get(usize::from(contest))
+    {
+        outcome.contest = contest;
+        outcome.kind = QuestionKind::of(rules, &rules.roles(vote.terms().bylaws(contest.into())));
+        outcome.seats = if outcome.kind == QuestionKind::Motion { 0 } else { rules.seats };
+    }
+    outcome
+}
+
+fn round(history: &History<'_>, step: Step, counting: &[usize]) -> OutcomeRound {
+    let mut round = OutcomeRound::default();
+    round.status = history.status(step, counting);
+    match step {
+        Step::Ballot(at) => {
+            let ballot = &history.ballots[at];
+            round.kind = ballot.kind();
+            round.vote = Some(ballot.vote.id().to_string());
+            round.contest = ballot.contest;
+            if ballot.vote.phase() == Phase::Published {
+                round.counted = Counted::of(ballot.vote, ballot.contest).map(|counted| counted.verdict);
+            }
+        }
+        Step::Decision(at) => {
+            let ruled = &history.decisions[at];
+            round.kind = ruled.kind();
+            round.vote = ruled.on.map(|tied| history.ballots[tied].vote.id().to_string());
+            round.contest = ruled.decision.contest;
+            round.decision = Some(ruled.minuted.number);
+        }
+    }
+    round
+}
+
+/// Adds those whom the chair has named to the ballots' winners. The minutes keep the chair's word even where the count would not have
+/// asked for it.
+fn with_named(mut seats: Vec<Seat>, ballot: &Ballot<'_>, names: &[String]) -> Vec<Seat> {
+    for place in names.iter().filter_map(|name| place_of(ballot.vote, ballot.contest, name)) {
+        if seats.iter().all(|seat| seat.place != place) {
+            seats.push(Seat { place, seats: 1, name: None });
+        }
+    }
+    seats
+}
+
+/// Finds the option with this name, as it reads now or as it was announced.
+fn place_of(vote: &ElectionState, question: u16, name: &str) -> Option<Wording> {
+    let options = &vote.definition().contests.get(usize::from(question))?.options;
+    let places = || (0..=u16::MAX).zip(options).map(|(option, entry)| (Wording::Option { question, option }, entry));
+    let corrected = places().find(|(place, _)| vote.wording(place).is_some_and(|shown| is_same_name(shown, name)));
+    corrected.or_else(|| places().find(|(_, entry)| is_same_name(&entry.name, name))).map(|(place, _)| place)
+}
