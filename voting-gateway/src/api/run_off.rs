@@ -11,9 +11,8 @@ use voting_core::entry::Wording;
 
 use super::elections::{ElectionsApi, refuse_in_meetings};
 use super::models::{BarredCandidate, NewRunOff, RunOffChoice};
-use crate::agenda::casting_votes;
 use crate::audit::note_about;
-use crate::elections::run_off::{Offer, offers};
+use crate::elections::run_off::Offer;
 use crate::mail::template::Language;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -27,7 +26,8 @@ impl RunOffApi {
     /// For those who run the election. Once the result is published, a contest is listed if seats stayed unfilled for lack of a
     /// majority, or because a tie failed. Motions, withheld contests, those that missed their quorum and those that a casting vote has
     /// decided have no run-off. Under a contest's own rules, a missed condition on votes counts like a missed majority. Those whom a
-    /// maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off.
+    /// maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off. Every
+    /// choice follows the order of the count, and keeps those whom a limit needs for a seat.
     #[oai(path = "/elections/:id/run-off", method = "get", operation_id = "listRunOffs")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<RunOffOffers>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
@@ -42,10 +42,8 @@ impl RunOffApi {
             (model.run_off, model.barred) = (run_off, barred);
             model
         };
-        let decided = casting_votes(&self.0.ledgers.meeting_of(&election), &election);
-        let is_open = |(contest, _): &(u16, Offer)| decided.iter().all(|decision| decision.contest != Some(*contest));
         let mut all = RunOffOffers::default();
-        all.contests = offers(&election).filter(is_open).map(model).collect();
+        all.contests = self.0.meetings.offers(&election).into_iter().map(model).collect();
         Ok(Json(all))
     }
 
@@ -56,14 +54,15 @@ impl RunOffApi {
     /// again. Voters with a pre-registered key must be
     /// registered again. With fixed times, it is to open now and last as long as the earlier round. `top-two` is accepted even if it
     /// leaves nobody out. A contest has one run-off: repeating the request returns it, and another choice is refused, until it is
-    /// deleted or cancelled.
+    /// deleted or cancelled. Under `one_office`, run-offs that share a candidate are announced one after the other, and a draft is
+    /// refused with `no_run_off` once somebody on it has won another office.
     #[oai(path = "/elections/:id/run-off", method = "post", operation_id = "createRunOff")]
     async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewRunOff>) -> Result<Json<Election>, Problem> {
         let (caller, earlier) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_in_meetings(&earlier, "a run-off is called with `POST /meetings/{id}/votes/{vote}/repeat`")?;
         self.0.ledgers.check_not_erased(earlier.id())?;
         let NewRunOff { contest, keep, title } = body.0;
-        let run_off = self.0.elections.choose_run_off(&earlier, contest, keep)?;
+        let run_off = self.0.elections.chosen_run_off(&earlier, contest, keep)?;
         let (definition, language) = (earlier.definition(), self.0.mail.current().await?.language());
         let question = earlier.wording(&Wording::Question { question: contest }).unwrap_or_default();
         let title = title.unwrap_or_else(|| next_title(&definition.title, question, language));
@@ -80,7 +79,8 @@ impl RunOffApi {
 
 /// Returns the question with the number of the round that follows the election titled `earlier`.
 pub(super) fn next_title(earlier: &str, question: &str, language: Language) -> String {
-    let is_round = |round: &u8| Language::all().any(|language| round_title(question, *round, language) == earlier);
+    // The question itself may have been corrected since that title was made.
+    let is_round = |round: &u8| Language::all().any(|language| earlier.ends_with(&round_title("", *round, language)));
     round_title(question, (2..u8::MAX).find(is_round).map_or(2, |round| round + 1), language)
 }
 
@@ -88,8 +88,13 @@ fn round_title(question: &str, round: u8, language: Language) -> String {
     title_with(question, &language.say("result-round", &[("round", &round.to_string())]))
 }
 
+/// Returns the title of the vote on a motion's amendment.
+pub(super) fn amendment_title(motion: &str, number: usize, language: Language) -> String {
+    title_with(motion, &language.say("result-amendment", &[("number", &number.to_string())]))
+}
+
 /// Returns a title that ends with `suffix`, and has as much of `subject` as fits before it.
-pub(super) fn title_with(subject: &str, suffix: &str) -> String {
+fn title_with(subject: &str, suffix: &str) -> String {
     let fitting = &subject[..subject.floor_char_boundary(MAX_TITLE_BYTES - suffix.len() - 1)];
     format!("{} {suffix}", fitting.trim_end())
 }
@@ -102,6 +107,7 @@ mod tests {
     fn rounds_are_numbered_and_their_titles_fit() {
         assert_eq!(next_title("Annual meeting", "Chair", Language::ENGLISH), "Chair (round 2)");
         assert_eq!(next_title("Vorsitz (round 2)", "Vorsitz", Language::GERMAN), "Vorsitz (3. Wahlgang)");
+        assert_eq!(next_title("Chiar (round 2)", "Chair", Language::ENGLISH), "Chair (round 3)");
         let long = "ü".repeat(MAX_TITLE_BYTES / 2);
         let third = next_title(&next_title("Annual meeting", &long, Language::GERMAN), &long, Language::GERMAN);
         assert!(third.len() <= MAX_TITLE_BYTES && third.ends_with("ü (3. Wahlgang)"), "{third}");

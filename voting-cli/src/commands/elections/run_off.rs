@@ -20,8 +20,10 @@ use crate::rules::KeepChoice;
 /// with that one question, and the same voters, rules and level of secrecy. Trustees use their key again, without a ceremony. A
 /// partner makes a new one.
 ///
-/// Elected and withdrawn candidates do not stand again. Candidates with equal votes stay or go together, and re-open nominations stays
-/// on the ballot. Without --keep, the command lists what is on offer. Running it again sets up no second draft.
+/// Elected and withdrawn candidates do not stand again. The others are kept in the order of the count, and those who are level stay
+/// or go together. Re-open nominations stays on the ballot, and so does anybody whom a limit needs for a seat.
+///
+/// Without --keep, the command lists what is on offer. Running it again sets up no second draft.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -73,6 +75,9 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     let scale = run_off.full.units.scale();
     let text = describe(&run_off, scale, &context.out)?;
     context.out.result(&run_off.full, || format!("{text}{}", next_steps(&run_off)))?;
+    for difference in &run_off.full.differences {
+        context.out.note(difference);
+    }
     if run_off.full.proxies.is_some() && run_off.phase == Phase::Draft {
         context.out.note("the proxies of the earlier round carry over when the run-off is announced");
     }

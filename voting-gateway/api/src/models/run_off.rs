@@ -2,16 +2,17 @@
 
 use serde::{Deserialize, Serialize};
 
-/// The candidates who stand again in a run-off. Candidates with equal votes stay or go together.
+/// The candidates who stand again in a run-off. They are chosen in the order of the count, and equals stay or go together. Whoever a
+/// limit needs for a seat always stays.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
 #[serde(rename_all = "kebab-case")]
 pub enum RunOffKeep {
     /// Everyone who is neither elected, withdrawn nor barred by the rules.
     All,
-    /// All but the one with the fewest votes.
+    /// All but the last.
     DropLast,
-    /// The two with the most votes, or two for each seat if there are several.
+    /// The first two, or two for each seat if there are several.
     TopTwo,
 }
 

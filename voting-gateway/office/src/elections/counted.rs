@@ -12,9 +12,15 @@ pub(crate) const ROLL: Roll = Roll { voters: 100, weight: Some(100) };
 
 /// Counts a contest without bylaws, by the latest edition.
 pub(crate) fn counted(rules: &Contest, tally: &ContestTally) -> (ContestReport, Outcome) {
+    let counted = asked(rules, tally, |question| question.count());
+    (ContestReport::of(rules, tally, &counted.outcome, counted.verdict), counted.outcome)
+}
+
+/// Puts something else to the same count.
+pub(crate) fn asked<T>(rules: &Contest, tally: &ContestTally, ask: impl FnOnce(&Question<'_>) -> T) -> T {
     let crowd = Crowd { voted: tally.ballots, present: ROLL.weight, entitled: ROLL.weight, ahead: 0 };
     let figures = Figures { heads: crowd, weight: crowd, ..tally.figures(rules, Bylaws::none()) };
-    let counted = Question {
+    ask(&Question {
         edition: Edition::LATEST,
         contest: rules,
         settings: &rules.settings(),
@@ -26,7 +32,5 @@ pub(crate) fn counted(rules: &Contest, tally: &ContestTally) -> (ContestReport, 
         office_holders: &[],
         decisions: &[],
         lot: Lot { seed: Digest::ZERO, contest: 0 },
-    }
-    .count();
-    (ContestReport::of(rules, tally, &counted.outcome, counted.verdict), counted.outcome)
+    })
 }

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use voting_core::count::bylaws::{Bylaws, Condition, Limit, Measure, TieStep};
+use voting_core::count::bylaws::{Bylaws, Condition, Measure, TieStep};
 use voting_core::election::Contest;
-use voting_core::state::ElectionState;
 
 /// Returns the rules of `before` for `after`, whose options are the same but may be spelt differently.
 pub(crate) fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Bylaws {
@@ -71,34 +70,6 @@ pub(crate) fn default_option(bylaws: &Bylaws, contest: &Contest) -> Option<u16> 
     bylaws.default_index(contest).filter(|_| compares || bylaws.default_option.is_some())
 }
 
-/// Returns the label and the value of a maximum that these people would break if they all had a seat.
-pub(crate) fn broken_maximum<'a>(bylaws: &'a Bylaws, names: &[impl AsRef<str>]) -> Option<(&'a str, &'a str)> {
-    let broken = |limit: &'a Limit| {
-        let values: Vec<&str> = names.iter().filter_map(|name| bylaws.labels_of(name.as_ref())?.get(&limit.label)).collect();
-        let room = |value: &str| limit.at_most.map(|most| usize::from(most.saturating_sub(limit.held_by(value))));
-        let mut limited = values.iter().copied().filter(|value| limit.value.as_deref().is_none_or(|only| only == *value));
-        let over = limited.find(|value| room(value).is_some_and(|room| values.iter().filter(|own| *own == value).count() > room));
-        over.map(|value| (limit.label.as_str(), value))
-    };
-    bylaws.limits.iter().find_map(broken)
-}
-
-/// Whether a candidate has won another question of a counted election, and may not hold both offices.
-pub(crate) fn holds_other_office(election: &ElectionState, contest: usize, name: &str) -> bool {
-    let (terms, contests) = (election.terms(), &election.rules().contests);
-    let person = terms.bylaws(contest).person(name);
-    let has_won = |at: usize| {
-        let is_it = |winner: &str| terms.bylaws(at).person(winner) == person;
-        match (election.findings(at), election.outcomes().get(at)) {
-            (Some(findings), _) => findings.seated.iter().any(|seated| is_it(&seated.who.name)),
-            (None, Some(outcome)) => outcome.elected().filter_map(|won| election.rules().option_name(at as u16, won)).any(is_it),
-            (None, None) => false,
-        }
-    };
-    // Of two questions, it is the later one that bars the winners of the other.
-    (0..contests.len()).any(|at| at != contest && terms.bylaws(at.max(contest)).one_office && has_won(at))
-}
-
 /// Returns the label that names an option, if the options are lists and the candidates are their people.
 fn label_of_options<'a>(bylaws: &'a Bylaws, contest: &Contest) -> Option<&'a str> {
     bylaws.lists.as_ref().filter(|_| contest.method.is_list_method()).map(|lists| lists.label.as_str())
@@ -141,13 +112,5 @@ mod tests {
         assert_eq!(renamed(&on("Rde"), &typo, &right), on("Red"));
         assert_eq!(narrowed(&on("Red"), &right), on("Red"));
         assert!(narrowed(&on("Red"), &without).candidates.is_empty());
-    }
-
-    #[test]
-    fn sitting_members_count_towards_a_maximum() {
-        let candidates = ["Ada", "Bob"].map(|name| json!({"name": name, "employer": "Acme"}));
-        let cap = rules(json!({"limits": [{"label": "employer", "at_most": 2, "held": {"Acme": 1}}], "candidates": candidates}));
-        assert_eq!(broken_maximum(&cap, &["Ada", "Cyd"]), None);
-        assert_eq!(broken_maximum(&cap, &["Ada", "Bob"]), Some(("employer", "Acme")));
     }
 }

@@ -1,15 +1,14 @@
 //! Decides whether a counted contest needs a run-off, and who stands in it.
 //!
-//! No lot decides who stands: candidates with equal votes stay or go together.
-
-use std::cmp::Reverse;
+//! The count supplies the order, and says whom the limits would seat. Candidates whom it does not tell apart stay or go together.
 
 use voting_api::motions::is_proposal;
 use voting_api::{RunOffBar, RunOffKeep};
 use voting_core::count::bylaws::Bylaws;
+use voting_core::count::internal::Seating;
 use voting_core::count::{Outcome, Role, TieBreak};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Presentation, Question};
-use voting_core::tally::{ContestReport, Decision, OptionResult};
+use voting_core::tally::{ContestReport, Decision};
 
 /// The seats that a contest has left unfilled, and those who could fill them.
 #[derive(Debug)]
@@ -18,8 +17,10 @@ pub struct Offer {
     pub seats: u16,
     /// The seats that nobody has, however few could fill them.
     pub(super) unfilled: u16,
-    /// Those who are neither elected nor withdrawn, each with their final total, the highest first.
-    candidates: Vec<(u16, u128)>,
+    /// Those who are neither elected, withdrawn nor barred, in the count's order. Equals are together.
+    ranks: Vec<Vec<u16>>,
+    /// Those whom the limits would seat in that order. No run-off leaves them out.
+    needed: Vec<u16>,
     /// Options such as *Re-open nominations* and *None of the above*. They are no candidates, and stay on every ballot.
     answers: Vec<u16>,
     /// Those whom the rules keep from standing again.
@@ -27,39 +28,55 @@ pub struct Offer {
 }
 
 impl Offer {
-    /// Returns the offer for a contest, if seats are unfilled for lack of a majority or because a tie failed.
-    pub(super) fn of(rules: &Contest, report: &ContestReport, outcome: &Outcome) -> Option<Self> {
-        let has_failed_tie = outcome.ties.iter().any(|tie| tie.by == TieBreak::Fails);
-        Self::for_unfilled(rules, report).filter(|_| rules.thresholds.required().is_some() || has_failed_tie)
+    /// Whether a contest without rules of its own can leave seats to a run-off: it needs a majority, or a tie has failed.
+    pub(super) fn is_due(rules: &Contest, outcome: &Outcome) -> bool {
+        rules.thresholds.required().is_some() || outcome.ties.iter().any(|tie| tie.by == TieBreak::Fails)
     }
 
-    /// Returns the offer for a contest's unfilled seats, whatever has left them so.
-    pub(super) fn for_unfilled(rules: &Contest, report: &ContestReport) -> Option<Self> {
+    /// Returns the offer for a contest's unfilled seats, whatever has left them so. `order` is asked only if there are any.
+    pub(super) fn for_unfilled(
+        rules: &Contest,
+        report: &ContestReport,
+        order: impl FnOnce() -> Option<Vec<Vec<u16>>>,
+    ) -> Option<Self> {
         let has_votes_that_count = !matches!(report.decision(), Decision::NoQuorum | Decision::NoVotes);
-        if is_proposal(rules) || !has_votes_that_count {
+        let unfilled = rules.seats.saturating_sub(report.options.iter().map(|line| line.seats).sum());
+        if is_proposal(rules) || !has_votes_that_count || unfilled == 0 {
             return None;
         }
-        let stands = |option: &u16| !rules.withdrawn.contains(option);
         let mut answers = Vec::new();
         for (option, role) in (0_u16..).zip(rules.roles(Bylaws::none())) {
-            if stands(&option) && !matches!(role, Role::Person | Role::List) {
+            if !rules.withdrawn.contains(&option) && !matches!(role, Role::Person | Role::List) {
                 answers.push(option);
             }
         }
-        let is_candidate = |line: &&OptionResult| stands(&line.option) && !line.elected() && !answers.contains(&line.option);
-        let mut candidates: Vec<_> =
-            report.options.iter().filter(is_candidate).map(|line| (line.option, line.total.units)).collect();
-        candidates.sort_by_key(|(_, total)| Reverse(*total));
-        let unfilled = rules.seats.saturating_sub(report.options.iter().map(|line| line.seats).sum());
-        Self { seats: unfilled, unfilled, candidates, answers, barred: Vec::new() }.without(|_| None)
+        let is_elected = |option: &u16| report.options.iter().any(|line| line.option == *option && line.elected());
+        let mut ranks = order()?;
+        for equals in &mut ranks {
+            equals.retain(|option| !is_elected(option) && !answers.contains(option));
+        }
+        Self { seats: unfilled, unfilled, ranks, needed: Vec::new(), answers, barred: Vec::new() }.without(|_| None)
     }
 
     /// Leaves out those who may not stand, and the seats for which nobody is left.
     pub(super) fn without(mut self, bar: impl Fn(u16) -> Option<RunOffBar>) -> Option<Self> {
-        self.barred.extend(self.candidates.iter().filter_map(|(option, _)| Some((*option, bar(*option)?))));
-        self.candidates.retain(|(option, _)| self.barred.iter().all(|(barred, _)| barred != option));
-        self.seats = self.seats.min(u16::try_from(self.candidates.len()).unwrap_or(u16::MAX));
+        self.barred.extend(self.ranks.iter().flatten().filter_map(|option| Some((*option, bar(*option)?))));
+        for equals in &mut self.ranks {
+            equals.retain(|option| self.barred.iter().all(|(barred, _)| barred != option));
+        }
+        self.ranks.retain(|equals| !equals.is_empty());
+        self.seats = self.seats.min(u16::try_from(self.candidates().len()).unwrap_or(u16::MAX));
         (self.seats > 0).then_some(self)
+    }
+
+    /// Keeps those in every run-off who would get the open seats under their limits, such as the only woman for a reserved seat.
+    pub(super) fn keep_contenders(&mut self, seating: Seating<'_>) {
+        self.needed = seating.contenders(&self.ranks);
+    }
+
+    /// Returns those who may stand again, best first.
+    pub(super) fn candidates(&self) -> Vec<u16> {
+        self.ranks.concat()
     }
 
     /// Returns the options of the run-off that leaves nobody out.
@@ -67,17 +84,20 @@ impl Offer {
         self.options(RunOffKeep::All).unwrap_or_default()
     }
 
-    /// Returns the options on the run-off's ballot, ascending. `None` if dropping the last would leave voters no choice.
+    /// Returns the options on the run-off's ballot, ascending. `None` if the last cannot be dropped: they are needed, or voters would
+    /// be left no choice.
     pub fn options(&self, keep: RunOffKeep) -> Option<Vec<u16>> {
-        let (seats, (_, lowest)) = (usize::from(self.seats), *self.candidates.last()?);
-        let needed = match keep {
-            RunOffKeep::All => lowest,
-            RunOffKeep::DropLast => lowest.saturating_add(1),
-            RunOffKeep::TopTwo => self.candidates.get(2 * seats - 1).map_or(lowest, |(_, total)| *total),
-        };
-        let mut options: Vec<u16> =
-            self.candidates.iter().filter(|(_, total)| *total >= needed).map(|(option, _)| *option).collect();
-        if keep == RunOffKeep::DropLast && options.len() <= seats {
+        let seats = usize::from(self.seats);
+        let mut options: Vec<u16> = Vec::new();
+        for (rank, equals) in self.ranks.iter().enumerate() {
+            let stays = match keep {
+                RunOffKeep::All => true,
+                RunOffKeep::DropLast => rank + 1 < self.ranks.len(),
+                RunOffKeep::TopTwo => options.len() < 2 * seats,
+            };
+            options.extend(equals.iter().filter(|option| stays || self.needed.contains(option)));
+        }
+        if keep == RunOffKeep::DropLast && (options.len() <= seats || options.len() == self.candidates().len()) {
             return None;
         }
         options.extend(&self.answers);
@@ -87,7 +107,7 @@ impl Offer {
 
     /// Returns the ballot with all candidates, followed by those that leave somebody out.
     pub fn choices(&self) -> impl Iterator<Item = (RunOffKeep, Vec<u16>)> + '_ {
-        let all = self.candidates.len() + self.answers.len();
+        let all = self.candidates().len() + self.answers.len();
         let choices = [RunOffKeep::All, RunOffKeep::DropLast, RunOffKeep::TopTwo].into_iter();
         choices
             .filter_map(|keep| Some((keep, self.options(keep)?)))
@@ -96,7 +116,7 @@ impl Offer {
 }
 
 /// Returns a defined contest and its question with only these seats and options. The audience is the run-off's first.
-pub(crate) fn narrowed(contest: &Contest, question: &Question, seats: u16, options: &[u16]) -> (Contest, Question) {
+pub(super) fn narrowed(contest: &Contest, question: &Question, seats: u16, options: &[u16]) -> (Contest, Question) {
     let renumbered = |option: u16| (0..).zip(options).find(|(_, kept)| **kept == option).map(|(place, _)| place);
     // A vote for each seat stays a vote for each seat. The limits of other methods do not depend on the seats.
     let max = match contest.method {
@@ -132,10 +152,11 @@ mod tests {
     use voting_core::Digest;
     use voting_core::ballot::Selection;
     use voting_core::count::{RequiredMajority, Thresholds, Ties};
+    use voting_core::ranking::Ranking;
     use voting_core::tally::ContestTally;
 
     use super::*;
-    use crate::elections::counted::counted;
+    use crate::elections::counted::{asked, counted};
 
     const NAMES: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 
@@ -158,8 +179,13 @@ mod tests {
         for (option, votes) in (0u16..).zip(votes).filter(|(option, _)| !rules.withdrawn.contains(option)) {
             (0..*votes).for_each(|_| tally.add(rules, &Selection::Marks(vec![option]), 1).unwrap());
         }
-        let (report, outcome) = counted(rules, &tally);
-        Offer::of(rules, &report, &outcome)
+        offer_after(rules, &tally)
+    }
+
+    fn offer_after(rules: &Contest, tally: &ContestTally) -> Option<Offer> {
+        let (report, outcome) = counted(rules, tally);
+        let order = || Some(asked(rules, tally, |question| question.order(&[])));
+        Offer::for_unfilled(rules, &report, order).filter(|_| Offer::is_due(rules, &outcome))
     }
 
     /// Returns the seats, and each choice with its candidates.
@@ -179,6 +205,21 @@ mod tests {
         assert_eq!(offered(&four, &[4, 3, 3, 3]), "1: All ABCD");
         let level = offer(&four, &[4, 3, 3, 3]).unwrap();
         assert_eq!((level.options(RunOffKeep::DropLast), level.options(RunOffKeep::TopTwo)), (None, Some(vec![0, 1, 2, 3])));
+    }
+
+    #[test]
+    fn whoever_lasted_longer_in_a_ranked_count_is_dropped_later() {
+        let thresholds = Thresholds::default().with_ties(Ties::Fail);
+        let rules = Contest { thresholds, ..Contest::new("Chair", CountMethodId::InstantRunoff, NAMES[..4].iter().copied()) };
+        let mut tally = ContestTally::new(&rules);
+        for (option, votes) in [(0, 1), (1, 2), (2, 5), (3, 5)] {
+            for _ in 0..votes {
+                tally.add(&rules, &Selection::Ranking(Ranking::strict([option])), 1).unwrap();
+            }
+        }
+        let offer = offer_after(&rules, &tally).unwrap();
+        assert_eq!(offer.options(RunOffKeep::DropLast), Some(vec![1, 2, 3]));
+        assert_eq!(offer.options(RunOffKeep::TopTwo), Some(vec![2, 3]));
     }
 
     #[test]

@@ -1,32 +1,74 @@
 //! Run-offs under a question's own rules. The first round's winners count as sitting members, and keep the seats that they have won.
 
+use std::sync::LazyLock;
+
 use voting_api::RunOffBar;
 use voting_core::count::bylaws::{Bylaws, IfTooFew, Labelled, Limit, Measure, TieStep};
-use voting_core::count::findings::ConditionResult;
-use voting_core::election::Contest;
+use voting_core::count::findings::{ConditionResult, Findings, Reason};
+use voting_core::count::internal::Seating;
+use voting_core::election::{Contest, Phase};
+use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
 
 use super::offer::{Offer, narrowed};
 use crate::codes::Code;
-use crate::elections::own_rules::{self, broken_maximum, default_option, holds_other_office, is_given, name_seats};
+use crate::elections::disclosure::Memo;
+use crate::elections::outcome::{Candidate, Offices};
+use crate::elections::own_rules::{self, default_option, is_given, name_seats};
 use crate::problem::Problem;
 
-/// Returns the offer for a counted contest, or the reason why it has none.
-pub(super) fn offer(election: &ElectionState, at: usize) -> Result<Offer, Problem> {
-    let report = election.report().and_then(|report| report.contests.get(at));
-    let ((rules, report), outcome) =
-        election.rules().contests.get(at).zip(report).zip(election.outcomes().get(at)).ok_or(Code::NoRunOff)?;
-    let (bylaws, winners) = (election.terms().bylaws(at), winners(election, at));
-    let bar = |option: u16| {
-        if name_of(rules, option).is_some_and(|name| holds_other_office(election, at, name)) {
-            return Some(RunOffBar::OtherOffice);
+/// The order of each count that has left seats open. Finding it takes as long as the count.
+static ORDERS: LazyLock<Memo<Option<Vec<Vec<u16>>>>> = LazyLock::new(Memo::new);
+
+impl Offer {
+    /// Returns the offer for a contest, or the reason why it has none. The holders of `offices` do not stand again.
+    pub(crate) fn after(election: &ElectionState, contest: u16, offices: &Offices) -> Result<Self, Problem> {
+        if election.phase() != Phase::Published {
+            return Err(Problem::new(Code::WrongPhase, "a run-off can only follow a published result"));
         }
-        let together: Vec<&str> = winners.iter().chain([&option]).filter_map(|option| name_of(rules, *option)).collect();
-        broken_maximum(bylaws, &together).map(|_| RunOffBar::Maximum)
-    };
-    let Some(findings) = election.findings(at) else {
-        return Ok(Offer::of(rules, report, outcome).and_then(|offer| offer.without(bar)).ok_or(Code::NoRunOff)?);
-    };
+        let at = usize::from(contest);
+        let rules = election.rules().contests.get(at).filter(|_| !election.is_withheld(at)).ok_or(Code::NoRunOff)?;
+        let report = election.report().and_then(|report| report.contests.get(at)).ok_or(Code::NoRunOff)?;
+        let bylaws = election.terms().bylaws(at);
+        let is_due = match election.findings(at) {
+            Some(findings) => is_due_under(bylaws, rules, findings)?,
+            None => election.outcomes().get(at).is_some_and(|outcome| Self::is_due(rules, outcome)),
+        };
+        if !is_due {
+            return Err(Code::NoRunOff.into());
+        }
+        let key = Digest::of_parts("order", &[&election.digest().0, &contest.to_be_bytes()]);
+        let offer = Self::for_unfilled(rules, report, || ORDERS.get(key, || election.order_of(contest))).ok_or(Code::NoRunOff)?;
+
+        let winners = winners(election, at);
+        let open = Contest { seats: offer.unfilled, ..rules.clone() };
+        let mut limited = bylaws.clone();
+        limited.limits = limits_after(bylaws, rules, &winners, open.seats);
+        let seating = Seating::new(&open, &limited, &offer.candidates());
+        let in_office = offices.barred(&Candidate::all_in(election, contest));
+        let bar = |option: u16| {
+            if in_office.iter().any(|barred| barred.candidate.option == Some(option)) {
+                return Some(RunOffBar::OtherOffice);
+            }
+            matches!(seating.obstacle(option), Some(Reason::Maximum { .. })).then_some(RunOffBar::Maximum)
+        };
+        let mut offer = offer.without(bar).ok_or_else(|| refused("the rules let none of the remaining candidates have a seat"))?;
+        let seating = Seating::new(&open, &limited, &offer.candidates());
+        offer.keep_contenders(seating);
+        // A seat that is kept for a minimum must stay on the ballot, or it would be taken from the others.
+        if bylaws.limits.iter().any(|limit| limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant) {
+            offer.seats = offer.unfilled;
+        }
+        if !bylaws.is_empty() {
+            let (again, _) = narrowed(rules, election.terms().question(at), offer.seats, &offer.everyone());
+            carried(bylaws, rules, &winners, &again)?;
+        }
+        Ok(offer)
+    }
+}
+
+/// Like [`Offer::is_due`], under a contest's own rules. Some of those allow no run-off at all.
+fn is_due_under(bylaws: &Bylaws, rules: &Contest, findings: &Findings) -> Result<bool, Problem> {
     if bylaws.apportions(rules) {
         return Err(refused("seats that go to lists are shared out in one count, so they have no run-off"));
     }
@@ -36,16 +78,7 @@ pub(super) fn offer(election: &ElectionState, at: usize) -> Result<Offer, Proble
     let is_missed =
         |result: &ConditionResult| result.condition.measure == Measure::Votes && result.checks.iter().any(|check| !check.holds);
     let is_open = findings.conditions.iter().any(is_missed) || findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
-    let offer =
-        Offer::for_unfilled(rules, report).filter(|_| is_open && findings.missed_quorum().is_none()).ok_or(Code::NoRunOff)?;
-    let mut offer = offer.without(bar).ok_or_else(|| refused("the rules let none of the remaining candidates have a seat"))?;
-    // A seat that is kept for a minimum must stay on the ballot, or it would be taken from the others.
-    if bylaws.limits.iter().any(|limit| limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant) {
-        offer.seats = offer.unfilled;
-    }
-    let (again, _) = narrowed(rules, election.terms().question(at), offer.seats, &offer.everyone());
-    carried(bylaws, rules, &winners, &again)?;
-    Ok(offer)
+    Ok(is_open && findings.missed_quorum().is_none())
 }
 
 /// Returns the people who have a seat.
@@ -56,9 +89,8 @@ pub(super) fn winners(election: &ElectionState, at: usize) -> Vec<u16> {
 /// Returns the rules for `again`, which follows a round in which these options of `earlier` have won. Those whom `one_office` bars
 /// do not stand again, and the run-off has no other question.
 pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again: &Contest) -> Result<Bylaws, Problem> {
-    let sitting: Vec<&Labelled> = winners.iter().filter_map(|option| bylaws.labels_of(name_of(earlier, *option)?)).collect();
     let mut next = own_rules::narrowed(bylaws, again);
-    next.limits = bylaws.limits.iter().flat_map(|limit| after_round(limit, bylaws, &sitting, again.seats)).collect();
+    next.limits = limits_after(bylaws, earlier, winners, again.seats);
     let before = next.clone();
     next.limits.retain(|limit| is_given(&before, &limit.label) || (limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant));
     next.ties.retain(|step| !matches!(step, TieStep::Lowest(label) if !is_given(&before, label)));
@@ -68,11 +100,18 @@ pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again
     if next.is_empty() {
         return Ok(next);
     }
-    if kept_vacant(&next) >= usize::from(again.seats) {
+    let everyone: Vec<u16> = (0..=u16::MAX).take(again.options.len()).collect();
+    if Seating::new(again, &next, &everyone).open() == 0 {
         return Err(refused("the rules keep the open seats for a minimum that none of these candidates can meet"));
     }
     next.check(again).map_err(|flaw| refused(format!("the rules do not fit a run-off: {flaw}")))?;
     Ok(next)
+}
+
+/// Returns the limits for so many further `seats`, once these options of `earlier` have won.
+fn limits_after(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], seats: u16) -> Vec<Limit> {
+    let sitting: Vec<&Labelled> = winners.iter().filter_map(|option| bylaws.labels_of(name_of(earlier, *option)?)).collect();
+    bylaws.limits.iter().flat_map(|limit| after_round(limit, bylaws, &sitting, seats)).collect()
 }
 
 /// Returns a limit's maximum, and its minimum for each value that still lacks seats. A value must not lose its minimum only because
@@ -98,16 +137,6 @@ fn after_round(limit: &Limit, bylaws: &Bylaws, sitting: &[&Labelled], seats: u16
     let mut maximum = limit.clone();
     (maximum.at_least, maximum.if_too_few) = (0, IfTooFew::Lapse);
     Some(maximum).filter(|maximum| maximum.at_most.is_some()).into_iter().chain(values.into_iter().filter_map(minimum)).collect()
-}
-
-/// Returns the seats that stay vacant whatever the voters do.
-fn kept_vacant(bylaws: &Bylaws) -> usize {
-    let missing = |limit: &Limit| {
-        let value = limit.value.as_deref().filter(|_| limit.if_too_few == IfTooFew::Vacant)?;
-        let standing = bylaws.candidates.iter().filter(|candidate| candidate.get(&limit.label) == Some(value)).count();
-        Some(usize::from(limit.at_least.saturating_sub(limit.held_by(value))).saturating_sub(standing))
-    };
-    bylaws.limits.iter().filter_map(missing).sum()
 }
 
 fn name_of(contest: &Contest, option: u16) -> Option<&str> {

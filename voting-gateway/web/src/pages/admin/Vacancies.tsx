@@ -28,11 +28,10 @@ function candidatesIn(question: QuestionDraft): number | null {
 
 interface VacanciesProps {
   questions: readonly QuestionDraft[];
-  isMeetingVote?: boolean;
 }
 
 /** Points out what leaves seats vacant, or does not keep them from anybody. All of it is allowed, but may be a slip. */
-export function Vacancies({ questions, isMeetingVote }: VacanciesProps): ReactNode {
+export function Vacancies({ questions }: VacanciesProps): ReactNode {
   const t = useTranslations('admin.check');
   const lines = questions.flatMap((question, place) => {
     const { seats } = contestOf(question);
@@ -51,7 +50,6 @@ export function Vacancies({ questions, isMeetingVote }: VacanciesProps): ReactNo
     for (const name of abstainOptionsToWarnOf(question)) issues.push(t('abstention', { name }));
     return issues.map((issue) => t('questionIs', { number: place + 1, issue }));
   });
-  if (isMeetingVote && questions.length === 1 && questions[0]?.rules.one_office) lines.push(t('oneOfficeAlone'));
   return (
     lines.length > 0 && (
       <Notice>

@@ -1,0 +1,46 @@
+//! Refuses a run-off that no longer fits what the other rounds have decided, or may yet decide.
+
+use voting_core::state::ElectionState;
+use voting_core::text::pluralize;
+
+use super::rounds::RunOffs;
+use crate::codes::Code;
+use crate::elections::outcome::{Barred, Candidate};
+use crate::problem::Problem;
+
+impl RunOffs<'_> {
+    /// Checks an election before it is announced or opened. One that is no run-off always passes.
+    pub(crate) fn check_up_to_date(&self, run_off: &ElectionState) -> Result<(), Problem> {
+        let Some((earlier, contest)) = self.earlier_round(run_off) else { return Ok(()) };
+        let Some(before) = self.settled_by(earlier.id(), contest) else { return Ok(()) };
+        let title = &before.outcome.title;
+        if self.has_rival(run_off, earlier.id(), contest) {
+            return Err(refused(format!("`{title}` already has another run-off: cancel that one, or delete this draft")));
+        }
+        let open = before.outcome.open_seats;
+        if run_off.definition().contests.first().is_some_and(|asked| asked.seats > open) {
+            let seats = pluralize(open, "seat", "seats");
+            return Err(refused(format!("`{title}` has only {seats} left to fill: give its run-off no more than that")));
+        }
+        let candidates = Candidate::all_in(run_off, 0);
+        let offices = self.offices_against(earlier.id(), contest);
+        let seated = candidates.iter().find(|candidate| before.holders.iter().any(|holder| holder.is(candidate)));
+        let seated = seated.map(|candidate| Barred { candidate: candidate.clone(), office: title.clone() });
+        if let Some(Barred { candidate, office }) = seated.or_else(|| offices.barred(&candidates).into_iter().next()) {
+            let advice = if run_off.was_announced() { "withdraw them" } else { "delete this draft, and set the run-off up again" };
+            return Err(refused(format!("{} has been elected to `{office}`, and cannot stand here: {advice}", candidate.name)));
+        }
+        match offices.awaited(&candidates) {
+            Some(Barred { candidate, office }) => Err(refused(format!(
+                "{} also stands in the run-off for `{office}`, and may hold only one office: wait until its result is published, or \
+                 cancel it",
+                candidate.name
+            ))),
+            None => Ok(()),
+        }
+    }
+}
+
+fn refused(detail: String) -> Problem {
+    Problem::new(Code::NoRunOff, detail)
+}
