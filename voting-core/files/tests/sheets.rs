@@ -186,6 +186,12 @@ fn none_of_the_above_needs_no_label_but_gets_a_caution() {
 }
 
 #[test]
+fn an_answer_is_not_elected() {
+    assert_eq!(count("method = 'plurality'", "3: Yes\n2: No\n").elected_line(), "answer: Yes");
+    assert_eq!(count("method = 'plurality'", "3: Ada\n2: No\n").elected_line(), "elected: Ada");
+}
+
+#[test]
 fn among_answers_none_of_these_is_one_more() {
     let counted = count("method = 'plurality'", "3 1\n1 1 0\n2 2 0\n4 3 0\n0\nYes\nNo\n\"None of the above\"\n");
     assert!(!counted.text().contains("vacant"), "{}", counted.text());

@@ -140,6 +140,12 @@ impl FileCount {
         self.roles.iter().any(|role| matches!(role, Role::For | Role::Against))
     }
 
+    /// Whether what has won is an answer, such as *Yes*, which nobody elects.
+    pub(super) fn has_answer(&self) -> bool {
+        let is_elected = |option: u16| matches!(self.roles.get(usize::from(option)), Some(Role::Person | Role::List));
+        !self.winners().any(is_elected)
+    }
+
     /// Returns the figure that decided an option's fate.
     pub(super) fn final_votes(&self, option: u16) -> Option<Amount> {
         self.tied_votes.as_ref().unwrap_or(&self.outcome.totals).get(usize::from(option)).copied()

@@ -177,7 +177,9 @@ pub(super) fn elected_line(counted: &FileCount) -> String {
     let line = match counted.is_carried() {
         Some(true) => "the motion is carried".to_owned(),
         Some(false) => "the motion is not carried".to_owned(),
+        None if elected.is_empty() && counted.is_question() => "no answer has won".to_owned(),
         None if elected.is_empty() => "nobody is elected".to_owned(),
+        None if counted.has_answer() => format!("answer: {}", elected.join(", ")),
         None => format!("elected: {}", elected.join(", ")),
     };
     let mut vacant = counted.vacant_seats();
