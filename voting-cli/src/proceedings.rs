@@ -2,10 +2,16 @@
 
 use voting_client::api::full::Meeting;
 use voting_client::api::{
-    AgendaItem, AmendmentModel, AmendmentStatus, DecidedBy, DecisionModel, DecisionOutcome, HandCount, OpenTie, TextChange, TextRun,
+    AgendaItem, AmendmentModel, AmendmentStatus, DecidedBy, DecisionModel, DecisionOutcome, HandCount, OpenTie, QuestionOutcome,
+    TextChange, TextRun,
 };
 
-use crate::output::{join_with_and, pluralize};
+use crate::output::{join_with_and, pluralize, sanitize};
+
+/// Formats what stands on a question as a line.
+pub(crate) fn describe_outcome(outcome: &QuestionOutcome) -> String {
+    format!("Outcome: {}\n", sanitize(outcome.summary_in("en")))
+}
 
 /// Formats a decision as a line, which always says whose word it is.
 pub(crate) fn describe_decision(decision: &DecisionModel) -> String {
@@ -23,7 +29,8 @@ pub(crate) fn describe_decision(decision: &DecisionModel) -> String {
     };
     let hands = decision.hands.map(|hands| format!(", with {}", describe_hands(hands))).unwrap_or_default();
     let taken_back = decision.retracted_because.as_ref().map(|reason| format!(" TAKEN BACK: {reason}")).unwrap_or_default();
-    format!("Decision (the chair's word): {outcome} {manner}{hands}.{taken_back}\n")
+    let unchecked = decision.unchecked_reason.as_ref().map(|reason| format!(" Rule not checked: {reason}.")).unwrap_or_default();
+    format!("Decision (the chair's word): {outcome} {manner}{hands}.{unchecked}{taken_back}\n")
 }
 
 /// Like [`describe_decision`], with the number that `voting meetings retract --decision` takes.
@@ -66,12 +73,15 @@ pub(crate) fn describe_ties_of(meeting: &Meeting, vote: &str) -> String {
 pub(crate) fn describe_tie(meeting: &Meeting, item: &AgendaItem, tie: &OpenTie) -> String {
     let (between, outcome) = match tie.candidates.as_slice() {
         [] => (String::new(), "--carried or --rejected"),
+        [only] => (format!(" for {only}"), "--elected NAME"),
         names => (format!(" between {}", join_with_and(names)), "--elected NAME"),
     };
+    let order =
+        tie.seat_names.as_ref().map(|names| format!(" for each seat, in this order ({}),", names.join(", "))).unwrap_or_default();
     let amendment = if item.votes.contains(&tie.vote) { "" } else { " --amendment" };
     let question = if tie.contest > 0 { format!(" --question {}", u32::from(tie.contest) + 1) } else { String::new() };
     format!(
-        "The chair's casting vote can still decide the tie{between}. Add {outcome} to:\n  \
+        "The chair's casting vote can still decide the tie{between}. Add {outcome}{order} to:\n  \
          voting meetings decide {} {}{amendment}{question} --by casting-vote\n",
         meeting.id, item.id
     )

@@ -13,7 +13,7 @@ use crate::decisions::describe_strikes;
 use crate::disclosure::revealed;
 use crate::exit::Result;
 use crate::output::{sanitize, table, table_of};
-use crate::proceedings::{describe_decision, describe_ties_of};
+use crate::proceedings::{describe_decision, describe_outcome, describe_ties_of};
 use crate::question::indented;
 use crate::{mistakes, restores, units};
 
@@ -118,20 +118,25 @@ fn result_text(
     }
     let mut text = String::new();
     for (contest, account) in result.contests.iter().zip(accounts) {
-        text.push_str(&format!("{}\n{}", account.title, rules_of(account, contests)));
+        let outcome = result.outcomes.iter().find(|outcome| outcome.contest == account.contest);
+        let lead = outcome.filter(|outcome| outcome.has_history).map(describe_outcome).unwrap_or_default();
+        let title = outcome.map_or(&account.title, |outcome| &outcome.title);
+        text.push_str(&format!("{title}\n{lead}{}", rules_of(account, contests)));
         if !account.options.is_empty() {
             text.push_str(&format!("{}\n", options_table(account)));
         }
         text.push_str(&describe_counts(contest, account));
+        let round = outcome.and_then(|outcome| outcome.round_of(&result.election_id));
         let casting_votes = result.casting_votes.iter().filter(|decision| decision.contest == Some(account.contest));
-        let (decided, counted) = (casting_votes.map(describe_decision).collect::<String>(), Wording(account).lines());
-        if decided.is_empty() {
-            text.push_str(&counted);
-        } else {
-            text.push_str(&format!(
-                "{decided}Before the casting vote, the count was:\n{}",
-                indented(counted.lines().map(str::to_owned))
-            ));
+        let decided: String = casting_votes.map(describe_decision).collect();
+        let counted = Wording(account).lines();
+        match round.and_then(|round| round.summary_in("en")) {
+            None if decided.is_empty() => text.push_str(&counted),
+            summary => {
+                text.extend(summary.map(|summary| sanitize(summary) + "\n"));
+                let heading = if decided.is_empty() { "In this round" } else { "Before the casting vote" };
+                text.push_str(&format!("{decided}{heading}, the count was:\n{}", indented(counted.lines().map(str::to_owned))));
+            }
         }
         text.push('\n');
     }
@@ -147,14 +152,13 @@ fn result_text(
         let standing = if has_closed { "Voting has closed, but the count is not final" } else { "Voting is still open" };
         return format!("{text}{standing}: these are the votes so far.\n");
     }
-    // A casting vote goes beyond the count, and nobody can check it.
-    let is_all = outlook.ties.is_empty() && result.casting_votes.is_empty();
+    if is_unpublished {
+        return format!("{text}This result is not published yet. Anyone can check it once it is: voting export, voting verify.\n");
+    }
+    // A casting vote or a further round goes beyond this count.
+    let is_all = outlook.ties.is_empty() && result.casting_votes.is_empty() && result.outcomes.iter().all(|it| !it.has_history);
     let what = if is_all { "This is the final result" } else { "The count is final" };
-    let when = match (is_unpublished, outlook.is_record_hidden) {
-        (true, _) => " once it is published",
-        (false, true) => " once the figures of the meeting's other votes are public",
-        (false, false) => "",
-    };
+    let when = if outlook.is_record_hidden { " once the figures of the meeting's other votes are public" } else { "" };
     format!("{text}{what}. Anyone can check it{when}: voting export, voting verify.\n{}", outlook.ties)
 }
 
@@ -391,7 +395,8 @@ mod tests {
         result.contests[0].decision = Some(Decision::Tied);
         assert!(text_of(&result).contains("A tie between Bob and Ada: nobody is elected."));
         result.phase = Phase::Tallied.to_string();
-        assert!(text_of(&result).contains("This is the final result."));
+        let unpublished = text_of(&result);
+        assert!(unpublished.contains("This result is not published yet.") && !unpublished.contains("final"), "{unpublished}");
         let held = text_revealing(&result, " Only two voted.");
         assert!(held.ends_with("before you pass it on. Only two voted.\n") && !held.contains("final result"), "{held}");
         result.phase = Phase::Cancelled.to_string();

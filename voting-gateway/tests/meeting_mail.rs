@@ -11,6 +11,7 @@ use voting_gateway::Backend;
 use voting_gateway::mail::Post;
 
 use crate::files::{pdf, store_file};
+use crate::minutes::pdf_text;
 use crate::support::mailing::{PUBLIC_URL, until};
 use crate::support::site::text;
 use crate::support::{Gateway, key_of, marks, roomy};
@@ -36,6 +37,20 @@ impl Club {
         let club = Self { gateway, admin, id };
         let voters = MEMBERS.map(|name| json!({"email": format!("{name}@example.com"), "name": name}));
         club.ask(Method::POST, "/elections/ID/voters", json!({"voters": voters})).await;
+        club
+    }
+
+    /// Opens a meeting with a casting vote, at which all members are present.
+    async fn in_session() -> Self {
+        let club = Self::draft(json!({"rules": {"casting_vote": true}})).await;
+        club.post("announce", json!({})).await;
+        for (number, name) in (0..).zip(MEMBERS) {
+            club.gateway.certify(&club.id, &club.gateway.login(name).await, &key_of(number)).await;
+        }
+        club.post("open", json!({})).await;
+        for name in MEMBERS {
+            club.post("check-in", json!({"label": format!("{name}@example.com")})).await;
+        }
         club
     }
 
@@ -151,7 +166,7 @@ async fn members_get_the_notice_and_hear_once_of_each_new_time() {
     let adjourned = club.mail("Annual meeting: the meeting is adjourned", "continues on Tuesday, 12 May 2099").await;
     assert_in_order(
         &text(&adjourned["text"]),
-        &["Place: Boat house", "Your link stays valid", "unless the meeting has amended", "check in again"],
+        &["Place: Boat house", "Your link stays valid", "items that have not been amended", "check in again"],
     );
     assert_in_order(&text(&adjourned["calendar"]["text"]), &["SEQUENCE:3\r", "DTSTART:20990512T180000Z"]);
     assert_eq!([link_in(&moved), link_in(&adjourned)], [link_in(&invitation), link_in(&invitation)]);
@@ -227,7 +242,7 @@ async fn the_result_mail_has_every_decision_in_the_order_in_which_it_was_taken()
     let written = text(&mail["text"]);
     let phrases = [
         "Flag\nWording: It is blue.\nCarried on a show of hands: 2 for, 0 against.\nDeclared by the chair.",
-        "Fees\nThe ballot was tied.\nCarried on the chair’s casting vote.\nDeclared by the chair. The ballots show only the tie.",
+        "Fees\nCarried on the chair’s casting vote.\nThe ballot was tied.\nDeclared by the chair. The ballots show only the tie.",
         "- For: 1",
         "Amendment 1 to “Boat”\nChanges: Replace “",
         "\nCarried without objection.",
@@ -237,6 +252,71 @@ async fn the_result_mail_has_every_decision_in_the_order_in_which_it_was_taken()
     assert_in_order(&written, &phrases);
     assert_eq!(written.matches("Ballots cast").count(), 2, "{written}");
     assert!(!written.contains("Mistake") && !written.contains("rejected") && mail["calendar"].is_null(), "{mail}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_tie_that_is_repeated_is_called_rejected_nowhere() {
+    let club = Club::in_session().await;
+    let first = club.hold(&club.motion("Fees", "later").await, &[0, 1]).await;
+    let minutes = async |id: &str| pdf_text(&club.gateway, &format!("/elections/{id}/minutes.pdf"), None).await;
+    let waiting = minutes(&club.id).await;
+    assert!(waiting.contains("awaits the chair’s casting vote") && !waiting.contains("rejected"), "{waiting}");
+
+    let second = text(&club.post(&format!("votes/{first}/repeat"), json!({"keep": "all"})).await["id"]);
+    club.cast(&second, &[0, 0]).await;
+    club.post(&format!("votes/{second}/close"), json!({})).await;
+    let closed = club.post("close", json!({})).await;
+    let result = club.ask(Method::GET, &format!("/elections/{first}/results"), Value::Null).await;
+    let outcome = &result["outcomes"][0];
+    assert_eq!((&outcome["verdict"], &outcome["rounds"][0]["status"]), (&json!("carried"), &json!("superseded")));
+    assert_eq!(outcome, &closed["agenda"][0]["outcomes"][0]);
+    assert_eq!(result["accounts"][0]["verdict"], "rejected", "the certified count stays as it is");
+
+    club.meeting().mail_results().await.unwrap();
+    let mail = text(&club.mail("Annual meeting: the result", "").await["text"]);
+    for written in [mail, minutes(&club.id).await, minutes(&first).await] {
+        assert_in_order(&written, &["Outcome of “Fees”", "The motion is carried.", "This round no longer counts"]);
+        assert!(!written.contains("rejected"), "{written}");
+    }
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_notice_of_an_adjourned_meeting_says_what_is_dealt_with_and_has_the_amended_wording() {
+    let club = Club::in_session().await;
+    let boat = json!({"contests": [{"title": "Boat", "motion": true, "text": "Spend £500."}], "when": "later"});
+    let boat = text(&club.post("votes", boat).await["id"]);
+    club.motion("Fees", "later").await;
+    let amendment = club.post("amendments", json!({"motion": boat, "wording": "Spend £800."})).await;
+    club.post("decisions", json!({"subject": amendment["id"], "by": "unopposed"})).await;
+    club.hold(&boat, &[0, 0]).await;
+    club.post("adjourn", json!({"to": "2099-05-12T18:00:00Z"})).await;
+
+    let notice = club.meeting().notice().await.unwrap();
+    assert_eq!(notice.items[0].questions[0].text, "Spend £800.");
+    assert!(notice.items[1].progress.is_empty());
+    let preview = club.ask(Method::POST, "/elections/ID/mailings/preview", json!({"kind": "invitation"})).await;
+    let progress = "1. Boat\nAlready dealt with. The meeting has amended this motion. The motion is carried.\nSpend £800.";
+    assert_in_order(&text(&preview["text"]), &[progress, "2. Fees"]);
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_corrected_title_heads_the_result_mail_and_the_minutes() {
+    let club = Club::in_session().await;
+    let vote = club.motion("Feees", "later").await;
+    for mut correction in [json!({"place": "title"}), json!({"place": "question", "question": 0})] {
+        correction["corrected"] = "Fees".into();
+        club.ask(Method::POST, &format!("/elections/{vote}/corrections"), correction).await;
+    }
+    club.ask(Method::POST, "/elections/ID/corrections", json!({"place": "title", "corrected": "Annual Meeting"})).await;
+    club.hold(&vote, &[0, 0]).await;
+    club.post("close", json!({})).await;
+    club.meeting().mail_results().await.unwrap();
+    club.mail("Annual Meeting: the result", "\nFees\nThe motion is carried.").await;
+    let minutes = pdf_text(&club.gateway, &format!("/elections/{}/minutes.pdf", club.id), None).await;
+    assert_in_order(&minutes, &["Annual Meeting", "1. Fees"]);
     club.gateway.stop().await;
 }
 

@@ -56,3 +56,25 @@ async fn a_run_off_waits_for_publication_and_two_presses_make_one_draft_for_the_
     assert_eq!(gateway.post(&route, Some(&olga), top_two).await.1["roll_size"], 1);
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_first_rounds_result_and_minutes_lead_with_the_winner_of_the_run_off() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let first = undecided(&gateway, &admin, json!({})).await;
+    gateway.post(&format!("{first}/close"), Some(&admin), json!({})).await;
+    let draft = gateway.post(&format!("{first}/run-off"), Some(&admin), json!({"contest": 0, "keep": "top-two"})).await.1;
+    let id = draft["id"].as_str().unwrap();
+    let office = voting_client::Client::new(gateway.url("")).unwrap().with_token(&admin).office();
+    office.election(id.parse().unwrap()).open().await.unwrap();
+    gateway.certify(id, &gateway.login("alice").await, &key_of(0)).await;
+    assert_eq!(gateway.cast(id, &gateway.ballot(id, &key_of(0), 1, marks(&[1])).await).await.0, 201);
+    gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await;
+
+    let result = gateway.get(&format!("{first}/results"), None).await.1;
+    assert_eq!(result["outcomes"][0]["summary"]["en"], "Elected: Grace.", "{result}");
+    assert_eq!(result["outcomes"][0]["summary"]["de"], "Gewählt: Grace.");
+    let minutes = crate::minutes::pdf_text(&gateway, &format!("{first}/minutes.pdf"), None).await;
+    assert!(minutes.contains("Outcome of “Chair” Elected: Grace."), "{minutes}");
+    gateway.stop().await;
+}

@@ -112,15 +112,13 @@ fn adjourn_and_resume(admin: &Person) {
 }
 
 #[test]
-fn a_chair_is_warned_of_reversed_sides_idle_rules_and_none_of_the_above() {
+fn a_chair_is_warned_of_reversed_sides_and_none_of_the_above() {
     let network = Network::start();
     let office = Office::of(&network);
     let admin = &office.admin;
     spring(admin, "--by-name");
     let ask = |rest: &str| admin.line(&format!("meetings ask Spring --later {rest}"));
     ask("--title Shed --motion --candidate No --candidate Yes").exits(0).says("`Yes` now comes before `No`");
-    let rules = admin.write("rules.toml", "one_office = true\n");
-    ask(&format!("--title Chair --candidate Ada --candidate Bob --rules {rules}")).exits(0).says("`one_office` does nothing");
     ask("--title Board --seats 2 --candidate Ada --candidate Bob --candidate No").exits(0).says("“No” can win several seats");
     let create = "elections create --title Roof --motion --candidate No --candidate Yes --open";
     admin.line(create).exits(0).says("`Yes` now comes before `No`");
@@ -144,7 +142,7 @@ fn amend(admin: &Person, ann: &Member, ben: &Member) {
     let hint = closed.stdout.lines().find_map(|line| line.strip_prefix("  voting ")).unwrap();
     admin.line(&format!("{hint} --carried")).exits(0).says("Amendment to `Boat`");
     let decided = admin.line(&results).exits(0).says("Decision (the chair's word): carried by the casting vote");
-    let decided = decided.says("Before the casting vote");
+    let decided = decided.says("Outcome: Carried on the chair’s casting vote.").says("Before the casting vote");
     assert!(!decided.stdout.contains("can still"), "{decided:#?}");
 
     let called = admin.line("meetings open-vote Spring Boat").exits(0).says("from the agenda, as amended");
@@ -184,7 +182,8 @@ fn decide(admin: &Person) {
 }
 
 fn write_the_minutes(admin: &Person) {
-    admin.line("meetings close Spring").exits(0);
+    let closed = admin.line("meetings close Spring").exits(0).says("Boat, as amended: The motion is carried.");
+    closed.says("Treasurer: Elected on a show of hands: Ada.").says("put as amended");
     admin.line("meetings minutes Spring --text Lively.").exits(2).says("name the item");
     admin.line("meetings minutes Spring Boat --amendment 3 --mover Cem").exits(2).says("has 2 amendments");
     admin.line("meetings minutes Spring Boat --text Lively. --chair Ann").exits(0).says("only those who run");
@@ -204,4 +203,35 @@ fn copy(admin: &Person) {
     admin.line("meetings agenda edit Autumn Treasurer --for-against").exits(0).says("Treasurer: Ada");
     let calendar = admin.path("autumn.ics");
     admin.line(&format!("meetings notice Autumn --calendar {}", calendar.display())).exits(3).says("--starts TIME");
+}
+
+#[test]
+fn each_question_of_a_vote_gets_its_run_off_and_nobody_gets_two_offices() {
+    let network = Network::start();
+    let office = Office::of(&network);
+    let admin = &office.admin;
+    let id = spring(admin, "--by-name");
+    let tied = |title: &str, names: &[&str], rules: serde_json::Value| {
+        let options: Vec<_> = names.iter().map(|name| json!({"name": name})).collect();
+        json!({"title": title, "options": options, "ties": "fail", "rules": rules})
+    };
+    let contests =
+        [tied("Chair", &["Ada", "Bob"], json!({})), tied("Treasurer", &["Ada", "Cyd", "Dan"], json!({"one_office": true}))];
+    let file = admin.write("officers.json", json!({"title": "Officers", "contests": contests}).to_string());
+    admin.line(&format!("meetings ask Spring --file {file} --later")).exits(0);
+    let rules = admin.write("rules.toml", "one_office = true\n");
+    admin.line(&format!("meetings ask Spring --title Auditor --candidate Ada --candidate Eve --rules {rules} --later")).exits(0);
+    for step in ["announce Spring", "open Spring", "check-in Spring 1 2", "open-vote Spring Officers"] {
+        admin.line(&format!("meetings {step}")).exits(0);
+    }
+    let [ann, ben] = Member::all(&office, &id);
+    ann.line("vote LINK --question 1:Ada --question 2:Ada").exits(0);
+    ben.line("vote LINK --question 1:Bob --question 2:Cyd").exits(0);
+    admin.line("meetings close-vote Spring").exits(0);
+    for (question, winner) in [("Chair", "Ada"), ("Treasurer", "Cyd")] {
+        admin.line(&format!("meetings repeat Spring --question {question}")).exits(0).says(&format!("{question} (round 2)"));
+        ann.line(&format!("vote LINK --choice {winner}")).exits(0);
+        admin.line("meetings close-vote Spring").exits(0);
+    }
+    admin.line("meetings open-vote Spring Auditor").exits(0).says("Ada: Already elected to “Chair”");
 }

@@ -70,6 +70,8 @@ pub enum Entry {
     Item(Item),
     /// The secretary's text on the item or the amendment above.
     Note(Note),
+    /// What stands on a question after all the votes and decisions that follow. The minutes of an election have it too.
+    Outcome(Outcome),
     /// A motion's wording before its amendments.
     OriginalWording(String),
     /// An amendment is moved.
@@ -92,6 +94,10 @@ pub enum Entry {
     NotPut,
     /// A sitting ends.
     Adjournment(Adjournment),
+    /// So many early ballots do not count, because their vote was cancelled.
+    SetAsideByCancellation(u64),
+    /// So many early ballots counted in their item's first vote, and not in the repeat or run-off.
+    SetAsideByRepeat(u64),
 }
 
 /// An item of the agenda.
@@ -110,6 +116,16 @@ pub struct Item {
     pub is_continued: bool,
     /// The name of the group that it is for, unless it is for everybody or a later entry says so.
     pub audience: Option<String>,
+}
+
+/// What stands on a question in the end.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The question, unless the heading above names it.
+    pub title: String,
+    /// The outcome, in the minutes' language.
+    pub summary: String,
 }
 
 /// The secretary's text on an item or an amendment. Nobody can verify it, so the minutes set it apart.
@@ -151,11 +167,17 @@ pub struct Ballot {
     /// The index of each question that has rules of its own, and those rules. The minutes of an election take them from their first
     /// such entry.
     pub own_rules: Vec<(usize, OwnRules)>,
+    /// The index of each question whose verdict is not the last word, and what to say in its place, in the minutes' language.
+    pub summaries: Vec<(usize, String)>,
 }
 
 impl Ballot {
     pub(crate) fn rules_of(&self, question: usize) -> &OwnRules {
         self.own_rules.iter().find(|(at, _)| *at == question).map_or(OwnRules::none(), |(_, rules)| rules)
+    }
+
+    pub(crate) fn summary(&self, question: usize) -> Option<&String> {
+        self.summaries.iter().find(|(at, _)| *at == question).map(|(_, summary)| summary)
     }
 
     pub(crate) fn casting_vote(&self, question: usize) -> Option<&Declaration> {
@@ -185,6 +207,8 @@ pub struct Declaration {
     pub retraction: Option<(Time, String)>,
     /// For a casting vote: the earlier ones on the same tie, which were taken back.
     pub replaces: Vec<Self>,
+    /// The rules that it had to meet, as sentences in the minutes' language.
+    pub rules: Vec<String>,
 }
 
 impl Declaration {
@@ -201,6 +225,7 @@ impl Declaration {
             amendment: None,
             retraction: None,
             replaces: Vec::new(),
+            rules: Vec::new(),
         }
     }
 }

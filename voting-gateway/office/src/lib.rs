@@ -22,6 +22,7 @@ pub mod minutes;
 pub mod minutes_text;
 pub mod nominations;
 pub mod organisation;
+mod outcome_words;
 pub mod outdated;
 pub mod panics;
 pub mod paper;

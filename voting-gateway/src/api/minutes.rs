@@ -233,6 +233,7 @@ impl MinutesApi {
             partner: self.0.partners.of_election(election).await?,
             repairs: self.0.rolls.repairs(roll).await?,
             is_roll_outdated: self.0.rolls.is_outdated(roll).await?,
+            outcomes: super::results::outcomes_now(&self.0, election),
             now: self.0.clock.now(),
         };
         issuer.minutes(election, Personal { names, text }, reader, if is_editable { Format::Docx } else { Format::Pdf }).await

@@ -9,8 +9,8 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Attachment, AttachmentType, Json};
 use serde_json::Value;
-use voting_api::Scale;
 use voting_api::full::{ContestResult, ElectionResult, Event, Events};
+use voting_api::{QuestionOutcome, Scale};
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
 use voting_core::count::{Outcome, Tie, TieBreak, TiePurpose, Verdict, share};
@@ -27,7 +27,7 @@ use super::models::{
     TieModel, TieStake, UnopenedBallots, VerdictModel, VoteRecord, WithdrawalModel, is_counted, word,
 };
 use crate::access::viewer::Viewer;
-use crate::agenda::casting_votes;
+use crate::agenda::{casting_votes, stated_outcomes};
 use crate::elections::disclosure::why_hidden;
 use crate::keyring::KnownSecrets;
 use crate::ledger::bundles::BundleBytes;
@@ -48,8 +48,8 @@ impl ResultsApi {
     /// none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger order,
     /// starting after the cursor `votes_after`. It lists at most 1,000 counted ballots, each under its voter's pseudonym.
     ///
-    /// Read what was decided from `accounts`. A contest's `decision` is `elected` whenever an option has won, even Against. In a
-    /// meeting, the chair's `casting_votes` may have decided a tie since.
+    /// Read what stands from `outcomes`, which include casting votes, run-offs and repeats, and what these ballots gave from
+    /// `accounts`. A contest's `decision` is `elected` whenever an option has won, even Against.
     #[oai(path = "/elections/:id/results", method = "get", operation_id = "getResults")]
     async fn results(
         &self,
@@ -67,8 +67,14 @@ impl ResultsApi {
             let election = Arc::clone(&election);
             let meeting = Arc::clone(&meeting);
             let scale = units.scale();
+            let gateway = self.0.clone();
+            let describe = move || {
+                let mut result = result_model(&election, &meeting, scale);
+                result.outcomes = outcomes_now(&gateway, &election);
+                result
+            };
             // The first account of an old result counts it again.
-            tokio::task::spawn_blocking(move || result_model(&election, &meeting, scale)).await.map_err(Problem::internal)?
+            tokio::task::spawn_blocking(describe).await.map_err(Problem::internal)?
         };
         result.units = units;
         let limit = votes.unwrap_or(0).min(MAX_PAGE_LEN);
@@ -235,6 +241,12 @@ fn cell_name(election: &ElectionState, contest: usize, cell: u16) -> String {
         Some(option) if election.terms().bylaws(contest).ballot.is_yes_no() => format!("no:{option}"),
         Some(list) => format!("list:{list}"),
     }
+}
+
+/// Returns what stands now on each question of a counted election.
+pub(super) fn outcomes_now(gateway: &GatewayState, election: &ElectionState) -> Vec<QuestionOutcome> {
+    let state = gateway.ledgers.chains().of(election.id()).replica.state();
+    stated_outcomes(&state, gateway.elections.run_offs(), election)
 }
 
 /// Describes an election's certified result, or else its running tally. `meeting` is the election that has its roll, and `scale`

@@ -28,6 +28,7 @@ use crate::access::settings::Settings;
 use crate::access::viewer::{Drafts, Viewer};
 use crate::accounts::Account;
 use crate::codes::Code;
+use crate::elections::Elections;
 use crate::keyring::KnownSecrets;
 use crate::ledger::chains::Snapshot;
 use crate::ledger::events::{self, BallotEvent};
@@ -85,6 +86,8 @@ pub(super) struct Hub {
     demand: Demand,
     /// Whether slow clients count in the metrics of the process.
     pub(super) is_metered: bool,
+    /// Finds the other rounds of an election. Without it, a result has no outcomes.
+    pub(super) elections: Option<Arc<Elections>>,
     /// The main chain's newest block.
     newest: Option<Arc<Committed>>,
 }
@@ -109,6 +112,7 @@ impl Hub {
             unplaced: 0,
             demand,
             is_metered: true,
+            elections: None,
             newest: None,
         };
         (hub, receivers)
@@ -262,7 +266,7 @@ impl Hub {
                     Aspect::Status => payload::status(election),
                     Aspect::Turnout => payload::turnout(election, at),
                     Aspect::Results if client.viewer.sees_results(&self.secrets, election) => {
-                        payload::result(&self.state, election, scale)
+                        payload::result(&self.state, self.elections.as_deref(), election, scale)
                     }
                     Aspect::Results if election.phase() == Phase::Cancelled => {
                         return Err(LiveError::new("cancelled", "the election was cancelled; it has no result"));
@@ -500,7 +504,7 @@ impl Hub {
                 &Channel::Election(id, Aspect::Results),
                 position,
                 "result",
-                &payload::result(&self.state, election, self.scale_of(id)),
+                &payload::result(&self.state, self.elections.as_deref(), election, self.scale_of(id)),
             );
         }
     }

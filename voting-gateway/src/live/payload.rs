@@ -18,7 +18,9 @@ use crate::access::pseudonym_in;
 use crate::access::settings::Settings;
 use crate::access::viewer::Viewer;
 use crate::accounts::Account;
+use crate::agenda::stated_outcomes;
 use crate::api::result_model;
+use crate::elections::Elections;
 use crate::keyring::KnownSecrets;
 use crate::ledger::chains::Snapshot;
 use crate::ledger::cursor;
@@ -101,9 +103,13 @@ pub(super) fn tally(election: &ElectionState, scale: Scale, at: Timestamp) -> Va
     json(&model)
 }
 
-pub(super) fn result(state: &Snapshot, election: &ElectionState, scale: Scale) -> Value {
+pub(super) fn result(state: &Snapshot, elections: Option<&Elections>, election: &ElectionState, scale: Scale) -> Value {
     let meeting = state.election(roll_id(election)).map_or(election, |meeting| &**meeting);
-    json(&result_model(election, meeting, scale))
+    let mut result = result_model(election, meeting, scale);
+    if let Some((chain, elections)) = state.state_of(election.id()).zip(elections) {
+        result.outcomes = stated_outcomes(chain, elections.run_offs(), election);
+    }
+    json(&result)
 }
 
 /// The election entered a phase.

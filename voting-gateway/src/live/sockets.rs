@@ -73,6 +73,7 @@ fn running_hub(state: &GatewayState) -> mpsc::Sender<Command> {
     let backend = state.backend();
     let (mut new, receivers) = Hub::new(Arc::clone(state.rolls.keyring().known()), state.access.settings().clone());
     new.is_metered = state.live.is_metered;
+    new.elections = Some(Arc::clone(&state.elections));
     let feed = Feed::new(
         Source { replica: Arc::clone(&backend.replica), ledger: Arc::clone(&backend.ledger) },
         state.ledgers.chains().added(),

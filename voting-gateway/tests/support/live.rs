@@ -33,7 +33,7 @@ const EVENTS: [(&str, &[&str], &[&str]); 10] = [
     (
         "result",
         &["election_id", "candidates", "contests", "final", "phase", "total_votes", "votes", "withdrawals"],
-        &["report", "lot_seed", "accounts"],
+        &["report", "lot_seed", "accounts", "outcomes"],
     ),
     ("ballots", &["ballots"], &["total"]),
     ("voted", &["election_id", "position", "at", "ballot_hash", "code"], &[]),

@@ -12,13 +12,14 @@ use crate::context::Context;
 use crate::documents::TextArgs;
 use crate::exit::{CliError, Result};
 use crate::output::Output;
-use crate::proceedings::{describe_decision, quote};
+use crate::proceedings::{describe_decision, describe_outcome, quote};
 
 const FIGURES: &str = "Figures, if the hands were counted";
 
 /// Record a decision without ballots: by hands, unopposed, or by the casting vote (organisers).
 ///
 /// The decision goes on the ledger as the chair's word, which nobody can verify. It needs the quorum, and no vote in progress.
+/// It is refused if the hands or the attendance contradict it. If they cannot tell, you are warned, and the minutes say so.
 ///
 /// Name an item of the agenda, or give a matter from the floor a --title. If that is the title of an undecided item, it is that
 /// item. With neither, the decision is on the item before the meeting, and a casting vote is otherwise on the last vote.
@@ -111,7 +112,15 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     new.title = args.title.clone().filter(|_| new.subject.is_none());
     args.confirm_tie(&shown, &context.out)?;
     let decision = meeting.decide(&new).await?;
-    context.out.result(&decision, || describe(&shown, &decision))
+    if let Some(reason) = &decision.unchecked_reason {
+        context.out.warn(format!(
+            "this was recorded, but not checked against its rule: {reason}\n  \
+             the minutes will say so; if the outcome is in doubt, take it back with `voting meetings retract`, and hold a ballot"
+        ));
+    }
+    // The decision is recorded by now, so a failure only loses the line on the outcome.
+    let now = meeting.show_full().await.unwrap_or(shown);
+    context.out.result(&decision, || describe(&now, &decision))
 }
 
 impl Args {
@@ -230,5 +239,8 @@ fn describe(meeting: &Meeting, decision: &DecisionModel) -> String {
         item.amendments.iter().any(|amendment| amendment.id == decision.subject || amendment.votes.contains(&decision.subject))
     });
     let title = amended.map_or_else(|| decision.title.clone(), |item| format!("Amendment to `{}`", item.title));
-    format!("{title}\n{}{}", quote(&decision.wording), describe_decision(decision))
+    let mut outcomes = meeting.agenda.iter().flat_map(|item| &item.outcomes);
+    let outcome = outcomes.find(|it| it.has_history && it.rounds.iter().any(|round| round.decision == Some(decision.number)));
+    let lead = outcome.map(describe_outcome).unwrap_or_default();
+    format!("{title}\n{}{lead}{}", quote(&decision.wording), describe_decision(decision))
 }

@@ -167,7 +167,8 @@ fn describe(notice: &MeetingNotice, quorum: Option<String>) -> String {
 }
 
 fn describe_item(item: &NoticeItem) -> String {
-    let mut text = describe_text(&item.text, &item.attachments);
+    let mut text = item.progress.get("en").map(|progress| format!("{progress}\n")).unwrap_or_default();
+    text.push_str(&describe_text(&item.text, &item.attachments));
     for question in &item.questions {
         if question.title != item.title {
             text.push_str(&format!("{}\n", question.title));

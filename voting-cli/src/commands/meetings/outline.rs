@@ -1,13 +1,26 @@
 //! Formats a meeting's agenda, and says what it makes of each vote.
 
 use voting_client::api::full::{Meeting, MeetingVote};
-use voting_client::api::{AgendaItem, AgendaKind};
+use voting_client::api::{AgendaItem, AgendaKind, AgendaStatus, RoundStatus};
 
 use crate::agenda::{describe_status, item_of, numbered_items};
 use crate::meeting::{describe_kind, describe_stage};
-use crate::output::{pluralize, table};
+use crate::output::{pluralize, sanitize, table};
 use crate::proceedings::{describe_amendment, describe_numbered_decision, describe_tie, quote};
 use crate::question::indented;
+
+/// Formats what stands on each item that the meeting has dealt with.
+pub(super) fn describe_outcomes(meeting: &Meeting) -> String {
+    let mut lines = Vec::new();
+    for item in &meeting.agenda {
+        for outcome in item.outcomes.iter().filter(|outcome| outcome.has_history || item.status == AgendaStatus::Done) {
+            let title = if item.outcomes.len() > 1 { format!("{}, {}", item.title, outcome.title) } else { outcome.title.clone() };
+            let amended = if item.final_wording.is_some() { ", as amended" } else { "" };
+            lines.push(sanitize(&format!("{title}{amended}: {}", outcome.summary_in("en"))));
+        }
+    }
+    if lines.is_empty() { String::new() } else { format!("\nOutcomes\n{}", indented(lines)) }
+}
 
 /// Formats the items as a table, followed by the amendments, decisions and open ties of each.
 pub(super) fn describe(meeting: &Meeting) -> String {
@@ -68,6 +81,19 @@ pub(super) fn kind_of(meeting: &Meeting, vote: &MeetingVote) -> String {
 pub(super) fn stage_of(meeting: &Meeting, vote: &MeetingVote) -> String {
     let mut decisions = meeting.agenda.iter().flat_map(|item| &item.decisions);
     let is_decided = decisions.any(|it| it.subject == vote.id && it.contest.is_none() && it.retracted_at.is_none());
-    let stage = if is_decided { "decided without a ballot" } else { describe_stage(vote) };
+    let item = item_of(meeting, &vote.id);
+    let has_successor = item.is_some_and(|item| item.id == vote.id && vote.called_at.is_none() && item.votes.len() > 1);
+    let rounds: Vec<_> = item.iter().flat_map(|item| &item.outcomes).filter_map(|outcome| outcome.round_of(&vote.id)).collect();
+    let stage = if is_decided {
+        "decided without a ballot"
+    } else if has_successor && item.is_some_and(|item| item.final_wording.is_some()) {
+        "put as amended"
+    } else if has_successor {
+        "put in another vote"
+    } else if !rounds.is_empty() && rounds.iter().all(|round| round.status == RoundStatus::Superseded) {
+        "superseded by a repeat"
+    } else {
+        describe_stage(vote)
+    };
     stage.to_owned()
 }

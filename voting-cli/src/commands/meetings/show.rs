@@ -91,6 +91,7 @@ pub(super) fn describe(meeting: &Meeting, scale: Scale) -> String {
     }
     let mut text = fields(&rows);
     text.extend(meeting.adjournments.iter().map(|adjournment| describe_adjournment(adjournment, scale)));
+    text.push_str(&outline::describe_outcomes(meeting));
     if has_own_agenda(meeting) {
         text.push_str(&format!("\n{}", outline::describe(meeting)));
     }

@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::fields::invalid_as_default;
 use super::meetings::{HeadcountModel, QuorumRule, QuorumStatus};
+use super::outcome::QuestionOutcome;
 
 /// A meeting's rules besides its quorum and the limits on proxies. They are final once it is announced.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,10 +47,13 @@ pub struct AgendaItem {
     /// The candidates. Present while it is an undecided election with no more of them than seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unopposed: Option<Vec<String>>,
-    /// The number of early ballots that will count if it is put to the vote as it was announced.
+    /// The number of early ballots that will count if it is put to the vote as it was announced, or that count in that vote.
     pub early_ballots: u64,
-    /// The number of early ballots that were not counted, because it was amended or decided without a ballot.
+    /// The number of early ballots that were set aside. They are bound to its first vote, and count in no other.
     pub set_aside: u64,
+    /// The step that set them aside. Omitted if there are none, and by older gateways.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub set_aside_by: Option<SetAsideBy>,
     /// The motion as it reads now. Present while carried amendments make it differ from the original.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub final_wording: Option<String>,
@@ -58,6 +63,27 @@ pub struct AgendaItem {
     pub decisions: Vec<DecisionModel>,
     /// The ties that the chair's casting vote may still decide, also those on an amendment. A vote whose figures are held has none.
     pub ties: Vec<OpenTie>,
+    /// What stands now on each of its questions, after all votes and decisions. Show it before those. Omitted for a topic without a
+    /// decision, and by older gateways.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
+    pub outcomes: Vec<QuestionOutcome>,
+}
+
+/// The step that has set an item's early ballots aside.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum SetAsideBy {
+    /// The motion was amended.
+    Amendment,
+    /// The chair declared it decided without a ballot.
+    Decision,
+    /// Their vote was cancelled.
+    Cancellation,
+    /// They counted in the first round, and a repeat or a run-off has followed.
+    Repeat,
 }
 
 /// What an item of the agenda is.
@@ -115,6 +141,10 @@ pub struct AmendmentModel {
     pub votes: Vec<String>,
     /// The chair's decisions on it, the oldest first. Those that were taken back are among them.
     pub decisions: Vec<DecisionModel>,
+    /// What stands now on its one question. Omitted by older gateways.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
+    pub outcomes: Vec<QuestionOutcome>,
 }
 
 /// What has become of an amendment.
@@ -202,6 +232,38 @@ pub struct DecisionModel {
     /// The reason for that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub retracted_because: Option<String>,
+    /// Why the figures do not show that it meets its rule. Absent if they do, and if it was taken back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unchecked: Option<UncheckedBecause>,
+    /// The same in English, as a clause such as `hands do not show voting weights`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unchecked_reason: Option<String>,
+}
+
+/// Why a decision without ballots could not be checked against its rule.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum UncheckedBecause {
+    /// The record does not show who was present.
+    Attendance,
+    /// The hands were not counted.
+    Figures,
+    /// It depends on the weight behind each hand.
+    Weights,
+    /// It depends on how each group voted.
+    Groups,
+    /// It depends on the abstentions, which were not counted.
+    Abstentions,
+    /// The rule measures rankings or points.
+    Marks,
+    /// It is declared unopposed, but a ballot would have given members a choice.
+    Choice,
+    /// It is rejected with more hands for than against, and was never set up as a vote with a larger majority.
+    Rule,
+    /// The record contradicts it. Only an earlier release has accepted such a decision.
+    Contradicted,
 }
 
 /// How a decision without ballots is taken.
@@ -270,6 +332,9 @@ pub struct OpenTie {
     pub candidates: Vec<String>,
     /// How many of them the chair elects. It is 0 if there are none.
     pub seats: u16,
+    /// The names of those seats, if they differ. The chair then names the elected in this order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seat_names: Option<Vec<String>>,
 }
 
 /// The item that is before the meeting.

@@ -52,10 +52,15 @@ pub struct NoticeItem {
     pub text: String,
     /// The documents of a topic.
     pub attachments: Vec<AttachmentModel>,
-    /// The questions of a vote, as it was set up.
+    /// The questions of a vote, as they read now: with their corrections, and with the amendments that were carried.
     pub questions: Vec<NoticeQuestion>,
     /// Whether members can vote on it now, ahead of the meeting.
     pub early_voting: bool,
+    /// What the meeting has done with it so far, for each language of the server, such as `en`. Present once it is amended or
+    /// dealt with.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub progress: BTreeMap<String, String>,
 }
 
 /// A question of a vote on the agenda.

@@ -39,15 +39,12 @@ pub(super) struct Row {
     pub(super) has_won: bool,
 }
 
-/// The chair's decision on a question whose ballots were tied.
+/// What to say of a question in place of its count's verdict, because that is not the last word.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct CastingVote {
+pub struct Statement {
     /// The index of the question.
     pub contest: u16,
-    /// States the decision, and that it is the chair's word.
-    pub declaration: String,
-    /// The number of seats that it fills.
-    pub seats: u16,
+    pub text: String,
 }
 
 pub(super) struct Question<'a> {
@@ -62,9 +59,9 @@ pub(super) struct Question<'a> {
     /// That of the roll.
     pub(super) scale: Scale,
     pub(super) is_in_meeting: bool,
-    pub(super) casting: Option<&'a CastingVote>,
+    /// Takes the place of the verdict, and of the seats that it leaves unfilled.
+    pub(super) statement: Option<&'a str>,
     pub(super) is_amendment: bool,
-    pub(super) awaits_casting_vote: bool,
 }
 
 impl Question<'_> {
@@ -94,7 +91,7 @@ impl Question<'_> {
         note.extend(self.quota());
         let withdrawn = account.options.iter().filter(|option| option.mark == Some(OptionMark::Withdrawn));
         note.extend(withdrawn.map(|option| language.labelled("result-withdrawn", &self.name(option)) + "."));
-        let unfilled = account.unfilled_seats.saturating_sub(self.casting.map_or(0, |casting| casting.seats));
+        let unfilled = if self.statement.is_some() { 0 } else { account.unfilled_seats };
         note.extend(self.own().vacancies(unfilled));
         note.extend(self.unopened());
         // The explanations of findings have every tie.
@@ -150,22 +147,17 @@ impl Question<'_> {
         Some(self.language.labelled(label, &self.language.decimal(&self.account.scale().format_amount(quota))) + ".")
     }
 
-    /// After a casting vote, "The motion fails" would be wrong. Only those whom the ballots have elected are still named.
     fn outcome(&self, verdict: &Verdict) -> String {
         let language = self.language;
-        let counted = match verdict {
-            Verdict::Elected(names) if !names.is_empty() => language.verdict(verdict),
-            Verdict::Seats(_) => language.verdict(verdict),
-            _ if self.casting.is_some() => language.text("mail-figures-tied"),
-            _ if self.is_amendment && self.awaits_casting_vote => language.text("result-amendment-tied"),
-            Verdict::Carried if self.is_amendment => language.text("mail-figures-amendment-carried"),
-            Verdict::Rejected | Verdict::Tied { .. } | Verdict::NoMajority { .. } if self.is_amendment => {
+        let outcome = match (self.statement, verdict) {
+            (Some(statement), _) => tidy_lines(statement),
+            (None, Verdict::Carried) if self.is_amendment => language.text("mail-figures-amendment-carried"),
+            (None, Verdict::Rejected | Verdict::Tied { .. } | Verdict::NoMajority { .. }) if self.is_amendment => {
                 language.text("mail-figures-amendment-rejected")
             }
             _ => language.verdict(verdict),
         };
-        let mut lines = vec![counted];
-        lines.extend(self.casting.map(|casting| tidy_lines(&casting.declaration)));
+        let mut lines = vec![outcome];
         lines.extend(own_rules::misleading_sides(self.account, *language));
         lines.join("\n")
     }
@@ -311,9 +303,8 @@ mod tests {
             language: Language::ENGLISH,
             scale: Scale::WHOLE,
             is_in_meeting: false,
-            casting: None,
+            statement: None,
             is_amendment: false,
-            awaits_casting_vote: false,
         }
     }
 
@@ -482,18 +473,17 @@ mod tests {
     }
 
     #[test]
-    fn a_casting_vote_replaces_the_verdict_that_the_tie_alone_would_have() {
+    fn a_statement_replaces_the_verdict_that_the_tie_alone_would_have() {
         let texts = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
         let rules = ElectionDefinition { contests: vec![texts.clone()], ..definition(1, &[]) };
         let (report, outcomes) = ElectionTally::new(&rules).count(&rules, Digest::ZERO, 3);
         let mut account = ResultAccount::of_count(&texts, &report.contests[0], &outcomes[0], Roll { voters: 3, weight: None });
         (account.verdict, account.unfilled_seats) = (PlainVerdict::Tied, 1);
-        let casting = CastingVote { contest: 0, declaration: "Elected by the chair: Ada.".to_owned(), seats: 1 };
-        let figures = Question { casting: Some(&casting), ..question(&account, &texts) }.figures(15);
-        assert_eq!(figures.outcome, "The ballot was tied.\nElected by the chair: Ada.");
+        let statement = "Elected by the chair: Ada.\nThe ballot was tied.";
+        let figures = Question { statement: Some(statement), ..question(&account, &texts) }.figures(15);
+        assert_eq!(figures.outcome, statement);
         assert!(!figures.note.contains("not filled"), "{figures:?}");
-        let undecided = Question { is_amendment: true, awaits_casting_vote: true, ..question(&account, &texts) };
-        assert!(undecided.figures(15).outcome.ends_with("awaits the chair’s casting vote."));
-        assert_eq!(Question { awaits_casting_vote: false, ..undecided }.figures(15).outcome, "The amendment is rejected.");
+        let amendment = Question { is_amendment: true, ..question(&account, &texts) };
+        assert_eq!(amendment.figures(15).outcome, "The amendment is rejected.");
     }
 }

@@ -27,13 +27,13 @@ use thiserror::Error;
 use voting_api::MailKind;
 use voting_core::text::{TextError, check_line};
 
-pub use figures::{CastingVote, Figures};
+pub use figures::{Figures, Statement};
 pub use fill::{Draft, Values};
 pub(super) use html::{LOGO_PLACE, logo_row};
 pub use language::Language;
 pub use notice::{Extent, NoticeStyle, NoticeText};
 pub use period::{Period, Sitting};
-pub use results::{Caption, Results, as_shown, marked_name};
+pub use results::{Caption, Results, as_shown, marked_name, with_corrected_titles};
 pub use time::format_time;
 
 /// Longest subject in bytes.

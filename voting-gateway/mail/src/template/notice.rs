@@ -85,9 +85,8 @@ impl NoticeStyle {
         let (language, is_full) = (self.language, self.extent == Extent::Full);
         let (mut items, mut room) = (Vec::new(), MAX_BYTES);
         for item in &notice.items {
-            let Some(left) = room.checked_sub(ITEM_BYTES + size_of_text(&item.title)).filter(|left| *left >= MAX_BYTES / 4) else {
-                break;
-            };
+            let size = ITEM_BYTES + size_of_text(&item.title) + self.progress(item).map_or(0, |note| size_of_text(&note));
+            let Some(left) = room.checked_sub(size).filter(|left| *left >= MAX_BYTES / 4) else { break };
             items.push(item);
             room = left;
         }
@@ -105,8 +104,8 @@ impl NoticeStyle {
         let mut blocks = Vec::from_iter(description.map(Block::Paragraph));
         blocks.extend((!notice.items.is_empty()).then(|| Block::Heading(language.text("mail-notice-agenda"))));
         for (at, (item, group)) in items.iter().zip(groups).enumerate() {
-            let early = item.early_voting.then(|| language.text("mail-notice-early"));
-            blocks.push(Block::Item { title: format!("{}. {}", at + 1, one_line(&item.title)), spans: lines(group, early) });
+            let note = if item.early_voting { Some(language.text("mail-notice-early")) } else { self.progress(item) };
+            blocks.push(Block::Item { title: format!("{}. {}", at + 1, one_line(&item.title)), spans: lines(group, note) });
         }
         let pointer = if items.len() < notice.items.len() {
             Some("mail-notice-more-items")
@@ -117,6 +116,11 @@ impl NoticeStyle {
         };
         blocks.extend(pointer.map(|id| paragraph(language.text(id))));
         blocks
+    }
+
+    /// Says what an earlier sitting has done with an item.
+    fn progress(&self, item: &NoticeItem) -> Option<String> {
+        item.progress.get(self.language.tag()).map(|progress| one_line(progress))
     }
 
     fn passages(&self, item: &NoticeItem) -> Vec<Passage> {

@@ -1,11 +1,11 @@
 //! Collects the results for one mail, and keeps them within its size.
 
 use voting_api::Scale;
-use voting_core::election::{Contest, Phase};
+use voting_core::election::{Contest, ElectionDefinition, Phase};
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 
-use super::figures::{CastingVote, Figures, Question};
+use super::figures::{Figures, Question, Statement};
 use super::html::size_of_text;
 use super::{Language, own_rules};
 use crate::{one_line, tidy_lines};
@@ -34,8 +34,6 @@ pub struct Caption<'a> {
     pub remark: Option<&'a str>,
     /// Whether it is an amendment to a motion.
     pub is_amendment: bool,
-    /// Whether it has a tie that the chair may still decide.
-    pub awaits_casting_vote: bool,
 }
 
 /// The results in a mail, in the order in which they were added.
@@ -69,17 +67,16 @@ impl Results {
         &mut self,
         election: &ElectionState,
         is_announced: bool,
-        casting: &[CastingVote],
+        statements: &[Statement],
         caption: Caption<'_>,
     ) -> bool {
         let (language, is_published) = (self.language, election.phase() == Phase::Published);
         if !is_published && !is_announced {
             return false;
         }
-        let (definition, before) = (election.charter().definition_in(language.as_str()), self.all.len());
+        let (definition, before) = (with_corrected_titles(election, language.as_str()), self.all.len());
         for ((account, working), texts) in own_rules::as_read(election, self.scale, *language).iter().zip(&definition.contests) {
-            let casting = casting.iter().find(|casting| casting.contest == account.contest);
-            let Caption { is_amendment, awaits_casting_vote, .. } = caption;
+            let statement = statements.iter().find(|statement| statement.contest == account.contest);
             let (texts, is_in_meeting) = (as_shown(texts, account.contest, election, language), election.vote().is_some());
             let question = Question {
                 account,
@@ -90,9 +87,8 @@ impl Results {
                 language,
                 scale: self.scale,
                 is_in_meeting,
-                casting,
-                is_amendment,
-                awaits_casting_vote,
+                statement: statement.map(|statement| statement.text.as_str()),
+                is_amendment: caption.is_amendment,
             };
             let mut figures = if is_published { question.figures(self.rows_left.min(MAX_ROWS)) } else { question.outcome_only() };
             if is_in_meeting {
@@ -115,6 +111,12 @@ impl Results {
         }
     }
 
+    /// Adds what stands on a question in the end. Its rounds follow.
+    pub fn add_outcome(&mut self, title: &str, summary: &str) {
+        let title = self.language.say("result-outcome-of", &[("title", title)]);
+        self.all.push(Figures { title: one_line(&title), outcome: one_line(summary), ..Figures::default() });
+    }
+
     pub fn finish(mut self) -> Vec<Figures> {
         if self.declared > MAX_DECLARED {
             self.all.push(Figures {
@@ -126,7 +128,7 @@ impl Results {
         self.all
     }
 
-    fn push(&mut self, mut figures: Figures, Caption { title, wording, remark, is_amendment, .. }: Caption<'_>) {
+    fn push(&mut self, mut figures: Figures, Caption { title, wording, remark, is_amendment }: Caption<'_>) {
         if let Some(title) = title {
             figures.title = one_line(title);
         }
@@ -167,6 +169,24 @@ pub fn as_shown(texts: &Contest, question: u16, election: &ElectionState, langua
         named.name = marked_name(&named.name, Wording::Option { question, option }, election, language);
     }
     shown
+}
+
+/// Returns an election's texts in a language, with its title and its questions' titles as they were corrected. A translation stays
+/// as it is, because only the original is corrected.
+pub fn with_corrected_titles(election: &ElectionState, language: &str) -> ElectionDefinition {
+    let correct = |title: &mut String, place: Wording| {
+        if election.original_wording(&place) == Some(title.as_str())
+            && let Some(corrected) = election.wording(&place)
+        {
+            corrected.clone_into(title);
+        }
+    };
+    let mut texts = election.charter().definition_in(language);
+    correct(&mut texts.title, Wording::Title);
+    for (question, contest) in (0..=u16::MAX).zip(&mut texts.contests) {
+        correct(&mut contest.title, Wording::Question { question });
+    }
+    texts
 }
 
 /// Returns the name of an option or a person with its newest correction. A translation stays as it is, because only the original is corrected.

@@ -5,7 +5,7 @@ use super::secretary;
 use crate::document::{Block, Role, Section};
 use crate::held::HeldVote;
 use crate::model::Meeting;
-use crate::proceedings::{Adjournment, Amendment, Ballot, Entry, Item, Proceedings};
+use crate::proceedings::{Adjournment, Amendment, Ballot, Entry, Item, Outcome, Proceedings};
 
 /// With more changes than this, the new wording is easier to read than their list.
 const MAX_LISTED_CHANGES: usize = 8;
@@ -57,6 +57,7 @@ impl Words {
         match entry {
             Entry::Item(item) => self.item(item),
             Entry::Note(note) => secretary::note(texts, note).into_iter().collect(),
+            Entry::Outcome(outcome) => self.final_outcome(outcome),
             Entry::OriginalWording(text) => wording("minutes-wording-original", text.clone()),
             Entry::Amendment(amendment) => self.amendment(amendment),
             Entry::AmendmentWithdrawn(number) => about(Role::Strong, "minutes-amendment-withdrawn", *number),
@@ -66,11 +67,22 @@ impl Words {
             }
             Entry::SetAsideByAmendment(ballots) => about(Role::Body, "minutes-set-aside-amended", *ballots),
             Entry::SetAsideByDecision(ballots) => about(Role::Body, "minutes-set-aside-decided", *ballots),
+            Entry::SetAsideByCancellation(ballots) => about(Role::Body, "minutes-set-aside-cancelled", *ballots),
+            Entry::SetAsideByRepeat(ballots) => about(Role::Body, "minutes-set-aside-repeated", *ballots),
             Entry::Decision(declaration) => self.decision(declaration),
             Entry::NotPut => vec![self.paragraph(Role::Strong, "minutes-item-not-put")],
             Entry::Adjournment(adjournment) => self.adjournment(adjournment),
             Entry::Ballot(_) => Vec::new(),
         }
+    }
+
+    pub(super) fn final_outcome(self, Outcome { title, summary }: &Outcome) -> Vec<Block> {
+        let heading = if title.is_empty() {
+            self.texts.text("result-outcome")
+        } else {
+            self.texts.say("result-outcome-of", &[("title", title)])
+        };
+        vec![Block::Text(Role::Subheading, heading), Block::Text(Role::Strong, summary.clone())]
     }
 
     fn item(self, Item { title, text, attachments, is_from_floor, is_continued, audience }: &Item) -> Vec<Block> {

@@ -5,7 +5,7 @@ use voting_wording::Verdict;
 use super::{Words, in_a_line};
 use crate::document::{Block, Role};
 use crate::model::{Kind, Question};
-use crate::proceedings::{Declaration, Presence};
+use crate::proceedings::{Ballot, Declaration, Presence};
 
 impl Words {
     pub(super) fn decision(self, declaration: &Declaration) -> Vec<Block> {
@@ -17,9 +17,11 @@ impl Words {
         subject.into_iter().chain(self.declaration(declaration)).collect()
     }
 
-    /// States a question's outcome. A casting vote takes the place of the count's `outcome`, which would say that it had failed.
-    pub(super) fn conclusion(self, question: &Question, outcome: String, casting_vote: Option<&Declaration>) -> Vec<Block> {
-        let Some(declaration) = casting_vote else { return vec![Block::Text(Role::Strong, outcome)] };
+    /// States what became of the question with the index `at`. A casting vote or a summary takes the place of the count's `outcome`.
+    pub(super) fn conclusion(self, question: &Question, outcome: String, ballot: &Ballot, at: usize) -> Vec<Block> {
+        let Some(declaration) = ballot.casting_vote(at) else {
+            return vec![Block::Text(Role::Strong, ballot.summary(at).cloned().unwrap_or(outcome))];
+        };
         let won = question.options.iter().filter(|option| question.kind == Kind::Candidates && option.seats > 0 && !option.reopens);
         let mut elected: Vec<_> = won.map(|option| option.name.clone()).collect();
         // The figures may be held back, and the order of finishing with them.
@@ -33,9 +35,10 @@ impl Words {
         blocks
     }
 
-    fn declaration(self, Declaration { outcome, caveat, at, presence, retraction, .. }: &Declaration) -> Vec<Block> {
+    fn declaration(self, Declaration { outcome, caveat, at, presence, retraction, rules, .. }: &Declaration) -> Vec<Block> {
         let texts = self.texts;
         let mut blocks = vec![Block::Text(Role::Lead, in_a_line([Some(self.time(at)), Some(self.presence(*presence))]))];
+        blocks.extend(rules.iter().map(|rule| Block::Text(Role::Lead, rule.clone())));
         match retraction {
             None => blocks.push(Block::Text(Role::Strong, outcome.clone())),
             Some((at, reason)) => blocks.extend([

@@ -23,7 +23,7 @@ impl Words {
             let own = ballot.rules_of(at);
             let outcome = own.announced.clone().unwrap_or_else(|| self.verdict(question.clone(), own));
             blocks.extend(self.subject(question, own));
-            blocks.extend(self.conclusion(question, outcome, ballot.casting_vote(at)));
+            blocks.extend(self.conclusion(question, outcome, ballot, at));
             blocks.extend(own.missed_quorum.iter().map(|sentence| Block::Text(Role::Body, sentence.clone())));
         }
         blocks.push(self.paragraph(Role::Body, "result-outcome-only"));

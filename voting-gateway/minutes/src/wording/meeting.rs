@@ -77,7 +77,7 @@ impl Words {
                     if count.questions.len() > 1 || question.title != vote.title {
                         record.push(Block::Text(Role::Subheading, question.title.clone()));
                     }
-                    record.extend(words.within(question).question(question, ballot.rules_of(at), ballot.casting_vote(at)));
+                    record.extend(words.within(question).question(question, ballot, at));
                 }
                 let facts = self.incidents(&count.incidents).into_iter().chain(self.hashes(count, ballot));
                 let notes = facts.map(|(label, value)| self.texts.say("format-labelled", &[("label", &label), ("value", &value)]));

@@ -42,6 +42,11 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Lang
     let (body, hashes, chair) = match &minutes.subject {
         Subject::Election(election) => {
             opening.extend(words.election(election, partner));
+            for entry in &proceedings.entries {
+                if let Entry::Outcome(outcome) = entry {
+                    opening.extend(words.final_outcome(outcome));
+                }
+            }
             let ballot =
                 proceedings.entries.iter().find_map(|entry| if let Entry::Ballot(ballot) = entry { Some(ballot) } else { None });
             let ballot = ballot.cloned().unwrap_or_default();
@@ -123,8 +128,8 @@ impl Words {
     /// `ballot` has the questions' own rules, and their casting votes if the election is a vote of a meeting.
     fn questions(self, Count { questions, .. }: &Count, ballot: &Ballot) -> Vec<Section> {
         let numbered = questions.iter().enumerate().map(|(at, question)| {
-            let (number, blocks) =
-                (at as u64 + 1, self.within(question).question(question, ballot.rules_of(at), ballot.casting_vote(at)));
+            let number = at as u64 + 1;
+            let blocks = self.within(question).question(question, ballot, at);
             let title = if questions.len() > 1 { self.numbered(number, &question.title) } else { question.title.clone() };
             [Block::Text(Role::Heading, title)].into_iter().chain(blocks).collect()
         });

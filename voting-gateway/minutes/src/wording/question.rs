@@ -6,13 +6,14 @@ use super::{Words, in_a_line};
 use crate::document::{Block, Role};
 use crate::model::{Base, Decision, Kind, Majority, Purpose, Question, Tie, TieBreak, Unit};
 use crate::own_rules::OwnRules;
-use crate::proceedings::Declaration;
+use crate::proceedings::Ballot;
 
 impl Words {
-    /// Words a question, without its title.
-    pub(super) fn question(self, question: &Question, own: &OwnRules, casting_vote: Option<&Declaration>) -> Vec<Block> {
+    /// Words the question with the index `at`, without its title.
+    pub(super) fn question(self, question: &Question, ballot: &Ballot, at: usize) -> Vec<Block> {
+        let own = ballot.rules_of(at);
         let mut blocks = self.subject(question, own);
-        blocks.extend(self.conclusion(question, own.outcome.clone().unwrap_or_else(|| self.outcome(question, own)), casting_vote));
+        blocks.extend(self.conclusion(question, own.outcome.clone().unwrap_or_else(|| self.outcome(question, own)), ballot, at));
         let mut notes = vec![self.participation(question)];
         let mut sheets = Vec::new();
         if question.decision != Decision::Withheld {
@@ -23,7 +24,8 @@ impl Words {
             blocks.extend(self.people(own).map(Block::Table));
             blocks.extend(own.explanations.iter().map(|explanation| Block::Text(Role::Body, explanation.clone())));
             notes.extend(legend);
-            let ties = question.ties.iter().filter(|tie| casting_vote.is_none() || tie.by != TieBreak::Nothing);
+            let is_last_word = ballot.casting_vote(at).is_none() && ballot.summary(at).is_none();
+            let ties = question.ties.iter().filter(|tie| is_last_word || tie.by != TieBreak::Nothing);
             notes.extend(ties.map(|tie| self.tie(question, tie)));
         }
         if let Some((ballots, tellers)) = &question.paper {

@@ -8,7 +8,7 @@ use voting_core::state::{ElectionState, LedgerState};
 
 use super::business::Business;
 use super::declared::Declared;
-use super::item::{Item, Moved, wording_of};
+use super::item::{Item, Moved, corrected_wording};
 use super::outline::Outline;
 use crate::text_changes::changes;
 
@@ -25,7 +25,7 @@ pub fn floor(state: &LedgerState, meeting: &ElectionState, items: &[AgendaItem])
     let id: ItemId = item.id.parse().ok()?;
     let original = match meeting.proceedings().topic(id) {
         Some(topic) => topic.text.as_str(),
-        None => state.election(id.vote()).map_or("", |vote| wording_of(vote.definition(), vote.terms())),
+        None => state.election(id.vote()).map_or("", |vote| corrected_wording(vote)),
     };
     let is_undecided = |amendment: &&AmendmentModel| matches!(amendment.status, AmendmentStatus::Pending | AmendmentStatus::Voting);
     let mut floor = Floor::default();
@@ -59,15 +59,20 @@ pub(crate) fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
     model.taken_up_at = item.taken_up_at().map(|at| at.to_string());
     model.votes = vote_ids(&item.own);
     model.unopposed = item.unopposed().filter(|_| matches!(model.status, AgendaStatus::Waiting | AgendaStatus::Debating));
+    if model.unopposed.is_some() && item.vote().is_some_and(|vote| !outline.barred(vote, 0).is_empty()) {
+        model.unopposed = None;
+    }
     (model.early_ballots, model.set_aside) = item.early_ballots();
+    model.set_aside_by = item.set_aside_by();
     model.final_wording = (item.wording != item.original).then(|| item.wording.to_owned());
-    model.amendments = item.amendments.iter().map(amendment_model).collect();
+    model.amendments = item.amendments.iter().map(|moved| amendment_model(outline, moved)).collect();
     model.decisions = item.own.decisions.iter().map(Declared::model).collect();
-    model.ties = outline.open_ties(item);
+    model.ties = outline.offered_ties(item);
+    model.outcomes = outline.stated(item);
     model
 }
 
-pub(crate) fn amendment_model(moved: &Moved<'_>) -> AmendmentModel {
+pub(crate) fn amendment_model(outline: &Outline<'_>, moved: &Moved<'_>) -> AmendmentModel {
     let mut model = AmendmentModel::default();
     model.id = moved.own.id.to_string();
     model.moved_at = moved.moved_at.to_string();
@@ -76,6 +81,7 @@ pub(crate) fn amendment_model(moved: &Moved<'_>) -> AmendmentModel {
     model.status = moved.status;
     model.votes = vote_ids(&moved.own);
     model.decisions = moved.own.decisions.iter().map(Declared::model).collect();
+    model.outcomes = outline.stated_of_amendment(moved);
     model
 }
 

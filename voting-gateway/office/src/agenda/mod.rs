@@ -9,31 +9,39 @@
 //! Everything here is a function of the ledger's state. So it needs no store, and outlives an erasure. It uses only the outcomes
 //! that are public, so that a held result shows nowhere.
 
+mod barred;
 mod business;
 mod counts;
 mod declared;
+mod early;
 mod item;
 mod items;
 mod notice;
+mod offices;
 mod origin;
+mod outcomes;
 mod outline;
-mod own_rules;
 mod rules;
+mod stated;
 mod venue;
 
 pub(crate) use business::Business;
+pub(crate) use counts::{as_corrected, spellings};
 pub(crate) use declared::Declared;
 pub use declared::casting_votes;
+pub use early::Instructions;
 pub(crate) use item::{Item, Matter, Moved, candidates, wording_of};
 pub use item::{audience_name, successor_id};
 pub(crate) use items::{amendment_model, item_model};
 pub use items::{floor, is_outdated, items};
 pub use notice::notice;
+pub(crate) use offices::{check_one_office, office_holders_on};
 #[cfg(feature = "minutes")]
 pub(crate) use origin::is_from_floor;
 pub(crate) use origin::keeping_origin;
 pub(crate) use outline::Outline;
 pub use rules::rules;
 pub(crate) use rules::{procedure, quorum_status};
+pub use stated::stated_outcomes;
 pub(crate) use venue::last_notice;
 pub use venue::{Venue, adjournments, venue};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason, is_kept_place};
-use voting_core::election::{Contest, ContestOption, Phase};
+use voting_core::election::{Charter, Contest, ContestOption, Phase, Terms};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_gateway_mail::template::own_rules::read_back;
 use voting_gateway_mail::template::{Language, as_shown};
@@ -12,18 +12,20 @@ use super::item::{Item, Matter};
 use super::outline::Outline;
 use super::rules::rules;
 use super::venue::venue;
+use crate::elections::derive::standing;
 
 /// Returns a meeting's notice as it stands now.
 pub fn notice(state: &LedgerState, meeting: &ElectionState) -> MeetingNotice {
-    let (definition, venue, outline) = (meeting.definition(), venue(meeting), Outline::of(state, meeting));
+    let definition = standing(meeting).definition;
+    let (venue, outline) = (venue(meeting), Outline::of(state, meeting));
     let mut notice = MeetingNotice::default();
-    notice.title = definition.title.clone();
-    notice.description = definition.description.clone();
+    notice.title = definition.title;
+    notice.description = definition.description;
     notice.starts_at = venue.starts_at.map(|at| at.to_string());
     notice.place = venue.place;
     notice.changed_at = venue.changed_at.map(|at| at.to_string());
     notice.adjourned = meeting.phase() == Phase::Open && meeting.proceedings().is_adjourned();
-    notice.items = outline.items.iter().filter(|item| !was_struck_off(item)).map(notice_item).collect();
+    notice.items = outline.items.iter().filter(|item| !was_struck_off(item)).map(|item| notice_item(&outline, item)).collect();
     notice.proxies = meeting.terms().proxies().map(Into::into);
     notice.rules = rules(meeting);
     notice
@@ -35,18 +37,25 @@ fn was_struck_off(item: &Item<'_>) -> bool {
     item.taken_up_at().is_none() && reason.is_some_and(|reason| ServerReason::of(reason).is_none())
 }
 
-fn notice_item(item: &Item<'_>) -> NoticeItem {
+fn notice_item(outline: &Outline<'_>, item: &Item<'_>) -> NoticeItem {
     let mut model = NoticeItem::default();
     model.id = item.own.id.to_string();
     model.title = item.title().to_owned();
     model.kind = item.kind();
+    model.progress = outline.progress(item);
     match item.matter {
         Matter::Topic(topic) => {
             model.text = topic.text.clone();
             model.attachments = topic.attachments.iter().map(Into::into).collect();
         }
         Matter::Vote(vote) => {
-            model.questions = vote.rules().contests.iter().enumerate().map(|(at, rules)| question(vote, at, rules)).collect();
+            let Charter { definition, terms } = standing(vote);
+            model.questions = definition.contests.iter().enumerate().map(|(at, rules)| question(vote, &terms, at, rules)).collect();
+            if let [only] = model.questions.as_mut_slice()
+                && item.wording != item.original
+            {
+                item.wording.clone_into(&mut only.text);
+            }
             // A ballot on a wording that has been amended will not count.
             model.early_voting = vote.phase() == Phase::Open && item.is_waiting() && !item.needs_successor();
         }
@@ -55,8 +64,8 @@ fn notice_item(item: &Item<'_>) -> NoticeItem {
     model
 }
 
-fn question(vote: &ElectionState, at: usize, rules: &Contest) -> NoticeQuestion {
-    let (terms, question) = (vote.terms(), vote.terms().question(at));
+fn question(vote: &ElectionState, terms: &Terms, at: usize, rules: &Contest) -> NoticeQuestion {
+    let question = terms.question(at);
     let candidate = |(option, named): (u16, &ContestOption)| {
         let presentation = question.presentations.iter().find(|presentation| presentation.option == option);
         let mut candidate = NoticeCandidate::default();
@@ -82,7 +91,7 @@ fn question(vote: &ElectionState, at: usize, rules: &Contest) -> NoticeQuestion 
         model.candidates.push(sole);
     }
     model.seats = rules.seats;
-    model.rules = own_rules(vote, at, rules);
+    model.rules = vote.rules().contests.get(at).map(|counted| own_rules(vote, at, counted)).unwrap_or_default();
     model.audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned());
     model
 }

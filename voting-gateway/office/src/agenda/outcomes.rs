@@ -11,26 +11,24 @@ use super::item::{Item, Moved};
 use super::outline::Outline;
 use crate::elections::outcome::{Ballot, History, Ruled, Settled, is_run_off, same_question};
 
-/// Returns what stands on each question of a meeting's vote, whichever round that is.
-pub fn outcomes_of_vote(state: &LedgerState, vote: &ElectionState) -> Vec<QuestionOutcome> {
-    let Some(meeting) = vote.meeting_id().and_then(|id| state.election(id)) else { return Vec::new() };
-    let outline = Outline::of(state, meeting);
-    let (business, all) = match outline.find(vote.id().into()) {
-        Some((item, None)) => (&item.own, outline.outcomes(item)),
-        Some((_, Some(moved))) => (&moved.own, outline.amendment_outcomes(moved)),
-        None => return Vec::new(),
-    };
-    let mut outcomes = Vec::new();
-    for contest in (0..=u16::MAX).take(vote.definition().contests.len()) {
-        if let Some(mut outcome) = all.get(usize::from(business.question_of(vote, contest))).cloned() {
-            outcome.contest = contest;
-            outcomes.push(outcome);
-        }
-    }
-    outcomes
-}
-
 impl Outline<'_> {
+    /// Returns what stands on each question of one of the meeting's votes, whichever round that is.
+    pub(super) fn outcomes_of_vote(&self, vote: &ElectionState) -> Vec<QuestionOutcome> {
+        let (business, all) = match self.find(vote.id().into()) {
+            Some((item, None)) => (&item.own, self.outcomes(item)),
+            Some((_, Some(moved))) => (&moved.own, self.amendment_outcomes(moved)),
+            None => return Vec::new(),
+        };
+        let mut outcomes = Vec::new();
+        for contest in (0..=u16::MAX).take(vote.definition().contests.len()) {
+            if let Some(mut outcome) = all.get(usize::from(business.question_of(vote, contest))).cloned() {
+                outcome.contest = contest;
+                outcomes.push(outcome);
+            }
+        }
+        outcomes
+    }
+
     /// Returns what stands on each question of an item. A topic has none until something is decided on it.
     pub(crate) fn outcomes(&self, item: &Item<'_>) -> Vec<QuestionOutcome> {
         let ties = self.offered_ties(item);

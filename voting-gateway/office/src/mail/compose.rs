@@ -148,7 +148,12 @@ async fn with_link(
     (link, access_code): (String, Option<String>),
 ) -> Result<Draft, StoreError> {
     let language = language_for(voter.language.as_deref(), words, language);
-    let definition = election.charter().definition_in(language.as_str());
+    // The news of a correction has the title that its readers know.
+    let definition = if kind == Kind::Corrected {
+        election.charter().definition_in(language.as_str())
+    } else {
+        super::template::with_corrected_titles(election, language.as_str())
+    };
     let fixed = (definition.timing == Timing::Fixed).then(|| (definition.opens_at, election.closes_at()));
     let period = Period { fixed, is_open: election.phase() == Phase::Open };
     let mut values = Values::from([
@@ -181,6 +186,7 @@ async fn with_link(
         let scale = mail.rolls.units(election).await.scale();
         crate::review::prepare(&mail.ledgers, election.id()).await;
         draft.figures = mail.figures(election.id(), scale, language).to_vec();
+        draft.remarks.extend(super::results::settled_posts(election, &definition.description));
         mail.add_partner(&mut draft, election.id()).await?;
     }
     draft.addressee = addressee(mail, election, voter).await?;

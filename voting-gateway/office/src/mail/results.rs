@@ -2,13 +2,15 @@
 
 use std::sync::Arc;
 
-use voting_api::{AgendaItem, AgendaKind, AmendmentModel, DecisionModel, DecisionOutcome, Scale};
+use voting_api::{AgendaItem, AgendaKind, AmendmentModel, DecisionModel, QuestionOutcome, Scale};
+use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::{ElectionState, LedgerState, Position, Record};
 
 use super::service::Mail;
-use super::template::{Caption, CastingVote, Draft, Figures, Language, Results};
+use super::template::{Caption, Draft, Figures, Language, Results, Statement};
+use crate::elections::RunOffs;
 use crate::partner_words::PartnerWords;
 use crate::{agenda, decision_words};
 
@@ -24,7 +26,9 @@ impl Mail {
             match state.election(election) {
                 Some(meeting) if meeting.is_meeting() => Report { state: &state, meeting, language }.write(&mut results),
                 Some(election) => {
-                    results.add_counted(election, is_announced(&state, election), &[], Caption::default());
+                    let run_offs = RunOffs::new(&self.ledgers, self.rolls.lineage(), &self.secret);
+                    let outcomes = agenda::stated_outcomes(&state, run_offs, election);
+                    write_election(election, is_announced(&state, election), &outcomes, language, &mut results);
                 }
                 None => {}
             }
@@ -47,12 +51,55 @@ impl Mail {
     }
 }
 
+/// Returns the paragraphs on the posts that left the ballot when nominations closed, because they were unopposed or vacant. The
+/// ledger has those only in the description, which ballots are bound to.
+pub(super) fn settled_posts(election: &ElectionState, description: &str) -> Vec<String> {
+    if election.terms().nominations().is_none() {
+        return Vec::new();
+    }
+    description.lines().filter(|line| is_on_settled_post(line)).map(str::to_owned).collect()
+}
+
+fn is_on_settled_post(line: &str) -> bool {
+    let ids = ["result-nominations-elected", "result-nominations-nobody"];
+    let mut templates = Language::all().flat_map(|language| ids.map(|id| language.template(id, &[])));
+    // The words between the placeholders.
+    templates.any(|template| template.split(['{', '}']).step_by(2).all(|words| line.contains(words)))
+}
+
+/// Writes what stands after all rounds, where that is more than this election has decided, and then its own result.
+fn write_election(
+    election: &ElectionState,
+    is_announced: bool,
+    outcomes: &[QuestionOutcome],
+    language: Language,
+    results: &mut Results,
+) {
+    let mut statements = Vec::new();
+    for outcome in outcomes.iter().filter(|outcome| outcome.has_history && election.phase() == Phase::Published) {
+        results.add_outcome(&outcome.title, outcome.summary_in(language.as_str()));
+        let round = outcome.round_of(&election.id().to_string());
+        if let Some(summary) = round.and_then(|round| round.summary_in(language.as_str())) {
+            statements.push(Statement { contest: outcome.contest, text: summary.to_owned() });
+        }
+    }
+    results.add_counted(election, is_announced, &statements, Caption::default());
+}
+
 fn is_announced(state: &LedgerState, vote: &ElectionState) -> bool {
     state.find_record(vote.id(), &Record::VerdictOnly).is_some()
 }
 
+/// An item, or one of its amendments.
+#[derive(Clone, Copy)]
+struct Matter<'a> {
+    votes: &'a [String],
+    decisions: &'a [DecisionModel],
+    outcomes: &'a [QuestionOutcome],
+}
+
 /// One way in which a matter was decided.
-enum Outcome<'a> {
+enum Step<'a> {
     Counted(&'a ElectionState),
     Declared(&'a DecisionModel),
 }
@@ -67,7 +114,7 @@ impl Report<'_> {
     fn write(&self, results: &mut Results) {
         let mut items = agenda::items(self.state, self.meeting);
         items.sort_by_cached_key(|item| {
-            let first = |votes: &[String], decisions: &[DecisionModel]| self.outcomes(votes, decisions).first().map(|(at, _)| *at);
+            let first = |votes: &[String], decisions: &[DecisionModel]| self.steps(votes, decisions).first().map(|(at, _)| *at);
             // A motion that was never put may still have had an amendment decided.
             first(&item.votes, &item.decisions).or_else(|| item.amendments.iter().find_map(|it| first(&it.votes, &it.decisions)))
         });
@@ -84,42 +131,45 @@ impl Report<'_> {
             let (label, text) = self.proposal(amendment);
             let wording = Some((label, text.as_str()));
             let caption = Caption { title: Some(&title), wording, is_amendment: true, ..Caption::default() };
-            self.write_matter(item, &amendment.votes, &amendment.decisions, caption, results);
+            let matter = Matter { votes: &amendment.votes, decisions: &amendment.decisions, outcomes: &amendment.outcomes };
+            self.write_matter(item, matter, caption, results);
         }
-        let set_aside =
-            (item.set_aside > 0).then(|| language.say("mail-figures-set-aside", &[("ballots", &language.number(item.set_aside))]));
+        let is_repeated = item.set_aside_by == Some(voting_api::SetAsideBy::Repeat);
+        let remark = if is_repeated { "mail-figures-first-round-only" } else { "mail-figures-set-aside" };
+        let set_aside = (item.set_aside > 0).then(|| language.say(remark, &[("ballots", &language.number(item.set_aside))]));
         let announced = self.single_question(item).map(|vote| self.text_of(vote)).filter(|text| !text.is_empty());
         let amended = item.final_wording.as_deref().map(|wording| ("mail-figures-final-wording", wording));
         let wording = amended.or(announced.map(|text| ("mail-figures-wording", text)));
         let caption = Caption { wording, remark: set_aside.as_deref(), ..Caption::default() };
-        self.write_matter(item, &item.votes, &item.decisions, caption, results);
+        let matter = Matter { votes: &item.votes, decisions: &item.decisions, outcomes: &item.outcomes };
+        self.write_matter(item, matter, caption, results);
     }
 
-    /// Writes each outcome of an item, or of one of its amendments. Only the first has the wording and the remark. A topic's
+    /// Writes what stands on a matter, and then each step that led there. Only the first has the wording and the remark. A topic's
     /// decision brings its own wording.
-    fn write_matter(
-        &self,
-        item: &AgendaItem,
-        votes: &[String],
-        decisions: &[DecisionModel],
-        mut caption: Caption<'_>,
-        results: &mut Results,
-    ) {
-        let (language, outcomes) = (self.language, self.outcomes(votes, decisions));
+    fn write_matter(&self, item: &AgendaItem, matter: Matter<'_>, mut caption: Caption<'_>, results: &mut Results) {
+        let language = self.language;
+        let steps = self.steps(matter.votes, matter.decisions);
+        let is_one_step = steps.len() == 1;
+        if steps.len() > 1 {
+            for outcome in matter.outcomes.iter().filter(|outcome| outcome.has_history) {
+                results.add_outcome(caption.title.unwrap_or(&outcome.title), outcome.summary_in(language.as_str()));
+            }
+        }
         let with_remark = |first: Option<String>, second: Option<&str>| {
             Some(first.as_deref().into_iter().chain(second).collect::<Vec<_>>().join(" ")).filter(|remark| !remark.is_empty())
         };
-        for (round, (_, outcome)) in (1..).zip(&outcomes) {
-            let is_written = match *outcome {
-                Outcome::Counted(vote) => {
-                    let is_followed = round < outcomes.len() && vote.definition().contests.len() == 1;
+        for (round, (_, step)) in (1..).zip(&steps) {
+            let is_written = match *step {
+                Step::Counted(vote) => {
+                    let is_followed = round < steps.len() && vote.definition().contests.len() == 1;
                     let remark = with_remark(is_followed.then(|| language.text("mail-figures-further-round")), caption.remark);
-                    let id = vote.id().to_string();
-                    let awaits_casting_vote = item.ties.iter().any(|tie| tie.vote == id);
-                    let caption = Caption { remark: remark.as_deref(), awaits_casting_vote, ..caption };
-                    results.add_counted(vote, is_announced(self.state, vote), &self.casting_votes(vote), caption)
+                    let caption = Caption { remark: remark.as_deref(), ..caption };
+                    let statements: Vec<_> =
+                        matter.outcomes.iter().filter_map(|outcome| self.statement(outcome, vote, is_one_step)).collect();
+                    results.add_counted(vote, is_announced(self.state, vote), &statements, caption)
                 }
-                Outcome::Declared(decision) => {
+                Step::Declared(decision) => {
                     let is_own =
                         item.kind == AgendaKind::Topic && !decision.wording.is_empty() && decision.wording != decision.title;
                     let wording = caption.wording.or(is_own.then_some(("mail-figures-wording", decision.wording.as_str())));
@@ -160,33 +210,54 @@ impl Report<'_> {
     }
 
     /// Lists the votes that were called and the decisions that stand, the oldest first. A casting vote belongs to its ballot.
-    fn outcomes<'b>(&'b self, votes: &[String], decisions: &'b [DecisionModel]) -> Vec<(Position, Outcome<'b>)> {
+    fn steps<'b>(&'b self, votes: &[String], decisions: &'b [DecisionModel]) -> Vec<(Position, Step<'b>)> {
         let counted = votes.iter().filter_map(|id| {
             let vote: &ElectionState = self.state.election(id.parse().ok()?)?;
             let call = vote.vote()?.call().filter(|_| vote.cancel_reason().is_none())?;
-            Some((call.position, Outcome::Counted(vote)))
+            Some((call.position, Step::Counted(vote)))
         });
         let declared = decisions.iter().filter(|decision| decision.retracted_at.is_none() && decision.contest.is_none());
         let declared = declared
-            .filter_map(|decision| Some((self.meeting.proceedings().get(decision.number)?.position, Outcome::Declared(decision))));
+            .filter_map(|decision| Some((self.meeting.proceedings().get(decision.number)?.position, Step::Declared(decision))));
         let mut all: Vec<_> = counted.chain(declared).collect();
         all.sort_by_key(|(at, _)| *at);
         all
     }
 
-    fn casting_votes(&self, vote: &ElectionState) -> Vec<CastingVote> {
-        let casting = |decision: &DecisionModel| {
-            let seats = if decision.outcome == DecisionOutcome::Elected { decision.elected.len() } else { 1 };
-            Some(CastingVote {
-                contest: decision.contest?,
-                declaration: self.declaration(decision),
-                seats: u16::try_from(seats).ok()?,
-            })
-        };
-        agenda::casting_votes(self.meeting, vote).iter().filter_map(casting).collect()
+    /// Returns what to say of a vote's question, if its count is not the last word. A matter's only vote begins with the outcome.
+    fn statement(&self, outcome: &QuestionOutcome, vote: &ElectionState, is_only_vote: bool) -> Option<Statement> {
+        let tag = self.language.as_str();
+        let round = outcome.round_of(&vote.id().to_string())?;
+        let mut lines = vec![round.summary_in(tag)?.to_owned()];
+        for decision in agenda::casting_votes(self.meeting, vote) {
+            if decision.contest == Some(round.contest) {
+                lines.push(decision_words::sentence(*self.language, &decision));
+                lines.push(decision_words::chairs_word(*self.language, &decision));
+            }
+        }
+        if is_only_vote {
+            let summary = outcome.summary_in(tag);
+            lines.retain(|line| !summary.contains(line.as_str()));
+            lines.insert(0, summary.to_owned());
+        }
+        Some(Statement { contest: round.contest, text: lines.join("\n") })
     }
 
     fn declaration(&self, decision: &DecisionModel) -> String {
         format!("{}\n{}", decision_words::sentence(*self.language, decision), decision_words::chairs_word(*self.language, decision))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_post_without_a_vote_is_recognised_in_every_language() {
+        for language in Language::all() {
+            assert!(is_on_settled_post(&language.say("result-nominations-elected", &[("post", "Chair"), ("names", "Ada")])));
+            assert!(is_on_settled_post(&language.say("result-nominations-nobody", &[("post", "Chair")])));
+        }
+        assert!(!is_on_settled_post("Please vote for “Chair”, without delay."));
     }
 }

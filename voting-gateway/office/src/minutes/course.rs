@@ -3,6 +3,8 @@
 //! Within a sitting, all that concerns an item stands together, where the meeting first turned to it. A meeting that has only held
 //! votes needs no items, and lists the votes.
 
+use std::collections::BTreeSet;
+
 use voting_api::{AgendaItem, AgendaStatus, MinutesText, NO_START};
 use voting_core::entry::Proceeding;
 use voting_core::ids::ElectionId;
@@ -11,7 +13,7 @@ use voting_minutes::proceedings::{Adjournment, Ballot, Entry, Presence, Proceedi
 use voting_minutes::{Meeting, Time};
 
 use super::attendance::{ends_of_sittings, first_without_quorum, highest, roll_at};
-use super::{Reader, headcount, quorum};
+use super::{Reader, headcount, outcome, quorum};
 use crate::agenda;
 
 /// Entries that stay together, and their place in time. Those without a place come first.
@@ -35,10 +37,9 @@ impl Course<'_> {
             recorded.opened.is_some().then(|| highest(self.meeting, self.called.iter().map(|(_, call)| *call)));
         let (items, ends) = (agenda::items(self.state, self.meeting), ends_of_sittings(self.meeting));
         let mut passages = self.adjournments(&ends);
-        if self.has_only_votes() {
-            let ballots =
-                self.called.iter().enumerate().map(|(at, (_, call))| (Some(call.position), vec![Entry::Ballot(ballot(at))]));
-            passages.extend(ballots);
+        // Only an item can say that its early ballots were set aside.
+        if self.has_only_votes() && items.iter().all(|item| item.set_aside == 0) {
+            passages.extend(self.votes(&items));
             let waiting = items.iter().filter(|item| !ends.is_empty() && item.status == AgendaStatus::Waiting);
             proceedings.waiting = waiting.map(|item| self.title(item)).collect();
         } else {
@@ -65,6 +66,26 @@ impl Course<'_> {
         head
     }
 
+    /// Returns a passage for each vote. What stands on an item comes before the first of its votes.
+    fn votes(&self, items: &[AgendaItem]) -> Vec<Passage> {
+        let mut passages = Vec::new();
+        let mut begun = BTreeSet::new();
+        for (at, (id, call)) in self.called.iter().enumerate() {
+            let id = id.to_string();
+            let mut entries = Vec::new();
+            let mut entry = ballot(at);
+            if let Some(item) = items.iter().find(|item| item.votes.contains(&id)) {
+                if begun.insert(&item.id) {
+                    entries = outcome::entries(&item.outcomes, true, self.reader);
+                }
+                entry.summaries = outcome::summaries(&item.outcomes, &id, self.reader);
+            }
+            entries.push(Entry::Ballot(entry));
+            passages.push((Some(call.position), entries));
+        }
+        passages
+    }
+
     fn has_only_votes(&self) -> bool {
         let is_more = |minuted: &Minuted| {
             matches!(minuted.proceeding, Proceeding::Topic(_) | Proceeding::Amendment(_) | Proceeding::Decision(_))
@@ -79,7 +100,7 @@ impl Course<'_> {
         for item in items {
             let mut events = self.events(item);
             // The chair need not record that the meeting turns to an item. The secretary's text then follows the item above it.
-            if events.is_empty() && self.text.note(&item.id).is_some() {
+            if events.is_empty() && (self.text.note(&item.id).is_some() || item.set_aside > 0) {
                 events.push((previous, Vec::new()));
             }
             let Some(first) = events.first() else {

@@ -1,6 +1,6 @@
 //! All that happened to one item of the agenda: its amendments, its votes and the chair's decisions.
 
-use voting_api::{AgendaItem, AgendaKind, AgendaStatus, AmendmentModel, AmendmentStatus, DecisionModel};
+use voting_api::{AgendaItem, AgendaKind, AgendaStatus, AmendmentModel, AmendmentStatus, DecisionModel, SetAsideBy};
 use voting_core::election::{Attachment, Phase};
 use voting_core::entry::Proceeding;
 use voting_core::ids::{ElectionId, ItemId};
@@ -9,6 +9,7 @@ use voting_minutes::proceedings::{Amendment, Ballot, Declaration, Entry, Item, N
 use voting_minutes::{End, Meeting};
 
 use super::course::{Course, Passage, ballot};
+use super::{decision_rules, outcome};
 use crate::agenda::{audience_name, casting_votes, wording_of};
 use crate::decision_words::{chairs_word, changes, sentence};
 
@@ -31,7 +32,11 @@ impl Course<'_> {
             heading.audience = vote.and_then(|vote| audience_name(vote, 0)).cloned();
         }
         let original = (!item.amendments.is_empty()).then(|| Entry::OriginalWording(self.original(item)));
-        [Entry::Item(heading)].into_iter().chain(original).chain(self.note(&item.id)).collect()
+        let mut entries = vec![Entry::Item(heading)];
+        entries.extend(outcome::entries(&item.outcomes, item.outcomes.len() > 1, self.reader));
+        entries.extend(original);
+        entries.extend(self.note(&item.id));
+        entries
     }
 
     pub(super) fn continuation(&self, item: &AgendaItem) -> Entry {
@@ -62,9 +67,14 @@ impl Course<'_> {
 
     /// What follows the last event.
     pub(super) fn ending(&self, item: &AgendaItem) -> Vec<Entry> {
-        let is_set_aside = item.final_wording.is_none() && item.set_aside > 0;
+        let set_aside = match item.set_aside_by {
+            Some(SetAsideBy::Decision) => Some(Entry::SetAsideByDecision(item.set_aside)),
+            Some(SetAsideBy::Cancellation) => Some(Entry::SetAsideByCancellation(item.set_aside)),
+            Some(SetAsideBy::Repeat) => Some(Entry::SetAsideByRepeat(item.set_aside)),
+            _ => None, // those of an amended motion follow its final wording
+        };
         let is_not_put = item.status == AgendaStatus::Dropped && item.kind != AgendaKind::Topic && !self.has_ballot(item);
-        let entries = [is_set_aside.then_some(Entry::SetAsideByDecision(item.set_aside)), is_not_put.then_some(Entry::NotPut)];
+        let entries = [set_aside, is_not_put.then_some(Entry::NotPut)];
         entries.into_iter().flatten().collect()
     }
 
@@ -125,6 +135,8 @@ impl Course<'_> {
             let mut entry = ballot(at);
             entry.amendment = amendment;
             entry.awaits_casting_vote = item.ties.iter().any(|tie| tie.vote == *vote);
+            entry.summaries =
+                outcome::summaries(item.amendments.iter().flat_map(|it| &it.outcomes).chain(&item.outcomes), vote, self.reader);
             for decision in decisions.iter().filter(|decision| decision.subject == *vote) {
                 if let (Some(question), Some((_, mut declaration))) = (tied_question(decision), self.declaration(decision)) {
                     let replaced = decisions.iter().filter(|earlier| replaces(decision, earlier));
@@ -166,6 +178,7 @@ impl Course<'_> {
         let (minuted, words) = (self.meeting.proceedings().get(decision.number)?, self.reader.words());
         let at = self.reader.time(minuted.timestamp);
         let mut declaration = Declaration::new(sentence(words, decision), chairs_word(words, decision), at, self.presence(minuted));
+        declaration.rules = decision_rules::of(decision, self.vote(&decision.subject), words);
         let reason = || decision.retracted_because.clone().unwrap_or_default();
         declaration.retraction = decision.retracted_at.as_deref().map(|at| (self.time(at), reason()));
         Some((minuted.position, declaration))

@@ -7,6 +7,7 @@ use voting_api::{NamedAnswer, ServerReason};
 use voting_core::election::{Phase, Secrecy};
 use voting_core::ids::ElectionId;
 use voting_core::state::{Call, ElectionState, LedgerState};
+use voting_gateway_mail::template::with_corrected_titles;
 use voting_minutes::{End, Headcount, HeldVote, Meeting, NamedBallot, Vote};
 
 use super::{Reader, headcount, quorum, roll, secrecy};
@@ -121,7 +122,7 @@ impl Reader {
     }
 
     pub(super) fn title(self, vote: &ElectionState) -> String {
-        vote.charter().definition_in(self.language.tag()).title
+        with_corrected_titles(vote, self.language.tag()).title
     }
 }
 

@@ -2,15 +2,19 @@
 
 mod attendance;
 mod course;
+mod decision_rules;
 mod item;
 mod meeting;
+mod outcome;
 mod own_rules;
 mod question;
 mod sheets;
 
 use chrono::{Datelike, TimeZone, Timelike};
 use chrono_tz::Tz;
-use voting_api::{ElectionPartner, MinutesText, PASS_FRAGMENT, ReplacedElection, ResultAccount, RollRepair, RollUnits, Scale};
+use voting_api::{
+    ElectionPartner, MinutesText, PASS_FRAGMENT, QuestionOutcome, ReplacedElection, ResultAccount, RollRepair, RollUnits, Scale,
+};
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::entry::{Determination, Wording};
@@ -76,6 +80,8 @@ pub struct Issuer<'a> {
     /// The repairs of the roll.
     pub repairs: Vec<RollRepair>,
     pub is_roll_outdated: bool,
+    /// What stands on each question of an election, or of a meeting's vote. A meeting has none.
+    pub outcomes: Vec<QuestionOutcome>,
     pub now: Timestamp,
 }
 
@@ -90,7 +96,7 @@ impl Issuer<'_> {
     ) -> Result<Vec<u8>, Problem> {
         review::prepare(self.ledgers, election.id()).await;
         let (subject, mut particulars) = self.contents(election, personal, reader)?;
-        let texts = election.charter().definition_in(reader.language.tag());
+        let texts = template::with_corrected_titles(election, reader.language.tag());
         // A vote is verified with its meeting.
         let id = election.meeting_id().unwrap_or_else(|| election.id());
         let verification = Verification {
@@ -132,6 +138,8 @@ impl Issuer<'_> {
                 None => ballot(0),
             };
             entry.own_rules = own_rules::of(election, self.units.scale(), reader.words());
+            entry.summaries = outcome::summaries(&self.outcomes, &election.id().to_string(), reader);
+            particulars.proceedings.entries = outcome::entries(&self.outcomes, true, reader);
             particulars.proceedings.entries.push(Entry::Ballot(entry));
             particulars.majorities_include_absent = includes_absent(election);
             return Ok((Subject::Election(reader.election(election)?), particulars));
@@ -203,7 +211,7 @@ impl Reader {
     /// Returns the certified result, if there is one.
     fn count(self, election: &ElectionState) -> Option<Count> {
         let report = election.report().filter(|_| matches!(election.phase(), Phase::Tallied | Phase::Published))?;
-        let texts = election.charter().definition_in(self.language.tag());
+        let texts = template::with_corrected_titles(election, self.language.tag());
         Some(Count {
             questions: accounts(election)
                 .iter()

@@ -224,7 +224,7 @@ mail-adjourned-text =
 
     { $period }
 
-    Ihr Link bleibt gültig, ebenso eine Vollmacht, die Sie erteilt haben. Vorab abgegebene Stimmen zählen weiter, sofern die Versammlung den Antrag nicht geändert oder ohne Stimmzettel entschieden hat. Bitte melden Sie sich zur Fortsetzung erneut an, auch wenn Sie schon dabei waren.
+    Ihr Link bleibt gültig, ebenso eine Vollmacht, die Sie erteilt haben. Vorab abgegebene Stimmen zählen weiter bei Punkten, die noch nicht geändert, entschieden oder zur Abstimmung gestellt wurden. Für eine wiederholte Abstimmung gelten sie nicht. Bitte melden Sie sich zur Fortsetzung erneut an, auch wenn Sie schon dabei waren.
 
     { $link }
 
@@ -497,7 +497,6 @@ mail-notice-of-votes = aller Stimmen
 
 mail-figures-ballots = Abgegebene Stimmzettel: { $ballots }.
 mail-figures-more = Die übrigen Zahlen finden Sie im vollständigen Ergebnis.
-mail-figures-tied = Die Abstimmung ergab Stimmengleichheit.
 mail-figures-amendment = Änderungsantrag { $number } zu „{ $title }“
 mail-figures-amendment-carried = Der Änderungsantrag ist angenommen.
 mail-figures-amendment-rejected = Der Änderungsantrag ist abgelehnt.
@@ -506,6 +505,7 @@ mail-figures-changes = Änderungen
 mail-figures-further-round = Es folgte ein weiterer Durchgang.
 mail-figures-final-wording = Geänderter Wortlaut
 mail-figures-long-wording = Der Wortlaut steht im Protokoll.
+mail-figures-first-round-only = Vorab abgegebene Stimmen, die nur im ersten Durchgang zählten: { $ballots }.
 mail-figures-set-aside = Vorab abgegebene Stimmen, die nicht gezählt wurden: { $ballots }.
 mail-figures-more-decisions = Die übrigen Beschlüsse stehen im Protokoll.
 

@@ -227,7 +227,7 @@ mail-adjourned-text =
 
     { $period }
 
-    Your link stays valid, and so does any proxy that you have given. Early votes still count, unless the meeting has amended their motion or decided it without ballots. Please check in again when the meeting continues, even if you were there before.
+    Your link stays valid, and so does any proxy that you have given. Early votes still count on items that have not been amended, decided or put to the vote yet. They do not carry over to a vote that is held again. Please check in again when the meeting continues, even if you were there before.
 
     { $link }
 
@@ -500,7 +500,6 @@ mail-notice-of-votes = of all votes
 
 mail-figures-ballots = Ballots cast: { $ballots }.
 mail-figures-more = The full result has the remaining figures.
-mail-figures-tied = The ballot was tied.
 mail-figures-amendment = Amendment { $number } to “{ $title }”
 mail-figures-amendment-carried = The amendment is carried.
 mail-figures-amendment-rejected = The amendment is rejected.
@@ -509,6 +508,7 @@ mail-figures-changes = Changes
 mail-figures-further-round = A further round followed.
 mail-figures-final-wording = Wording as amended
 mail-figures-long-wording = The wording is in the minutes.
+mail-figures-first-round-only = Early votes that counted in the first round only: { $ballots }.
 mail-figures-set-aside = Early votes that were set aside and not counted: { $ballots }.
 mail-figures-more-decisions = The minutes have the remaining decisions.
 

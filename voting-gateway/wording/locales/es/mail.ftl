@@ -224,7 +224,7 @@ mail-adjourned-text =
 
     { $period }
 
-    Su enlace sigue siendo válido, al igual que su delegación de voto, si la hay. Los votos anticipados siguen contando, salvo que la asamblea haya enmendado la propuesta o la haya decidido sin papeletas. Vuelva a registrar su asistencia cuando se reanude, aunque ya lo hubiera hecho.
+    Su enlace sigue siendo válido, al igual que su delegación de voto, si la hay. Los votos anticipados siguen contando en los puntos que aún no se han enmendado, decidido ni sometido a votación. No se trasladan a una votación que se repita. Vuelva a registrar su asistencia cuando se reanude, aunque ya lo hubiera hecho.
 
     { $link }
 
@@ -497,7 +497,6 @@ mail-notice-of-votes = del total de votos
 
 mail-figures-ballots = Papeletas emitidas: { $ballots }.
 mail-figures-more = Las demás cifras están en el resultado completo.
-mail-figures-tied = La votación terminó en empate.
 mail-figures-amendment = Enmienda { $number } a «{ $title }»
 mail-figures-amendment-carried = La enmienda queda aprobada.
 mail-figures-amendment-rejected = La enmienda queda rechazada.
@@ -506,6 +505,7 @@ mail-figures-changes = Cambios
 mail-figures-further-round = A continuación hubo otra ronda.
 mail-figures-final-wording = Texto enmendado
 mail-figures-long-wording = El texto consta en el acta.
+mail-figures-first-round-only = Votos anticipados que solo contaron en la primera vuelta: { $ballots }.
 mail-figures-set-aside = Votos anticipados que se descartaron y no se contaron: { $ballots }.
 mail-figures-more-decisions = Las demás decisiones constan en el acta.
 

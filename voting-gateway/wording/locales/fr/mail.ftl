@@ -224,7 +224,7 @@ mail-adjourned-text =
 
     { $period }
 
-    Votre lien reste valable, tout comme votre procuration, le cas échéant. Les votes par anticipation comptent toujours, sauf si l’assemblée a amendé la proposition ou l’a tranchée sans scrutin. Merci de signaler à nouveau votre présence à la reprise, même si vous l’aviez déjà fait.
+    Votre lien reste valable, tout comme votre procuration, le cas échéant. Les votes par anticipation comptent toujours pour les points qui n’ont pas encore été amendés, tranchés ou mis aux voix. Ils ne sont pas reportés sur un nouveau vote. Merci de signaler à nouveau votre présence à la reprise, même si vous l’aviez déjà fait.
 
     { $link }
 
@@ -497,7 +497,6 @@ mail-notice-of-votes = de l’ensemble des voix
 
 mail-figures-ballots = Bulletins déposés : { $ballots }.
 mail-figures-more = Les autres chiffres figurent dans les résultats complets.
-mail-figures-tied = Le scrutin s’est soldé par une égalité.
 mail-figures-amendment = Amendement { $number } à « { $title } »
 mail-figures-amendment-carried = L’amendement est adopté.
 mail-figures-amendment-rejected = L’amendement est rejeté.
@@ -506,6 +505,7 @@ mail-figures-changes = Modifications
 mail-figures-further-round = Un autre tour a suivi.
 mail-figures-final-wording = Texte amendé
 mail-figures-long-wording = Le texte figure au procès-verbal.
+mail-figures-first-round-only = Votes par anticipation comptés au premier tour seulement : { $ballots }.
 mail-figures-set-aside = Votes par anticipation écartés et non comptés : { $ballots }.
 mail-figures-more-decisions = Les autres décisions figurent au procès-verbal.
 

@@ -9,8 +9,8 @@ use voting_core::{Digest, ElectionId};
 use crate::live::LiveContestTally;
 use crate::models::fields::{InvalidField, invalid_as_default, is_default, parse, sorted_keys, valid, valid_option};
 use crate::models::{
-    CandidateResult, CountedBy, Decision, DecisionModel, MajorityModel, Method, PairsModel, PaperShare, ResultAccount, RollModel,
-    RollUnits, RoundModel, TieModel, UnopenedBallots, VoteRecord, WithdrawalModel,
+    CandidateResult, CountedBy, Decision, DecisionModel, MajorityModel, Method, PairsModel, PaperShare, QuestionOutcome,
+    ResultAccount, RollModel, RollUnits, RoundModel, TieModel, UnopenedBallots, VoteRecord, WithdrawalModel,
 };
 
 /// Result of an election.
@@ -33,7 +33,7 @@ pub struct ElectionResult {
     /// The election's phase.
     #[serde(deserialize_with = "valid::<Phase, _>")]
     pub phase: String,
-    /// Whether the authorities have certified the count.
+    /// Whether the authorities have certified the count. The result may still be held back: it is public once `phase` is `published`.
     #[cfg_attr(feature = "openapi", oai(rename = "final"))]
     #[serde(rename = "final", default)]
     pub is_final: bool,
@@ -56,13 +56,18 @@ pub struct ElectionResult {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unopened: Vec<UnopenedBallots>,
+    /// What stands now on each contest, also after a casting vote, a run-off or a repeat. Show it before the `accounts`, which tell
+    /// only what this election's ballots gave. Omitted until the count is certified, and by older gateways.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
+    pub outcomes: Vec<QuestionOutcome>,
     /// What each contest decided, and why. Omitted by older gateways.
     // It is read as empty if it has a word that this version does not know. A client then works the accounts out itself.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, deserialize_with = "invalid_as_default")]
     pub accounts: Vec<ResultAccount>,
     /// The chair's casting votes on the ties of a meeting's vote. They are the chair's word, and change neither the figures nor the
-    /// `accounts`, so show each beside the account of its `contest`. Omitted if there are none.
+    /// `accounts`. The `outcomes` include them. Omitted if there are none.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
     pub casting_votes: Vec<DecisionModel>,

@@ -22,7 +22,8 @@ pub struct ResultAccount {
     pub title: String,
     /// What its options are.
     pub kind: QuestionKind,
-    /// What was decided.
+    /// What the ballots decided, as it is certified. A casting vote or a further round does not change it: the result's `outcomes`
+    /// say what stands.
     pub verdict: PlainVerdict,
     /// The count method, unless there is a `counted_by`. Then it only says how a ballot was filled in.
     pub method: Method,

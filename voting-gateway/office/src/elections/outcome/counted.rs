@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
-use voting_api::{AnnouncedOutcome, PlainVerdict, QuestionKind, ResultAccount, Scale};
+use voting_api::{AnnouncedOutcome, MisleadingSides, PlainVerdict, QuestionKind, ResultAccount, Scale};
 use voting_core::declared::seated_after_casting_vote;
 use voting_core::entry::{Decision, Wording};
 use voting_core::ids::Digest;
@@ -24,6 +24,8 @@ pub(super) struct Counted {
     /// What may be said while the figures are held.
     pub(super) announced: AnnouncedOutcome,
     pub(super) seats: Vec<Seat>,
+    pub(super) inconclusive: Option<bool>,
+    pub(super) misleading_sides: Option<MisleadingSides>,
 }
 
 /// What one person, list or answer has won.
@@ -63,7 +65,14 @@ impl Counted {
                 });
             }
         }
-        Self { verdict: account.verdict, announced: account.announced().outcome, seats }
+        let public = account.announced();
+        Self {
+            verdict: account.verdict,
+            announced: public.outcome,
+            seats,
+            inconclusive: public.inconclusive,
+            misleading_sides: public.misleading_sides,
+        }
     }
 }
 

@@ -102,6 +102,8 @@ impl Fold<'_, '_> {
             self.settled.hopefuls = Candidate::all_in(vote, contest);
             return self.conclude(OutcomeVerdict::Undecided);
         };
+        self.settled.outcome.inconclusive = self.settled.outcome.inconclusive.or(counted.inconclusive);
+        self.settled.outcome.misleading_sides.clone_from(&counted.misleading_sides);
         let casting_vote = history.ruling(Some(at));
         let mut seats = counted.seats.clone();
         if let Some((_, ruled)) = casting_vote

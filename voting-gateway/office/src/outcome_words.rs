@@ -1,0 +1,304 @@
+//! Words what stands on a question. The API carries these sentences, so no page, mail, minutes or command works them out again.
+
+use std::collections::BTreeMap;
+
+use voting_api::{OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, QuestionOutcome, RoundKind, RoundStatus};
+use voting_core::entry::Wording;
+use voting_core::state::ElectionState;
+use voting_wording::{Language, Verdict};
+
+/// What an outcome does not say about its own question.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Subject<'a> {
+    pub(crate) is_amendment: bool,
+    /// The votes of its rounds that have translations.
+    pub(crate) translated: &'a [&'a ElectionState],
+}
+
+/// Adds the sentences to outcomes, in every language.
+pub(crate) fn worded(mut outcomes: Vec<QuestionOutcome>, subject: Subject<'_>) -> Vec<QuestionOutcome> {
+    for outcome in &mut outcomes {
+        let mut summary = BTreeMap::new();
+        let mut of_rounds = vec![BTreeMap::new(); outcome.rounds.len()];
+        for language in Language::all() {
+            let words = Words { outcome: &*outcome, subject, language };
+            summary.insert(language.tag().to_owned(), words.summary());
+            for (at, of_round) in of_rounds.iter_mut().enumerate() {
+                if let Some(sentence) = words.round(at) {
+                    of_round.insert(language.tag().to_owned(), sentence);
+                }
+            }
+        }
+        outcome.summary = summary;
+        for (round, summary) in outcome.rounds.iter_mut().zip(of_rounds) {
+            round.summary = summary;
+        }
+        outcome.has_history = has_history(outcome);
+    }
+    outcomes
+}
+
+fn has_history(outcome: &QuestionOutcome) -> bool {
+    let steps = outcome.rounds.iter().filter(|round| round.status != RoundStatus::Cancelled);
+    steps.count() > 1 || outcome.rounds.iter().any(|round| !round.summary.is_empty())
+}
+
+/// Whether a round is a vote by ballots that is part of the outcome.
+fn is_standing_ballot(round: &OutcomeRound) -> bool {
+    round.status == RoundStatus::Stands && round.is_ballot()
+}
+
+struct Words<'a> {
+    outcome: &'a QuestionOutcome,
+    subject: Subject<'a>,
+    language: Language,
+}
+
+impl Words<'_> {
+    fn summary(&self) -> String {
+        let mut sentences = self.verdict();
+        if let Some(wait) = self.outcome.awaits {
+            sentences.push(self.wait(wait));
+        }
+        if self.outcome.inconclusive == Some(true) {
+            sentences.push(self.language.text("result-outcome-inconclusive"));
+        }
+        if let Some(sides) = &self.outcome.misleading_sides {
+            sentences
+                .push(self.language.say("result-misleading-sides", &[("first", &sides.in_favour), ("second", &sides.against)]));
+        }
+        sentences.join(" ")
+    }
+
+    fn verdict(&self) -> Vec<String> {
+        let outcome = self.outcome;
+        let last = outcome.rounds.iter().rfind(|round| round.status == RoundStatus::Stands).map(|round| round.kind);
+        let id = match (outcome.verdict, last) {
+            (OutcomeVerdict::Elected, _) => return self.elected(),
+            (OutcomeVerdict::Answered, _) => return self.answered(last),
+            (OutcomeVerdict::Carried, Some(RoundKind::CastingVote)) => return vec![self.declared("result-casting-carried", &[])],
+            (OutcomeVerdict::Carried, Some(RoundKind::Hands)) => return vec![self.declared("result-hands-carried", &[])],
+            (OutcomeVerdict::Carried, Some(RoundKind::Unopposed)) => return vec![self.declared("result-unopposed-carried", &[])],
+            (OutcomeVerdict::Rejected, Some(RoundKind::CastingVote)) => return vec![self.declared("result-casting-rejected", &[])],
+            (OutcomeVerdict::Rejected, Some(RoundKind::Hands)) => return vec![self.declared("result-hands-rejected", &[])],
+            (OutcomeVerdict::Carried, _) if self.subject.is_amendment => "mail-figures-amendment-carried",
+            (OutcomeVerdict::Rejected, _) if self.subject.is_amendment => "mail-figures-amendment-rejected",
+            (OutcomeVerdict::Carried, _) => "result-carried",
+            (OutcomeVerdict::Rejected, _) => "result-rejected",
+            // What it is waiting for says it all.
+            _ if outcome.awaits.is_some() => return Vec::new(),
+            (OutcomeVerdict::Nobody, _) if outcome.kind.is_proposal() => "result-outcome-no-answer",
+            (OutcomeVerdict::Nobody, _) => "result-nobody",
+            _ => "result-outcome-undecided",
+        };
+        vec![self.language.text(id)]
+    }
+
+    /// Names the winners of all ballots together. Those who have their seats on the chair's word follow, marked as such.
+    fn elected(&self) -> Vec<String> {
+        let mut sentences = Vec::new();
+        let by_ballot = self.winners(OutcomeRound::is_ballot);
+        if !by_ballot.is_empty() {
+            let verdict = if by_ballot.iter().any(|(_, seats)| *seats > 1) {
+                Verdict::Seats(by_ballot)
+            } else {
+                Verdict::Elected(names(by_ballot))
+            };
+            sentences.push(self.with_full_stop(&self.language.verdict(&verdict)));
+        }
+        let manners = [
+            (RoundKind::Unopposed, "result-unopposed-elected"),
+            (RoundKind::Hands, "result-hands-elected"),
+            (RoundKind::CastingVote, "result-casting-elected"),
+        ];
+        for (kind, id) in manners {
+            let declared = names(self.winners(|round| round.kind == kind));
+            if !declared.is_empty() {
+                sentences.push(self.declared(id, &declared));
+            }
+        }
+        sentences.extend(self.language.vacancies(0, self.outcome.open_seats));
+        sentences
+    }
+
+    fn answered(&self, last: Option<RoundKind>) -> Vec<String> {
+        let verdict = Verdict::Answered(names(self.winners(|_| true)));
+        let mut sentences = vec![self.with_full_stop(&self.language.verdict(&verdict))];
+        if last == Some(RoundKind::CastingVote) {
+            sentences.push(self.language.text("result-outcome-casting-vote"));
+        }
+        sentences
+    }
+
+    fn wait(&self, wait: OutcomeWait) -> String {
+        let has_result = |round: &OutcomeRound| matches!(round.status, RoundStatus::Stands | RoundStatus::Superseded);
+        self.language.text(match wait {
+            OutcomeWait::CastingVote if self.subject.is_amendment => "result-amendment-tied",
+            OutcomeWait::CastingVote => "result-outcome-awaits-casting-vote",
+            OutcomeWait::Publication => "result-outcome-awaits-publication",
+            _ if self.outcome.rounds.iter().any(has_result) => "result-outcome-awaits-round",
+            _ => "result-outcome-awaits-vote",
+        })
+    }
+
+    /// Returns what to say of a vote by ballots, if its own verdict would mislead.
+    fn round(&self, at: usize) -> Option<String> {
+        let (round, later) = self.outcome.rounds.get(at..)?.split_first()?;
+        if round.is_ballot() && round.status == RoundStatus::Superseded {
+            return Some(self.language.text("result-round-superseded"));
+        }
+        if !is_standing_ballot(round) {
+            return None;
+        }
+        let won = names(self.winners(|other| other == round));
+        let decides_it = |other: &OutcomeRound| {
+            other.kind == RoundKind::CastingVote && other.status == RoundStatus::Stands && other.vote == round.vote
+        };
+        let is_awaiting = self.outcome.awaits == Some(OutcomeWait::CastingVote) && !later.iter().any(is_standing_ballot);
+        if is_awaiting && won.is_empty() {
+            return Some(self.wait(OutcomeWait::CastingVote));
+        }
+        if is_awaiting || later.iter().any(decides_it) {
+            if won.is_empty() {
+                return Some(self.language.text("result-round-tied"));
+            }
+            return Some(self.language.say("result-round-partly-tied", &[("names", &self.language.list(&won))]));
+        }
+        // The count says that a proposal has failed, which a run-off may undo.
+        let is_followed =
+            later.iter().any(|other| matches!(other.status, RoundStatus::Stands | RoundStatus::Held | RoundStatus::Pending));
+        let is_undecided = self.outcome.kind.is_proposal() && won.is_empty() && is_followed;
+        is_undecided.then(|| self.language.text("result-round-undecided"))
+    }
+
+    /// Returns the name and the seats of those who have won in some of the rounds.
+    fn winners(&self, is_wanted: impl Fn(&OutcomeRound) -> bool) -> Vec<(String, u16)> {
+        let mut winners = Vec::new();
+        for winner in &self.outcome.winners {
+            let Some(round) = self.outcome.rounds.get(usize::from(winner.round)).filter(|round| is_wanted(round)) else { continue };
+            let name = self.translation(winner, round).unwrap_or_else(|| winner.name.clone());
+            match &winner.seat {
+                Some(seat) => winners.push((format!("{name} ({seat})"), winner.seats)),
+                None => winners.push((name, winner.seats)),
+            }
+        }
+        winners
+    }
+
+    fn translation(&self, winner: &OutcomeWinner, round: &OutcomeRound) -> Option<String> {
+        let id = round.vote.as_deref()?;
+        let vote = self.subject.translated.iter().find(|vote| vote.id().to_string() == id)?;
+        let texts = vote.charter().definition_in(self.language.tag());
+        for (option, named) in (0..=u16::MAX).zip(&texts.contests.get(usize::from(round.contest))?.options) {
+            let place = Wording::Option { question: round.contest, option };
+            if vote.wording(&place) == Some(winner.name.as_str()) && vote.original_wording(&place) != Some(named.name.as_str()) {
+                return Some(named.name.clone());
+            }
+        }
+        None
+    }
+
+    fn declared(&self, id: &str, names: &[String]) -> String {
+        self.with_full_stop(&self.language.say(id, &[("names", &self.language.list(names))]))
+    }
+
+    fn with_full_stop(&self, phrase: &str) -> String {
+        self.language.say("result-decision-plain", &[("outcome", phrase)])
+    }
+}
+
+fn names(winners: Vec<(String, u16)>) -> Vec<String> {
+    winners.into_iter().map(|(name, _)| name).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_api::QuestionKind;
+    use voting_api::RoundKind::{Ballot, CastingVote, Hands, Repeat, RunOff};
+    use voting_api::RoundStatus::{Cancelled, Held, Pending, Stands, Superseded};
+
+    use super::*;
+
+    /// Each ballot has a vote of its own, and a decision is on the vote before it.
+    fn outcome(kind: QuestionKind, verdict: OutcomeVerdict, rounds: &[(RoundKind, RoundStatus)]) -> QuestionOutcome {
+        let mut outcome = QuestionOutcome::new(0, "Board".to_owned(), kind);
+        outcome.verdict = verdict;
+        let mut vote = 0;
+        for (kind, status) in rounds {
+            let mut round = OutcomeRound::default();
+            round.kind = *kind;
+            round.status = *status;
+            vote += u8::from(round.is_ballot());
+            round.vote = Some(vote.to_string());
+            outcome.rounds.push(round);
+        }
+        outcome
+    }
+
+    fn winner(name: &str, round: u16) -> OutcomeWinner {
+        let mut winner = OutcomeWinner::default();
+        winner.name = name.to_owned();
+        winner.seats = 1;
+        winner.round = round;
+        winner
+    }
+
+    /// Returns the summary, and then what is said of each round.
+    fn said(outcome: QuestionOutcome) -> Vec<String> {
+        let outcome = worded(vec![outcome], Subject::default()).remove(0);
+        assert_eq!(outcome.summary.len(), Language::all().count());
+        let rounds = outcome.rounds.iter().map(|round| round.summary_in("en").unwrap_or_default());
+        [outcome.summary_in("en")].into_iter().chain(rounds).map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn a_tie_is_never_called_a_rejection() {
+        let mut awaiting = outcome(QuestionKind::Motion, OutcomeVerdict::Undecided, &[(Ballot, Stands)]);
+        awaiting.awaits = Some(OutcomeWait::CastingVote);
+        assert_eq!(said(awaiting), ["The ballot is tied, and awaits the chair’s casting vote."; 2]);
+
+        let decided = outcome(QuestionKind::Motion, OutcomeVerdict::Carried, &[(Ballot, Stands), (CastingVote, Stands)]);
+        assert_eq!(said(decided), ["Carried on the chair’s casting vote.", "The ballot was tied.", ""]);
+
+        let repeated = outcome(QuestionKind::Motion, OutcomeVerdict::Carried, &[(Ballot, Superseded), (Repeat, Stands)]);
+        assert_eq!(said(repeated), ["The motion is carried.", "This round no longer counts, because the vote was repeated.", ""]);
+    }
+
+    #[test]
+    fn the_winners_of_all_rounds_are_named_with_the_seats_that_stay_open() {
+        let rounds = [(Ballot, Stands), (RunOff, Stands), (CastingVote, Stands)];
+        let mut board = outcome(QuestionKind::Candidates, OutcomeVerdict::Elected, &rounds);
+        board.winners = vec![winner("Ada", 0), winner("Bob", 1), winner("Cyd", 2)];
+        board.open_seats = 1;
+        let summary = "Elected: Ada and Bob. Elected on the chair’s casting vote: Cyd. 1 seat is not filled.";
+        assert_eq!(said(board), [summary, "", "This round elected Bob. The rest of the ballot ended in a tie.", ""]);
+    }
+
+    #[test]
+    fn a_round_that_is_to_come_or_held_back_is_announced() {
+        let mut question = outcome(QuestionKind::Answers, OutcomeVerdict::Nobody, &[(Ballot, Stands), (RunOff, Pending)]);
+        question.awaits = Some(OutcomeWait::Vote);
+        assert_eq!(said(question), ["A further round has no result yet.", "This round did not decide the question.", ""]);
+
+        let mut held = outcome(QuestionKind::Motion, OutcomeVerdict::Undecided, &[(Ballot, Held)]);
+        held.awaits = Some(OutcomeWait::Publication);
+        assert_eq!(said(held), ["The latest vote is counted, but its result has not been published.", ""]);
+    }
+
+    #[test]
+    fn a_doubt_about_the_count_stays_with_its_outcome() {
+        let mut motion = outcome(QuestionKind::Motion, OutcomeVerdict::Carried, &[(Ballot, Stands)]);
+        motion.inconclusive = Some(true);
+        assert_eq!(said(motion)[0], "The motion is carried. Online ballots that were left sealed might have changed the outcome.");
+    }
+
+    #[test]
+    fn what_was_cancelled_is_no_history() {
+        let has_history = |rounds: &[(RoundKind, RoundStatus)]| {
+            worded(vec![outcome(QuestionKind::Motion, OutcomeVerdict::Carried, rounds)], Subject::default())[0].has_history
+        };
+        assert!(!has_history(&[(Ballot, Cancelled), (Hands, Stands)]));
+        assert!(!has_history(&[(Ballot, Stands), (CastingVote, Cancelled)]));
+        assert!(has_history(&[(Ballot, Superseded), (Repeat, Stands)]));
+    }
+}

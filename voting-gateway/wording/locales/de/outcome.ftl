@@ -1,0 +1,19 @@
+result-outcome = Ergebnis
+result-outcome-of = Ergebnis zu „{ $title }“
+result-outcome-undecided = Es ist nichts entschieden.
+result-outcome-no-answer = Keine Antwort hat sich durchgesetzt.
+result-outcome-inconclusive = Online-Stimmzettel, die versiegelt blieben, hätten das Ergebnis möglicherweise geändert.
+result-outcome-casting-vote = Der Stichentscheid der Versammlungsleitung hat den Ausschlag gegeben.
+
+result-outcome-awaits-vote = Es gibt noch kein Ergebnis.
+result-outcome-awaits-round = Das Ergebnis eines weiteren Durchgangs steht noch aus.
+result-outcome-awaits-publication = Die letzte Abstimmung ist ausgezählt, ihr Ergebnis aber nicht veröffentlicht.
+result-outcome-awaits-casting-vote = Es besteht Stimmengleichheit. Der Stichentscheid der Versammlungsleitung steht noch aus.
+
+result-round-superseded = Dieser Durchgang zählt nicht mehr, weil die Abstimmung wiederholt wurde.
+result-round-tied = Die Abstimmung ergab Stimmengleichheit.
+result-round-partly-tied = In der Abstimmung gewählt: { $names }. Im Übrigen ergab sie Stimmengleichheit.
+result-round-undecided = Dieser Durchgang hat die Frage nicht entschieden.
+
+result-notice-dealt-with = Bereits behandelt.
+result-notice-amended = Die Versammlung hat diesen Antrag geändert.
