@@ -268,13 +268,13 @@ test('the motion is amended by a show of hands, and carried by the casting vote'
 
   await shows(chair, '4 of 4 have voted');
   await step('Close the vote');
-  await shows(screen, 'The chair’s casting vote will decide.');
+  await shows(screen, 'The ballot is tied, and awaits the chair’s casting vote.');
   await expect(chair.locator('.row', { hasText: 'Give your casting vote' }).getByRole('button')).toHaveText([
     'Give your casting vote',
     'Next: Treasurer',
   ]);
   await decide('Give your casting vote', 'Casting vote for');
-  for (const page of [chair, screen, Ada]) await shows(page, 'Carried by the chair’s casting vote.');
+  for (const page of [chair, screen, Ada]) await shows(page, 'Carried on the chair’s casting vote.');
 });
 
 test('the sole candidate is elected unopposed, and the meeting closes', JOURNEY, async () => {

@@ -112,6 +112,21 @@ it('goes through the agenda by shows of hands, and takes a mistake back', async 
   await sees('Declared by the chair');
 });
 
+it('says before a vote is cancelled that its early ballots are set aside', async () => {
+  const { items, post, cast, open } = await announced([FEE]);
+  await post(`/votes/${items[0]}/open`, { ahead: true });
+  cast(3, 'For');
+  await open(3);
+  await post(`/votes/${items[0]}/open`, {});
+  await sees('have voted');
+  await press('Cancel the vote: Fees');
+  await sees('This sets 1 early ballot aside', 'dialog');
+  await sees('their proxies cannot vote for them', 'dialog');
+  await fill(/^Reason/, 'The network failed');
+  await answer('Cancel the vote');
+  await find('button', 'Repeat the vote');
+});
+
 it('amends a motion, and warns before its early ballots are set aside', async () => {
   const { items, post, cast, open, chair, project } = await announced([FEE]);
   await post(`/votes/${items[0]}/open`, { ahead: true });
@@ -141,6 +156,21 @@ it('amends a motion, and warns before its early ballots are set aside', async ()
   await project();
   await sees('The fee is 55 euros a year.');
   await sees('1 early ballot was set aside');
+});
+
+it('refuses hands that contradict the outcome, and says when it could not check the rule', async () => {
+  const rules = { conditions: [{ measure: 'votes', needs: 'at least 3/4' }] };
+  const { open } = await announced([{ ...FEE, rules }]);
+  await open(4);
+  await press('Decide without a ballot');
+  await fill('For', '3');
+  await fill('Against', '1');
+  await answer('Rejected');
+  await sees('The hands reach the majority, so it cannot be rejected.');
+  await fill('For', '');
+  await fill('Against', '');
+  await answer('Carried');
+  await sees('The rule was not checked, because the hands were not counted.');
 });
 
 it('takes motions from the floor: one to amend, and one that tied hands leave to the casting vote', async () => {
@@ -174,7 +204,7 @@ it('never calls a tied ballot rejected while the chair has a casting vote', asyn
   cast(1, 'Against');
   await post(`/votes/${items[0]}/close`);
   await project();
-  await sees('The chair’s casting vote will decide.');
+  await sees('The ballot is tied, and awaits the chair’s casting vote.');
   expect(shownText()).not.toContain('Rejected');
 
   await chair();
@@ -183,8 +213,8 @@ it('never calls a tied ballot rejected while the chair has a casting vote', asyn
   await find('button', 'Take the casting vote back');
   expect(allByRole('button', 'Repeat the vote')).toEqual([]);
   await project();
-  await sees('Carried by the chair’s casting vote.');
-  await sees('The ballot ended in a tie.');
+  await sees('Carried on the chair’s casting vote.');
+  await sees('The ballot was tied.');
 });
 
 it('offers a sole candidate as unopposed or as For and Against, and changes the agenda', async () => {

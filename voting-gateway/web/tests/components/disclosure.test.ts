@@ -77,6 +77,10 @@ it('lets the chair announce only the outcome, and publish the figures later', as
   expect(shownText()).not.toContain('Carried');
   await toggle('Look at the figures privately');
   await sees('Carried: 1 for, 0 against');
+  await visit(`/app/elections/${vote.id}/result`);
+  await sees('Not published yet');
+  expect(shownText()).not.toContain('Final');
+  await chair();
   await press('Announce only the outcome');
   await sees('Only the outcome is announced');
   await project('Only the outcome is announced');

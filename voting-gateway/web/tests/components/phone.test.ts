@@ -166,6 +166,35 @@ it('shows one ballot at a time, and stays awake until the meeting adjourns', asy
   await find('button', 'Check in');
 });
 
+it('tells only those who voted early that a cancelled vote has set their ballot aside', async () => {
+  const { path, post, motion, checkIn } = await announce();
+  const boat = await motion('Boat', 'ahead');
+  await signIn('alice');
+  await visit(path);
+  await toggle('Boat');
+  await voteFor();
+  localStorage.clear();
+  await post('/open');
+  await Promise.all([checkIn('alice'), checkIn('bob')]);
+  await post(`/votes/${boat}/open`);
+  await signIn('bob');
+  await visit(path);
+  await voteFor();
+  await post(`/votes/${boat}/cancel?set_aside_early_ballots=true`, { reason: 'The network failed' });
+  await visit(path);
+  await settled();
+  expect(shownText()).not.toContain('Your early vote');
+
+  await signIn('alice');
+  await visit(path);
+  await sees('Your early vote on “Boat” does not count');
+  await sees('If the question is put again, you will get a new ballot here');
+  await post(`/votes/${boat}/repeat`, { keep: 'all' });
+  await sees('Please vote again below.');
+  await voteFor();
+  await gone(() => allByText('does not count'));
+});
+
 it('follows an amendment, asks again for a ballot that it set aside, and shows the casting vote', async () => {
   const { path, post, motion, checkIn } = await announce({ rules: { casting_vote: true } });
   const boat = await motion('Boat', 'ahead');
@@ -198,11 +227,11 @@ it('follows an amendment, asks again for a ballot that it set aside, and shows t
   await press(/^Cast /);
   await sees('You have voted');
   await post(`/votes/${amended.id}/close`, {});
-  await sees('The chair’s casting vote will decide.');
+  await sees('The ballot is tied, and awaits the chair’s casting vote.');
   await post('/decisions', { subject: amended.id, by: 'casting-vote', outcome: 'carried' });
-  await sees('Carried by the chair’s casting vote.');
+  await sees('Carried on the chair’s casting vote.');
   await visit(`/app/elections/${amended.id}/result`);
-  await sees('Carried by the chair’s casting vote.');
+  await sees('Carried on the chair’s casting vote.');
   expect(shownText()).not.toContain('Rejected');
 });
 

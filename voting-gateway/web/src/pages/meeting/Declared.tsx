@@ -4,7 +4,7 @@ import '../../styles/voteResult.css';
 import { Section } from '../../i18n/sections';
 import { formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { type Casting, type Decision, stands } from './business';
+import { type Decision, stands } from './business';
 
 /** It loads its own texts, so a page needs no section for it. */
 export function Declared({ decision }: { decision: Decision }) {
@@ -29,19 +29,10 @@ function SetAsideWords({ count }: { count: number }) {
   return <p>{useTranslations('result.declared')('setAside', { count })}</p>;
 }
 
-/** Stands beside a tie of ballots. It needs the section `result`. */
-export function CastingVote({ casting: { awaited, given } }: { casting: Casting }) {
-  const t = useTranslations('result.declared');
-  const region = useRegion();
-  if (given) return <Words decision={given} />;
-  const names = awaited?.candidates ?? [];
-  return <p role="status">{names.length > 0 ? t('awaitedBetween', { names: formatList(names, region) }) : t('awaited')}</p>;
-}
-
 function Words({ decision }: { decision: Decision }) {
   const t = useTranslations('result.declared');
   const region = useRegion();
-  const { outcome, by, elected, hands } = decision;
+  const { outcome, by, elected, hands, unchecked } = decision;
   const sentence = t(outcome, { by: t(`by.${by}`), count: elected.length, names: formatList(elected, region) });
   if (!stands(decision)) {
     return (
@@ -66,6 +57,7 @@ function Words({ decision }: { decision: Decision }) {
         </p>
       )}
       <p className="muted">{t('mark')}</p>
+      {unchecked && <p>{t(`unchecked.${unchecked}`)}</p>}
     </div>
   );
 }

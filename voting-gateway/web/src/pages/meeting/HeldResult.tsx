@@ -5,14 +5,17 @@ import { Section } from '../../i18n/sections';
 import { formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { MisleadingSides } from '../result/MisleadingSides';
+import { partOf } from '../result/outcome';
+import { Verdict as RoundVerdict } from '../result/Verdict';
 import type { Meeting, MeetingVote, Verdict } from './api';
-import { castingIn } from './business';
-import { CastingVote } from './Declared';
+import { outcomesAround } from './business';
 
 interface HeldResultProps {
   vote: MeetingVote;
-  /** Its meeting, which knows of the chair's casting votes. */
+  /** Its meeting, which knows what has happened since. */
   meeting?: Meeting;
+  /** Whether the page has stated the outcome of its item further up. */
+  isBelowSummary?: boolean;
 }
 
 /** It loads its own texts, so a page needs no section for it. */
@@ -24,24 +27,28 @@ export function HeldResult(props: HeldResultProps) {
   );
 }
 
-function Verdicts({ vote: { id, title, verdicts }, meeting }: HeldResultProps) {
+function Verdicts({ vote: { id, title, verdicts }, meeting, isBelowSummary }: HeldResultProps) {
   const t = useTranslations('result.held');
   const ofUnopened = useTranslations('result.unopened');
-  const ofDeclared = useTranslations('result.declared');
   const describe = useOutcome();
   if (verdicts === undefined) return <p>{t('waiting')}</p>;
   return (
     <div className="vote-result stack">
       {verdicts.map((verdict, place) => {
-        const casting = castingIn(meeting, id, place);
+        const part = partOf(outcomesAround(meeting, id), id, place);
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
           <div key={place}>
             {(verdicts.length > 1 || verdict.title !== title) && <p className="vote-result-title">{verdict.title}</p>}
-            <p className="vote-result-sentence" role="status">
-              {casting && verdict.winners.length === 0 ? ofDeclared('tie') : describe(verdict)}
-            </p>
-            {casting && <CastingVote casting={casting} />}
+            {part ? (
+              <RoundVerdict part={part} isBelowSummary={isBelowSummary}>
+                {describe(verdict)}
+              </RoundVerdict>
+            ) : (
+              <p className="vote-result-sentence" role="status">
+                {describe(verdict)}
+              </p>
+            )}
             <MisleadingSides sides={verdict.misleading_sides} />
             {verdict.inconclusive && <p>{ofUnopened('not-ruled-out')}</p>}
           </div>

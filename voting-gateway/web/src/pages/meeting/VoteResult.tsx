@@ -6,7 +6,7 @@ import '../../styles/voteResult.css';
 import { Section } from '../../i18n/sections';
 import { isAccounted } from '../../services/results';
 import { Bars } from '../../ui/Bars';
-import { formatDecimal, formatList } from '../../ui/format';
+import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { Skeleton } from '../../ui/Skeleton';
@@ -18,28 +18,31 @@ import { Explanations } from '../result/Explanations';
 import { lengthsOf } from '../result/lengths';
 import { MisleadingSides } from '../result/MisleadingSides';
 import { OtherResult } from '../result/OtherResult';
+import { type Part, partOf } from '../result/outcome';
 import { useSentence } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
 import { Unopened } from '../result/Unopened';
 import { useStanding } from '../result/useStanding';
 import { useTerms } from '../result/useTerms';
+import { Verdict } from '../result/Verdict';
 import type { Meeting } from './api';
-import { type Casting, castingIn } from './business';
-import { CastingVote } from './Declared';
+import { outcomesAround } from './business';
 import { outcomeQuery } from './outcome';
 import { needsSubtitles } from './titles';
 
 interface VoteResultProps {
   /** The id of a vote that is published. */
   vote: string;
-  /** Its meeting, which knows of the chair's casting votes. */
+  /** Its meeting, which knows what has happened since. */
   meeting?: Meeting;
+  /** Whether the page has stated the outcome of its item further up. */
+  isBelowSummary?: boolean;
   /** Limits each chart to this many options, from the top. */
   mostBars?: number;
 }
 
 /** It loads its own texts, so a page needs no section for it. */
-export function VoteResult({ vote, meeting, mostBars = Infinity }: VoteResultProps) {
+export function VoteResult({ vote, meeting, isBelowSummary, mostBars = Infinity }: VoteResultProps) {
   const query = useQuery(outcomeQuery(vote));
   return (
     <Section name="result">
@@ -52,7 +55,8 @@ export function VoteResult({ vote, meeting, mostBars = Infinity }: VoteResultPro
                 key={account.contest}
                 vote={vote}
                 account={account}
-                casting={castingIn(meeting, vote, account.contest)}
+                part={partOf(outcomesAround(meeting, vote) ?? result.outcomes, vote, account.contest)}
+                isBelowSummary={isBelowSummary}
                 isNamed={needsSubtitles(election)}
                 mostBars={mostBars}
               />
@@ -68,12 +72,13 @@ export function VoteResult({ vote, meeting, mostBars = Infinity }: VoteResultPro
 interface QuestionProps {
   vote: string;
   account: Account;
-  casting: Casting | undefined;
+  part: Part | undefined;
+  isBelowSummary: boolean | undefined;
   isNamed: boolean;
   mostBars: number;
 }
 
-function Question({ vote, account, casting, isNamed, mostBars }: QuestionProps) {
+function Question({ vote, account, part, isBelowSummary, isNamed, mostBars }: QuestionProps) {
   const t = useTranslations('result.decision');
   const describe = useSentence();
   const { rule } = useTerms()(account);
@@ -81,13 +86,19 @@ function Question({ vote, account, casting, isNamed, mostBars }: QuestionProps) 
   const givesReason = reasonIn(account) && (account.kind === 'candidates' || account.kind === 'lists');
   // Everyone present may have voted, so a missed quorum is not put down to the turnout.
   const noQuorum = account.verdict === 'no-quorum' && t('other-quorum', { question: String(!givesReason) });
+  const verdict = noQuorum || (givesReason ? <DecisionNotice account={account} /> : describe(account));
   return (
     <div className="vote-result stack">
       {isNamed && <p className="vote-result-title">{account.title}</p>}
-      <div className="vote-result-sentence" role="status">
-        {casting ? <Tie account={account} /> : noQuorum || (givesReason ? <DecisionNotice account={account} /> : describe(account))}
-      </div>
-      {casting && <CastingVote casting={casting} />}
+      {part ? (
+        <Verdict part={part} isBelowSummary={isBelowSummary}>
+          {verdict}
+        </Verdict>
+      ) : (
+        <div className="vote-result-sentence" role="status">
+          {verdict}
+        </div>
+      )}
       <MisleadingSides sides={account.misleading_sides} />
       <Explanations election={vote} account={account} />
       <OtherResult account={account} />
@@ -96,15 +107,6 @@ function Question({ vote, account, casting, isNamed, mostBars }: QuestionProps) 
       <p className="vote-result-rule muted">{rule}</p>
     </div>
   );
-}
-
-/** The count calls a tied motion rejected, but with a casting vote that is not the last word. */
-function Tie({ account }: { account: Account }) {
-  const t = useTranslations('result');
-  const region = useRegion();
-  const winners = account.options.filter(({ mark }) => mark === 'won').map(({ name }) => name);
-  const elected = winners.length > 0 && t('sentence.elected', { count: winners.length, names: formatList(winners, region) });
-  return [elected, t('declared.tie')].filter(Boolean).join(' ');
 }
 
 function Chart({ account, mostBars }: Pick<QuestionProps, 'account' | 'mostBars'>) {

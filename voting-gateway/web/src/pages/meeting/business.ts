@@ -26,17 +26,8 @@ export const decisionsUnder = (item: AgendaItem): Decision[] => [...item.amendme
 export const itemOfVote = ({ agenda = [] }: Meeting, vote: string): AgendaItem | undefined =>
   agenda.find((item) => [item, ...item.amendments].some(({ votes }) => votes.includes(vote)));
 
-/** A tie of ballots in which the chair has a casting vote. It is either awaited or given. */
-export interface Casting {
-  awaited?: OpenTie;
-  given?: Decision;
-}
-
-/** Returns the casting vote on one question of a vote, if there is any to speak of. */
-export function castingIn(meeting: Meeting | undefined, vote: string, contest: number): Casting | undefined {
+/** Returns what stands on the item that a vote belongs to, and on its amendments. */
+export function outcomesAround(meeting: Meeting | undefined, vote: string): AgendaItem['outcomes'] {
   const item = meeting && itemOfVote(meeting, vote);
-  if (item === undefined) return undefined;
-  const awaited = item.ties.find((tie) => tie.vote === vote && tie.contest === contest);
-  const given = decisionsUnder(item).find((one) => stands(one) && one.subject === vote && one.contest === contest);
-  return awaited || given ? { awaited, given } : undefined;
+  return item && [item, ...item.amendments].flatMap(({ outcomes = [] }) => outcomes);
 }

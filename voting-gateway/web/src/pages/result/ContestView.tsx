@@ -27,10 +27,12 @@ interface ContestViewProps {
   account: Account;
   /** The working of the count. */
   working: Working | undefined;
+  /** Whether the count's verdict is not the last word, as after a casting vote. */
+  isOverruled?: boolean;
 }
 
 /** One question's rule, and its figures unless they are withheld. */
-export function ContestView({ election, account, working }: ContestViewProps) {
+export function ContestView({ election, account, working, isOverruled }: ContestViewProps) {
   const t = useTranslations();
   const { rule, remarks } = useTerms()(account);
   const id = useId();
@@ -62,7 +64,7 @@ export function ContestView({ election, account, working }: ContestViewProps) {
       )}
       {verdict !== 'withheld' && (
         <ScaleContext.Provider value={scaleOf(account)}>
-          <DecisionNotice account={account} />
+          {!isOverruled && <DecisionNotice account={account} />}
           <ListsView account={account} />
           <Figures account={account} contest={election?.contests[account.contest]} id={id} />
           <ShareNote account={account} />

@@ -33,10 +33,11 @@ import { PaperWait } from '../paper';
 import { PartnerNote } from '../partner';
 import { ResultNote, SealingCard } from '../sealed';
 import { isHidden, pollInterval } from '../sealed/sealing';
-import { withTextsOf } from './account';
+import { type Account, withCorrectedTitles, withTextsOf } from './account';
 import { ContestView } from './ContestView';
 import { Level } from './Level';
 import { MinutesButton } from './MinutesButton';
+import { partOf, withMarksOf } from './outcome';
 import { Sentences } from './Sentences';
 import { SheetButton } from './SheetButton';
 import { UnitsNote } from './UnitsNote';
@@ -52,7 +53,7 @@ export default function Result() {
   const election = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
   return (
     <LoadedPage query={election} title={t('title')}>
-      {(found) => <Stage election={found} />}
+      {(found) => <Stage election={withCorrectedTitles(found)} />}
     </LoadedPage>
   );
 }
@@ -122,16 +123,32 @@ function useAnnounceVotes(count: number | undefined): void {
   }, [count, t]);
 }
 
+/** A count is only called final if it is public, and the last word on its questions. */
+function stageOf(election: Election, { final, phase, outcomes = [] }: ElectionResult) {
+  if (!final) return isOver(phase) ? 'counting' : 'live';
+  if (phase === 'tallied' && election.phase !== 'published') return 'unpublished';
+  return outcomes.some((outcome) => outcome.has_history) ? 'round' : 'final';
+}
+
+const awaitsChair = (result: ElectionResult | undefined): boolean =>
+  result?.outcomes?.some(({ awaits }) => awaits === 'casting-vote') ?? false;
+
+/** The live channel ends with the published count, so only a request tells of a casting vote. */
+const newerOf = (live: ElectionResult | undefined, fetched: ElectionResult | undefined): ElectionResult | undefined =>
+  live === undefined || (awaitsChair(live) && fetched?.phase === 'published') ? fetched : live;
+
 function Figures({ election }: { election: Election }) {
   const t = useTranslations();
   const live = useLive<ElectionResult | undefined>(`election:${election.id}:results`, reduceResult);
   const query = useQuery({
     ...resultsQuery(election.id),
-    refetchInterval: (current) =>
-      (live.lost || live.data === undefined) && !isComplete(current.state.data) && !current.state.error ? POLL_MS : false,
+    refetchInterval: ({ state: { data, error } }) => {
+      const isBehind = (live.lost || live.data === undefined) && !isComplete(data);
+      return (isBehind || awaitsChair(newerOf(live.data, data))) && !error ? POLL_MS : false;
+    },
   });
   const fetched = query.data && isAccounted(query.data) ? query.data : undefined;
-  const result = live.lost ? (fetched ?? live.data) : (live.data ?? fetched);
+  const result = live.lost ? (fetched ?? live.data) : newerOf(live.data, fetched);
   useAnnounceVotes(result?.total_votes);
   const { title } = useTranslated(election);
   const back = { to: `/app/elections/${election.id}`, label: title };
@@ -150,18 +167,17 @@ function Figures({ election }: { election: Election }) {
       </Page>
     );
   }
+  const stage = stageOf(election, result);
   return (
     <Page
       title={t('result.titleOf', { title })}
       back={back}
       over={
         <div>
-          <span className={`chip chip-${result.final ? 'final' : 'open'}`}>
-            {t(result.final ? 'result.final' : isOver(result.phase) ? 'result.counting' : 'result.live')}
-          </span>
+          <span className={`chip chip-${stage === 'final' ? 'final' : 'open'}`}>{t(`result.${stage}`)}</span>
         </div>
       }
-      lead={t(result.final ? 'result.finalLead' : isOver(result.phase) ? 'result.countingLead' : 'result.liveLead')}
+      lead={t(`result.${stage}Lead`)}
     >
       {!result.final && <LiveNote stale={live.stale} since={live.lost || !live.since ? query.dataUpdatedAt : live.since} />}
       <Body election={election} result={result} />
@@ -195,11 +211,14 @@ function Hidden({ election }: { election: Election }) {
 function Body({ election: given, result }: { election: Election; result: ElectionResult }) {
   const t = useTranslations('result');
   const election = useTranslated(given);
-  const accounts = result.accounts?.map((account) => withTextsOf(election, account)) ?? [];
+  const { outcomes } = result;
+  const partIn = ({ contest }: Account) => partOf(outcomes, election.id, contest);
+  const counted = result.accounts?.map((account) => withTextsOf(election, account)) ?? [];
+  const accounts = result.accounts?.map((account) => withTextsOf(election, withMarksOf(partIn(account), account, given))) ?? [];
   return (
     <>
       {election.awaits && <Ruled part="awaited" decision={election.awaits} />}
-      <Sentences election={election.id} accounts={accounts} castingVotes={result.casting_votes} />
+      <Sentences election={election.id} accounts={counted} outcomes={outcomes} />
       <UnitsNote election={election} />
       <PartnerNote election={election} parts={['alarms', 'objections']} />
       <Restores election={election} />
@@ -219,7 +238,13 @@ function Body({ election: given, result }: { election: Election; result: Electio
         />
       </div>
       {accounts.map((account) => (
-        <ContestView key={account.contest} election={election} account={account} working={result.contests[account.contest]} />
+        <ContestView
+          key={account.contest}
+          election={election}
+          account={account}
+          working={result.contests[account.contest]}
+          isOverruled={partIn(account)?.round.summary !== undefined}
+        />
       ))}
       <div className="small muted stack-tight">
         <p>
@@ -234,7 +259,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
       </div>
       {result.final && (
         <p className="no-print">
-          <SheetButton election={election} accounts={accounts} contests={result.contests} />
+          <SheetButton election={election} accounts={accounts} counted={counted} outcomes={outcomes} contests={result.contests} />
         </p>
       )}
       <Details>

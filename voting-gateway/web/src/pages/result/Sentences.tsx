@@ -7,8 +7,10 @@ import { type Account, scaleOf } from './account';
 import { Explanations } from './Explanations';
 import { MisleadingSides } from './MisleadingSides';
 import { OtherResult } from './OtherResult';
+import { partOf, type QuestionOutcome } from './outcome';
 import { findingsOf, isWithheldForGroup, missesOtherQuorum } from './ownRules';
 import { useSeatedName } from './useNames';
+import { Verdict } from './Verdict';
 
 /** Returns a function that puts a verdict into words. A motion's has its figures, unless it `isBrief`. */
 export function useSentence(isBrief = false): (account: Account) => string {
@@ -66,11 +68,13 @@ interface SentencesProps {
   /** The election's id, if this server can explain its result in the reader's language. */
   election?: string;
   accounts: Account[];
+  outcomes?: QuestionOutcome[];
+  /** Only for a partner's count, which has no outcomes. */
   castingVotes?: Decision[];
 }
 
 /** The result in a sentence for each question, before any figure. */
-export function Sentences({ election, accounts, castingVotes = [] }: SentencesProps) {
+export function Sentences({ election, accounts, outcomes, castingVotes = [] }: SentencesProps) {
   const ofDeclared = useTranslations('result.declared');
   const t = useTranslations('result.sentence');
   // A motion's figures are in its table.
@@ -80,13 +84,18 @@ export function Sentences({ election, accounts, castingVotes = [] }: SentencesPr
   return (
     <ul className="stack-tight">
       {decided.map((account) => {
+        const part = partOf(outcomes, election, account.contest);
         const casting = castingVotes.find(({ contest }) => contest === account.contest);
         // The count calls a tied motion rejected, but with a casting vote that is not the last word.
         const isUndecided = casting && !account.options.some(({ mark }) => mark === 'won' && account.kind !== 'motion');
         return (
           <li key={account.contest}>
             {/[?!.:…]$/.test(account.title) ? account.title : t('question', { title: account.title })}{' '}
-            <strong>{isUndecided ? ofDeclared('tie') : describe(account)}</strong>
+            {part ? (
+              <Verdict part={part}>{describe(account)}</Verdict>
+            ) : (
+              <strong>{isUndecided ? ofDeclared('tie') : describe(account)}</strong>
+            )}
             {casting && <Declared decision={casting} />}
             <MisleadingSides sides={account.misleading_sides} />
             <Explanations election={election} account={account} />

@@ -1,8 +1,9 @@
 import { fireEvent, screen } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
 import { show } from '../ruled/testing';
+import { partOf, withMarksOf } from './outcome';
 import { SheetButton } from './SheetButton';
-import { accountOf } from './testing';
+import { accountOf, castFor } from './testing';
 
 const downloads = vi.hoisted((): Blob[] => []);
 vi.mock('../../ui/saveFile', () => ({ saveFile: (content: Blob) => downloads.push(content) }));
@@ -16,4 +17,21 @@ it('says who has withdrawn from a closed list', async () => {
   const [headings = '', red = ''] = ((await downloads.pop()?.text()) ?? '').split('\r\n');
   expect(headings).toContain(',Left out of the count,');
   expect(red).toContain(',Al: “Has moved”,');
+});
+
+it('gives the outcome after a casting vote, and marks whom it has elected', async () => {
+  const corrections = [{ place: 'option', question: 0, option: 1, corrected: 'Rob' }] as never;
+  const election = { id: 'e', title: 'Council', withdrawals: [], contests: [{}], corrections } as never;
+  const tied = accountOf(
+    ['Ada', 'Bob'].map((name) => ({ name, votes: 2 })),
+    { verdict: 'tied' },
+  );
+  const outcomes = [castFor('Rob')];
+  const marked = withMarksOf(partOf(outcomes, 'e', 0), tied, { corrections });
+  await show(<SheetButton election={election} accounts={[marked]} counted={[tied]} outcomes={outcomes} contests={[]} />, ['result']);
+  fireEvent.click(await screen.findByRole('button'));
+  const [headings = '', ada = '', bob = ''] = ((await downloads.pop()?.text()) ?? '').split('\r\n');
+  expect(headings).toContain(',Result,This round,');
+  expect(bob).toMatch(/,Elected,.*,Elected on the chair’s casting vote: Rob\.,The ballot was tied\.,/);
+  expect(ada).not.toMatch(/,Elected,|Nobody/);
 });

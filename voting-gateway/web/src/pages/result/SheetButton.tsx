@@ -1,4 +1,4 @@
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { ROUND_STEPS } from 'voting-sdk/api/names';
 import type { ContestResult, Election } from 'voting-sdk/api/types';
 import { decimalSign, formatList } from '../../ui/format';
@@ -7,6 +7,7 @@ import { saveFile } from '../../ui/saveFile';
 import { type Account, scaleOf } from './account';
 import { type CountWords, countRows } from './countSheets';
 import { useExplanations } from './Explanations';
+import { inLanguage, partOf, type QuestionOutcome } from './outcome';
 import { useSentence } from './Sentences';
 import { type QuestionFacts, sheetOf } from './sheet';
 import { useStanding } from './useStanding';
@@ -14,13 +15,18 @@ import { useTerms } from './useTerms';
 
 interface SheetButtonProps {
   election: Election;
+  /** Their marks include a casting vote. */
   accounts: Account[];
+  /** The same, as the count has left them. */
+  counted?: Account[];
+  outcomes?: QuestionOutcome[];
   /** The steps of each question's last count. */
   contests: Pick<ContestResult, 'rounds'>[];
 }
 
 /** The figures as a file for spreadsheets. */
-export function SheetButton({ election, accounts, contests }: SheetButtonProps) {
+export function SheetButton({ election, accounts, counted = accounts, outcomes, contests }: SheetButtonProps) {
+  const locale = useLocale();
   const t = useTranslations('result');
   const aboutElection = useTranslations('election');
   const region = useRegion();
@@ -33,9 +39,12 @@ export function SheetButton({ election, accounts, contests }: SheetButtonProps) 
     const { audience, entitled, ballots, quorum, paper, unopened } = account;
     const gone = election.contests[account.contest]?.withdrawn_people ?? [];
     const withdrawn = gone.map(({ name, reason }) => aboutElection('leftOutOf', { name, reason }));
+    const part = partOf(outcomes, election.id, account.contest);
+    const verdict = describe(counted.find(({ contest }) => contest === account.contest) ?? account);
     return [
       [t('columns.rule'), termsOf(account).ruleInFull],
-      [t('columns.result'), describe(account)],
+      [t('columns.result'), inLanguage(part?.outcome.summary, locale) ?? verdict],
+      [t('thisRound'), part && (inLanguage(part.round.summary, locale) ?? verdict)],
       [t('columns.explanation'), explain(account).sentences.join(' ') || undefined],
       [aboutElection('leftOut'), withdrawn.join(' · ') || undefined],
       [t('columns.group'), audience],

@@ -1,5 +1,6 @@
 /** Accounts for tests. */
 import type { Account, OptionAccount } from './account';
+import type { QuestionOutcome } from './outcome';
 
 /** An election for one seat, unless `fields` say otherwise. */
 export const accountOf = (options: Partial<OptionAccount>[], fields: Partial<Account> = {}): Account => ({
@@ -25,4 +26,21 @@ export const accountOf = (options: Partial<OptionAccount>[], fields: Partial<Acc
   withdrawals: [],
   restores: [],
   ...fields,
+});
+
+/** The outcome of the vote `e`, whose tie the chair has decided. */
+export const castFor = (name: string): QuestionOutcome => ({
+  contest: 0,
+  title: 'Chair',
+  kind: 'candidates',
+  verdict: 'elected',
+  seats: 1,
+  open_seats: 0,
+  winners: [{ name, seats: 1, round: 1 }],
+  rounds: [
+    { kind: 'ballot', status: 'stands', vote: 'e', contest: 0, summary: { en: 'The ballot was tied.' } },
+    { kind: 'casting-vote', status: 'stands', vote: 'e', contest: 0, decision: 3 },
+  ],
+  summary: { en: `Elected on the chair’s casting vote: ${name}.` },
+  has_history: true,
 });

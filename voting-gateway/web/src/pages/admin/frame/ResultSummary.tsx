@@ -14,9 +14,9 @@ export default function ResultSummary({ election }: { election: Election }): Rea
   const query = useQuery({ ...resultsQuery(id), staleTime: 0 });
   return (
     <Loaded query={query} blocks={1}>
-      {({ accounts = [], casting_votes: castingVotes, total_votes: voted }) => (
+      {({ accounts = [], outcomes, total_votes: voted }) => (
         <div className="stack">
-          <Sentences election={id} accounts={accounts} castingVotes={castingVotes} />
+          <Sentences election={id} accounts={accounts} outcomes={outcomes} />
           <Suspense>{election.struck && <Ruled part="strikes" election={election} />}</Suspense>
           <Turnout phase={phase} voted={voted} roll={roll} />
           {phase === 'published' && (

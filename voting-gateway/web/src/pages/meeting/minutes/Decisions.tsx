@@ -1,5 +1,7 @@
 /** What a meeting has decided, item by item: by ballots, or by the chair's word. The minutes have the rest. */
 import { useTranslations } from 'use-intl';
+import { Section } from '../../../i18n/sections';
+import { Summary } from '../../result/Verdict';
 import type { Meeting, MeetingVote } from '../api';
 import { type AgendaItem, type Amendment, type Decision, stands } from '../business';
 import { Declared, SetAside } from '../Declared';
@@ -18,7 +20,7 @@ interface Outcomes {
 function outcomesOf({ votes }: Meeting, matter: AgendaItem | Amendment): Outcomes {
   return {
     ballots: matter.votes.flatMap((id) => votes.filter((vote) => vote.id === id && (vote.phase === 'published' || vote.held))),
-    // A casting vote on a ballot stands beside that ballot's result.
+    // A casting vote on a ballot is part of the summary.
     declared: matter.decisions.filter((decision) => stands(decision) && decision.contest === undefined),
   };
 }
@@ -53,12 +55,14 @@ function Item({ meeting, item }: { meeting: Meeting; item: AgendaItem }) {
   const wording = item.final_wording ?? outcomesOf(meeting, item).declared[0]?.wording;
   return (
     <>
+      <Summaries of={item} />
       {item.amendments.map(
         (amendment, place) =>
           isDecided(meeting, amendment) && (
             <div key={amendment.id} className="stack-tight small">
               <h4 style={{ margin: 0 }}>{t('amendment', { number: place + 1 })}</h4>
               <MarkedText changes={amendment.changes} most={AMENDMENT_LETTERS} />
+              <Summaries of={amendment} />
               <Outcome meeting={meeting} matter={amendment} />
             </div>
           ),
@@ -71,6 +75,18 @@ function Item({ meeting, item }: { meeting: Meeting; item: AgendaItem }) {
   );
 }
 
+/** What stands in the end, if it took more than one count or decision. */
+function Summaries({ of: { outcomes = [] } }: { of: AgendaItem | Amendment }) {
+  return outcomes
+    .filter((outcome) => outcome.has_history)
+    .map((outcome) => (
+      <Section key={outcome.contest} name="result">
+        {outcomes.length > 1 && <p className="vote-result-title">{outcome.title}</p>}
+        <Summary outcome={outcome} />
+      </Section>
+    ));
+}
+
 function Outcome({ meeting, matter }: { meeting: Meeting; matter: AgendaItem | Amendment }) {
   const { ballots, declared } = outcomesOf(meeting, matter);
   return (
@@ -79,9 +95,9 @@ function Outcome({ meeting, matter }: { meeting: Meeting; matter: AgendaItem | A
         <div key={vote.id} className="stack-tight">
           {place > 0 && <p className="muted">{vote.title}</p>}
           {vote.phase === 'published' ? (
-            <VoteResult vote={vote.id} meeting={meeting} />
+            <VoteResult vote={vote.id} meeting={meeting} isBelowSummary />
           ) : (
-            <HeldResult vote={vote} meeting={meeting} />
+            <HeldResult vote={vote} meeting={meeting} isBelowSummary />
           )}
         </div>
       ))}

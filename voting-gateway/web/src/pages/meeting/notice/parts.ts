@@ -87,6 +87,7 @@ function itemParts(item: Item, number: number, { t, region, medium }: Style): Pa
   return [
     ...part('item', `${number}. ${item.title}`),
     ...part('note', item.early_voting && t(`${medium}.early`)),
+    ...part('note', item.progress?.[language] ?? item.progress?.en),
     ...part('text', item.text),
     ...papers(item.attachments),
     ...questions,
