@@ -8,29 +8,29 @@ use voting_client::office::Election;
 use crate::minutes::pdf_text;
 use crate::own_rules::{HOUSES, Synod, by_houses, marks, one_from_acme, open_ballots, options, people};
 
-async fn get(synod: &Synod, path: &str) -> Value {
+pub(crate) async fn get(synod: &Synod, path: &str) -> Value {
     synod.ok(Method::GET, path, Value::Null).await
 }
 
-async fn post(synod: &Synod, path: &str, body: Value) -> Value {
+pub(crate) async fn post(synod: &Synod, path: &str, body: Value) -> Value {
     synod.ok(Method::POST, path, body).await
 }
 
-fn path_of(shown: &Value) -> String {
+pub(crate) fn path_of(shown: &Value) -> String {
     format!("/elections/{}", shown["id"].as_str().unwrap())
 }
 
 /// A meeting of the synod whose agenda has been announced.
-struct Session {
-    path: String,
+pub(crate) struct Session {
+    pub(crate) path: String,
     roll: Election,
     /// The id of each vote.
-    votes: Vec<String>,
+    pub(crate) votes: Vec<String>,
 }
 
 impl Session {
     /// Opens a meeting with a vote on each of these questions, and checks these members in.
-    async fn open(synod: &Synod, new: Value, questions: &[Value], members: &[u64]) -> Self {
+    pub(crate) async fn open(synod: &Synod, new: Value, questions: &[Value], members: &[u64]) -> Self {
         let id = post(synod, "/meetings", new).await["id"].as_str().unwrap().to_owned();
         let (path, roll) = (format!("/meetings/{id}"), synod.office.meeting(id.parse().unwrap()).roll());
         roll.fill_roll(&voting_api::RollSource::members([])).await.unwrap();
@@ -55,7 +55,7 @@ impl Session {
     }
 
     /// Holds a vote by name, in which members 1, 2 and so on mark these options.
-    async fn hold(&self, synod: &Synod, vote: &str, options: &[u16]) {
+    pub(crate) async fn hold(&self, synod: &Synod, vote: &str, options: &[u16]) {
         post(synod, &format!("{}/votes/{vote}/open", self.path), json!({})).await;
         for (member, option) in (1..).zip(options) {
             synod.cast(vote, member, vec![marks(&[*option])]).await;

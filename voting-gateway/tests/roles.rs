@@ -159,6 +159,8 @@ const TABLE: &[Row] = &[
     ("getSecrecyWarning", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("cancelVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"reason": ""})),
     ("repeatVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"keep": "all"})),
+    ("getVoteDifferences", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
+    ("getTemplate", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("getMeetingNotice", DRAFT_OF_ONES_OWN, EVERYONE, nothing),
     ("changeMeetingNotice", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("addTopic", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"title": ""})),

@@ -34,6 +34,7 @@ mod refusal;
 mod setup;
 mod snapshot;
 mod source;
+mod template;
 #[cfg(test)]
 mod tests;
 mod text;

@@ -390,16 +390,27 @@ impl ElectionsApi {
     ///
     /// For those who run the election. The reason is public.
     #[oai(path = "/elections/:id/cancel", method = "post", operation_id = "cancelElection")]
-    async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<Election>, Problem> {
+    async fn cancel(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// For a meeting's vote, confirms that its early ballots are set aside. Without it, one that has any is refused.
+        set_aside_early_ballots: Query<Option<bool>>,
+        body: Json<Cancel>,
+    ) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         let outcome = if election.is_meeting() {
             self.0.meetings.cancel(&election, body.0.reason).await
         } else {
             self.0.meetings.check_may_cancel(&election)?;
+            if !election.phase().is_finished() {
+                self.0.meetings.check_early_ballots(&election, set_aside_early_ballots.0 == Some(true))?;
+            }
             self.0.elections.cancel(id, body.0.reason).await
         };
         self.unless_reached(headers, id, Phase::Cancelled, outcome)?;
+        self.0.mail.tell_of_set_aside(id).await;
         self.show(id, Some(&caller)).await
     }
 }
@@ -507,6 +518,12 @@ impl ElectionsApi {
         {
             (standing.status, standing.proxies_left) = (VotingStatus::Closed, 0);
         }
+        if let Some(holder) = pseudonym.as_ref().filter(|_| standing.proxies_left > 0) {
+            let state = self.0.ledgers.chains().of(election.id()).replica.state();
+            if let Some(instructions) = crate::agenda::Instructions::in_vote(&state, election) {
+                instructions.restrict(&mut standing, election, &meeting, holder);
+            }
+        }
         Ok(VoterStatus { weight, key, sequence, standing })
     }
 
@@ -586,6 +603,9 @@ impl ElectionsApi {
         shown.units = self.0.rolls.units(election).await;
         shown.corrections = corrections(&state, id);
         Box::pin(self.add_lineage(&mut shown, election, caller)).await?;
+        if managed {
+            shown.differences = Box::pin(self.0.elections.draft_differences(election, may_export)).await;
+        }
         Ok(Json(shown))
     }
 

@@ -30,7 +30,8 @@ impl MeetingCopyApi {
     ///
     /// For those who run the meeting, in any phase and after its erasure too. Creates a draft with the same description, place,
     /// rules, groups, team, visibility, mail settings and roll. It has the agenda as it stood when the meeting opened, with its
-    /// documents and the candidates who have not withdrawn. It gets a new key, for which invited trustees must send theirs again.
+    /// documents and the candidates who have not withdrawn. Posts that took nominations wait for new ones, the vacant ones too.
+    /// It gets a new key, for which invited trustees must send theirs again.
     ///
     /// After an erasure the roll is empty, and a group that left people out by name must be chosen again. `notes` lists whatever
     /// needs attention. With an `Idempotency-Key`, a repetition finishes the same draft.
@@ -47,6 +48,7 @@ impl MeetingCopyApi {
             }
             None => self.0.rolls.keyring().new_id(chain)?,
         };
+        let vacant = self.0.nominations.vacant_votes(earlier.id()).await?;
         if self.0.ledgers.chains().election(id).is_none() {
             let charter = charter(id)?;
             // Authorities that cannot record a place must refuse the copy before it leaves half a draft.
@@ -55,7 +57,7 @@ impl MeetingCopyApi {
             }
             self.0.rolls.check_parts(earlier.id()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
-            self.0.meetings.begin_copy(&earlier, charter).await?;
+            self.0.meetings.begin_copy(&earlier, &vacant, charter).await?;
         }
         note_about(&format!("meeting {id}"));
         // The draft may have been deleted, or its team changed, since the first attempt.
@@ -63,7 +65,7 @@ impl MeetingCopyApi {
         self.0.mail.copy_mail_settings(earlier.id(), id).await?;
         // It only informs a note, so the copy does without a list that is missing or damaged.
         let member_list = self.0.members.voters(Vec::new()).await.unwrap_or_default();
-        let copied = self.0.meetings.finish_copy(&earlier, id, request.place.as_deref(), &member_list).await?;
+        let copied = self.0.meetings.finish_copy(&earlier, &vacant, id, request.place.as_deref(), &member_list).await?;
         Ok(CopyResponse::Created(Json(copied)))
     }
 }

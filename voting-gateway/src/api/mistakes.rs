@@ -35,7 +35,7 @@ impl MistakesApi {
     /// For those who run the election, from its announcement until it is counted, and after its cancellation. Returns a draft with
     /// the same questions, corrected and without withdrawn candidates, and the same rules, roll, groups, team, visibility and mail
     /// settings. It gets a key of its own, for which invited trustees must send theirs again. `replaces.notes` lists what needs
-    /// attention.
+    /// attention, and `differences` how the draft differs from the earlier election.
     ///
     /// Publishing the draft cancels the earlier election, whose ballots then do not count. Its links and access codes admit the
     /// same voters to the new one. An election has one replacement: repeating the request returns it, until it is deleted.
@@ -48,6 +48,7 @@ impl MistakesApi {
         if self.0.ledgers.chains().election(id).is_none() {
             // An election must not be stopped for a replacement that cannot be set up.
             self.0.elections.next_partner(earlier.definition()).await?;
+            self.0.elections.replacement_charter(&earlier, id, self.0.config.trustees.as_ref()).await?;
             self.0.rolls.check_parts(earlier.id()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
         } else {

@@ -13,6 +13,7 @@ mod calendar;
 mod called_vote;
 mod clock;
 mod copy;
+mod derived;
 mod elections;
 mod erasure;
 mod errors;
@@ -94,7 +95,7 @@ pub(crate) type Api = (
     (network::NetworkApi, clock::ClockApi, copy::CopyApi, first_run::FirstRunApi),
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
     (links::LinksApi, short_links::ShortLinksApi, files::FilesApi, practice::PracticeApi, calendar::CalendarApi),
-    (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi),
+    (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi, derived::DerivedApi),
     (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi, webhooks::WebhooksApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, repairs::RepairsApi, erasure::ErasureApi, partners::PartnersApi, guarded::GuardedApi),
@@ -147,6 +148,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             meetings::MeetingsApi(state.clone()),
             agenda::AgendaApi(state.clone()),
             proceedings::ProceedingsApi(state.clone()),
+            derived::DerivedApi(state.clone()),
         ),
         (
             people::PeopleApi(state.clone()),

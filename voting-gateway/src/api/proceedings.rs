@@ -18,7 +18,7 @@ use super::models::{
     AgendaItem, AgendaOrder, AmendmentBallot, AmendmentModel, DecisionModel, MeetingNotice, NewAdjournment, NewAmendment,
     NewDecision, NewFloor, NewTopic, NoticeChange, Retraction,
 };
-use super::run_off::title_with;
+use super::run_off::amendment_title;
 use crate::audit::note_about;
 use crate::auth::caller::Caller;
 use crate::idempotency::Key;
@@ -169,8 +169,7 @@ impl ProceedingsApi {
     ) -> Result<Json<MeetingVote>, Problem> {
         let (_, meeting) = self.chair(headers, &id).await?;
         let language = self.0.mail.current().await?.language();
-        let title =
-            |motion: &str, number: usize| title_with(motion, &language.say("result-amendment", &[("number", &number.to_string())]));
+        let title = |motion: &str, number: usize| amendment_title(motion, number, language);
         let id = self.0.meetings.open_amendment_vote(&meeting, &item, body.0, title).await?;
         note_about(&format!("vote {id}"));
         self.0.meetings.vote(id).map(Json)
@@ -197,6 +196,9 @@ impl ProceedingsApi {
     async fn decide(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewDecision>) -> Result<DecisionResponse, Problem> {
         let (meeting, id) = self.with_new_id(headers, &id, &body.0).await?;
         let decision = self.0.meetings.decide(meeting, id, &body.0).await?;
+        if let Ok(vote) = decision.subject.parse() {
+            self.0.mail.tell_of_set_aside(vote).await;
+        }
         note_about(&format!("decision {}", decision.number));
         Ok(DecisionResponse::Created(Json(decision)))
     }

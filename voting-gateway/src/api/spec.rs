@@ -144,12 +144,15 @@ const SESSION_OPTIONAL: &[&str] = &[
 
 /// Responses with a field that has `oai(default)`, only because older gateways omit it.
 const WITH_LATER_FIELDS: &[&str] = &[
+    "AgendaItem",
+    "AmendmentModel",
     "AudienceList",
     "ContestModel",
     "DisclosureModel",
     "Election",
     "ElectionResult",
     "ErasureStatus",
+    "LateRequest",
     "LiveTally",
     "ResultAccount",
     "Meeting",
@@ -157,8 +160,13 @@ const WITH_LATER_FIELDS: &[&str] = &[
     "MeetingMembers",
     "MemberErased",
     "Network",
+    "NoticeItem",
+    "OutcomeRound",
     "PaperStatus",
+    "PracticeModel",
     "SecrecyWarning",
+    "StrikeRequest",
+    "WithdrawalRequest",
     "Standing",
 ];
 

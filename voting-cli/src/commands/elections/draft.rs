@@ -14,8 +14,9 @@ use crate::output::Format;
 
 /// Write an election to a file that you can edit and apply.
 ///
-/// The file of a draft changes that draft. The file of any other election is a template for a new one. Without an election, you
-/// get a short example to start from. The file has the questions and all rules, but not the voters.
+/// The file of a draft changes that draft. The file of any other election is a template for a new one: without withdrawn
+/// candidates, and with each post that took nominations waiting for new ones. Without an election, you get a short example to start
+/// from. The file has the questions and all rules, but not the voters.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -40,6 +41,9 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
     };
     for note in text.notes() {
         context.out.note(note);
+    }
+    for difference in text.differences() {
+        context.out.warn(difference);
     }
     let Some(path) = &args.out else {
         return match context.out.format() {

@@ -55,5 +55,8 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     for note in draft.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
         context.out.warn(note.message());
     }
+    for difference in &draft.full.differences {
+        context.out.warn(difference);
+    }
     Ok(())
 }

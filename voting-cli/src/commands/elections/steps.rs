@@ -186,6 +186,9 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             let cancels = *note == ReplacementNote::StillRunning;
             context.out.warn(if cancels { "Announcing this election cancels the earlier one." } else { note.message() });
         }
+        for difference in &draft.election.full.differences {
+            context.out.warn(difference);
+        }
     }
     if matches!(step, Step::Close { .. }) && before.as_ref().is_none_or(|shown| shown.election.phase == Phase::Open) {
         warn_of_unanswered(&handle, &context.out).await;

@@ -2,10 +2,12 @@
 
 use clap::Subcommand;
 use voting_client::api::AmendmentBallot;
+use voting_client::api::full::NextVote;
 use voting_core::election::Precedence;
 
-use super::{FloorArg, shown_vote};
+use super::{FloorArg, differences, shown_vote};
 use crate::agenda::{find_item_or_floor, pending_amendment};
+use crate::consent::Consent;
 use crate::context::Context;
 use crate::documents::TextArgs;
 use crate::exit::{CliError, Result};
@@ -63,6 +65,8 @@ struct VoteArgs {
     /// Allow paper ballots too, and say which ballot counts if somebody votes both ways [default: as for the motion]
     #[arg(long, value_enum, value_name = "RULE")]
     paper: Option<PrecedenceChoice>,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -95,7 +99,10 @@ async fn move_amendment(args: &MoveArgs, context: &Context) -> Result<()> {
 async fn vote(args: &VoteArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, shown) = args.which.meeting.shown(&client).await?;
-    let amendment = pending_amendment(find_item_or_floor(&shown, args.which.item.as_deref(), &context.out)?)?;
+    let item = find_item_or_floor(&shown, args.which.item.as_deref(), &context.out)?;
+    let amendment = pending_amendment(item)?;
+    let motion = meeting.vote(client.parse_id(&item.id)?);
+    differences::confirm(&motion, NextVote::Amendment, args.consent, &context.out).await?;
     let mut ballot = AmendmentBallot::default();
     ballot.secret = (args.secret || args.by_name).then_some(args.secret);
     ballot.paper = args.paper.map(|choice| Precedence::from(choice).into());

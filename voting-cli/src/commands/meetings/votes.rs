@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use voting_client::api::full::{self, NewElection, NewVote};
+use voting_client::api::full::{self, NewElection, NewVote, NextVote};
 use voting_client::api::motions::put_in_order;
 use voting_client::api::{ForAgainst, SecrecyRule, TimingRule, VoteObstacle, VoteTime};
 use voting_client::meeting::MeetingChanges;
@@ -10,14 +10,17 @@ use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
 use voting_core::count::bylaws::{Bar, Bylaws};
 use voting_core::election::{Contest, Phase, RevoteRule};
 
-use super::MeetingArg;
+use super::early::{EarlyBallots, note_set_aside};
 use super::groups::warn_of_proxy_risks;
 use super::shown_vote::{print, print_verdict};
+use super::{MeetingArg, differences};
+use crate::agenda::item_of;
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::meeting::{find_vote_or_current, find_vote_or_warn};
+use crate::naming::find_question;
 use crate::new_question::QuestionArgs;
 use crate::output::Output;
 use crate::own_rules::{HEADING, parse_threshold};
@@ -86,6 +89,8 @@ pub(super) struct OpenArgs {
     /// Only open it for early voting, by members who cannot come
     #[arg(long, alias = "ahead")]
     early: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 /// Close a vote, count it and publish the result (organisers).
@@ -133,6 +138,10 @@ pub(super) struct PublishArgs {
 pub(super) struct ByHeadArgs {
     #[command(flatten)]
     which: VoteArg,
+    #[command(flatten)]
+    consent: Consent,
+    #[command(flatten)]
+    early: EarlyBallots,
 }
 
 /// End a vote without a result (organisers).
@@ -141,6 +150,8 @@ pub(super) struct ByHeadArgs {
 pub(super) struct CancelArgs {
     #[command(flatten)]
     which: VoteArg,
+    #[command(flatten)]
+    early: EarlyBallots,
     /// The reason, which is public
     #[arg(long)]
     reason: String,
@@ -153,13 +164,19 @@ pub(super) struct CancelArgs {
 #[command(after_long_help = "\
 Examples:
   voting meetings repeat \"Annual Meeting\"
-  voting meetings repeat \"Annual Meeting\" Chair --keep top-two")]
+  voting meetings repeat \"Annual Meeting\" Chair --keep top-two
+  voting meetings repeat \"Annual Meeting\" --question Treasurer --keep top-two")]
 pub(super) struct RepeatArgs {
     #[command(flatten)]
     which: VoteArg,
+    #[command(flatten)]
+    early: EarlyBallots,
     /// The candidates who stand again
     #[arg(long, value_enum, value_name = "WHO", default_value_t = KeepChoice::All)]
     keep: KeepChoice,
+    /// The question that needs a run-off, by number or title, if the vote has several [default: the first that does]
+    #[arg(long, value_name = "QUESTION")]
+    question: Option<String>,
     #[command(flatten)]
     consent: Consent,
 }
@@ -263,15 +280,6 @@ fn cautions(vote: &NewVote) -> Vec<String> {
         }
         cautions.extend(Bylaws::none().cautions(&contest).iter().map(|caution| format!("{}: {caution}", new.title)));
     }
-    if let [only] = vote.contests.as_slice()
-        && only.rules.as_ref().is_some_and(|rules| rules.to_value()["one_office"] == true)
-    {
-        cautions.push(
-            "`one_office` does nothing in a vote with one question, because it does not look at other votes: put the offices \
-             in one vote, or leave out whoever already holds one"
-                .to_owned(),
-        );
-    }
     cautions
 }
 
@@ -280,6 +288,14 @@ async fn read_rules_back(client: &Client, vote: &full::MeetingVote, out: &Output
     let Ok(id) = client.parse_id(&vote.id) else { return };
     for contest in client.election_rules(id, None).await.unwrap_or_default() {
         out.note(format!("the rules of question {}:\n{}", u32::from(contest.contest) + 1, indented(contest.rules).trim_end()));
+    }
+    let Ok(shown) = client.election(id).await else { return };
+    for (contest, full) in shown.election.contests.iter().zip(&shown.election.full.contests) {
+        // Those that need no rules have been given already.
+        let usual = Bylaws::none().cautions(contest);
+        for caution in full.bylaws().unwrap_or_default().cautions(contest).iter().filter(|caution| !usual.contains(caution)) {
+            out.warn(format!("{}: {caution}", contest.title));
+        }
     }
 }
 
@@ -328,9 +344,13 @@ pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
     let vote = meeting.vote(find_vote_or_warn(&meeting.show_full().await?, &args.vote, &context.out)?);
+    differences::confirm(&vote, NextVote::Open, args.consent, &context.out).await?;
     let opened = if args.early { vote.open_ahead_full().await } else { vote.open_full().await };
     match opened {
-        Ok(opened) => print(&client, &meeting, &opened, context).await,
+        Ok(opened) => {
+            note_set_aside(&meeting, &opened.id, &context.out).await;
+            print(&client, &meeting, &opened, context).await
+        }
         Err(error) if args.early => Err(explain_draft(error.into(), &meeting).await),
         Err(error) => Err(error.into()),
     }
@@ -369,19 +389,67 @@ pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()>
 pub(super) async fn by_head(args: &ByHeadArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.unambiguous(&client).await?;
-    print(&client, &meeting, &vote.count_by_head().await?.show_full().await?, context).await
+    differences::confirm(&vote, NextVote::ByHead, args.consent, &context.out).await?;
+    let counted = args.early.confirmed(vote).count_by_head().await?.show_full().await?;
+    note_set_aside(&meeting, &counted.id, &context.out).await;
+    print(&client, &meeting, &counted, context).await
 }
 
 pub(super) async fn cancel(args: &CancelArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.confirmed(&client, args.consent, &context.out).await?;
-    print(&client, &meeting, &vote.cancel_full(&args.reason).await?, context).await
+    print(&client, &meeting, &args.early.confirmed(vote).cancel_full(&args.reason).await?, context).await
 }
 
 pub(super) async fn repeat(args: &RepeatArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.confirmed(&client, args.consent, &context.out).await?;
-    print(&client, &meeting, &vote.repeat(args.keep.into()).await?.show_full().await?, context).await
+    let (vote, contest) = match &args.question {
+        Some(question) => {
+            let (round, contest) = round_with(&client, &meeting, vote, question, args.which.vote.is_none()).await?;
+            (round, Some(contest))
+        }
+        None => (vote, None),
+    };
+    let keep = args.keep.into();
+    differences::confirm_repeat(&vote, keep, contest, args.consent, &context.out).await?;
+    let vote = args.early.confirmed(vote);
+    let repeated = match contest {
+        Some(contest) => vote.run_off(contest, keep).await?,
+        None => vote.repeat(keep).await?,
+    };
+    let repeated = repeated.show_full().await?;
+    note_set_aside(&meeting, &repeated.id, &context.out).await;
+    print(&client, &meeting, &repeated, context).await
+}
+
+/// Finds a question in a vote. If that vote `is_default`, it may be another question's run-off, so this finds the question's own latest
+/// round in the same item.
+async fn round_with(
+    client: &Client,
+    meeting: &Meeting,
+    vote: MeetingVote,
+    question: &str,
+    is_default: bool,
+) -> Result<(MeetingVote, u16)> {
+    let shown = meeting.show_full().await?;
+    let mut rounds = vec![vote.id()];
+    if let Some(item) = item_of(&shown, &vote.id().to_string()).filter(|_| is_default) {
+        let called = shown.votes.iter().filter(|round| item.votes.contains(&round.id) && round.called_at.is_some());
+        rounds.clear();
+        for round in called.filter(|round| round.cancel_reason.is_none()) {
+            rounds.push(client.parse_id(&round.id)?);
+        }
+    }
+    let first = client.election(rounds.first().copied().unwrap_or(vote.id())).await?.election;
+    let at = find_question(&first.contests, Some(question))?;
+    for &round in rounds.iter().skip(1).rev() {
+        let contests = &client.election(round).await?.election.contests;
+        if let Some(contest) = contests.iter().position(|contest| contest.title == first.contests[at].title) {
+            return Ok((meeting.vote(round), contest as u16));
+        }
+    }
+    Ok((meeting.vote(first.id), at as u16))
 }
 
 impl VoteArg {

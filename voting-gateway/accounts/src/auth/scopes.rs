@@ -39,7 +39,7 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "getMinutes" | "getEditableMinutes" => TokenScope::Read,
         "getNamedMinutes" | "getEditableNamedMinutes" | "getMinutesText" => TokenScope::Rolls,
         "setMinutesText" => TokenScope::Run,
-        "getTie" => TokenScope::Read,
+        "getTie" | "getTemplate" | "getVoteDifferences" => TokenScope::Read,
         "listStrikeRequests" => TokenScope::Rolls,
         "declareRollFinal" | "decideTie" => TokenScope::Run,
         "getPaper" | "listPaperVersions" => TokenScope::Read,

@@ -53,6 +53,10 @@ pub struct PracticeModel {
     pub is_simulating: bool,
     /// How the copy differs from the original, apart from its title and its voters.
     pub differences: Vec<PracticeDifference>,
+    /// Each difference in its questions, as a sentence in English.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ballot_differences: Vec<String>,
 }
 
 /// A way in which a practice differs from its original.

@@ -9,7 +9,7 @@ use super::error::DraftError;
 use super::setup::{DATES, Fields};
 use super::snapshot::{Snapshot, version_of};
 use super::time::localized;
-use super::{corrections, write};
+use super::{corrections, template, write};
 use crate::client::Client;
 
 const STARTER: &str = include_str!("starter.toml");
@@ -25,6 +25,7 @@ pub struct DraftText {
     toml: String,
     json: Value,
     notes: Vec<&'static str>,
+    differences: Vec<String>,
 }
 
 impl DraftText {
@@ -32,13 +33,20 @@ impl DraftText {
     #[must_use]
     pub fn starter() -> Self {
         let json = syntax::toml::parse(STARTER).map(|(value, _)| value).unwrap_or_default();
-        Self { toml: STARTER.to_owned(), json, notes: Vec::new() }
+        Self { toml: STARTER.to_owned(), json, notes: Vec::new(), differences: Vec::new() }
     }
 
     /// Describes an election. The file of a draft changes that draft, and that of any other election is a template for a new one.
     pub async fn of(client: &Client, election: ElectionId) -> Result<Self, DraftError> {
         let mut snapshot = Snapshot::of(client, client.election(election).await?).await?;
-        corrections::correct(&mut snapshot.setup.request, &snapshot.shown.election.full.corrections);
+        let has_template = !snapshot.is_draft() && snapshot.shown.election.full.managed;
+        let derived = if has_template { template::fetch(client, election).await? } else { None };
+        let is_derived = derived.is_some();
+        let mut differences = Vec::new();
+        match derived {
+            Some(derived) => differences = template::apply(&mut snapshot.setup.request, derived),
+            None => corrections::correct(&mut snapshot.setup.request, &snapshot.shown.election.full.corrections),
+        }
         let mut fields = describe(&snapshot.setup);
         if snapshot.is_draft() {
             let version = version_of(&fields);
@@ -46,10 +54,11 @@ impl DraftText {
             fields.insert("version".to_owned(), Value::String(version));
         }
         localize_dates(&mut fields);
-        let notes = notes(&snapshot);
+        let notes = notes(&snapshot, is_derived);
         let heading: &[&str] = if snapshot.is_draft() { &OF_DRAFT } else { &OF_EARLIER };
         let comments: Vec<String> = heading.iter().chain(&notes).map(|line| format!("# {line}\n")).collect();
-        Ok(Self { toml: format!("{}\n{}", comments.concat(), write::toml(&fields)), json: Value::Object(fields), notes })
+        let toml = format!("{}\n{}", comments.concat(), write::toml(&fields));
+        Ok(Self { toml, json: Value::Object(fields), notes, differences })
     }
 
     /// The file in TOML.
@@ -69,6 +78,12 @@ impl DraftText {
     pub fn notes(&self) -> &[&'static str] {
         &self.notes
     }
+
+    /// How a template differs from its election, in sentences. The file itself does not have them, since they name its candidates.
+    #[must_use]
+    pub fn differences(&self) -> &[String] {
+        &self.differences
+    }
 }
 
 fn localize_dates(fields: &mut Fields) {
@@ -79,7 +94,7 @@ fn localize_dates(fields: &mut Fields) {
     }
 }
 
-fn notes(snapshot: &Snapshot) -> Vec<&'static str> {
+fn notes(snapshot: &Snapshot, is_derived: bool) -> Vec<&'static str> {
     let (shown, request) = (&snapshot.shown.election.full, &snapshot.setup.request);
     let has_keys = request.sealing.iter().flat_map(|sealing| &sealing.trustees).any(|trustee| trustee.key.is_some());
     let mut audiences = request.contests.iter().flatten().filter_map(|contest| contest.audience.as_ref());
@@ -87,7 +102,11 @@ fn notes(snapshot: &Snapshot) -> Vec<&'static str> {
         !shown.withdrawals.is_empty() || shown.contests.iter().any(|contest| !contest.withdrawn_people.is_empty());
     let notes = [
         (!shown.corrections.is_empty(), "Typos were corrected after the announcement. This file has the corrected wording."),
-        (has_withdrawals, "Candidates withdrew after the announcement. This file still lists them."),
+        (has_withdrawals && !is_derived, "Candidates withdrew after the announcement. This file still lists them."),
+        (
+            shown.nominations_hash.is_some() && !snapshot.is_draft() && !is_derived,
+            "This is the ballot as nominations left it. It may lack posts and seats, and its texts may mention the candidates.",
+        ),
         (
             has_keys && !snapshot.is_draft(),
             "The trustees keep their keys. Remove a trustee's `key` to invite them to make a new one.",

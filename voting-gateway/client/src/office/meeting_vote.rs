@@ -9,7 +9,7 @@
 //! [`MeetingVote::publish`]; [`MeetingVote::announce_verdict`] makes only the outcome public.
 
 use http::Method;
-use voting_api::full::{ContestModel, MeetingVote as ShownVote, NewVote};
+use voting_api::full::{ContestModel, MeetingVote as ShownVote, NewVote, NextVote, VoteDifferences};
 use voting_api::{Cancel, ForAgainst, NamedBallot, OpenVote, RepeatVote, RunOffKeep, SecrecyWarning, VoteNames, VoteTime};
 use voting_core::ElectionId;
 use voting_core::election::{Precedence, RevoteRule};
@@ -32,6 +32,7 @@ pub struct MeetingVote {
     client: Client,
     meeting: ElectionId,
     id: ElectionId,
+    sets_aside_early_ballots: bool,
 }
 
 impl VoteDraft {
@@ -103,7 +104,14 @@ impl From<Question> for VoteDraft {
 
 impl MeetingVote {
     pub(super) const fn new(client: Client, meeting: ElectionId, id: ElectionId) -> Self {
-        Self { client, meeting, id }
+        Self { client, meeting, id, sets_aside_early_ballots: false }
+    }
+
+    /// Returns a handle that confirms that early ballots are set aside. Without that, cancelling a vote that has any is refused with
+    /// `early_ballots`, and so is repeating it or counting it by head.
+    #[must_use]
+    pub fn setting_aside_early_ballots(&self) -> Self {
+        Self { sets_aside_early_ballots: true, ..self.clone() }
     }
 
     /// The vote's id.
@@ -183,7 +191,7 @@ impl MeetingVote {
     /// Gives every member one vote, so that their weights reveal nothing. A vote that has been called is cancelled unread and
     /// called again: use the handle that this returns. Safe to repeat.
     pub async fn count_by_head(&self) -> Result<Self> {
-        let next: ShownVote = self.client.act(self.path("/by-head")).await?;
+        let next: ShownVote = self.client.act(self.confirmed_path("/by-head")).await?;
         Ok(Self { id: self.client.parse_id(&next.id)?, ..self.clone() })
     }
 
@@ -199,18 +207,41 @@ impl MeetingVote {
 
     /// Ends the vote without a result. The reason is public.
     pub async fn cancel_full(&self, reason: impl Into<String>) -> Result<ShownVote> {
-        self.client.post(&self.path("/cancel"), &Cancel { reason: reason.into() }).await
+        self.client.post(&self.confirmed_path("/cancel"), &Cancel { reason: reason.into() }).await
     }
 
     /// Calls the same vote again, or its run-off.
     pub async fn repeat(&self, keep: RunOffKeep) -> Result<Self> {
-        let next: ShownVote = self.client.post(&self.path("/repeat"), &RepeatVote { keep, contest: None }).await?;
+        self.follow(RepeatVote { keep, contest: None }).await
+    }
+
+    /// Calls the run-off for one of its questions, by index.
+    pub async fn run_off(&self, contest: u16, keep: RunOffKeep) -> Result<Self> {
+        self.follow(RepeatVote { keep, contest: Some(contest) }).await
+    }
+
+    async fn follow(&self, request: RepeatVote) -> Result<Self> {
+        let next: ShownVote = self.client.post(&self.confirmed_path("/repeat"), &request).await?;
         Ok(Self { id: self.client.parse_id(&next.id)?, ..self.clone() })
+    }
+
+    /// Returns how the vote that a step would call differs from this one, in English. It changes nothing. `keep` and `contest` choose a
+    /// run-off, as they do for a repeat.
+    pub async fn differences(&self, step: NextVote, keep: RunOffKeep, contest: Option<u16>) -> Result<Vec<String>> {
+        let step = serde_json::json!(step);
+        let keep = serde_json::json!(keep);
+        let contest = contest.map(|contest| contest.to_string());
+        let query = [("step", step.as_str()), ("keep", keep.as_str()), ("contest", contest.as_deref())];
+        Ok(self.client.get_private::<VoteDifferences>(with_query(&self.path("/differences"), &query)).await?.differences)
     }
 
     /// Returns how each member voted in a finished vote by name.
     pub async fn names(&self) -> Result<Vec<NamedBallot>> {
         Ok(self.client.get_private::<VoteNames>(self.path("/names")).await?.members)
+    }
+
+    fn confirmed_path(&self, below: &str) -> String {
+        with_query(&self.path(below), &[("set_aside_early_ballots", self.sets_aside_early_ballots.then_some("true"))])
     }
 
     fn path(&self, below: &str) -> String {

@@ -1,18 +1,17 @@
 //! One item of the agenda: its wording, its amendments, and how far it has come.
 
-use voting_api::motions::is_proposal;
 use voting_api::{AgendaKind, AmendmentStatus, ServerReason, awaits_nominations, is_kept_place};
 use voting_core::count::Role;
 use voting_core::count::bylaws::Bylaws;
-use voting_core::election::{Contest, ElectionDefinition, Phase, Terms};
-use voting_core::entry::{Amendment, Decision, Ruling, Topic};
-use voting_core::ids::{Digest, ElectionId, ItemId, PartitionId};
+use voting_core::declared::is_unopposed;
+use voting_core::election::{Contest, ElectionDefinition, Terms};
+use voting_core::entry::{Amendment, Decision, Ruling, Topic, Wording};
+use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, LedgerState, Position};
 use voting_core::time::Timestamp;
 
 use super::business::Business;
-use super::counts::Count;
-use super::own_rules::are_unopposed;
+use super::counts::{Count, as_corrected, spellings};
 
 /// An item of the agenda.
 pub(crate) struct Item<'a> {
@@ -20,7 +19,7 @@ pub(crate) struct Item<'a> {
     /// What was done about the item itself, and not about its amendments.
     pub(crate) own: Business<'a>,
     pub(crate) amendments: Vec<Moved<'a>>,
-    /// As it was set up.
+    /// As it was set up, with its typos corrected.
     pub(crate) original: &'a str,
     /// With all carried amendments.
     pub(crate) wording: &'a str,
@@ -53,7 +52,7 @@ pub(crate) struct Moved<'a> {
 
 /// Returns the id of the vote that takes the place of one that cannot be put as it was set up, because it was amended.
 pub fn successor_id(vote: ElectionId) -> ElectionId {
-    ElectionId::derived(PartitionId::of_election(vote), Digest::of_parts("voting/amended-vote/v1", &[&vote.0]))
+    vote.successor()
 }
 
 /// Returns the text of a vote's only question. A motion that has none is worded by its title.
@@ -64,6 +63,17 @@ pub(crate) fn wording_of<'a>(definition: &'a ElectionDefinition, terms: &'a Term
         [_] => &question.text,
         _ => "",
     }
+}
+
+/// Like [`wording_of`], with its typos corrected.
+pub(super) fn corrected_wording(vote: &ElectionState) -> &str {
+    let question = vote.terms().question(0);
+    let place = match vote.definition().contests.len() {
+        1 if question.is_motion && question.text.is_empty() => Wording::Question { question: 0 },
+        1 => Wording::QuestionText { question: 0 },
+        _ => return "",
+    };
+    vote.wording(&place).unwrap_or_default()
 }
 
 /// Returns the name of those who may answer a contest, unless that is everyone.
@@ -95,7 +105,7 @@ impl<'a> Item<'a> {
         self.matter = matter;
         self.original = match matter {
             Matter::Topic(topic) => &topic.text,
-            Matter::Vote(vote) => wording_of(vote.definition(), vote.terms()),
+            Matter::Vote(vote) => corrected_wording(vote),
             Matter::Floor(decision) => &decision.wording,
         };
         self.wording = self.original;
@@ -104,7 +114,7 @@ impl<'a> Item<'a> {
     pub(crate) fn title(&self) -> &'a str {
         match self.matter {
             Matter::Topic(topic) => &topic.title,
-            Matter::Vote(vote) => &vote.definition().title,
+            Matter::Vote(vote) => vote.wording(&Wording::Title).unwrap_or_default(),
             Matter::Floor(decision) => &decision.title,
         }
     }
@@ -153,25 +163,17 @@ impl<'a> Item<'a> {
         self.own.moments().map(|(_, at)| at).chain(self.debated_at).min()
     }
 
-    /// Returns the number of early ballots that may still count, and the number of those that were set aside.
-    pub(crate) fn early_ballots(&self) -> (u64, u64) {
-        match self.vote().filter(|vote| !vote.is_called()) {
-            Some(vote) if self.own.votes.len() > 1 || self.own.decision().is_some() || was_ended_by_decision(vote) => {
-                (0, vote.voted())
-            }
-            Some(vote) if vote.phase() == Phase::Open => (vote.voted(), 0),
-            _ => (0, 0),
-        }
-    }
-
-    /// Returns the candidates of an election that has no more of them than seats.
+    /// Returns the candidates of an election whose ballot could only elect them all.
     pub(crate) fn unopposed(&self) -> Option<Vec<String>> {
         let vote = self.own.votes.last()?;
         let [rules] = vote.rules().contests.as_slice() else { return None };
         let names = candidates(rules);
-        let is_election = !is_proposal(rules) && !rules.method.is_list_method() && !awaits_nominations(rules);
-        let has_room = (1..=usize::from(rules.seats)).contains(&names.len());
-        (is_election && has_room && are_unopposed(vote.terms().bylaws(0), rules, &names)).then_some(names)
+        // Few elections have seats for all, so few need the count.
+        if names.len() > usize::from(rules.seats) || awaits_nominations(rules) || !is_unopposed(rules, vote.terms().bylaws(0)) {
+            return None;
+        }
+        let spellings = spellings(vote, 0);
+        Some(names.iter().map(|name| as_corrected(&spellings, name)).collect())
     }
 
     pub(super) fn businesses(&self) -> impl Iterator<Item = &Business<'a>> {
@@ -196,7 +198,7 @@ impl<'a> Item<'a> {
 }
 
 /// Whether a vote was open ahead when the chair declared its item decided. It stays cancelled if that is taken back.
-fn was_ended_by_decision(vote: &ElectionState) -> bool {
+pub(super) fn was_ended_by_decision(vote: &ElectionState) -> bool {
     vote.cancel_reason() == Some(ServerReason::DecidedWithoutBallot.as_str())
 }
 

@@ -14,7 +14,8 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::text::check_line;
 
-use super::copies::current_charter;
+use super::derive::{Start, derive};
+use super::preconditions::check_draft;
 use super::run_off::{MIN_PERIOD, period_like};
 use super::service::Elections;
 use crate::codes::Code;
@@ -60,8 +61,9 @@ impl Elections {
     ) -> Result<(), Problem> {
         let current = || self.ledgers.chains().election(id);
         if current().is_none() {
+            let mut charter = self.replacement_charter(earlier, id, standing).await?;
+            let terms = earlier.terms();
             self.rolls.copy_audiences(earlier, id, &|_| true).await?;
-            let (mut charter, terms) = (self.replacement_charter(earlier, id, standing), earlier.terms());
             self.inherit_partner(&mut charter.definition).await?;
             // Trustees who were spared a ceremony, or half of one, get the short one.
             self.create_with_ceremony(charter, terms.has_short_ceremony() || terms.key_record().is_some()).await?;
@@ -74,15 +76,25 @@ impl Elections {
     }
 
     /// Starts from the whole of the earlier charter, so that every rule carries over. The key does not: it may be the mistake.
-    fn replacement_charter(&self, earlier: &ElectionState, id: ElectionId, standing: Option<&Trustees>) -> Charter {
-        let (Charter { definition, terms }, now) = (current_charter(earlier), self.clock.now());
-        let (opens_at, closes_at) = match definition.timing {
-            Timing::Fixed if earlier.closes_at() < now.saturating_add(MIN_PERIOD) => period_like(earlier, now),
-            _ => (definition.opens_at, earlier.closes_at()),
-        };
-        let mut definition = ElectionDefinition { id, opens_at, closes_at, registrar: self.ledgers.registrar(), ..definition };
-        self.invite_again(&mut definition, standing);
-        Charter { definition, terms: terms.with_key_terms_of(&Terms::default()) }
+    pub async fn replacement_charter(
+        &self,
+        earlier: &ElectionState,
+        id: ElectionId,
+        standing: Option<&Trustees>,
+    ) -> Result<Charter, Problem> {
+        let history = self.history(earlier).await?;
+        let now = self.clock.now();
+        let derived = derive(earlier, Start::Replacement(&history), |Charter { definition, terms }| {
+            let (opens_at, closes_at) = match definition.timing {
+                Timing::Fixed if definition.closes_at < now.saturating_add(MIN_PERIOD) => period_like(earlier, now),
+                _ => (definition.opens_at, definition.closes_at),
+            };
+            let mut definition = ElectionDefinition { id, opens_at, closes_at, registrar: self.ledgers.registrar(), ..definition };
+            self.invite_again(&mut definition, standing);
+            Ok(Charter { definition, terms: terms.with_key_terms_of(&Terms::default()) })
+        })?;
+        check_draft(&derived.charter)?;
+        Ok(derived.charter)
     }
 
     /// Checks that the election which a draft is to replace, if any, can still be cancelled.

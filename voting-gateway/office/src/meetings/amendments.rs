@@ -19,10 +19,10 @@ use super::order::{
     check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_undecided, invalid, item_id, out_of_order,
     passage,
 };
-use super::repeats::as_counted;
 use super::service::Meetings;
 use crate::agenda::{Item, Moved, Outline, amendment_model, successor_id};
 use crate::codes::Code;
+use crate::elections::derive::{Derived, Start, derive};
 use crate::problem::Problem;
 
 /// The public reason for cancelling the vote on a motion's original wording.
@@ -54,7 +54,7 @@ impl Meetings {
             let all = &outline.item(motion).ok_or(Code::NoItem)?.amendments;
             let own = all.iter().find(|moved| moved.own.id == id);
             let moved = own.or_else(|| all.iter().rfind(|moved| moved.amendment.wording == wording));
-            Ok(amendment_model(moved.ok_or(Code::NoItem)?))
+            Ok(amendment_model(outline, moved.ok_or(Code::NoItem)?))
         })
     }
 
@@ -90,38 +90,63 @@ impl Meetings {
         ballot: AmendmentBallot,
         title: impl FnOnce(&str, usize) -> String,
     ) -> Result<ElectionId, Problem> {
-        let id = item_id(id)?;
+        let next = self.derive_amendment_vote(meeting, item_id(id)?, ballot, title)?;
+        self.call_derived(meeting, next.charter).await
+    }
+
+    /// Returns the vote that [`Self::open_amendment_vote`] would call on a motion's pending amendment.
+    pub fn derive_pending_amendment(
+        &self,
+        meeting: &ElectionState,
+        motion: ElectionId,
+        title: impl FnOnce(&str, usize) -> String,
+    ) -> Result<Derived, Problem> {
+        let id = self.outlined(meeting.id(), |outline| {
+            let pending = outline.item(motion.into()).and_then(Item::pending);
+            pending.map(|moved| moved.own.id).ok_or_else(|| out_of_order("no amendment to this motion is pending"))
+        })?;
+        self.derive_amendment_vote(meeting, id, AmendmentBallot::default(), title)
+    }
+
+    fn derive_amendment_vote(
+        &self,
+        meeting: &ElectionState,
+        id: ItemId,
+        ballot: AmendmentBallot,
+        title: impl FnOnce(&str, usize) -> String,
+    ) -> Result<Derived, Problem> {
         if ballot.secret == Some(true) && meeting.definition().secrecy == Secrecy::Open {
             return Err(Problem::invalid_field("secret", "this meeting has no key, so its votes are by name"));
         }
-        let charter = self.outlined(meeting.id(), |outline| {
+        self.outlined(meeting.id(), |outline| {
             let (item, moved) = find_amendment(outline, id)?;
+            let motion = item.vote().ok_or(Code::NoItem)?;
             match moved.own.ballots().last() {
-                Some(vote) if vote.phase() == Phase::Open => return Ok(vote.charter()),
+                Some(vote) if vote.phase() == Phase::Open => return derive(motion, Start::Corrected, |_| Ok(vote.charter())),
                 Some(_) => return Err(out_of_order("members have voted on this amendment: repeat that vote to ask them again")),
                 None => check_open(outline.meeting)?,
             }
             let cancelled = moved.own.votes.last();
             let number = item.amendments.iter().take_while(|earlier| earlier.own.id != moved.own.id).count() + 1;
             let title = cancelled.map_or_else(|| title(item.title(), number), |vote| question_title(vote));
-            let mut charter = amendment_charter(meeting, item.vote().ok_or(Code::NoItem)?, moved.amendment, title, ballot);
-            if let Some(cancelled) = cancelled {
-                charter.definition.id = self.elections.repetition_id(cancelled.id()).ok_or(Code::NoRunOff)?;
-                charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(cancelled.id()) });
-            }
-            Ok(charter)
-        })?;
-        let id = charter.definition.id;
-        self.create_vote(meeting, charter, VoteTime::Now).await.map(|()| id)
+            derive(motion, Start::Corrected, |of_motion| {
+                let mut charter = amendment_charter(meeting, of_motion, moved.amendment, title, ballot);
+                if let Some(cancelled) = cancelled {
+                    charter.definition.id = self.elections.repetition_id(cancelled.id()).ok_or(Code::NoRunOff)?;
+                    charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(cancelled.id()) });
+                }
+                Ok(charter)
+            })
+        })
     }
 
-    /// Returns the charter of the vote that takes the place of `vote`, if it has one or needs one.
-    pub(super) fn successor_of(&self, meeting: ElectionId, vote: &ElectionState) -> Result<Option<Charter>, Problem> {
+    /// Returns the vote that takes the place of `vote`, if it has one or needs one.
+    pub fn successor_of(&self, meeting: ElectionId, vote: &ElectionState) -> Result<Option<Derived>, Problem> {
         self.outlined(meeting, |outline| {
             let Some(item) = outline.item(vote.id().into()).filter(|_| !vote.is_called()) else { return Ok(None) };
             check_undecided(&item.own)?;
             let has_successor = item.own.votes.len() > 1 || (item.is_waiting() && item.needs_successor());
-            Ok(has_successor.then(|| successor_charter(vote, item)))
+            has_successor.then(|| derive(vote, Start::Corrected, |charter| Ok(successor_charter(charter, item)))).transpose()
         })
     }
 
@@ -165,18 +190,20 @@ fn question_title(vote: &ElectionState) -> String {
 /// An amendment is a plain motion, whatever majority and conditions its motion needs. The same members vote on it, with the same weights.
 fn amendment_charter(
     meeting: &ElectionState,
-    motion: &ElectionState,
+    mut charter: Charter,
     amendment: &Amendment,
     title: String,
     ballot: AmendmentBallot,
 ) -> Charter {
-    let (mut charter, of_motion) = (motion.charter(), motion.terms().question(0));
-    let is_secret = ballot.secret.unwrap_or(motion.definition().secrecy != Secrecy::Open);
+    let of_motion = charter.terms.question(0).clone();
+    let audiences = charter.terms.audiences().to_vec();
+    let paper = ballot.paper.map(Into::into).or(charter.terms.paper());
+    let is_secret = ballot.secret.unwrap_or(charter.definition.secrecy != Secrecy::Open);
     charter.definition.id = amendment.id.vote();
     charter.definition.contests = vec![Contest::motion(title.clone(), ["For", "Against"])];
     charter.definition.title = title;
     charter.definition.secrecy = if is_secret { meeting.definition().secrecy.clone() } else { Secrecy::Open };
-    charter.terms = charter.terms.with_paper(ballot.paper.map(Into::into).or(motion.terms().paper())).with_nominations(None);
+    charter.terms = charter.terms.with_paper(paper).with_nominations(None);
     let question = Question {
         is_motion: true,
         text: amendment.wording.clone(),
@@ -185,17 +212,16 @@ fn amendment_charter(
         is_by_head: of_motion.is_by_head,
         ..Question::default()
     };
-    charter.with_questions(motion.terms().audiences().to_vec(), vec![question]).with_bylaws(Vec::new())
+    charter.with_questions(audiences, vec![question]).with_bylaws(Vec::new())
 }
 
 /// Returns a vote's charter with its item's present wording.
-fn successor_charter(vote: &ElectionState, item: &Item<'_>) -> Charter {
-    let mut charter = as_counted(vote);
-    charter.definition.id = successor_id(vote.id());
+fn successor_charter(mut charter: Charter, item: &Item<'_>) -> Charter {
+    charter.definition.id = successor_id(charter.definition.id);
     if item.wording == item.original {
         return charter;
     }
-    let mut question = vote.terms().question(0).clone();
+    let mut question = charter.terms.question(0).clone();
     // If the title was the wording, the old one must not head the ballot.
     let is_title = question.text.is_empty() && check_line(item.wording, MAX_TITLE_BYTES).is_ok();
     match charter.definition.contests.first_mut().filter(|_| is_title) {
@@ -207,5 +233,6 @@ fn successor_charter(vote: &ElectionState, item: &Item<'_>) -> Charter {
         }
         None => question.text = item.wording.to_owned(),
     }
-    charter.with_questions(vote.terms().audiences().to_vec(), vec![question])
+    let audiences = charter.terms.audiences().to_vec();
+    charter.with_questions(audiences, vec![question])
 }

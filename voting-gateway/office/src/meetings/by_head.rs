@@ -1,15 +1,15 @@
 //! Changes a vote so that every member has one vote, where their weights would reveal their choices.
 
-use voting_api::VoteTime;
 use voting_core::election::{Phase, VoteOf};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, MeetingRefusal, Refusal};
 
 use super::service::Meetings;
 use super::view::call_of;
-use super::votes::same_subject;
+use crate::agenda::keeping_origin;
 use crate::codes::Code;
 use crate::elections::by_head::{by_head, condition_by_weight};
+use crate::elections::derive::{Derived, Start, derive};
 use crate::problem::Problem;
 
 /// The public reason for cancelling the weighted vote.
@@ -28,8 +28,9 @@ impl Meetings {
         }
         let wrong_phase = |detail| Err(Problem::new(Code::WrongPhase, detail));
         match vote.phase() {
+            // The mark also lets next year's copy tell this step from an edit.
             Phase::Draft => {
-                self.redefine(meeting, vote, same_subject(meeting, vote, by_head(vote.charter())), true).await.map(|()| vote.id())
+                self.redefine(meeting, vote, keeping_origin(vote, by_head(vote.charter())), true).await.map(|()| vote.id())
             }
             Phase::Open if call_of(vote).is_none_or(|call| call.ahead.voters > 0) => {
                 wrong_phase("this vote was opened for early voting, and members who are not here could not vote again")
@@ -40,17 +41,24 @@ impl Meetings {
         }
     }
 
+    /// Returns the vote that [`Self::count_by_head`] would put in the place of this one.
+    pub fn derive_by_head(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<Derived, Problem> {
+        derive(vote, Start::BoundWords, |weighted| {
+            let mut charter = by_head(self.same_again(vote, weighted)?);
+            charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(vote.id()) });
+            Ok(charter)
+        })
+    }
+
     async fn call_again_by_head(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<ElectionId, Problem> {
-        let mut charter = by_head(self.same_again(vote)?);
-        charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(vote.id()) });
+        let charter = self.derive_by_head(meeting, vote)?.charter;
         // A new vote that is sure to be refused must not cost the old one.
         charter.check()?;
         if let Some(quorum) = meeting.quorum().filter(|quorum| !quorum.is_met()) {
             let inquorate = Problem::from(Refusal::from(MeetingRefusal::NoQuorum(quorum)));
             return Err(self.in_votes(meeting, inquorate).await);
         }
-        let id = charter.definition.id;
         self.end_vote(vote.id(), CALLED_AGAIN.to_owned()).await?;
-        self.create_vote(meeting, charter, VoteTime::Now).await.map(|()| id)
+        self.call_derived(meeting, charter).await
     }
 }

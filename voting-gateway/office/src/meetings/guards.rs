@@ -1,6 +1,7 @@
 //! Keeps a meeting's votes in step with its proceedings: what is being amended, or has been decided, cannot be treated as before.
 
 use voting_core::election::{Charter, Phase, VoteOf};
+use voting_core::entry::Decision;
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, LedgerState};
 
@@ -8,7 +9,7 @@ use super::order::{
     check_nobody_is_voting, check_not_being_amended, check_sitting, check_undecided, check_unsettled, out_of_order,
 };
 use super::service::Meetings;
-use crate::agenda::{Business, Item, Outline, successor_id, wording_of};
+use crate::agenda::{Business, Item, Outline, check_one_office, successor_id, wording_of};
 use crate::codes::Code;
 use crate::elections::motions::check_sides;
 use crate::elections::namesakes::check_spellings;
@@ -62,6 +63,9 @@ pub(super) fn check_may_open(state: &LedgerState, charter: &Charter, is_ahead: b
     check_labelled(charter)?;
     check_spellings(charter)?;
     check_sides(charter)?;
+    if !is_ahead {
+        check_one_office(state, charter)?;
+    }
     let Some(VoteOf { meeting, follows }) = charter.terms.vote() else { return Ok(()) };
     let Some(meeting) = state.election(meeting).filter(|meeting| !meeting.proceedings().is_empty()) else { return Ok(()) };
     if meeting.phase() == Phase::Open && !is_ahead {
@@ -85,7 +89,8 @@ fn check_may_put(item: &Item<'_>, charter: &Charter) -> Result<(), Problem> {
     check_undecided(&item.own)?;
     check_not_being_amended(item)?;
     let is_successor = ItemId::from(charter.definition.id) != item.own.id;
-    let has_its_wording = wording_of(&charter.definition, &charter.terms) == item.wording;
+    // The item's own vote keeps the typos that its wording has lost.
+    let has_its_wording = !is_successor || wording_of(&charter.definition, &charter.terms) == item.wording;
     if item.is_waiting() && is_successor == item.needs_successor() && has_its_wording {
         Ok(())
     } else {
@@ -96,8 +101,14 @@ fn check_may_put(item: &Item<'_>, charter: &Charter) -> Result<(), Problem> {
 /// Refuses to ask a question that the chair has declared decided, be it in place of a ballot or after a tie.
 fn check_may_ask(business: &Business<'_>, charter: &Charter) -> Result<(), Problem> {
     check_undecided(business)?;
-    let is_asked = |title: &str| charter.definition.contests.iter().any(|contest| contest.title == title);
-    match business.standing().find(|declared| is_asked(&declared.decision.title)) {
+    // A decision has a question's corrected title, and a vote that follows another has the announced one.
+    let is_asked = |decision: &Decision| {
+        let vote = business.votes.iter().find(|vote| ItemId::from(vote.id()) == decision.subject);
+        let decided = vote.and_then(|vote| vote.definition().contests.get(usize::from(decision.contest)));
+        let title = decided.map_or(&decision.title, |contest| &contest.title);
+        charter.definition.contests.iter().any(|contest| contest.title == *title)
+    };
+    match business.standing().find(|declared| is_asked(declared.decision)) {
         Some(declared) => {
             let detail =
                 format!("the casting vote has decided `{}`: take that decision back to vote again", declared.decision.title);

@@ -3,7 +3,7 @@
 //! Such a vote's id follows from the earlier one, as that of an election's run-off does. So two chairs open only one.
 
 use voting_api::{RepeatVote, RunOffKeep, VoteTime};
-use voting_core::election::{Charter, VoteOf};
+use voting_core::election::{Charter, Phase, VoteOf};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
@@ -11,8 +11,7 @@ use super::held::is_held;
 use super::service::Meetings;
 use super::view::is_called;
 use crate::codes::Code;
-use crate::elections::charter_with_current_lists;
-use crate::elections::run_off::offers;
+use crate::elections::derive::{Derived, Start, carried_corrections, derive, standing};
 use crate::problem::Problem;
 
 impl Meetings {
@@ -21,62 +20,72 @@ impl Meetings {
         &self,
         meeting: &ElectionState,
         earlier: &ElectionState,
-        RepeatVote { keep, contest }: RepeatVote,
+        request: RepeatVote,
         title: impl FnOnce(&str) -> String,
     ) -> Result<ElectionId, Problem> {
+        let next = self.derive_repeat(meeting, earlier, request, title)?;
+        self.call_derived(meeting, next.charter).await
+    }
+
+    /// Returns the vote that [`Self::repeat_vote`] would call.
+    pub fn derive_repeat(
+        &self,
+        meeting: &ElectionState,
+        earlier: &ElectionState,
+        RepeatVote { keep, contest }: RepeatVote,
+        title: impl FnOnce(&str) -> String,
+    ) -> Result<Derived, Problem> {
         if !(earlier.phase().is_finished() || is_held(earlier)) || !is_called(earlier) {
             return Err(Problem::new(Code::WrongPhase, "only a vote that has been called and is over can be repeated"));
         }
         if is_held(earlier) && (keep != RunOffKeep::All || contest.is_some_and(|contest| contest > 0)) {
             return Err(Code::FiguresHeld.into());
         }
-        let offered = || offers(earlier).map(|(contest, _)| contest);
-        let is_whole = keep == RunOffKeep::All && earlier.definition().contests.len() == 1 && offered().next().is_none();
-        let mut charter = match contest.filter(|contest| !is_whole || *contest > 0).or_else(|| offered().next()) {
-            Some(contest) => {
-                let run_off = self.elections.choose_run_off(earlier, contest, keep)?;
-                self.elections.run_off_charter(earlier, &run_off, String::new())?
-            }
-            None if keep == RunOffKeep::All => self.same_again(earlier)?,
-            // The first question says why it has none.
-            None => {
-                return Err(self
-                    .elections
-                    .choose_run_off(earlier, 0, keep)
-                    .err()
-                    .filter(|why| why.is(Code::NoRunOff))
-                    .unwrap_or_else(|| Code::NoRunOff.into()));
-            }
-        };
-        charter.definition.title = match charter.definition.contests.as_slice() {
-            [only] => title(&only.title),
-            _ => title(&self.first_round_title(earlier)),
-        };
-        charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(earlier.id()) });
+        let run_off = self.chosen_run_off(earlier, keep, contest)?;
+        derive(earlier, Start::BoundWords, |whole| {
+            let mut charter = match &run_off {
+                Some(run_off) => self.elections.run_off_charter(earlier, whole, run_off, String::new())?,
+                None => self.same_again(earlier, whole)?,
+            };
+            charter.definition.title = title(&self.subject(earlier, &charter));
+            charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(earlier.id()) });
+            Ok(charter)
+        })
+    }
+
+    /// Calls a vote, and returns its id. If it follows another, it has that one's typos, so it gets their corrections too.
+    pub(super) async fn call_derived(&self, meeting: &ElectionState, charter: Charter) -> Result<ElectionId, Problem> {
         let id = charter.definition.id;
+        let corrections = match charter.terms.vote().and_then(|vote| vote.follows) {
+            Some(earlier) => carried_corrections(&*self.current(earlier)?, &charter),
+            None => Vec::new(),
+        };
         self.create_vote(meeting, charter, VoteTime::Now).await?;
+        for correction in corrections {
+            let vote = self.current(id)?;
+            // A repeated request adds only what is missing.
+            let is_corrected = vote.corrections().iter().any(|made| made.correction.place() == correction.place());
+            if vote.phase() == Phase::Open && !is_corrected {
+                Box::pin(self.elections.correct(&vote, *correction.place(), correction.corrected(), correction.note())).await?;
+            }
+        }
         Ok(id)
     }
 
-    pub(super) fn same_again(&self, earlier: &ElectionState) -> Result<Charter, Problem> {
-        let mut charter = as_counted(earlier);
+    /// Gives a charter the id of the vote that asks all of `earlier`'s questions again.
+    pub(super) fn same_again(&self, earlier: &ElectionState, mut charter: Charter) -> Result<Charter, Problem> {
         charter.definition.id = self.elections.repetition_id(earlier.id()).ok_or(Code::NoRunOff)?;
         Ok(charter)
     }
 
-    fn first_round_title(&self, vote: &ElectionState) -> String {
+    /// Returns what the vote that follows `earlier` is about, in corrected words: its only question, or the first round's title.
+    fn subject(&self, earlier: &ElectionState, next: &Charter) -> String {
+        if let [only] = next.definition.contests.as_slice() {
+            let mut both = earlier.definition().contests.iter().zip(standing(earlier).definition.contests);
+            return both.find(|(bound, _)| bound.title == only.title).map_or_else(|| only.title.clone(), |(_, now)| now.title);
+        }
         let before = |vote: &ElectionState| self.ledgers.chains().election(vote.terms().vote()?.follows?);
-        let first = std::iter::successors(before(vote), |vote| before(vote)).last();
-        first.as_deref().unwrap_or(vote).definition().title.clone()
+        let first = std::iter::successors(before(earlier), |vote| before(vote)).last();
+        standing(first.as_deref().unwrap_or(earlier)).definition.title
     }
-}
-
-/// Returns a vote's charter without the candidates who have withdrawn since it was defined.
-pub(super) fn as_counted(vote: &ElectionState) -> Charter {
-    let mut charter = charter_with_current_lists(vote);
-    for (contest, counted) in charter.definition.contests.iter_mut().zip(&vote.rules().contests) {
-        // An answer that an older program let somebody withdraw is back on the ballot.
-        contest.withdrawn = counted.withdrawn.iter().copied().filter(|option| !counted.is_answer(*option)).collect();
-    }
-    charter
 }

@@ -85,7 +85,7 @@ impl Meetings {
     pub async fn open_vote(&self, meeting: &ElectionState, vote: &ElectionState, is_ahead: bool) -> Result<ElectionId, Problem> {
         match self.successor_of(meeting.id(), vote)? {
             Some(_) if is_ahead => Err(out_of_order("the meeting has dealt with this item, so it takes no early ballots: call it")),
-            Some(successor) => self.call_successor(meeting, vote.id(), successor).await,
+            Some(successor) => self.call_successor(meeting, vote.id(), successor.charter).await,
             None => self.open_unchanged(meeting, vote, is_ahead).await.map(|()| vote.id()),
         }
     }
@@ -147,6 +147,7 @@ impl Meetings {
             Some(refusal) => Err(refusal.into()),
             None => match outcome {
                 Err(problem) if problem.code() == "inquorate" => Err(self.in_votes(meeting, problem).await),
+                Ok(()) => Box::pin(self.withdraw_office_holders(charter.definition.id)).await,
                 outcome => outcome,
             },
         }
@@ -173,6 +174,8 @@ impl Meetings {
         if is_done(&before) {
             return Ok(());
         }
+        // The call may have been cut short before it got this far.
+        Box::pin(self.withdraw_office_holders(id)).await?;
         // A second request may be another chair's, or a retry, so it is no consent to publish.
         let outcome = self.elections.close(&before, Publish::UnlessRevealing).await;
         if is_done(&*self.current(id)?) { Ok(()) } else { outcome }

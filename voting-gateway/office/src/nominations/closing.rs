@@ -67,6 +67,19 @@ impl Nominations {
         Err(Code::ChangedMeanwhile.into())
     }
 
+    /// Returns a meeting's votes that left its agenda when nominations closed, because nobody stood.
+    pub async fn vacant_votes(&self, meeting: ElectionId) -> Result<Vec<ElectionId>, Problem> {
+        let Some(call) = storage::call(self.store.as_ref(), meeting).await? else { return Ok(Vec::new()) };
+        let mut votes = Vec::new();
+        for (post, slate) in call.posts.iter().zip(call.closing.iter().flat_map(|closing| &closing.slates)) {
+            // A post without seats had been taken off the agenda before.
+            if slate.outcome == PostOutcome::Vacant && slate.seats > 0 {
+                votes.extend(post.vote);
+            }
+        }
+        Ok(votes)
+    }
+
     pub async fn record(&self, id: ElectionId) -> Result<NominationRecord, Problem> {
         let (book, _) = self.book(id).await?;
         let closing = book.call.closing.as_ref().ok_or_else(|| Problem::new(Code::NominationsOpen, "close nominations first"))?;

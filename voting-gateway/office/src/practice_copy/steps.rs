@@ -10,8 +10,9 @@ use voting_core::state::ElectionState;
 
 use super::charter::{Sizes, marked, without_nominations};
 use super::voters::{Shape, audiences};
+use crate::elections::Elections;
 use crate::elections::custody::is_server_alone;
-use crate::elections::{Elections, current_charter};
+use crate::elections::derive::{Start, derive};
 use crate::files::Files;
 use crate::ledger::Ledgers;
 use crate::mail::Mail;
@@ -46,6 +47,8 @@ pub struct Copied {
     /// The first one is left to the organiser.
     pub voters: Vec<Voter>,
     pub differences: Vec<PracticeDifference>,
+    /// How its ballots differ from the original's, in English.
+    pub ballot_differences: Vec<String>,
 }
 
 impl<'a> Services<'a> {
@@ -70,8 +73,11 @@ impl<'a> Services<'a> {
             let has_all_files = self.files.copy_from(real.files, &with_files, MAX_FILE_BYTES).await?;
             let id = self.rolls.keyring().new_id(PartitionId::MAIN)?;
             let language = language.unwrap_or(mail_settings.language);
-            let charter = marked(without_nominations(self.charter_like(original, id, sizes), language), language);
-            self.create(charter, &voters).await?;
+            let derived = derive(original, Start::Afresh, |charter| {
+                Ok(marked(without_nominations(self.charter_like(charter, id, sizes), language), language))
+            })?;
+            let mut ballot_differences = derived.differences.ballot;
+            self.create(derived.charter, &voters).await?;
             self.mail.set_mail_settings(id, mail_settings).await?;
             let procedure = original.proceedings().procedure();
             let is_scaled = |election: &ElectionState| sizes.terms(election.terms().clone()) != *election.terms();
@@ -81,7 +87,8 @@ impl<'a> Services<'a> {
                 let adapt = move |Charter { definition, terms }: Charter| {
                     without_nominations(Charter { definition, terms: sizes.terms(terms) }, language)
                 };
-                self.meetings.copy_agenda(original, votes, id, sizes.procedure(procedure), &adapt).await?;
+                ballot_differences
+                    .extend(self.meetings.copy_agenda(original, votes, id, sizes.procedure(procedure), &adapt).await?);
             }
 
             let (definition, terms) = (original.definition(), original.terms());
@@ -94,7 +101,7 @@ impl<'a> Services<'a> {
                 (PracticeDifference::Files, !has_all_files),
             ];
             let differences = differences.into_iter().filter_map(|(difference, applies)| applies.then_some(difference)).collect();
-            Ok(Copied { id, voters, differences })
+            Ok(Copied { id, voters, differences, ballot_differences })
         })
     }
 
@@ -120,8 +127,7 @@ impl<'a> Services<'a> {
     }
 
     /// Starts from the whole charter as it stands, and removes what would make the organiser wait: dates and trustees.
-    fn charter_like(&self, original: &ElectionState, id: ElectionId, sizes: Sizes) -> Charter {
-        let Charter { definition, terms } = current_charter(original);
+    fn charter_like(&self, Charter { definition, terms }: Charter, id: ElectionId, sizes: Sizes) -> Charter {
         let secrecy =
             if definition.secrecy == Secrecy::Open { Secrecy::Open } else { self.elections.invitations(id).server_alone() };
         let definition = ElectionDefinition {

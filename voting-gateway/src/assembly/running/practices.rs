@@ -114,7 +114,8 @@ async fn fill(
         state.people.invite(email, name, BTreeSet::from([Role::Admin])).await.map_err(AccountError::into_problem)?;
     }
     let (from, to) = (services(real), services(state));
-    let Copied { id, voters, differences } = to.copy_from(from, &order.original, order.voters, order.language).await?;
+    let Copied { id, voters, differences, ballot_differences } =
+        to.copy_from(from, &order.original, order.voters, order.language).await?;
     let draft = state.meetings.current(id)?;
     if real.access.settings().is_members_only(&order.original).await? {
         state.access.set_members_only(&draft, true).await?;
@@ -140,6 +141,7 @@ async fn fill(
     model.organiser_link = format!("{url}/app/practice#{}", practice.key);
     model.url = url;
     model.differences = differences;
+    model.ballot_differences = ballot_differences;
     practice.description.get_or_init(|| model);
     Ok(simulated.iter().map(|voter| voter.label.clone()).collect())
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use voting_core::count::bylaws::Bylaws;
 use voting_core::count::{RequiredMajority, Settings};
-use voting_core::election::{Contest, Question};
+use voting_core::election::{Charter, Contest, Question};
 use voting_core::state::ElectionState;
 
 use crate::models::contests::lenient_options;
@@ -165,6 +165,23 @@ impl ContestModel {
             }
         };
         election.definition().contests.iter().enumerate().map(describe).collect()
+    }
+
+    /// Describes the contests of a charter that has no roll yet.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_charter(Charter { definition, terms }: &Charter) -> Vec<Self> {
+        let empty = |name: &str| AudienceModel { name: name.to_owned(), voters: 0, weight: 0 };
+        let mut models = Vec::new();
+        for (place, contest) in definition.contests.iter().enumerate() {
+            let question = terms.question(place);
+            let audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)));
+            let mut model = Self::of(contest, question, audience.map(|name| empty(name)));
+            model.rules = RulesDocument::unless_empty(terms.bylaws(place));
+            model.groups = terms.bylaws(place).groups().into_iter().map(empty).collect();
+            models.push(model);
+        }
+        models
     }
 
     /// Parses its own rules, which are empty if it has none.

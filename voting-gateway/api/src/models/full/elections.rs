@@ -211,6 +211,10 @@ pub struct Election {
     /// The id of the draft that is to replace this election. Only for those who run both.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replacement_draft: Option<String>,
+    /// How the draft of a replacement or a run-off differs from the earlier election, as sentences in English. Only for those who run it.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub differences: Vec<String>,
     /// What the weights stand for. In JSON, its fields stand beside the others.
     #[cfg_attr(feature = "openapi", oai(flatten))]
     #[serde(flatten)]

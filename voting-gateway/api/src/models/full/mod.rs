@@ -22,6 +22,7 @@ mod attendance;
 mod audiences;
 mod ballots;
 mod contests;
+mod derived;
 mod election_proof;
 mod elections;
 mod events;
@@ -37,11 +38,13 @@ mod server;
 #[cfg(test)]
 mod tests;
 mod views;
+mod withdrawals;
 
 pub use attendance::*;
 pub use audiences::*;
 pub use ballots::*;
 pub use contests::*;
+pub use derived::*;
 pub use election_proof::*;
 pub use elections::*;
 pub use events::*;
@@ -54,3 +57,4 @@ pub use results::*;
 pub use roll::*;
 pub use run_off::*;
 pub use server::*;
+pub use withdrawals::*;

@@ -8,24 +8,27 @@
 //! ```
 
 mod offer;
+mod outdated;
 mod own_rules;
+mod rounds;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use voting_api::{NO_END, NO_START, RunOffKeep};
 use voting_core::election::{Charter, Contest, ElectionDefinition, Phase, Terms, Timing};
-use voting_core::ids::{Digest, ElectionId, PartitionId};
+use voting_core::entry::Wording;
+use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 pub use self::offer::Offer;
-pub(crate) use self::offer::narrowed;
-use super::copies::{charter_with_current_lists, corrected_charter};
+use self::offer::narrowed;
+pub use self::rounds::RunOffs;
+use super::derive::{Derived, Start, derive};
 use super::service::Elections;
 use super::translations;
 use crate::codes::Code;
-use crate::keyring::ids::marked;
 use crate::problem::Problem;
 use crate::roll::Unlisted;
 
@@ -40,40 +43,56 @@ pub struct RunOff {
     options: Vec<u16>,
 }
 
-/// Returns the contests that need a run-off, by index. There are none until the result is public: a draft would give it away.
-pub fn offers(election: &ElectionState) -> impl Iterator<Item = (u16, Offer)> + '_ {
-    let contests = if election.phase() == Phase::Published { election.rules().contests.len() } else { 0 };
-    (0_u16..).take(contests).filter_map(|at| Some((at, offer_for(election, at).ok()?)))
-}
-
-fn offer_for(election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
-    if election.is_withheld(contest.into()) { Err(Code::NoRunOff.into()) } else { own_rules::offer(election, contest.into()) }
-}
-
 impl Elections {
+    /// Returns what finds the rounds of elections outside meetings.
+    pub fn run_offs(&self) -> RunOffs<'_> {
+        RunOffs::new(&self.ledgers, self.rolls.lineage(), &self.secret)
+    }
+
+    /// Returns the offer for a contest outside a meeting, or the reason why it has none.
+    pub(crate) fn offer(&self, election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
+        Offer::after(election, contest, &self.run_offs().offices_against(election.id(), contest))
+    }
+
     /// Chooses among the run-offs on offer. Once a contest has one, no other can be chosen until that is deleted or cancelled.
-    pub fn choose_run_off(&self, earlier: &ElectionState, contest: u16, keep: RunOffKeep) -> Result<RunOff, Problem> {
-        if earlier.phase() != Phase::Published {
-            return Err(Problem::new(Code::WrongPhase, "a run-off can only follow a published result"));
-        }
-        let offer = offer_for(earlier, contest)?;
-        let no_choice = || Problem::new(Code::NoRunOff, "dropping those with the fewest votes would leave voters no choice");
+    pub(crate) fn choose_run_off(
+        &self,
+        earlier: &ElectionState,
+        contest: u16,
+        offer: &Offer,
+        keep: RunOffKeep,
+    ) -> Result<RunOff, Problem> {
+        let no_choice = || {
+            let detail = "dropping those in last place would leave voters no choice, or a reserved seat without a candidate";
+            Problem::new(Code::NoRunOff, detail)
+        };
         let options = offer.options(keep).ok_or_else(no_choice)?;
         if let Some(existing) = self.run_off_of(earlier.id(), contest) {
-            let standing = existing.definition().contests.iter().flat_map(|contest| &contest.options).map(|option| &*option.name);
-            let asked = source_of(earlier).definition;
-            if !standing.eq(options.iter().filter_map(|option| asked.option_name(contest, *option))) {
+            let standing: Vec<_> = existing.definition().contests.iter().flat_map(|contest| &contest.options).collect();
+            // A meeting's run-off has the names as they were announced, and an election's has the corrected ones.
+            let is_called = |option: u16, name: &str| {
+                let place = Wording::Option { question: contest, option };
+                [earlier.original_wording(&place), earlier.wording(&place)].contains(&Some(name))
+            };
+            if standing.len() != options.len()
+                || !options.iter().zip(standing).all(|(option, named)| is_called(*option, &named.name))
+            {
                 let detail = "this question already has a run-off with other candidates: delete or cancel that one first";
                 return Err(Problem::new(Code::NoRunOff, detail));
             }
         }
-        let id = self.current_run_off_id(earlier.id(), contest).ok_or(Code::NoRunOff)?;
+        let id = self.run_offs().current_id(earlier.id(), contest).ok_or(Code::NoRunOff)?;
         Ok(RunOff { id, contest: contest.into(), seats: offer.seats, options })
+    }
+
+    /// Like [`Self::choose_run_off`], for an election outside a meeting.
+    pub fn chosen_run_off(&self, earlier: &ElectionState, contest: u16, keep: RunOffKeep) -> Result<RunOff, Problem> {
+        self.choose_run_off(earlier, contest, &self.offer(earlier, contest)?, keep)
     }
 
     /// Returns the run-off that has been set up for a contest, unless it was deleted or cancelled.
     pub fn run_off_of(&self, earlier: ElectionId, contest: u16) -> Option<Arc<ElectionState>> {
-        self.ledgers.chains().election(self.current_run_off_id(earlier, contest)?)
+        self.run_offs().of(earlier, contest)
     }
 
     /// Returns the election with proxies whose run-off or replacement this is.
@@ -85,33 +104,20 @@ impl Elections {
         if let Some(replaced) = self.rolls.lineage().predecessor(run_off.id()) {
             return has_proxies(&replaced).then_some(replaced);
         }
-        let precedes = |earlier: &ElectionState| {
-            offers(earlier).any(|(contest, _)| self.current_run_off_id(earlier.id(), contest) == Some(run_off.id()))
-        };
-        let state = self.ledgers.chains().of(run_off.id()).replica.state();
-        state.elections().find(|earlier| has_proxies(earlier) && precedes(earlier)).cloned()
+        self.run_offs().earlier_round(run_off).map(|(earlier, _)| earlier).filter(|earlier| has_proxies(earlier))
     }
 
     /// Returns the id for asking all of a vote's questions again. It is that of a run-off for a contest that cannot exist.
     pub(crate) fn repetition_id(&self, earlier: ElectionId) -> Option<ElectionId> {
-        self.current_run_off_id(earlier, u16::MAX)
-    }
-
-    fn current_run_off_id(&self, earlier: ElectionId, contest: u16) -> Option<ElectionId> {
-        let is_usable = |id: &ElectionId| self.ledgers.chains().election(*id).is_none_or(|found| found.phase() != Phase::Cancelled);
-        // A run-off that was replaced goes on under another id.
-        let newest = |id: ElectionId| {
-            let successor = self.ledgers.chains().election(id).and_then(|found| self.rolls.lineage().successors(&found).pop());
-            successor.map_or(id, |successor| successor.id())
-        };
-        (0..=u16::MAX).map(|attempt| newest(self.run_off_id(earlier, contest, attempt))).find(is_usable)
+        self.run_offs().current_id(earlier, u16::MAX)
     }
 
     /// Sets up a run-off as a draft, as far as an earlier attempt has not.
     pub async fn create_run_off(&self, earlier: &ElectionState, run_off: &RunOff, title: String) -> Result<(), Problem> {
         let current = || self.ledgers.chains().election(run_off.id);
         if current().is_none() {
-            let charter = self.run_off_charter(earlier, run_off, title)?;
+            let Derived { charter, .. } =
+                derive(earlier, Start::Corrected, |whole| self.run_off_charter(earlier, whole, run_off, title))?;
             let audiences = self.rolls.inherited_audiences(earlier, charter.terms.audiences()).await?;
             self.create_like(charter, &audiences, earlier).await?;
         }
@@ -127,8 +133,13 @@ impl Elections {
 
     /// Returns a run-off's charter: the earlier one with a single question, and without a term for the key. It starts from the
     /// whole, so that every other rule carries over.
-    pub(crate) fn run_off_charter(&self, earlier: &ElectionState, run_off: &RunOff, title: String) -> Result<Charter, Problem> {
-        let Charter { definition: before, terms: asked } = source_of(earlier);
+    pub(crate) fn run_off_charter(
+        &self,
+        earlier: &ElectionState,
+        Charter { definition: before, terms: asked }: Charter,
+        run_off: &RunOff,
+        title: String,
+    ) -> Result<Charter, Problem> {
         let whole = before.contests.get(run_off.contest).ok_or(Code::NoRunOff)?;
         let (contest, question) = narrowed(whole, asked.question(run_off.contest), run_off.seats, &run_off.options);
         let counted = Contest {
@@ -150,21 +161,6 @@ impl Elections {
         let charter = Charter { definition, terms }.with_questions(audiences, vec![question]).with_bylaws(vec![bylaws]);
         Ok(charter.with_nominations_of(&earlier.charter()))
     }
-
-    /// The secret keeps others from finding the id in advance.
-    fn run_off_id(&self, earlier: ElectionId, contest: u16, attempt: u16) -> ElectionId {
-        let Digest(hash) =
-            Digest::of_parts("voting/run-off/v1", &[&self.secret, &earlier.0, &attempt.to_be_bytes(), &contest.to_be_bytes()]);
-        let (chain, seed) = (PartitionId::of_election(earlier), std::array::from_fn(|at| hash[at]));
-        // A run-off from before elections had their own secrets keeps its id.
-        let older = ElectionId::on_chain(chain, seed);
-        if self.ledgers.chains().election(older).is_some() { older } else { marked(&self.secret, chain, seed) }
-    }
-}
-
-/// Returns the charter that a run-off is made from. The ledger lets a meeting repeat only the very words of its vote, typos too.
-fn source_of(earlier: &ElectionState) -> Charter {
-    if earlier.meeting_id().is_some() { charter_with_current_lists(earlier) } else { corrected_charter(earlier) }
 }
 
 /// Returns a period that starts now, and is as long as an earlier election was planned to be.

@@ -99,7 +99,7 @@ impl<'a> RunOffs<'a> {
     }
 
     /// Returns the election and the contest whose run-off this is, or replaces.
-    pub(super) fn earlier_round(&self, later: &ElectionState) -> Option<Round> {
+    pub(in crate::elections) fn earlier_round(&self, later: &ElectionState) -> Option<Round> {
         if !is_listed(later) {
             return None;
         }

@@ -4,13 +4,15 @@
 
 use std::sync::Arc;
 
-use voting_api::ServerReason;
+use voting_api::{ServerReason, awaits_nominations};
 use voting_core::election::Phase;
 use voting_core::entry::{Proceeding, Topic};
-use voting_core::ids::ItemId;
+use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
+use voting_gateway_mail::template::Language;
 
-use crate::agenda::audience_name;
+use crate::agenda::{audience_name, candidates};
+use crate::ledger::visibility::is_deleted;
 
 /// A meeting before its session. One that has not opened is taken as it is now.
 pub(super) struct Announced {
@@ -27,12 +29,35 @@ pub(super) enum Item {
 
 impl Announced {
     pub(super) fn of(meeting: &ElectionState, votes: Vec<Arc<ElectionState>>) -> Self {
+        Self::keeping(meeting, votes, &[])
+    }
+
+    /// Like [`Self::of`], with the posts that left the agenda because nobody stood for them, unless they were set up again.
+    /// `recorded` has those that the nominations' record names. Without that record, as after an erasure, the ledger alone cannot tell a
+    /// deleted vacant post from one that the organiser deleted, so both come back with a note.
+    pub(super) fn with_vacant_posts(
+        meeting: &ElectionState,
+        votes: Vec<Arc<ElectionState>>,
+        recorded: Option<&[ElectionId]>,
+    ) -> Self {
+        let mut vacant = Vec::new();
+        for (at, vote) in votes.iter().enumerate() {
+            let is_set_up_again = votes.iter().skip(at + 1).any(|later| later.definition().title == vote.definition().title);
+            if is_vacant_post(vote) && recorded.is_none_or(|ids| ids.contains(&vote.id())) && !is_set_up_again {
+                vacant.push(vote.id().into());
+            }
+        }
+        Self::keeping(meeting, votes, &vacant)
+    }
+
+    fn keeping(meeting: &ElectionState, votes: Vec<Arc<ElectionState>>, kept: &[ItemId]) -> Self {
         let opening = entered(meeting, Phase::Open);
         let is_early = |position: Position| opening.is_none_or(|opening| position < opening);
         let mut items: Vec<(Position, Item)> = Vec::new();
         for vote in votes {
             let went_with_meeting = vote.cancel_reason() == Some(ServerReason::MeetingCancelled.as_str());
-            let was_taken_off = entered(&vote, Phase::Cancelled).is_some_and(is_early) && !went_with_meeting;
+            let is_kept = went_with_meeting || kept.contains(&vote.id().into());
+            let was_taken_off = entered(&vote, Phase::Cancelled).is_some_and(is_early) && !is_kept;
             let set_up = vote.acts().first().map(|act| act.position).filter(|at| is_early(*at) && !was_taken_off);
             items.extend(set_up.map(|at| (at, Item::Vote(vote))));
         }
@@ -73,6 +98,13 @@ impl Item {
 /// Whether one of a vote's questions is limited to the audience with this name.
 pub(super) fn is_limited_to(vote: &ElectionState, audience: &str) -> bool {
     (0..vote.definition().contests.len()).any(|contest| audience_name(vote, contest).is_some_and(|name| name == audience))
+}
+
+/// Whether a vote ended without a candidate. Closing nominations deletes such a vote from a draft, and otherwise cancels it.
+pub(super) fn is_vacant_post(vote: &ElectionState) -> bool {
+    let is_empty = vote.rules().contests.iter().all(|contest| awaits_nominations(contest) && candidates(contest).is_empty());
+    let is_for_that = |reason: &str| Language::all().any(|language| language.text("result-nominations-cancelled") == reason);
+    is_empty && (is_deleted(vote) || vote.cancel_reason().is_some_and(is_for_that))
 }
 
 fn entered(election: &ElectionState, phase: Phase) -> Option<Position> {

@@ -7,9 +7,10 @@ use voting_core::entry::{Proceeding, Topic};
 use voting_core::ids::{Digest, ElectionId, ItemId};
 use voting_core::state::{ElectionState, LedgerState, VoteState};
 
-use super::announced::Item;
-use crate::agenda::candidates;
-use crate::elections::current_charter;
+use super::announced::{Item, is_vacant_post};
+use crate::agenda::{candidates, is_from_floor};
+use crate::codes::Code;
+use crate::elections::derive::{Derived, History, Start, derive};
 use crate::jobs;
 use crate::meetings::service::Meetings;
 use crate::problem::Problem;
@@ -17,29 +18,34 @@ use crate::problem::Problem;
 /// Changes the charter of each vote that is copied.
 pub(crate) type Adaptation<'a> = dyn Fn(Charter) -> Charter + Sync + 'a;
 
+/// What an agenda is copied for.
+#[derive(Clone, Copy)]
+pub(super) enum Purpose<'a> {
+    NextYear,
+    /// It gets only the notes on how its votes differ.
+    Practice(&'a Adaptation<'a>),
+}
+
 impl Meetings {
     /// Sets up the items one after the other, which gives them their order.
     pub(super) async fn copy_items(
         &self,
         items: &[Item],
         meeting: ElectionId,
-        adapt: &Adaptation<'_>,
+        purpose: Purpose<'_>,
     ) -> Result<Vec<CopyNote>, Problem> {
         let mut notes = Vec::new();
         for item in items {
             let id = id_in(meeting, item.id());
             let (title, found) = match item {
-                Item::Topic(topic) => (&topic.title, self.copy_topic(topic, meeting, id).await?),
-                Item::Vote(vote) => (&vote.definition().title, self.copy_vote(vote, meeting, id, adapt).await?),
+                Item::Topic(topic) => {
+                    let mut found = self.copy_topic(topic, meeting, id).await?;
+                    found.extend(carried_over(&topic.title, Vec::new(), &topic.attachments));
+                    (topic.title.clone(), if matches!(purpose, Purpose::NextYear) { found } else { Vec::new() })
+                }
+                Item::Vote(vote) => self.copy_vote(vote, meeting, id, purpose).await?,
             };
-            notes.extend(
-                found
-                    .into_iter()
-                    .chain(carried_over(item, title))
-                    .chain(named_in_title(item))
-                    .chain(sitting_members(item, title))
-                    .map(|note| note.on(id.to_string(), title)),
-            );
+            notes.extend(found.into_iter().map(|note| note.on(id.to_string(), &title)));
             jobs::pulse();
         }
         Ok(notes)
@@ -58,18 +64,26 @@ impl Meetings {
         Ok(notes)
     }
 
+    /// Returns the copy's title, and its notes.
     async fn copy_vote(
         &self,
         earlier: &ElectionState,
         meeting: ElectionId,
         id: ItemId,
-        adapt: &Adaptation<'_>,
-    ) -> Result<Vec<CopyNote>, Problem> {
-        let (Charter { definition, terms }, mut notes) = (adapt(current_charter(earlier)), Vec::new());
-        if !earlier.vote().is_some_and(VoteState::is_prepared) {
-            let message = format!("“{}” was edited during the earlier meeting. Check its wording.", definition.title);
-            notes.push(CopyNote::new(CopyNoteKind::Reworded, message));
-        }
+        purpose: Purpose<'_>,
+    ) -> Result<(String, Vec<CopyNote>), Problem> {
+        let (Derived { charter, differences }, mut notes) = match purpose {
+            Purpose::Practice(adapt) => (derive(earlier, Start::Afresh, |charter| Ok(adapt(charter)))?, Vec::new()),
+            Purpose::NextYear => {
+                let history = self.elections.history(earlier).await?;
+                let derived = derive(earlier, Start::NextYear(&history), Ok)?;
+                let notes = to_check(earlier, &history, &derived.charter);
+                (derived, notes)
+            }
+        };
+        notes.extend(differences.ballot.into_iter().map(|sentence| CopyNote::new(CopyNoteKind::Other, sentence)));
+        let Charter { definition, terms } = charter;
+        let title = definition.title.clone();
         let mut questions = Vec::new();
         for (at, contest) in definition.contests.iter().enumerate() {
             questions.push(self.with_stored_files(contest, terms.question(at), &mut notes).await?);
@@ -77,10 +91,18 @@ impl Meetings {
         let (meeting, audiences) = (self.current(meeting)?, terms.audiences().to_vec());
         let (registrar, created_by) = (meeting.definition().registrar, meeting.definition().created_by.clone());
         let definition = ElectionDefinition { id: id.vote(), opens_at: NO_START, registrar, created_by, ..definition };
+        let charter = Charter { definition, terms: terms.with_questions(audiences, questions) };
         // This gives it the new meeting's key, and refuses it if that lacks its group.
-        self.create_vote(&meeting, Charter { definition, terms: terms.with_questions(audiences, questions) }, VoteTime::Later)
-            .await?;
-        Ok(notes)
+        match self.create_vote(&meeting, charter, VoteTime::Later).await {
+            // A group goes with the last vote that needs it, so that of a vacant post may be gone.
+            Err(problem)
+                if problem.is(Code::UnknownGroup) && (is_vacant_post(earlier) || earlier.terms().nominations().is_some()) =>
+            {
+                let message = format!("“{title}” was not copied, because the meeting no longer has its group. Set it up again.");
+                Ok((title, vec![CopyNote::new(CopyNoteKind::Other, message)]))
+            }
+            created => created.map(|()| (title, notes)),
+        }
     }
 
     pub(super) async fn with_stored_files(
@@ -125,33 +147,48 @@ impl Meetings {
     }
 }
 
+/// Returns what the organiser should look at in next year's copy of a vote.
+fn to_check(earlier: &ElectionState, history: &History, copy: &Charter) -> Vec<CopyNote> {
+    let title = &copy.definition.title;
+    let contests = copy.rules().contests;
+    let mut notes = Vec::new();
+    let was_only_made_by_head = history.was_made_by_head() && !is_from_floor(earlier);
+    if !earlier.vote().is_some_and(VoteState::is_prepared) && !was_only_made_by_head {
+        let message = format!("“{title}” was edited during the earlier meeting. Check its wording.");
+        notes.push(CopyNote::new(CopyNoteKind::Reworded, message));
+    }
+    if is_vacant_post(earlier) {
+        let message = format!(
+            "“{title}” left the earlier agenda without a candidate. The copy has the post again: delete it if you do not need it."
+        );
+        notes.push(CopyNote::new(CopyNoteKind::Other, message));
+    }
+    let papers: Vec<Attachment> = copy.terms.questions().iter().flat_map(|question| question.attachments.clone()).collect();
+    notes.extend(carried_over(title, contests.iter().flat_map(candidates).collect(), &papers));
+    notes.extend(named_in_title(&contests));
+    notes.extend(sitting_members(copy));
+    notes
+}
+
 /// Says what an item keeps that is usually new each year.
-fn carried_over(item: &Item, title: &str) -> Option<CopyNote> {
-    let name = |paper: &Attachment| paper.name.clone();
-    let (standing, papers): (Vec<String>, Vec<String>) = match item {
-        Item::Topic(topic) => (Vec::new(), topic.attachments.iter().map(name).collect()),
-        Item::Vote(vote) => (
-            vote.rules().contests.iter().flat_map(candidates).collect(),
-            vote.terms().questions().iter().flat_map(|question| &question.attachments).map(name).collect(),
-        ),
-    };
+fn carried_over(title: &str, standing: Vec<String>, papers: &[Attachment]) -> Option<CopyNote> {
+    let papers: Vec<String> = papers.iter().map(|paper| paper.name.clone()).collect();
     let lists = [("candidates", standing), ("papers", papers)].into_iter().filter(|(_, names)| !names.is_empty());
     let kept = lists.map(|(what, names)| format!("{what} ({})", names.join(", "))).collect::<Vec<_>>().join(" and ");
     (!kept.is_empty()).then(|| CopyNote::new(CopyNoteKind::Other, format!("“{title}” still has the earlier meeting's {kept}.")))
 }
 
 /// The members who sat at the last election are seldom those who sit at the next.
-fn sitting_members(item: &Item, title: &str) -> Option<CopyNote> {
-    let Item::Vote(vote) = item else { return None };
-    let has_any = vote.terms().all_bylaws().iter().flat_map(|bylaws| &bylaws.limits).any(|limit| !limit.held.is_empty());
+fn sitting_members(Charter { definition, terms }: &Charter) -> Option<CopyNote> {
+    let title = &definition.title;
+    let has_any = terms.all_bylaws().iter().flat_map(|bylaws| &bylaws.limits).any(|limit| !limit.held.is_empty());
     let message = format!("The rules of “{title}” still count the seats that sitting members held last time. Check these numbers.");
     has_any.then(|| CopyNote::new(CopyNoteKind::Other, message))
 }
 
 /// A sole candidate who was put as For or Against is known only by a title such as `Treasurer: Ada`, which any motion may have.
-fn named_in_title(item: &Item) -> Option<CopyNote> {
-    let Item::Vote(vote) = item else { return None };
-    let title = &vote.rules().contests.iter().find(|contest| is_proposal(contest) && contest.title.contains(": "))?.title;
+fn named_in_title(contests: &[Contest]) -> Option<CopyNote> {
+    let title = &contests.iter().find(|contest| is_proposal(contest) && contest.title.contains(": "))?.title;
     Some(CopyNote::new(
         CopyNoteKind::Other,
         format!("If “{title}” is an election, it still names the earlier meeting's candidate."),

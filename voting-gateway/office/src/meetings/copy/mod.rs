@@ -21,9 +21,10 @@ use voting_core::text::check_paragraph;
 use voting_core::time::Timestamp;
 
 use self::announced::Announced;
+use self::items::Purpose;
 use super::audiences::with_audiences;
 use super::service::Meetings;
-use crate::elections::current_charter;
+use crate::elections::derive::{Start, derive};
 use crate::problem::Problem;
 use crate::roll::{List, Unlisted};
 
@@ -51,20 +52,22 @@ impl Meetings {
         let place = request.place.as_deref().unwrap_or_default().trim();
         check_paragraph(place, MAX_REASON_BYTES).map_err(|error| Problem::invalid_field("place", error))?;
 
-        let Charter { definition, terms } = current_charter(earlier);
-        let (title, registrar, created_by) = (request.title.clone(), self.ledgers.registrar(), office.name.to_owned());
-        let mut definition = ElectionDefinition { id, title, opens_at, closes_at: NO_END, registrar, created_by, ..definition };
-        self.elections.invite_again(&mut definition, office.trustees);
-        let terms = terms.with_key_terms_of(&Terms::default()).with_nominations(None);
-        let charter = with_audiences(Charter { definition, terms }, &[]);
-        charter.check()?;
-        Ok(charter)
+        let derived = derive(earlier, Start::Afresh, |Charter { definition, terms }| {
+            let (title, registrar, created_by) = (request.title.clone(), self.ledgers.registrar(), office.name.to_owned());
+            let mut definition = ElectionDefinition { id, title, opens_at, closes_at: NO_END, registrar, created_by, ..definition };
+            self.elections.invite_again(&mut definition, office.trustees);
+            let terms = terms.with_key_terms_of(&Terms::default()).with_nominations(None);
+            Ok(with_audiences(Charter { definition, terms }, &[]))
+        })?;
+        derived.charter.check()?;
+        Ok(derived.charter)
     }
 
-    /// Puts the draft with this [charter](Self::copied_charter) on the ledger, with the groups of the earlier meeting.
-    pub async fn begin_copy(&self, earlier: &ElectionState, mut charter: Charter) -> Result<(), Problem> {
+    /// Puts the draft with this [charter](Self::copied_charter) on the ledger, with the groups of the earlier meeting. `vacant` are the
+    /// votes on the posts that nobody was nominated for.
+    pub async fn begin_copy(&self, earlier: &ElectionState, vacant: &[ElectionId], mut charter: Charter) -> Result<(), Problem> {
         self.elections.inherit_partner(&mut charter.definition).await?;
-        let announced = Announced::of(earlier, self.ledgers.votes_of(earlier));
+        let announced = self.announced(earlier, vacant);
         let audiences = self.rolls.copy_audiences(earlier, charter.definition.id, &|name| announced.needs(name)).await?;
         // They are stored already. `create` would refuse one whose rule does not fit today's member list.
         self.elections.create(with_audiences(charter, &audiences), &[]).await
@@ -74,16 +77,17 @@ impl Meetings {
     pub async fn finish_copy(
         &self,
         earlier: &ElectionState,
+        vacant: &[ElectionId],
         id: ElectionId,
         place: Option<&str>,
         member_list: &List,
     ) -> Result<CopiedMeeting, Problem> {
         let mut copied = CopiedMeeting::default();
         if self.current(id)?.phase() == Phase::Draft {
-            let announced = Announced::of(earlier, self.ledgers.votes_of(earlier));
+            let announced = self.announced(earlier, vacant);
             let place = place.map_or(announced.place.as_str(), str::trim);
             self.copy_place_and_rules(earlier.proceedings().procedure(), id, place).await?;
-            let on_items = self.copy_items(&announced.items, id, &std::convert::identity::<Charter>).await?;
+            let on_items = self.copy_items(&announced.items, id, Purpose::NextYear).await?;
             copied.notes = self.copy_roll(earlier, id, member_list).await?;
             let copy = self.current(id)?;
             copied.notes.extend(self.notes_on_groups(earlier, &announced, &copy).await?);
@@ -93,6 +97,11 @@ impl Meetings {
         copied.id = id.to_string();
         copied.members = self.current(id)?.roll_size();
         Ok(copied)
+    }
+
+    fn announced(&self, earlier: &ElectionState, vacant: &[ElectionId]) -> Announced {
+        let recorded = self.ledgers.erased_at(earlier.id()).is_none().then_some(vacant);
+        Announced::with_vacant_posts(earlier, self.ledgers.votes_of(earlier), recorded)
     }
 
     async fn copy_place_and_rules(&self, procedure: Procedure, id: ElectionId, place: &str) -> Result<(), Problem> {

@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
+use voting_api::CopyNoteKind;
 use voting_core::election::Charter;
 use voting_core::entry::Procedure;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::announced::Announced;
-use super::items::Adaptation;
+use super::items::{Adaptation, Purpose};
 use crate::meetings::service::Meetings;
 use crate::problem::Problem;
 
 impl Meetings {
-    /// Gives the draft `id` these rules, and the place and the agenda of a meeting that has these votes.
+    /// Gives the draft `id` these rules, and the place and the agenda of a meeting that has these votes. Returns how
+    /// the copies of those differ.
     pub(crate) async fn copy_agenda(
         &self,
         original: &ElectionState,
@@ -21,10 +23,11 @@ impl Meetings {
         id: ElectionId,
         procedure: Procedure,
         adapt: &Adaptation<'_>,
-    ) -> Result<(), Problem> {
+    ) -> Result<Vec<String>, Problem> {
         let announced = Announced::of(original, votes);
         self.copy_place_and_rules(procedure, id, &announced.place).await?;
-        self.copy_items(&announced.items, id, adapt).await.map(drop)
+        let notes = self.copy_items(&announced.items, id, Purpose::Practice(adapt)).await?;
+        Ok(notes.into_iter().filter(|note| note.kind == CopyNoteKind::Other).map(|note| note.message).collect())
     }
 
     /// Removes the files that this gateway does not have from a charter.

@@ -1,0 +1,44 @@
+//! Says how the vote that a step is about to call differs from the one that it is made from, and lets the chair stop.
+
+use voting_client::api::RunOffKeep;
+use voting_client::api::full::NextVote;
+use voting_client::office::MeetingVote;
+
+use crate::consent::Consent;
+use crate::exit::Result;
+use crate::output::Output;
+
+/// For a step that chooses no run-off.
+pub(super) async fn confirm(vote: &MeetingVote, step: NextVote, consent: Consent, out: &Output) -> Result<()> {
+    ask(vote.differences(step, RunOffKeep::All, None).await, consent, out)
+}
+
+pub(super) async fn confirm_repeat(
+    vote: &MeetingVote,
+    keep: RunOffKeep,
+    contest: Option<u16>,
+    consent: Consent,
+    out: &Output,
+) -> Result<()> {
+    ask(vote.differences(NextVote::Repeat, keep, contest).await, consent, out)
+}
+
+fn ask(fetched: voting_client::Result<Vec<String>>, consent: Consent, out: &Output) -> Result<()> {
+    let text = match fetched {
+        Ok(differences) if differences.is_empty() => return Ok(()),
+        Ok(differences) => format!("The new vote differs from the earlier one:\n  {}", differences.join("\n  ")),
+        // An older gateway cannot tell. One that will refuse the step says why in a moment.
+        Err(error) if error.problem().is_some_and(|problem| problem.is_unknown_route() || matches!(problem.status, 409 | 422)) => {
+            return Ok(());
+        }
+        Err(error) => {
+            out.warn(format!("the server did not say how the new vote differs: {error}"));
+            return consent.confirm(out, "Go on anyway?", "no vote was called");
+        }
+    };
+    if consent.needs_prompt(out) {
+        return consent.confirm(out, &format!("{text}\nGo on?"), "no vote was called");
+    }
+    out.note(text);
+    Ok(())
+}

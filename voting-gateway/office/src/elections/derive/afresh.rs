@@ -1,0 +1,41 @@
+//! Takes those who have withdrawn off a ballot.
+
+use voting_core::election::Charter;
+
+use super::sheet::{Sheet, with_sheets};
+use crate::elections::preconditions::check_draft;
+
+/// Puts back the answers that an older program let somebody withdraw. Without them, the other side would always win.
+pub(super) fn with_all_answers(mut charter: Charter) -> Charter {
+    let sheets = Sheet::all(&charter);
+    for (contest, sheet) in charter.definition.contests.iter_mut().zip(sheets) {
+        let answers = sheet.answers();
+        contest.withdrawn.retain(|option| !answers.contains(option));
+    }
+    charter
+}
+
+/// Leaves out the candidates who have withdrawn. Where a question's rules would not fit without them, they stay on it as withdrawn.
+pub(super) fn without_withdrawn(charter: Charter) -> Charter {
+    let mut charter = with_all_answers(charter);
+    for (at, sheet) in Sheet::all(&charter).into_iter().enumerate() {
+        let withdrawn = &sheet.contest.withdrawn;
+        if !withdrawn.is_empty() {
+            let standing: Vec<u16> = (0_u16..).take(sheet.contest.options.len()).filter(|one| !withdrawn.contains(one)).collect();
+            charter = with_sheet_if_valid(charter, at, sheet.with_only(&standing));
+        }
+    }
+    charter
+}
+
+/// Replaces one question, unless the charter could then not be announced. No other question is affected either way.
+pub(super) fn with_sheet_if_valid(charter: Charter, at: usize, sheet: Sheet) -> Charter {
+    let mut sheets = Sheet::all(&charter);
+    if let Some(place) = sheets.get_mut(at) {
+        *place = sheet;
+    }
+    let changed = with_sheets(charter.clone(), &sheets);
+    // With the nominations' hash, the check would leave contradictions in the rules for later.
+    let strict = Charter { definition: changed.definition.clone(), terms: changed.terms.clone().with_nominations(None) };
+    if check_draft(&strict).is_ok() { changed } else { charter }
+}

@@ -1,0 +1,146 @@
+#![allow(clippy::unwrap_used)]
+
+use serde_json::{from_value, json};
+use voting_api::{NO_START, awaits_nominations, kept_places};
+use voting_core::count::RequiredMajority;
+use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Question, VoteOf};
+use voting_core::ids::{Digest, ElectionId};
+use voting_core::time::Timestamp;
+
+use super::afresh::without_withdrawn;
+use super::posts::{for_next_year, with_called_seats};
+use super::{Differences, History};
+use crate::elections::by_head::by_head;
+
+fn charter(contests: Vec<Contest>) -> Charter {
+    let usual = voting_core::testing::definition(1, &["Ada"]);
+    ElectionDefinition { contests, description: String::new(), ..usual }.into()
+}
+
+fn post(title: &str, seats: u16, names: &[&str]) -> Contest {
+    Contest { seats, ..Contest::new(title, CountMethodId::Approval, names.iter().copied()) }
+}
+
+fn called(title: &str, seats: u16, names: &[&str]) -> Contest {
+    let places = kept_places(names.len(), seats);
+    let all: Vec<&str> = names.iter().copied().chain(places.iter().map(String::as_str)).collect();
+    post(title, seats, &all)
+}
+
+fn sentences(old: &Charter, new: &Charter) -> Vec<String> {
+    Differences::between(old, new).into_sentences()
+}
+
+#[test]
+fn a_post_with_too_few_left_keeps_its_seats_and_brings_nobody_back() {
+    let chair = Contest { withdrawn: vec![0], ..post("Chair", 1, &["Ada", "Bob", "Cyd"]) };
+    let old = charter(vec![chair, Contest { withdrawn: vec![1], ..post("Auditors", 2, &["Dan", "Eve"]) }]);
+    let new = without_withdrawn(old.clone());
+    new.check().unwrap();
+    let expected = [
+        "“Chair”: Ada has withdrawn, and is not on the ballot.",
+        "“Auditors”: Eve has withdrawn, and is not on the ballot.",
+        "“Auditors”: There are fewer candidates than seats.",
+    ];
+    assert_eq!(sentences(&old, &new), expected);
+}
+
+#[test]
+fn somebody_whom_the_rules_need_stays_on_the_ballot_as_withdrawn() {
+    let rules = json!({"limits": [{"label": "gender", "value": "woman", "at_least": 1}], "candidates": [{"name": "Ada", "gender": "woman"}]});
+    let board = Contest { withdrawn: vec![0], ..post("Board", 2, &["Ada", "Bob", "Cyd"]) };
+    let chair = Contest { withdrawn: vec![0], ..post("Chair", 1, &["Ada", "Bob"]) };
+    let old = charter(vec![board.clone(), chair]).with_bylaws(vec![from_value(rules).unwrap()]);
+    let new = without_withdrawn(old);
+    assert_eq!(new.definition.contests, [board, post("Chair", 1, &["Bob"])]);
+}
+
+/// Nobody stood for Law, Ada alone for Chair, and two for three auditors' seats.
+fn after_nominations() -> (Charter, History) {
+    let motion = Contest::new("Dues", CountMethodId::Plurality, ["Yes", "No"]);
+    let mut before =
+        charter(vec![called("Law", 2, &[]), motion.clone(), called("Chair", 1, &["Ada"]), called("Auditors", 3, &["Dan", "Eve"])]);
+    before.definition.description = "Welcome.".to_owned();
+    let remark = Question { text: "There are fewer candidates than the 3 seats.".to_owned(), ..Question::default() };
+    let mut after =
+        charter(vec![motion, post("Auditors", 2, &["Dan", "Eve"])]).with_questions(Vec::new(), vec![Question::default(), remark]);
+    after.definition.description =
+        "Welcome.\n\nThere are no candidates for “Law”.\n\nElected unopposed for “Chair”: Adda.".to_owned();
+    after.terms = after.terms.with_nominations(Some(Digest::ZERO));
+    (after.clone(), History::of(&[before, after]))
+}
+
+#[test]
+fn a_replacement_has_the_seats_that_nominations_were_called_for() {
+    let (old, history) = after_nominations();
+    let new = with_called_seats(old.clone(), &old, &history);
+    new.check().unwrap();
+    let expected = [
+        "“Auditors”: It fills 3 seats, not 2.",
+        "“Auditors”: There are fewer candidates than seats.",
+        "“Auditors”: The wording is different.",
+    ];
+    assert_eq!(sentences(&old, &new), expected);
+    assert_eq!(history.reduced_posts(), [("Auditors".to_owned(), 3)]);
+}
+
+#[test]
+fn next_year_has_every_post_in_its_place_and_no_word_about_last_years_candidates() {
+    let (announced, history) = after_nominations();
+    let mut corrected = announced.clone();
+    corrected.definition.description = announced.definition.description.replace("Adda", "Ada");
+    let new = for_next_year(corrected, &announced, &history);
+    let contests = new.definition.contests.iter();
+    let posts: Vec<_> = contests.map(|contest| (contest.title.as_str(), contest.seats, awaits_nominations(contest))).collect();
+    assert_eq!(posts, [("Law", 2, true), ("Dues", 1, false), ("Chair", 1, true), ("Auditors", 3, true)]);
+    assert_eq!(new.definition.contests[3], called("Auditors", 3, &[]));
+    assert_eq!(new.definition.description, "Welcome.");
+    assert!(new.terms.questions().is_empty());
+}
+
+#[test]
+fn next_year_counts_by_weight_again_unless_the_organiser_edited_the_vote() {
+    let mut weighted = charter(vec![post("Chair", 1, &["Ada", "Bob"])]);
+    weighted.definition.opens_at = NO_START;
+    weighted.terms = weighted.terms.with_vote(VoteOf { meeting: ElectionId([1; 16]), follows: None });
+    let edited = by_head(weighted.clone());
+    let mut changed = edited.clone();
+    changed.definition.opens_at = Timestamp::MAX;
+    let next = |last: &Charter| for_next_year(last.clone(), last, &History::of(&[weighted.clone(), last.clone()]));
+    assert_eq!(sentences(&changed, &next(&changed)), ["“Chair”: Votes count by weight, not one for each voter."]);
+    assert_eq!(next(&edited), edited);
+}
+
+#[test]
+fn every_change_of_a_charter_is_named() {
+    let old = charter(vec![Contest { withdrawn: vec![2], ..post("Chair", 1, &["Ada", "Bob", "Cyd"]) }, post("Board", 1, &["Dan"])]);
+    assert!(sentences(&old, &old).is_empty());
+    type Change = fn(&mut Contest);
+    let changes: [(Change, &str); 9] = [
+        (|chair| chair.withdrawn.clear(), "Cyd had withdrawn, but is on the ballot again."),
+        (|chair| chair.options.swap(0, 1), "The options are in a different order."),
+        (|chair| chair.options[0].description.push('!'), "Ada has a different description, photo or statement."),
+        (|chair| chair.title.push('s'), "It takes the place of “Chair”."),
+        (|chair| chair.seats = 2, "It fills 2 seats, not 1."),
+        (|chair| chair.max = 1, "Voters can choose up to 1 option, not 3."),
+        (|chair| chair.allow_blank = false, "Voters can no longer leave it blank."),
+        (|chair| chair.thresholds.quorum_percent = 10, "The quorum is different."),
+        (
+            |chair| chair.thresholds = chair.thresholds.with_required(RequiredMajority::SIMPLE),
+            "It now needs more than half of the votes cast.",
+        ),
+    ];
+    for (change, expected) in changes {
+        let mut new = old.clone();
+        change(&mut new.definition.contests[0]);
+        assert_eq!(sentences(&old, &new), [format!("“{}”: {expected}", new.definition.contests[0].title)]);
+    }
+    let quorum = from_value(json!({"conditions": [{"measure": "turnout", "needs": 5}]})).unwrap();
+    let dropped = sentences(&old.clone().with_bylaws(vec![quorum]), &old);
+    assert!(
+        dropped.iter().any(|one| one.starts_with("“Chair”: This rule no longer applies: ") && one.contains('5')),
+        "{dropped:?}"
+    );
+    let fewer = charter(old.definition.contests[..1].to_vec());
+    assert_eq!(sentences(&old, &fewer), ["“Board” is left off the ballot."]);
+}

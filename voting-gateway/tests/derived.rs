@@ -1,0 +1,206 @@
+//! Votes that are made from others start from the corrected state, and say how they differ.
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use voting_api::{NewNomination, NominationDecision, RollSource};
+use voting_client::Client;
+use voting_client::draft_file::DraftText;
+use voting_client::office::{Election, MemberImport};
+use voting_gateway::Role;
+
+use crate::minutes::pdf_text;
+use crate::organisers::someone;
+use crate::own_rules::{Synod, open_ballots, options};
+use crate::own_rules_mixed::{Session, get, path_of, post};
+
+fn names(contest: &Value) -> Vec<&str> {
+    contest["options"].as_array().unwrap().iter().map(|option| option["name"].as_str().unwrap()).collect()
+}
+
+fn has(list: &Value, sentence: &str) -> bool {
+    list.as_array().unwrap().iter().any(|one| one == sentence || one["message"] == sentence)
+}
+
+async fn correct(synod: &Synod, vote: &str, correction: Value) {
+    post(synod, &format!("/elections/{vote}/corrections"), correction).await;
+}
+
+/// Calls for nominations, lets members 1, 2 and so on stand for these posts, and closes.
+async fn nominate(synod: &Synod, roll: &Election, posts: &[u16]) {
+    roll.fill_roll(&RollSource::members([])).await.unwrap();
+    let office = roll.nominations();
+    office.call(&serde_json::from_value(json!({"deadline": "2098-01-01T00:00:00Z"})).unwrap()).await.unwrap();
+    let invitations = roll.invitations().await.unwrap();
+    for (member, post) in (1_u32..).zip(posts) {
+        let link = &invitations.iter().find(|one| one.label == member.to_string()).unwrap().link;
+        let own = Client::new(synod.gateway.url("")).unwrap().nominations_by_link(link).await.unwrap();
+        let number = own.propose(&NewNomination::for_post(*post)).await.unwrap().number;
+        office.decide(number, &NominationDecision::admit()).await.unwrap();
+    }
+    office.close_early().await.unwrap();
+}
+
+fn called(title: &str, seats: u16) -> Value {
+    json!({"title": title, "method": "approval", "seats": seats, "options": [], "nominated": true})
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meetings_run_off_notice_and_hands_have_the_corrected_name() {
+    let synod = Synod::start().await;
+    let office = |title: &str| json!({"title": title, "method": "plurality", "majority": "simple", "options": options(&["Cyd", "Ada Lark", "Bob"])});
+    let new = json!({"title": "Synod", "secrecy": "open"});
+    let session = Session::open(&synod, new, &[office("Chiar"), office("Clerk")], &[1, 2, 3, 4]).await;
+    let (path, chair, clerk) = (&session.path, &session.votes[0], &session.votes[1]);
+    for vote in [chair, clerk] {
+        correct(&synod, vote, json!({"place": "option", "question": 0, "option": 1, "corrected": "Ada Clark"})).await;
+    }
+    correct(&synod, chair, json!({"place": "question", "question": 0, "corrected": "Chair"})).await;
+    let notice = get(&synod, &format!("{path}/notice")).await;
+    assert_eq!(notice["items"][0]["questions"][0]["candidates"][1]["name"], "Ada Clark");
+
+    session.hold(&synod, chair, &[1, 1, 2, 2]).await;
+    let ahead = get(&synod, &format!("{path}/votes/{chair}/differences?keep=top-two")).await;
+    assert_eq!(ahead["differences"], json!(["“Chair”: Cyd is not on the ballot.", "The title is “Chair (round 2)”."]));
+    assert_eq!(get(&synod, path).await["votes"].as_array().unwrap().len(), 2, "looking calls no vote");
+
+    let repeat = async || post(&synod, &format!("{path}/votes/{chair}/repeat"), json!({"keep": "top-two"})).await;
+    let run_off = repeat().await;
+    assert_eq!(repeat().await["id"], run_off["id"]);
+    let shown = get(&synod, &path_of(&run_off)).await;
+    let corrections: Vec<_> =
+        shown["corrections"].as_array().unwrap().iter().map(|made| json!([made["option"], made["corrected"]])).collect();
+    assert_eq!(corrections, [json!([0, "Ada Clark"]), json!([null, "Chair"])]);
+    session.hold(&synod, run_off["id"].as_str().unwrap(), &[0, 0, 0]).await;
+
+    let hands = json!({"subject": clerk, "by": "hands", "elected": ["Ada Clark"]});
+    assert_eq!(post(&synod, &format!("{path}/decisions"), hands).await["elected"], json!(["Ada Clark"]));
+    post(&synod, &format!("{path}/close"), json!({})).await;
+    let minutes =
+        pdf_text(&synod.gateway, &format!("{}/minutes.pdf", path.replace("meetings", "elections")), Some(&synod.admin)).await;
+    assert!(minutes.contains("Ada Clark") && !minutes.contains("Ada Lark is elected"), "{minutes}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_amendment_and_the_amended_motion_start_from_the_corrected_words() {
+    let synod = Synod::start().await;
+    let motion = |title: &str| json!({"title": title, "motion": true, "text": "Buy a bote.", "majority": "two-thirds"});
+    let session =
+        Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[motion("Bote"), motion("Oars")], &[1, 2]).await;
+    let (path, amended, unchanged) = (&session.path, &session.votes[0], &session.votes[1]);
+    for vote in [amended, unchanged] {
+        correct(&synod, vote, json!({"place": "question-text", "question": 0, "corrected": "Buy a boat."})).await;
+    }
+    correct(&synod, amended, json!({"place": "title", "corrected": "Boat"})).await;
+    let amendment =
+        post(&synod, &format!("{path}/amendments"), json!({"motion": amended, "wording": "Buy a boat. Paint it."})).await;
+    assert!(!amendment["changes"].to_string().contains("bote"), "{amendment}");
+    let differences =
+        async |step: &str| get(&synod, &format!("{path}/votes/{amended}/differences?step={step}")).await["differences"].take();
+    let of_amendment = differences("amendment").await.to_string();
+    assert!(of_amendment.contains("It needs more than half of the votes cast, not at least 2/3"), "{of_amendment}");
+    post(&synod, &format!("{path}/decisions"), json!({"subject": amendment["id"], "by": "unopposed"})).await;
+
+    assert_eq!(differences("open").await, json!(["“Bote”: The wording is different."]));
+    let successor = post(&synod, &format!("{path}/votes/{amended}/open"), json!({})).await;
+    assert_eq!(successor["title"], "Boat");
+    session.hold(&synod, successor["id"].as_str().unwrap(), &[0, 0]).await;
+    assert_eq!(post(&synod, &format!("{path}/votes/{unchanged}/open"), json!({})).await["id"], json!(unchanged));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replacement_brings_nobody_back_and_names_a_voter_whose_group_has_changed() {
+    let synod = Synod::start().await;
+    let clergy = json!({"name": "Clergy", "groups": [{"column": "House", "value": "Clergy"}]});
+    let contests = json!([
+        {"title": "Chair", "method": "plurality", "options": options(&["Ada", "Bob", "Cyd"])},
+        {"title": "Auditors", "method": "approval", "seats": 2, "options": options(&["Dan", "Eve"]), "audience": clergy},
+    ]);
+    let path = format!("/elections/{}", synod.open(open_ballots(&contests)).await.id());
+    let second = someone(&synod.gateway, "second", Role::Admin).await;
+    for (number, contest, option) in [(1, 0, 0), (2, 1, 1)] {
+        post(&synod, &format!("{path}/withdrawals"), json!({"contest": contest, "option": option, "reason": "Has left"})).await;
+        assert_eq!(synod.gateway.post(&format!("{path}/withdrawals/{number}/agree"), Some(&second), json!({})).await.0, 200);
+    }
+    let moved = "Member no;Name;House\n4;Member 4;Laity\n5;Member 5;Clergy\n6;Member 6;Clergy\n";
+    synod.office.members().import(&MemberImport::new(moved.to_owned()).group_by(["House"])).await.unwrap();
+
+    let draft = post(&synod, &format!("{path}/replacement"), json!({"reason": "A wrong date"})).await;
+    let (chair, auditors) = (&draft["contests"][0], &draft["contests"][1]);
+    assert_eq!((names(chair), names(auditors), &auditors["seats"]), (vec!["Bob", "Cyd"], vec!["Dan"], &json!(2)));
+    let differences = &draft["differences"];
+    assert!(has(differences, "“Chair”: Ada has withdrawn, and is not on the ballot."), "{differences}");
+    assert!(differences.to_string().contains("Member 4 is no longer in the group “Clergy”."), "{differences}");
+    let announced = post(&synod, &format!("{}/publish", path_of(&draft)), json!({})).await;
+    assert_eq!((&announced["phase"], announced.get("differences")), (&json!("scheduled"), None));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn too_few_nominees_cost_neither_a_replacement_nor_next_year_any_seats() {
+    let synod = Synod::start().await;
+    let draft = post(&synod, "/elections", open_ballots(&json!([called("Law", 1), called("Auditors", 3)]))).await;
+    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    nominate(&synod, &election, &[2, 2]).await;
+    let path = path_of(&draft);
+    let announced = post(&synod, &format!("{path}/publish"), json!({})).await;
+    assert!(announced["description"].as_str().unwrap().contains("There are no candidates for"), "{announced}");
+
+    let replacement = post(&synod, &format!("{path}/replacement"), json!({"reason": "A nominee was missing"})).await;
+    assert_eq!(replacement["contests"][0]["seats"], 3);
+    post(&synod, &format!("{}/publish", path_of(&replacement)), json!({})).await;
+    for earlier in [path, path_of(&replacement)] {
+        let template = get(&synod, &format!("{earlier}/template")).await;
+        let posts = template["contests"].as_array().unwrap().iter();
+        let posts: Vec<_> = posts.map(|one| json!([one["title"], one["seats"], one["options"], one["nominated"]])).collect();
+        assert_eq!(posts, [json!(["Law", 1, [], true]), json!(["Auditors", 3, [], true])]);
+        assert!(has(&template["differences"], "“Law” is added to the ballot.") && template["description"] == "", "{template}");
+    }
+
+    let client = Client::new(synod.gateway.url("")).unwrap().with_token(synod.admin.clone());
+    let file = DraftText::of(&client, election.id()).await.unwrap();
+    assert!(
+        file.toml().contains("\"Law\"") && file.toml().contains("seats = 3") && !file.toml().contains("candidates"),
+        "{}",
+        file.toml()
+    );
+    assert!(file.differences().iter().any(|one| one.contains("Member 1")), "{:?}", file.differences());
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn next_years_meeting_has_its_vacant_posts_and_its_weights() {
+    let synod = Synod::start().await;
+    let id = post(&synod, "/meetings", json!({"title": "Synod"})).await["id"].as_str().unwrap().to_owned();
+    let path = format!("/meetings/{id}");
+    let by_head = json!({"title": "Hymns", "motion": true, "by_head": true});
+    let mut votes = Vec::new();
+    for contest in [called("Law", 2), called("Auditors", 3), json!({"title": "Sale", "motion": true}), by_head] {
+        votes.push(post(&synod, &format!("{path}/votes"), json!({"contests": [contest], "when": "later"})).await["id"].take());
+    }
+    let dropped = post(&synod, &format!("{path}/votes"), json!({"contests": [called("Organist", 1)], "when": "later"})).await;
+    synod.ok(Method::DELETE, &path_of(&dropped), Value::Null).await;
+    nominate(&synod, &synod.office.meeting(id.parse().unwrap()).roll(), &[2]).await;
+    post(&synod, &format!("{path}/open"), json!({})).await;
+    post(&synod, &format!("{path}/votes/{}/by-head", votes[2].as_str().unwrap()), json!({})).await;
+    post(&synod, &format!("{path}/close"), json!({})).await;
+    let before = post(&synod, &format!("{path}/copy"), json!({"title": "Next synod"})).await;
+    let agenda = get(&synod, &format!("/meetings/{}", before["id"].as_str().unwrap())).await["agenda"].take();
+    let titles: Vec<_> = agenda.as_array().unwrap().iter().map(|item| item["title"].as_str().unwrap()).collect();
+    assert_eq!(titles, ["Law", "Auditors", "Sale", "Hymns"], "the post that the organiser deleted stays out");
+    post(&synod, &format!("/elections/{id}/erasure"), json!({})).await;
+
+    let copy = post(&synod, &format!("{path}/copy"), json!({"title": "Next synod"})).await;
+    let mut asked = Vec::new();
+    for item in get(&synod, &format!("/meetings/{}", copy["id"].as_str().unwrap())).await["agenda"].as_array().unwrap() {
+        let contest = get(&synod, &path_of(item)).await["contests"][0].take();
+        asked.push(json!([contest["title"], contest["seats"], contest["nominated"], contest["by_head"]]));
+    }
+    let expected = json!([["Law", 2, true, null], ["Auditors", 3, true, null], ["Sale", 1, null, null], ["Hymns", 1, null, true]]);
+    // Only the erased record could tell this post from a vacant one.
+    assert_eq!(asked.pop(), Some(json!(["Organist", 1, true, null])));
+    assert_eq!(json!(asked), expected);
+    assert!(has(&copy["notes"], "“Sale”: Votes count by weight, not one for each voter."), "{copy}");
+    synod.gateway.stop().await;
+}
