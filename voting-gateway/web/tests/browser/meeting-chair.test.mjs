@@ -189,6 +189,7 @@ test.describe('an annual meeting', () => {
 
     // Two votes out of three are less than three quarters of the members present.
     await press(chair, 'Run-off: Ada and Bob');
+    await confirm(chair, 'Open the vote');
     await chair.getByText('0 of 3 have voted').waitFor();
     for (const phone of phones) await cast(phone, 'Ada');
     await chair.getByText('3 of 3 have voted').waitFor();
@@ -214,6 +215,7 @@ test.describe('an annual meeting', () => {
     await confirm(door, 'Close the vote');
     await door.getByText('Rejected: 2 for, 0 against').waitFor();
     await press(door, 'Repeat the vote');
+    await confirm(door, 'Open the vote');
     await door.getByText('0 of 3 have voted').waitFor();
     await door.getByRole('button', { name: /^Cancel the vote/ }).click();
     await door.getByLabel('Reason').fill('Withdrawn');

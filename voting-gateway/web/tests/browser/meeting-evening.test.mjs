@@ -236,7 +236,10 @@ const election = (title, opener, answers) =>
     title,
     isSecret: true,
     answers,
-    open: () => press(chair, opener),
+    open: async () => {
+      await press(chair, opener);
+      if (opener.startsWith('Run-off')) await press(chair.getByRole('dialog'), 'Open the vote');
+    },
     count: (ballots) => Register.countElection(ballots, [...new Set(answers)]),
     sentenceOf: ({ winner }) =>
       winner ? `${winner} is elected.` : 'No option reached the required majority, so nobody is elected.',

@@ -269,5 +269,7 @@ it('warns the chair if too few people are behind the ballots, and offers to repe
   await post(`/votes/${vote.id}/cancel`, { reason: 'Too few' });
   await visit(`/app/admin/meetings/${id}`);
   await press('Repeat the vote');
+  await sees(/^The title is “.*\(round 2\)”/, 'dialog');
+  await press('Open the vote');
   await sees('0 of 1 have voted');
 });

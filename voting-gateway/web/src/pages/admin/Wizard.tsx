@@ -20,9 +20,10 @@ import { AdminProblem } from './AdminProblem';
 import type { StoredElection } from './audience';
 import { isSecrecyLimit, STEPS, type Step } from './checklist';
 import { isChangeable } from './draft';
+import { Differences } from './Differences';
 import { IssueList } from './IssueList';
 import { ElectorateContext } from './rules/electorate';
-import { getStoredElection } from './service';
+import { getStoredElection, getTemplate } from './service';
 import { LeaveGuard } from './LeaveGuard';
 import { ConflictDialog } from './ConflictDialog';
 import { BasicsStep } from './steps/BasicsStep';
@@ -46,8 +47,8 @@ export default function Wizard() {
   const t = useTranslations('admin.wizard');
   // Fetch once per visit: a refetch would overwrite the user's input.
   const query = useQuery({
-    queryKey: ['draft', id ?? from],
-    queryFn: () => getStoredElection(id ?? from ?? ''),
+    queryKey: id === undefined ? ['template', from] : ['draft', id],
+    queryFn: () => (id === undefined ? getTemplate(from ?? '') : getStoredElection(id)),
     enabled: (id ?? from) !== null,
     staleTime: Infinity,
     gcTime: 0,
@@ -178,6 +179,11 @@ function Editor({ election, template, office, partner }: EditorProps) {
       {problem !== null && <AdminProblem error={problem} current={step} onFix={goToFix} />}
       {missing.length > 0 && step !== 'check' && <IssueList title={t('wizard.missing')} issues={missing} current={step} onFix={goToFix} />}
       {template && <LostAudiences template={template} />}
+      {step === 'basics' && !!template?.differences?.length && (
+        <Notice title={t('wizard.differences')}>
+          <Differences sentences={template.differences} />
+        </Notice>
+      )}
       {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}
       {step === 'questions' && (
         <ElectorateContext value={{ id: election?.id ?? null, hasRoll: (state.saved?.roll_size ?? 0) > 0, named: [], isFixed: false }}>

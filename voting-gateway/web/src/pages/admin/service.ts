@@ -8,6 +8,7 @@ import { getElectionDetails } from '../../services/elections';
 import { getSecrecy } from '../../services/secrecy';
 import { type Audience, hasAudiences, type StoredElection } from './audience';
 import { type Upload, uploadRequest } from './list/upload';
+import { withTemplate } from './template';
 
 /** Poll interval for requests that need a second organiser's approval. */
 const REQUESTS_POLL_MS = 10_000;
@@ -37,8 +38,12 @@ const getAudiences = async (id: string): Promise<{ audiences: Audience[]; ruleGr
 export const withAudiences = async (election: Election): Promise<StoredElection> =>
   hasAudiences(election) ? { ...election, ...(await getAudiences(election.id)) } : election;
 
-/** Fetches all that the wizard needs to edit or copy an election. */
+/** Fetches all that the wizard needs to edit an election. */
 export const getStoredElection = async (id: string): Promise<StoredElection> => withAudiences(await getElectionDetails(id));
+
+/** Fetches all that the wizard needs to copy an election. */
+export const getTemplate = async (id: string): Promise<StoredElection> =>
+  withTemplate(...(await Promise.all([getElectionDetails(id), responseBody(api.GET('/elections/{id}/template', path(id)))])));
 
 /** The current sizes of a version's audiences. It shares the roll's key prefix, so that every change to the roll asks again. */
 export const audiencesQuery = (election: StoredElection | null) =>

@@ -1,34 +1,24 @@
-/** Prepares an election for being copied. */
-import { rulesOf } from 'voting-sdk/bylaws/cells';
+/** Prepares an election for being copied. The server derives its texts and questions. */
+import type { Election, Schemas } from 'voting-sdk/api/types';
 import { type Audience, isRestricted, type StoredElection } from './audience';
-import { wordingOf } from './remedies/texts';
-import { renamed } from './rules/document';
+
+/** Returns an election with its template's texts, questions and groups. Its `differences` say what that has changed. */
+export function withTemplate(election: Election, template: Schemas['ElectionTemplate']): StoredElection {
+  const { title, description, contests, languages, differences } = template;
+  const ruleOf = (contest: number, { name }: { name: string }): Audience => {
+    const { groups = [], except = [] } = template.audiences.find((one) => one.name === name) ?? {};
+    return { contest, name, groups, except, voters: 0, weight: 0, size: 'fine' };
+  };
+  const audiences = contests.flatMap(({ audience }, at) => (audience ? [ruleOf(at, audience)] : []));
+  const ruleGroups = contests.flatMap(({ groups = [] }, at) => groups.map((group) => ruleOf(at, group)));
+  return { ...election, title, description, contests, languages, differences, audiences, ruleGroups };
+}
 
 /** Returns the groups whose rules an erasure has deleted, because they left out single voters. */
 export const lostAudiences = ({ audiences = [] }: StoredElection): Audience[] => audiences.filter((one) => !isRestricted(one));
 
-/** Returns the election without the typos that were corrected in it, and without its lost groups. */
-export function asTemplate(election: StoredElection): StoredElection {
-  const wording = wordingOf(election);
-  const correctedName = (question: number, name: string): string => {
-    const option = election.contests[question]?.options.findIndex((one) => one.name === name) ?? -1;
-    return wording({ place: 'option', question, option }) ?? name;
-  };
-  return {
-    ...election,
-    title: wording({ place: 'title' }) ?? election.title,
-    description: wording({ place: 'description' }) ?? election.description,
-    contests: election.contests.map((contest, question) => ({
-      ...contest,
-      title: wording({ place: 'question', question }) ?? contest.title,
-      text: wording({ place: 'question-text', question }) ?? contest.text,
-      rules: contest.rules && { ...renamed(rulesOf(contest), contest.method, (name) => correctedName(question, name)) },
-      options: contest.options.map((one, option) => ({
-        ...one,
-        name: wording({ place: 'option', question, option }) ?? one.name,
-        description: wording({ place: 'option-description', question, option }) ?? one.description,
-      })),
-    })),
-    audiences: election.audiences?.filter(isRestricted),
-  };
-}
+/** Returns the election without its lost groups. */
+export const asTemplate = (election: StoredElection): StoredElection => ({
+  ...election,
+  audiences: election.audiences?.filter(isRestricted),
+});

@@ -160,6 +160,11 @@ function Differences({ practice, isSecond }: PartProps & { isSecond: boolean }):
       <ul className="practice-differences">
         <li>{t('voters')}</li>
         {practice.differences.map((difference) => difference !== 'other' && <li key={difference}>{t(difference)}</li>)}
+        {practice.ballot_differences?.map((sentence) => (
+          <li key={sentence} lang="en">
+            {sentence}
+          </li>
+        ))}
         <li>{t('changes')}</li>
         <li>{t('twoPeople')}</li>
       </ul>

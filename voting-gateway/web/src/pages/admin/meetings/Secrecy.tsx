@@ -15,7 +15,10 @@ import { VoteResult } from '../../meeting/VoteResult';
 import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
 import { Fold } from '../fields';
+import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
+import { LeftOut } from './LeftOut';
 import { announceVerdict, countByHead, publishVote, useAct, useRefresh } from './service';
+import { VoteDifferences } from './VoteDifferences';
 
 interface VoteProps {
   meeting: Meeting;
@@ -23,7 +26,9 @@ interface VoteProps {
 }
 
 /** Warns of a vote that is on the agenda or open, and offers to count it by head if that helps. */
-export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { warning: SecrecyWarning | undefined }) {
+export function VoteWarning({ meeting, vote, warning }: VoteProps & { warning: SecrecyWarning | undefined }) {
+  const { id } = meeting;
+  const early = earlyBallotsIn(meeting, vote);
   const t = useTranslations('chair.secrecy');
   const refresh = useRefresh(id);
   const [isAsking, setIsAsking] = useState(false);
@@ -33,6 +38,7 @@ export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { wa
   return (
     <>
       <OwnQuorum vote={vote} />
+      <LeftOut vote={vote} />
       <SecrecyNotice warning={warning}>
         {canChange && (
           <div>
@@ -44,12 +50,14 @@ export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { wa
         <ActionDialog
           title={t('byHeadAsk')}
           action={t('byHead')}
-          run={() => countByHead(id, vote.id).then(refresh)}
+          run={() => countByHead(id, vote.id, early).then(refresh)}
           onDone={leave}
           onFailed={refresh}
           onLeave={leave}
         >
           <p>{t('byHeadBody', { count: vote.voted })}</p>
+          <EarlyBallots count={early} vote={vote} />
+          <VoteDifferences meeting={id} vote={vote.id} next={{ step: 'by-head' }} />
         </ActionDialog>
       )}
     </>

@@ -12,6 +12,10 @@ export type NewGroup = Schemas['DeclaredAudiences']['audiences'][number];
 
 const path = (id: string) => ({ params: { path: { id } } });
 const ofVote = (id: string, vote: string) => ({ params: { path: { id, vote } } });
+/** `early` is the number of early ballots that the chair has been told of. If there were none, the gateway refuses to drop one. */
+const settingAside = (id: string, vote: string, early: number) => ({
+  params: { path: { id, vote }, query: early > 0 ? { set_aside_early_ballots: true } : {} },
+});
 
 export const meetingsQuery = queryOptions({
   queryKey: ['elections', 'meetings'],
@@ -54,12 +58,27 @@ export const announceVerdict = (id: string, vote: string) =>
   responseBody(api.POST('/meetings/{id}/votes/{vote}/announce', ofVote(id, vote)));
 export const publishVote = (id: string, vote: string) =>
   responseBody(api.POST('/meetings/{id}/votes/{vote}/publish', ofVote(id, vote)));
-export const countByHead = (id: string, vote: string) =>
-  responseBody(api.POST('/meetings/{id}/votes/{vote}/by-head', ofVote(id, vote)));
-export const cancelVote = (id: string, vote: string, reason: string) =>
-  responseBody(api.POST('/meetings/{id}/votes/{vote}/cancel', { ...ofVote(id, vote), body: { reason } }));
-export const repeatVote = (id: string, vote: string, body: { keep: Schemas['NewRunOff']['keep']; contest?: number }) =>
-  responseBody(api.POST('/meetings/{id}/votes/{vote}/repeat', { ...ofVote(id, vote), body }));
+export const countByHead = (id: string, vote: string, early: number) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/by-head', settingAside(id, vote, early)));
+export const cancelVote = (id: string, vote: string, reason: string, early: number) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/cancel', { ...settingAside(id, vote, early), body: { reason } }));
+export const repeatVote = (id: string, vote: string, body: { keep: Schemas['NewRunOff']['keep']; contest?: number }, early: number) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/repeat', { ...settingAside(id, vote, early), body }));
+
+/** A step that calls a new vote in the place of another. */
+export interface NextVote {
+  step: Schemas['NextVote'];
+  keep?: Schemas['NewRunOff']['keep'];
+  contest?: number;
+}
+
+export const differencesQuery = (id: string, vote: string, query: NextVote) =>
+  queryOptions({
+    queryKey: ['differences', vote, query],
+    queryFn: async () =>
+      (await responseBody(api.GET('/meetings/{id}/votes/{vote}/differences', { params: { path: { id, vote }, query } }))).differences,
+    gcTime: 0,
+  });
 
 export const namesQuery = (id: string, vote: string) =>
   queryOptions({

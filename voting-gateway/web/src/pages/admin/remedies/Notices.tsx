@@ -14,11 +14,12 @@ import { mailingsQuery } from '../../mail/service';
 import { CorrectionLines } from '../../mistakes/Remarks';
 import { ActButton } from '../ActButton';
 import { ActionDialog } from '../ActionDialog';
+import { Differences } from '../Differences';
 import { type News, tellVoters } from './service';
 
 export default function Notices({ election }: { election: Election }) {
   const t = useTranslations('remedies');
-  const { id, phase, corrections, replaces, replaced_by: by, replacement_draft: draft } = election;
+  const { id, phase, corrections, replaces, differences, replaced_by: by, replacement_draft: draft } = election;
   const isErased = useErasedAt(election) !== undefined;
   if (by) {
     return (
@@ -43,6 +44,11 @@ export default function Notices({ election }: { election: Election }) {
         </div>
       )}
       {replaces && (isDraft(phase) || isRunning) && <Replacing earlier={replaces} isDraft={isDraft(phase)} />}
+      {differences && (
+        <Notice tone={replaces ? 'warning' : 'info'} title={t('differences')}>
+          <Differences sentences={differences} />
+        </Notice>
+      )}
       {corrections && !isCancelled(phase) && (
         <Notice title={t('corrected', { count: corrections.length })}>
           <Section name="mistakes">

@@ -22,7 +22,7 @@ import { changedByBoth, merge } from '../merge';
 import type { Draft, QuestionDraft } from '../model';
 import { stepOfField } from '../refusal';
 import { ballotExcesses } from '../sealable';
-import { asTemplate } from '../template';
+import { asTemplate, withTemplate } from '../template';
 import { withLastStep } from './controls';
 import { labelNames } from './document';
 import { type Decided, fileOf, type RulesFile, withFile, withLabels, withoutRules } from './file';
@@ -186,10 +186,12 @@ describe('a stored election', () => {
     }
   });
 
-  it('is copied with the labels of a candidate whose name was corrected', () => {
-    const corrections = [{ place: 'option', question: 0, option: 0, corrected: 'Adah' }];
-    const [question] = draftFrom(asTemplate({ ...stored, corrections } as unknown as StoredElection), 'UTC').questions;
-    expect(sent(question as QuestionDraft)?.candidates).toEqual([{ ...ADA, name: 'Adah' }, BOB]);
+  it('is copied with the groups of its template, wherever their question has moved', () => {
+    const [named] = stored.contests;
+    const contests = [{ ...named, title: 'Vacant post', rules: undefined, groups: [] }, { ...named, groups: [{ name: YOUTH.name }] }];
+    const template = { title: 'Next', description: '', contests, audiences: [YOUTH], differences: [] };
+    const copy = withTemplate(stored, template as unknown as Parameters<typeof withTemplate>[1]);
+    expect(toApi(draftFromTemplate(asTemplate(copy), 'UTC', NOW)).contests[1]).toMatchObject({ groups: [YOUTH] });
   });
 
   it('is told in so many words that its rules and striking are gone', () => {

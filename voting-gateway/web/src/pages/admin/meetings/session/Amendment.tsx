@@ -7,11 +7,12 @@ import { type Amendment, decisionOn } from '../../../meeting/business';
 import { Declared } from '../../../meeting/Declared';
 import { MarkedText } from '../../../meeting/MarkedText';
 import { AdminProblem } from '../../AdminProblem';
-import { TextArea } from '../../fields';
+import { Fold, TextArea } from '../../fields';
 import { canCall } from '../agenda';
 import { HeldVote } from '../HeldVote';
 import { useAct } from '../service';
 import { useCreation } from '../useCreation';
+import { VoteDifferences } from '../VoteDifferences';
 import { Confirm } from './Confirm';
 import { canDebate, type ItemProps, lastCalled } from './course';
 import { Decide } from './Decide';
@@ -94,6 +95,11 @@ export function PendingAmendment({ meeting, item, amendment }: AmendmentProps) {
           </Button>
           <Obstacle meeting={meeting} />
         </div>
+      )}
+      {(vote === undefined || vote.phase === 'cancelled') && (
+        <Fold title={t('differences')} isUsed={false}>
+          <VoteDifferences meeting={id} vote={item.id} next={{ step: 'amendment' }} />
+        </Fold>
       )}
       {calling.error && <AdminProblem error={calling.error} />}
       {isWithdrawing && (

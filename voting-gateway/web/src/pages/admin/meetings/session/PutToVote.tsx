@@ -5,6 +5,7 @@ import { AdminProblem } from '../../AdminProblem';
 import { canCall } from '../agenda';
 import { putForAgainst } from '../agendaService';
 import { openVote, useAct } from '../service';
+import { VoteDifferences } from '../VoteDifferences';
 import { Confirm } from './Confirm';
 import type { ItemProps } from './course';
 
@@ -38,6 +39,7 @@ export function PutToVote({ meeting, item, soleCandidate }: ItemProps & { soleCa
       {isAsking && (
         <Confirm id={id} title={item.title} action={t('floor.open')} run={call} onLeave={() => setIsAsking(false)}>
           {lost > 0 && <p>{t('item.setsAside', { count: lost })}</p>}
+          {isAmended && <VoteDifferences meeting={id} vote={item.id} next={{ step: 'open' }} />}
           {soleCandidate !== undefined && <p>{t('item.forAgainstBody', { name: soleCandidate })}</p>}
         </Confirm>
       )}
