@@ -40,6 +40,8 @@ pub mod chains;
 pub mod codec;
 pub mod count;
 pub mod crypto;
+#[doc(hidden)]
+pub mod declared;
 mod deprecated;
 pub mod election;
 pub mod entry;

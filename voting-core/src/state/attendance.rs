@@ -60,6 +60,25 @@ pub struct StepRecord {
     pub timestamp: Timestamp,
 }
 
+impl Attendee {
+    /// Returns whether the member was present, and who held their proxy, after the first steps whose times `count`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn place_after(&self, count: impl Fn(Timestamp) -> bool) -> (bool, Option<Pseudonym>) {
+        let mut is_present = false;
+        let mut held_by = None;
+        for step in self.steps.iter().take_while(|step| count(step.timestamp)) {
+            match step.change {
+                AttendanceChange::Arrive => is_present = true,
+                AttendanceChange::Leave => is_present = false,
+                AttendanceChange::Grant { holder } => held_by = Some(holder),
+                AttendanceChange::Revoke => held_by = None,
+            }
+        }
+        (is_present, held_by)
+    }
+}
+
 impl Attendance {
     /// The members who are at the meeting.
     #[must_use]

@@ -9,7 +9,7 @@ use voting_count::internal::{self, Question, TieOutlook};
 
 use super::ElectionState;
 use super::counting::Counting;
-use crate::count::findings::{Findings, OpenTie};
+use crate::count::findings::{Findings, OpenTie, Reason};
 use crate::count::working::Working;
 use crate::count::{Edition, Outcome, Role};
 use crate::ids::Digest;
@@ -118,6 +118,30 @@ impl ElectionState {
     #[must_use]
     pub fn count_after_tie(&self, seed: Digest, picked: &[u16]) -> Option<(u16, internal::Counted)> {
         self.at_open_tie(seed, |question, tie| question.count_after(tie, picked))
+    }
+
+    /// Returns a counted contest's options in the [order of its count](Question::order). That takes as long as a count.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn order_of(&self, contest: u16) -> Option<Vec<Vec<u16>>> {
+        let seed = self.report.as_ref()?.seed;
+        let passed_over = self.findings(contest.into()).into_iter().flat_map(|findings| &findings.passed_over);
+        let in_office = passed_over.filter(|passed| matches!(passed.reason, Reason::OtherOffice { .. }));
+        let out: Vec<u16> = in_office.filter_map(|passed| passed.who.option).collect();
+        let around = Counting { edition: self.edition(), tally: &self.tally, seed, office_holders: &[] };
+        self.ask(contest, self.tally.0.get(usize::from(contest))?, around, |question| question.order(&out))
+    }
+
+    /// Asks something of a contest as its certified count had it, unless some of its ballots stayed sealed.
+    pub(crate) fn ask_certified<T>(&self, contest: u16, ask: impl FnOnce(&Question<'_>) -> T) -> Option<T> {
+        let at = usize::from(contest);
+        let seed = self.report.as_ref().filter(|_| !self.has_unopened_ballots(at))?.seed;
+        let mut office_holders = Vec::new();
+        if at > 0 && self.terms.bylaws(at).one_office {
+            office_holders = self.count_tally(&self.tally, seed).office_holders.get(..at)?.concat();
+        }
+        let around = Counting { edition: self.edition(), tally: &self.tally, seed, office_holders: &office_holders };
+        self.ask(contest, self.tally.0.get(at)?, around, ask)
     }
 
     fn at_open_tie<T>(&self, seed: Digest, ask: impl FnOnce(&Question<'_>, &OpenTie) -> T) -> Option<(u16, T)> {

@@ -1,0 +1,196 @@
+//! Puts one part of a question's rules at a time to the count, with figures that stand in for ballots.
+//!
+//! The parts are apart because one hand pulls them in different directions: a vote against helps a quorum, and hurts a majority.
+
+use voting_count::internal::{Counted, Crowd, Figures, Question};
+
+use crate::count::bylaws::{Bylaws, Condition, Measure, TieStep};
+use crate::count::findings::Findings;
+use crate::count::sentences::Sentence;
+use crate::count::{CountMethodId, Edition, Lot, Settings, Thresholds};
+use crate::election::{Contest, Headcount};
+use crate::ids::Digest;
+use crate::state::ElectionState;
+
+/// The rules of one question.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Rules<'a> {
+    /// It has its clauses and withdrawals.
+    pub(super) contest: &'a Contest,
+    pub(super) bylaws: &'a Bylaws,
+    pub(super) is_by_head: bool,
+    /// The group that may vote, unless everybody may.
+    pub(super) audience: Option<&'a str>,
+}
+
+/// A part of those rules, as a question whose ballots are marks.
+pub(super) struct Trial<'a> {
+    pub(super) contest: Contest,
+    pub(super) bylaws: Bylaws,
+    is_by_head: bool,
+    audience: Option<&'a str>,
+}
+
+/// The voters whose figures a count asks for, and their unit.
+pub(super) struct Scope {
+    pub(super) group: Option<String>,
+    pub(super) is_by_head: bool,
+    /// Whether they are all who may vote on the question.
+    pub(super) is_everybody: bool,
+}
+
+impl<'a> Rules<'a> {
+    pub(super) fn of(vote: &'a ElectionState, contest: usize) -> Option<Self> {
+        let terms = vote.terms();
+        let question = terms.question(contest);
+        Some(Self {
+            contest: vote.rules().contests.get(contest)?,
+            bylaws: terms.bylaws(contest),
+            is_by_head: question.is_by_head,
+            audience: question.audience.and_then(|index| terms.audiences().get(usize::from(index))).map(String::as_str),
+        })
+    }
+
+    pub(super) fn quorums(&self) -> Trial<'a> {
+        let mut trial = self.trial();
+        trial.bylaws.conditions = self.conditions(|measure| !measure.is_per_option());
+        trial
+    }
+
+    /// What a motion or a candidate needs to win, as far as marks can tell.
+    pub(super) fn majority(&self) -> Trial<'a> {
+        let mut trial = self.trial();
+        if takes_marks(self.contest) {
+            trial.bylaws.conditions = self.conditions(|measure| measure == Measure::Votes);
+            if let Some(required) = self.contest.thresholds.required() {
+                trial.contest.thresholds = trial.contest.thresholds.with_required(required);
+            }
+        }
+        trial
+    }
+
+    /// Whether winners need something that only rankings or points can show.
+    pub(super) fn measures_more_than_marks(&self) -> bool {
+        let has_bar = self.contest.thresholds.required().is_some() || !self.conditions(Measure::is_per_option).is_empty();
+        has_bar && !takes_marks(self.contest)
+    }
+
+    pub(super) fn limits(&self) -> Trial<'a> {
+        let mut trial = self.trial();
+        trial.bylaws.limits.clone_from(&self.bylaws.limits);
+        trial.bylaws.ties = vec![TieStep::Listed];
+        trial
+    }
+
+    fn conditions(&self, is_wanted: impl Fn(Measure) -> bool) -> Vec<Condition> {
+        self.bylaws.conditions.iter().filter(|condition| is_wanted(condition.measure)).cloned().collect()
+    }
+
+    /// The question with none of its demands. No lot is drawn in a hall, so a tie fails.
+    fn trial(&self) -> Trial<'a> {
+        let mut contest = Contest { thresholds: Thresholds::default(), max_score: 0, ..self.contest.clone() };
+        if self.contest.thresholds.is_motion() {
+            contest.thresholds = contest.thresholds.as_motion();
+        }
+        if let Some(reopen) = self.contest.thresholds.reopen() {
+            contest.thresholds = contest.thresholds.with_reopen(reopen);
+        }
+        if !takes_marks(&contest) {
+            contest.method = CountMethodId::Approval;
+        }
+        let mut bylaws = Bylaws::default();
+        bylaws.ties = vec![TieStep::Fail];
+        bylaws.candidates.clone_from(&self.bylaws.candidates);
+        if self.bylaws.ballot.is_yes_no() {
+            bylaws.ballot = self.bylaws.ballot;
+        }
+        Trial { contest, bylaws, is_by_head: self.is_by_head, audience: self.audience }
+    }
+}
+
+impl Trial<'_> {
+    /// Returns the question's own scope, and then that of each of its views.
+    pub(super) fn scopes(&self) -> Vec<Scope> {
+        let own = self.audience.map(str::to_owned);
+        let mut scopes = vec![Scope { group: own.clone(), is_by_head: self.is_by_head, is_everybody: true }];
+        for view in self.bylaws.views(self.is_by_head) {
+            let group = view.among.or_else(|| own.clone());
+            scopes.push(Scope { is_everybody: group == own, group, is_by_head: view.is_by_head });
+        }
+        scopes
+    }
+
+    /// Returns a sum of 0 for each option, and for each *no* if the ballot has those.
+    pub(super) fn no_votes(&self) -> Vec<u64> {
+        let options = self.contest.options.len();
+        vec![0; if self.bylaws.ballot.is_yes_no() { 2 * options } else { options }]
+    }
+
+    /// Counts with the figures of each of the [scopes](Self::scopes). Nothing of it is certified, so the latest edition does.
+    pub(super) fn count(&self, figures: &[Figures]) -> Counted {
+        let Some((own, views)) = figures.split_first() else { return Counted::default() };
+        Question {
+            edition: Edition::LATEST,
+            contest: &self.contest,
+            settings: &Settings::default(),
+            bylaws: &self.bylaws,
+            is_by_head: self.is_by_head,
+            draws_list_ties: false,
+            figures: own,
+            views,
+            office_holders: &[],
+            decisions: &[],
+            lot: Lot { seed: Digest::ZERO, contest: 0 },
+        }
+        .count()
+    }
+
+    /// Returns what the count says of the conditions that were missed by the whole question, or by one of these options.
+    ///
+    /// The ledger does not know the decimals of weights, so if the roll `is_weighted`, only figures by heads are stated.
+    pub(super) fn missed_conditions(&self, counted: Counted, options: &[u16], is_weighted: bool) -> Vec<Sentence> {
+        let mut missed = Findings::default();
+        for mut result in counted.findings.unwrap_or_default().conditions {
+            let is_theirs = |option: u16| options.contains(&option);
+            result.checks.retain(|check| !check.holds && check.who.as_ref().and_then(|who| who.option).is_none_or(is_theirs));
+            if !result.checks.is_empty() && (!is_weighted || result.condition.counts_heads(self.is_by_head)) {
+                missed.conditions.push(result);
+            }
+        }
+        let mut sentences = self.sentences(&missed);
+        sentences.retain(|sentence| sentence.id() != "no-quorum");
+        sentences
+    }
+
+    pub(super) fn sentences(&self, findings: &Findings) -> Vec<Sentence> {
+        findings.sentences(&self.bylaws, &self.contest, 0, self.is_by_head)
+    }
+}
+
+impl Scope {
+    /// Returns figures that say who voted and who could, but nothing yet of how they voted.
+    pub(super) fn figures(&self, voted: Headcount, present: Headcount, ahead: Headcount, entitled: Headcount) -> Figures {
+        let crowd = |figure: &dyn Fn(Headcount) -> u64| Crowd {
+            voted: figure(voted),
+            present: Some(figure(present)),
+            entitled: Some(figure(entitled)),
+            ahead: figure(ahead),
+        };
+        let heads = crowd(&|count| count.voters);
+        let weight = if self.is_by_head { heads } else { crowd(&|count| count.weight) };
+        Figures { heads, weight, ..Figures::default() }
+    }
+}
+
+/// Whether a ballot gives an option one vote or none, as a hand does.
+pub(super) const fn takes_marks(contest: &Contest) -> bool {
+    matches!(contest.method, CountMethodId::Plurality | CountMethodId::Approval)
+}
+
+pub(super) fn standing(contest: &Contest) -> impl Iterator<Item = u16> {
+    (0..contest.options.len() as u16).filter(move |option| !contest.withdrawn.contains(option))
+}
+
+pub(super) fn has_seat(counted: &Counted, option: u16) -> bool {
+    counted.outcome.seats.get(usize::from(option)).is_some_and(|seats| *seats > 0)
+}

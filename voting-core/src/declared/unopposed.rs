@@ -1,0 +1,41 @@
+//! Says whether a ballot could make any difference to who is elected.
+
+use super::rules::{Rules, has_seat, standing};
+use crate::count::Role;
+use crate::count::bylaws::{Bylaws, Measure};
+use crate::election::{Contest, Headcount};
+
+/// Whether all of a question's candidates win, each a certain seat, as long as anybody votes for them. It must have its clauses.
+///
+/// It counts three voters. One is for all the candidates. Two say no in every way that the ballot has, or else do not vote.
+#[must_use]
+pub fn is_unopposed(contest: &Contest, bylaws: &Bylaws) -> bool {
+    let has_default = bylaws.default_option.is_some() || bylaws.conditions.iter().any(|it| it.measure == Measure::AboveDefault);
+    // Members can say no on such a ballot, even if the rules would let a candidate win against them.
+    if bylaws.ballot.is_yes_no() || has_default || bylaws.apportions(contest) {
+        return false;
+    }
+    let roles = contest.roles(bylaws);
+    let (candidates, answers): (Vec<u16>, Vec<u16>) = standing(contest).partition(|it| roles[usize::from(*it)] == Role::Person);
+    let mut trial = Rules { contest, bylaws, is_by_head: true, audience: None }.majority();
+    trial.bylaws.limits.clone_from(&bylaws.limits);
+    trial.bylaws.named_seats.clone_from(&bylaws.named_seats);
+    let mut sums = trial.no_votes();
+    for &candidate in &candidates {
+        sums[usize::from(candidate)] = 1;
+    }
+    for &answer in &answers {
+        sums[usize::from(answer)] = 2;
+    }
+    let three = Headcount { voters: 3, weight: 3 };
+    let mut all = Vec::new();
+    for scope in trial.scopes() {
+        let mut figures = scope.figures(three, three, Headcount::default(), three);
+        figures.valid = if answers.is_empty() { 1 } else { 3 };
+        figures.sums.clone_from(&sums);
+        all.push(figures);
+    }
+    let counted = trial.count(&all);
+    let has_tie = counted.findings.as_ref().is_some_and(|findings| !findings.ties.is_empty());
+    !candidates.is_empty() && !has_tie && candidates.iter().all(|candidate| has_seat(&counted, *candidate))
+}
