@@ -111,6 +111,16 @@ fn yes_and_no_get_a_caution_unless_the_rejected_cannot_win() {
 }
 
 #[test]
+fn a_majority_that_keeps_every_tie_from_a_person_gets_a_caution() {
+    let chair = Contest::new("Chair", CountMethodId::Plurality, PEOPLE);
+    let needing = |bar: &str| bylaws(json!({"ties": ["person"], "conditions": [{"measure": "votes", "needs": bar}]}));
+    assert!(english(&needing("more than 1/2").cautions(&chair))[0].contains("nobody will be asked to decide a tie"));
+    assert!(needing("at least 1/2").cautions(&chair).is_empty());
+    let thresholds = chair.thresholds.with_required(voting_count::RequiredMajority::SIMPLE);
+    assert_eq!(bylaws(json!({"ties": ["person"]})).cautions(&Contest { thresholds, ..chair }).len(), 1);
+}
+
+#[test]
 fn the_impossible_is_found_without_candidates() {
     let women = |seats| json!({"label": "gender", "value": "woman", "at_least": seats});
     for (rules, needs_seats) in [

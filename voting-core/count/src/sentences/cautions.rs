@@ -5,9 +5,9 @@ use unicode_normalization::char::is_combining_mark;
 
 use super::Sentence;
 use super::phrases::{Context, grouped, tag};
-use crate::Role;
-use crate::bylaws::{Base, Condition, Measure};
+use crate::bylaws::{Base, Condition, Measure, TieStep};
 use crate::question::{Meaning, meaning};
+use crate::{CountMethodId, Role};
 
 /// The most cautions of one kind about one label. With more, the whole table needs another look anyway.
 const MAX_CAUTIONS: usize = 10;
@@ -28,6 +28,7 @@ impl Context<'_> {
         let used = grouped(of_limits.chain(of_conditions).chain(lists.map(|lists| (lists.label.as_str(), None))));
         let mut cautions: Vec<_> = used.into_iter().flat_map(|(label, named)| self.spellings(label, &named)).collect();
         cautions.extend(self.lets_the_rejected_win().then(|| Sentence::new("caution-more-no").with("condition", MORE_YES_THAN_NO)));
+        cautions.extend(self.keeps_ties_from_a_person().then(|| Sentence::new("caution-no-tie")));
         cautions.extend(self.rejections());
         cautions
     }
@@ -76,6 +77,18 @@ impl Context<'_> {
             Sentence::new("caution-alike").with("one", tag(label, values[one])).with("other", tag(label, values[other]))
         }));
         cautions
+    }
+
+    /// Whether ties are left to a person, although whoever has half of the votes drops out before that.
+    fn keeps_ties_from_a_person(self) -> bool {
+        let drops_a_half = |condition: &Condition| {
+            let is_for_all = condition.among.is_none() && condition.only.is_empty() && condition.except.is_empty();
+            let is_share = condition.base().is_some_and(|base| base != Base::RootOfEntitled);
+            condition.measure == Measure::Votes && is_for_all && is_share && condition.needs.needed(2) > 1
+        };
+        let has_one_vote = self.contest.method == CountMethodId::Plurality && self.contest.max == 1;
+        let own = self.contest.thresholds.conditions(self.is_by_head);
+        has_one_vote && self.bylaws.ties.contains(&TieStep::Person) && own.iter().chain(&self.bylaws.conditions).any(drops_a_half)
     }
 
     fn lets_the_rejected_win(self) -> bool {
