@@ -325,7 +325,7 @@ async fn the_chair_declares_decisions_and_takes_back_mistakes() {
     refused(meeting.decide(&hands(4, 0)).await, "invalid_proceeding", "only 3 members attend");
     refused(meeting.decide(&casting(statutes.id()).carried()).await, "out_of_order", "no casting vote");
     meeting.check_in_full(&label(3)).await.unwrap();
-    refused(meeting.decide(&hands(2, 2)).await, "invalid_proceeding", "needs 3 in favour");
+    refused(meeting.decide(&hands(2, 2)).await, "invalid_proceeding", "it needed 3");
     let woken = hall.waking(meeting.decide(&hands(3, 1))).await;
     let decision = woken.agenda[0].decisions[0].clone();
     assert_eq!((woken.agenda[0].status, decision.wording.as_str(), decision.present.voters), (AgendaStatus::Done, BOAT, 4));

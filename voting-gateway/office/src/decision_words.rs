@@ -1,6 +1,6 @@
 //! Words a decision that a meeting took without ballots. Mails and minutes both use it, so that they cannot disagree.
 
-use voting_api::{DecidedBy, DecisionModel, DecisionOutcome, HandCount, TextChange, TextRun};
+use voting_api::{DecidedBy, DecisionModel, DecisionOutcome, HandCount, TextChange, TextRun, UncheckedBecause};
 use voting_core::text::tidied;
 use voting_wording::Language;
 
@@ -19,10 +19,23 @@ pub fn sentence(words: Language, decision: &DecisionModel) -> String {
     words.say(id, &[("outcome", &outcome), ("hands", &figures(words, hands))])
 }
 
-/// Says that the chair has declared a decision, and that no ballots prove it.
+/// Says that the chair has declared a decision, that no ballots prove it, and why its rule was not checked, if it was not.
 #[must_use]
 pub fn chairs_word(words: Language, decision: &DecisionModel) -> String {
-    words.text(if decision.contest.is_some() { "result-chairs-word-after-tie" } else { "result-chairs-word" })
+    let word = words.text(if decision.contest.is_some() { "result-chairs-word-after-tie" } else { "result-chairs-word" });
+    let Some(because) = decision.unchecked else { return word };
+    let unchecked = words.text(match because {
+        UncheckedBecause::Attendance => "result-unchecked-attendance",
+        UncheckedBecause::Weights => "result-unchecked-weights",
+        UncheckedBecause::Groups => "result-unchecked-groups",
+        UncheckedBecause::Abstentions => "result-unchecked-abstentions",
+        UncheckedBecause::Marks => "result-unchecked-marks",
+        UncheckedBecause::Choice => "result-unchecked-choice",
+        UncheckedBecause::Rule => "result-unchecked-rule",
+        UncheckedBecause::Contradicted => "result-unchecked-contradicted",
+        _ => "result-unchecked-figures",
+    });
+    format!("{word} {unchecked}")
 }
 
 /// Pairs each passage that is struck out with what takes its place. Changes with only spaces between them are one.

@@ -1,11 +1,19 @@
 //! The decisions that a chair has declared, and what became of each.
 
-use voting_api::{DecidedBy, DecisionModel, DecisionOutcome, HandCount};
+use std::sync::LazyLock;
+
+use voting_api::{DecidedBy, DecisionModel, DecisionOutcome, HandCount, UncheckedBecause};
+use voting_core::declared::{Judgement, Moment, Untold, judge, vote_of};
 use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling};
+use voting_core::ids::Digest;
 use voting_core::state::{ElectionState, LedgerState, Minuted, VoteState};
 use voting_core::time::Timestamp;
 
 use super::rules::quorum_status;
+use crate::elections::disclosure::Memo;
+
+/// Judging a decision takes a pass over the attendance, and every view of its meeting asks.
+static JUDGED: LazyLock<Memo<Judgement>> = LazyLock::new(Memo::new);
 
 /// A decision on the ledger.
 pub(crate) struct Declared<'a> {
@@ -15,18 +23,33 @@ pub(crate) struct Declared<'a> {
     pub(crate) is_on_ballot: bool,
     /// When it was taken back, and why.
     retraction: Option<(Timestamp, &'a str)>,
+    meeting: &'a ElectionState,
+    /// The vote whose rules apply to it, if it takes the place of a ballot.
+    vote: Option<&'a ElectionState>,
+    /// Whether any vote of the meeting has `one_office`.
+    has_one_office: bool,
 }
 
 /// Returns the casting votes that have decided the ties of a counted vote, by question.
 pub fn casting_votes(meeting: &ElectionState, vote: &ElectionState) -> Vec<DecisionModel> {
     let counted = vote.report().map_or(0, |report| report.contests.len());
     let standing = (0..counted as u16).filter_map(|contest| meeting.proceedings().decision(vote.id().into(), contest));
-    standing.map(|(minuted, decision)| Declared { minuted, decision, is_on_ballot: true, retraction: None }.model()).collect()
+    let declared = |(minuted, decision)| Declared {
+        minuted,
+        decision,
+        is_on_ballot: true,
+        retraction: None,
+        meeting,
+        vote: None,
+        has_one_office: false,
+    };
+    standing.map(|found| declared(found).model()).collect()
 }
 
 impl<'a> Declared<'a> {
     /// Returns all of a meeting's decisions, the oldest first.
-    pub(crate) fn all(state: &LedgerState, meeting: &'a ElectionState) -> Vec<Self> {
+    pub(crate) fn all(state: &'a LedgerState, meeting: &'a ElectionState) -> Vec<Self> {
+        let has_one_office = state.votes_of(meeting).flat_map(|vote| vote.terms().all_bylaws()).any(|bylaws| bylaws.one_office);
         let mut all: Vec<Self> = Vec::new();
         for minuted in meeting.proceedings().iter() {
             match &minuted.proceeding {
@@ -34,7 +57,8 @@ impl<'a> Declared<'a> {
                     let counted = state.election(decision.subject.vote()).filter(|vote| vote.report().is_some());
                     let call = counted.and_then(|vote| vote.vote()).and_then(VoteState::call);
                     let is_on_ballot = call.is_some_and(|call| call.position < minuted.position);
-                    all.push(Self { minuted, decision, is_on_ballot, retraction: None });
+                    let vote = state.election(vote_of(meeting, decision)).map(|vote| &**vote);
+                    all.push(Self { minuted, decision, is_on_ballot, retraction: None, meeting, vote, has_one_office });
                 }
                 Proceeding::Retraction { decision, reason } => {
                     if let Some(declared) = all.iter_mut().rfind(|declared| declared.minuted.number == *decision) {
@@ -77,7 +101,38 @@ impl<'a> Declared<'a> {
         model.quorum = quorum_status(minuted.quorum);
         model.retracted_at = self.retraction.map(|(at, _)| at.to_string());
         model.retracted_because = self.retraction.map(|(_, reason)| reason.to_owned());
+        (model.unchecked, model.unchecked_reason) = self.unchecked().unzip();
         model
+    }
+
+    /// Says why the record does not bear out a decision that stands in place of a ballot.
+    fn unchecked(&self) -> Option<(UncheckedBecause, String)> {
+        if self.is_on_ballot || !self.stands() {
+            return None;
+        }
+        let figures =
+            [self.minuted.number.into(), self.minuted.timestamp.as_millis(), self.meeting.roll_size()].map(u64::to_be_bytes);
+        let vote = self.vote.map_or(Digest::ZERO, ElectionState::digest);
+        let key = Digest::of_parts("voting/judged-decision/v1", &[&self.meeting.context().0, figures.as_flattened(), &vote.0]);
+        let moment = Moment::Recorded { minuted: self.minuted, has_one_office: self.has_one_office };
+        match JUDGED.get(key, || judge(self.meeting, self.vote, self.decision, moment)) {
+            Judgement::Agrees => None,
+            Judgement::Unchecked(untold) => Some((because(untold), untold.to_string())),
+            Judgement::Contradicts(contradiction) => Some((UncheckedBecause::Contradicted, contradiction.to_string())),
+        }
+    }
+}
+
+const fn because(untold: Untold) -> UncheckedBecause {
+    match untold {
+        Untold::Attendance => UncheckedBecause::Attendance,
+        Untold::Figures => UncheckedBecause::Figures,
+        Untold::Weights => UncheckedBecause::Weights,
+        Untold::Groups => UncheckedBecause::Groups,
+        Untold::Abstentions => UncheckedBecause::Abstentions,
+        Untold::Marks => UncheckedBecause::Marks,
+        Untold::Choice => UncheckedBecause::Choice,
+        Untold::Rule => UncheckedBecause::Rule,
     }
 }
 

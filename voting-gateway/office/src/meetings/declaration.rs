@@ -5,23 +5,22 @@
 use std::collections::BTreeSet;
 
 use voting_api::motions::is_proposal;
-use voting_api::{DecidedBy, DecisionOutcome, NewDecision};
+use voting_api::{DecidedBy, DecisionOutcome, NewDecision, OpenTie};
 use voting_core::election::{MAX_TEXT_BYTES, Phase};
-use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling};
+use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling, Wording};
 use voting_core::ids::ItemId;
 use voting_core::state::ElectionState;
 use voting_core::text::{is_same_name, join_with_and, pluralize};
 
-use super::hands::{check_attendance, check_majority};
+use super::hands::{check_in_hall, check_on_tie};
 use super::held::announced_at;
 use super::order::{
     already_decided, check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_unsettled, invalid, item_id,
     line, out_of_order, passage,
 };
-use super::own_quorum::missed_quorum;
-use crate::agenda::{Business, Item, Matter, Moved, Outline, candidates};
+use crate::agenda::{Business, Item, Matter, Moved, Outline, as_corrected, candidates, spellings};
 use crate::codes::Code;
-use crate::elections::own_rules::broken_maximum;
+use crate::elections::own_rules::default_option;
 use crate::elections::preconditions::check_nominated;
 use crate::problem::Problem;
 
@@ -55,7 +54,23 @@ enum Asked {
     Election {
         candidates: Vec<String>,
         seats: u16,
+        /// The original and the present spelling of each name that was corrected.
+        typos: Vec<(String, String)>,
     },
+}
+
+impl Asked {
+    /// `candidates` may have their original or their present names.
+    fn election(vote: &ElectionState, contest: u16, candidates: &[String], seats: u16) -> Self {
+        let spellings = spellings(vote, contest);
+        let is_present = |name: &str| spellings.iter().any(|(_, present)| *present == name);
+        let mut typos = Vec::new();
+        for (original, present) in spellings.iter().filter(|(original, _)| !is_present(original)) {
+            typos.push(((*original).to_owned(), (*present).to_owned()));
+        }
+        let candidates = candidates.iter().map(|name| as_corrected(&spellings, name)).collect();
+        Self::Election { candidates, seats, typos }
+    }
 }
 
 impl Declaration {
@@ -90,20 +105,26 @@ impl Declaration {
         let Some(subject) = self.subject else { return self.examine_new_matter(outline) };
         let (item, moved) = outline.find(subject).ok_or(Code::NoItem)?;
         let business = moved.map_or(&item.own, |moved| &moved.own);
-        let decision = if business.has_ballot() { self.on_tie(outline, business, subject)? } else { self.on_item(item, moved)? };
+        let (decision, tie) = if business.has_ballot() {
+            let (decision, tie) = self.on_tie(outline, business, subject)?;
+            (decision, Some(tie))
+        } else {
+            (self.on_item(item, moved)?, None)
+        };
         match meeting.proceedings().decision(decision.subject, decision.contest) {
             Some((_, standing)) if *standing == decision => return Ok(Finding { decision, is_recorded: true }),
             Some((_, standing)) => return Err(already_decided(standing)),
             None => {}
         }
-        self.check_hall(outline, item.vote())?;
-        match moved {
-            Some(moved) => check_unsettled(item, moved)?,
-            None if business.has_ballot() => {}
-            None => {
-                self.check_in_place_of_ballot(item, &decision)?;
-                item.vote().map_or(Ok(()), |vote| check_own_rules(outline, vote, &decision))?;
-            }
+        check_can_decide(outline)?;
+        if let Some(moved) = moved {
+            check_unsettled(item, moved)?;
+        }
+        match tie {
+            Some(tie) => check_on_tie(outline, &decision, tie)?,
+            // Nobody has voted early on an amendment.
+            None if moved.is_some() => check_in_hall(outline, &decision, &[])?,
+            None => self.check_in_place_of_ballot(outline, item, &decision)?,
         }
         Ok(Finding { decision, is_recorded: false })
     }
@@ -126,7 +147,8 @@ impl Declaration {
         if let Some(decision) = earlier {
             return Ok(Finding { decision, is_recorded: true });
         }
-        self.check_hall(outline, None)?;
+        check_can_decide(outline)?;
+        check_in_hall(outline, &decision, &[])?;
         Ok(Finding { decision, is_recorded: false })
     }
 
@@ -137,7 +159,13 @@ impl Declaration {
             (Some(moved), _) => self.decision(moved.own.id, title, moved.amendment.wording.clone(), &Asked::Proposal)?,
             (None, Matter::Vote(vote)) => {
                 let wording = if item.wording == title { "" } else { item.wording };
-                self.decision(id, title, wording.to_owned(), &asked_in(vote)?)?
+                let decision = self.decision(id, title, wording.to_owned(), &asked_in(vote)?)?;
+                // A meeting may choose a default option such as "Further discussion", but never as one of all its candidates.
+                let has_default = vote.rules().contests.iter().any(|rules| default_option(vote.terms().bylaws(0), rules).is_some());
+                if has_default && self.elected.is_empty() && matches!(decision.ruling, Ruling::Elected(_)) {
+                    return Err(invalid("elected", "this vote has a default option, so say who is elected"));
+                }
+                decision
             }
             (None, Matter::Topic(_)) => self.decision(id, title, self.wording.clone().unwrap_or_default(), &Asked::Anything)?,
             (None, Matter::Floor(retracted)) => {
@@ -154,9 +182,9 @@ impl Declaration {
         Ok(decision)
     }
 
-    /// Returns the casting vote on a tie of ballots. Without a `contest` it is the first tie, even if that is decided, so that a
+    /// Returns the casting vote on a tie of ballots, and that tie. Without a `contest` it is the first tie, even if that is decided, so that a
     /// repeated request never reaches the next.
-    fn on_tie(&self, outline: &Outline<'_>, business: &Business<'_>, subject: ItemId) -> Result<Decision, Problem> {
+    fn on_tie(&self, outline: &Outline<'_>, business: &Business<'_>, subject: ItemId) -> Result<(Decision, OpenTie), Problem> {
         if business.is_voting() {
             check_nobody_is_voting(outline.state, outline.meeting)?;
         }
@@ -176,17 +204,20 @@ impl Declaration {
                 "the result of this vote is not public yet: wait for its count, then announce or publish it"
             }));
         };
-        let at = usize::from(tie.contest);
-        let title = vote.definition().contests.get(at).map(|contest| contest.title.clone()).unwrap_or_default();
-        let (seats, tied) = (usize::from(tie.seats), tie.candidates.len());
+        let question = tie.contest;
+        let words = |place: Wording| vote.wording(&place).unwrap_or_default().to_owned();
         let asked =
-            if tied == 0 { Asked::Proposal } else { Asked::Election { candidates: tie.candidates.clone(), seats: tie.seats } };
-        let mut decision = self.ruled(vote.id().into(), title, vote.terms().question(at).text.clone(), &asked)?;
-        decision.contest = tie.contest;
-        if tied > seats && !matches!(&decision.ruling, Ruling::Elected(names) if names.len() == seats) {
-            return Err(invalid("elected", format!("choose {seats} of {}", join_with_and(&tie.candidates))));
+            if tie.candidates.is_empty() { Asked::Proposal } else { Asked::election(vote, question, &tie.candidates, tie.seats) };
+        if tie.seat_names.is_some() && self.elected.is_empty() {
+            return Err(invalid(
+                "elected",
+                format!("name {} in the order of their seats", pluralize(tie.seats, "person", "people")),
+            ));
         }
-        Ok(decision)
+        let title = words(Wording::Question { question });
+        let mut decision = self.ruled(vote.id().into(), title, words(Wording::QuestionText { question }), &asked)?;
+        decision.contest = question;
+        Ok((decision, tie))
     }
 
     /// Like [`Self::ruled`], for a subject that has only one question.
@@ -216,44 +247,33 @@ impl Declaration {
             (_, Asked::Anything) if has_names => distinct(self.elected.clone()).map(Ruling::Elected),
             (_, Asked::Anything) if elects => Err(invalid("elected", "say who is elected")),
             (_, Asked::Anything | Asked::Proposal) => Ok(Ruling::Carried),
-            (_, Asked::Election { candidates, seats }) => chosen(&self.elected, candidates, *seats).map(Ruling::Elected),
+            (_, Asked::Election { candidates, seats, typos }) => {
+                let corrected =
+                    |name: &String| typos.iter().find(|(typo, _)| typo == name).map_or(name, |(_, right)| right).clone();
+                let names: Vec<String> = self.elected.iter().map(corrected).collect();
+                chosen(&names, candidates, *seats).map(Ruling::Elected)
+            }
         }
     }
 
-    /// Checks that the meeting can decide anything now, and has as many hands. `vote` says who may raise one.
-    fn check_hall(&self, outline: &Outline<'_>, vote: Option<&ElectionState>) -> Result<(), Problem> {
-        check_sitting(outline.meeting)?;
-        check_nobody_is_voting(outline.state, outline.meeting)?;
-        self.hands.map_or(Ok(()), |hands| check_attendance(hands, outline.meeting, vote))
-    }
-
-    fn check_in_place_of_ballot(&self, item: &Item<'_>, decision: &Decision) -> Result<(), Problem> {
-        let Some(vote) = item.vote() else { return Ok(()) };
+    fn check_in_place_of_ballot(&self, outline: &Outline<'_>, item: &Item<'_>, decision: &Decision) -> Result<(), Problem> {
+        if item.vote().is_none() {
+            return check_in_hall(outline, decision, &[]);
+        }
         // A vote that was called and then cancelled, say because the network failed, can still be taken by hands.
         if !item.is_waiting() && !item.own.votes.iter().any(|round| round.is_called()) {
             return Err(out_of_order(format!("`{}` was cancelled: record it as a matter from the floor", item.title())));
         }
         check_not_being_amended(item)?;
-        check_majority(decision, vote.rules().contests.first().and_then(|rules| rules.thresholds.required()))?;
-        let (early, _) = item.early_ballots();
-        if early > 0 && !self.sets_aside_early_ballots {
-            let ballots = pluralize(early, "early ballot", "early ballots");
-            let detail = format!("`{}` has {ballots}: call the vote, or confirm that early ballots will not count", item.title());
-            return Err(Problem::new(Code::EarlyBallots, detail));
-        }
-        Ok(())
+        check_in_hall(outline, decision, &item.instructed_absentees(outline.meeting))?;
+        item.check_decision_sets_aside(self.sets_aside_early_ballots)
     }
 }
 
-/// The chair's word cannot make up for a vote's own quorum, or set its limits aside.
-fn check_own_rules(outline: &Outline<'_>, vote: &ElectionState, decision: &Decision) -> Result<(), Problem> {
-    let title = &vote.definition().title;
-    if missed_quorum(outline.state, vote).is_some() {
-        return Err(out_of_order(format!("too few members attend for the quorum of `{title}`: check more in, or cancel the vote")));
-    }
-    let Ruling::Elected(names) = &decision.ruling else { return Ok(()) };
-    let Some((label, value)) = broken_maximum(vote.terms().bylaws(0), names) else { return Ok(()) };
-    Err(invalid("elected", format!("the rules of `{title}` do not allow so many with `{label}={value}`")))
+/// Checks that the meeting can decide anything now.
+fn check_can_decide(outline: &Outline<'_>) -> Result<(), Problem> {
+    check_sitting(outline.meeting)?;
+    check_nobody_is_voting(outline.state, outline.meeting)
 }
 
 fn asked_in(vote: &ElectionState) -> Result<Asked, Problem> {
@@ -263,7 +283,7 @@ fn asked_in(vote: &ElectionState) -> Result<Asked, Problem> {
     match vote.rules().contests.as_slice() {
         [rules] if is_proposal(rules) => Ok(Asked::Proposal),
         [rules] if vote.terms().bylaws(0).apportions(rules) => needs_ballots("shares its seats out between lists"),
-        [rules] => Ok(Asked::Election { candidates: candidates(rules), seats: rules.seats }),
+        [rules] => Ok(Asked::election(vote, 0, &candidates(rules), rules.seats)),
         _ => needs_ballots("has several questions"),
     }
 }

@@ -1,73 +1,87 @@
-//! Refuses figures of a show of hands that cannot be right.
+//! Refuses a decision that the count contradicts, and says what the chair can do instead.
 
-use voting_core::count::{MajorityBase, RequiredMajority};
-use voting_core::entry::{Decision, Hands, Manner, Ruling};
+use voting_api::OpenTie;
+use voting_core::declared::{Contradiction, Judgement, Moment, judge, vote_of};
+use voting_core::election::Entitlement;
+use voting_core::entry::{Decision, Ruling};
 use voting_core::state::ElectionState;
-use voting_core::text::pluralize;
+use voting_core::text::join_with_and;
 
-use super::order::invalid;
-use crate::agenda::audience_name;
+use super::order::{invalid, out_of_order};
+use crate::agenda::Outline;
 use crate::problem::Problem;
 
-/// Refuses more hands than there are members who attend and may vote on `vote`. A meeting that checks nobody in has only its roll.
-pub(super) fn check_attendance(hands: Hands, meeting: &ElectionState, vote: Option<&ElectionState>) -> Result<(), Problem> {
-    let attendance = meeting.attendance();
-    let all = attendance.present().voters + attendance.represented().voters;
-    let group = vote.and_then(|vote| audience_name(vote, 0));
-    let attending = match group.and_then(|group| meeting.terms().audiences().iter().position(|name| name == group)) {
-        Some(index) => {
-            let members = attendance.members().filter(|(_, attendee)| attendee.entitlement.is_in(index));
-            members.filter(|(member, attendee)| attendee.is_present || attendance.is_represented(member)).count() as u64
+/// Checks a decision that takes the place of a ballot. No hand may be raised for the `instructed`.
+pub(super) fn check_in_hall(outline: &Outline<'_>, decision: &Decision, instructed: &[Entitlement]) -> Result<(), Problem> {
+    // The ledger refuses everything then, and says how many are missing.
+    if outline.meeting.quorum().is_some_and(|quorum| !quorum.is_met()) {
+        return Ok(());
+    }
+    let Some(contradiction) = contradiction_of(outline, decision, instructed)? else { return Ok(()) };
+    let with = |advice: &str| format!("{contradiction}. {advice}");
+    Err(match &contradiction {
+        Contradiction::NobodyPresent => out_of_order(with("Check in those who are here")),
+        Contradiction::TooManyHands { .. } if !instructed.is_empty() => {
+            invalid("hands", with("A proxy cannot raise a hand for a member who has voted early. Count again"))
         }
-        None => all,
-    };
-    if all == 0 || hands.total() <= attending {
-        return Ok(());
-    }
-    let (counted, attend) = (pluralize(hands.total(), "hand", "hands"), pluralize(attending, "member attends", "members attend"));
-    let of_group = group.map(|group| format!(" from the group `{group}`")).unwrap_or_default();
-    Err(invalid("hands", format!("you counted {counted}, but only {attend}{of_group}; check the others in, or count again")))
+        Contradiction::TooManyHands { .. } => invalid("hands", with("Check the others in, or count again")),
+        Contradiction::NoQuorum(_) => out_of_order(with("Check more members in, or cancel the vote")),
+        Contradiction::Missed { is_counted: true, .. } => invalid("hands", with("Record it as rejected, or count again")),
+        Contradiction::Missed { .. } => out_of_order(with("Check more members in, or record it as rejected")),
+        Contradiction::Reached => invalid("hands", with("Check the outcome, or count again")),
+        Contradiction::NeedsBallot => out_of_order(with("Put it to the vote")),
+        Contradiction::NoTie if decision.hands.is_some() => invalid("hands", with("Record a show of hands, or count again")),
+        Contradiction::NoTie | Contradiction::NotAChoice => out_of_order(with("Record a show of hands")),
+        Contradiction::Limit(_) | Contradiction::NotStanding(_) => invalid("elected", with("Name others, or put it to the vote")),
+    })
 }
 
-/// Refuses to carry a vote with hands that miss its majority. Whatever that is a share of, it is at least the hands that were counted.
-pub(super) fn check_majority(decision: &Decision, required: Option<RequiredMajority>) -> Result<(), Problem> {
-    let Some((hands, required)) = decision.hands.zip(required).filter(|_| decision.ruling != Ruling::Rejected) else {
-        return Ok(());
-    };
-    let casting = u64::from(decision.manner == Manner::CastingVote);
-    let base = match required.base() {
-        MajorityBase::Cast => u64::from(hands.in_favour) + u64::from(hands.against) + casting,
-        MajorityBase::WithAbstentions => hands.total() + casting,
-        _ => hands.total(),
-    };
-    let (needed, in_favour) = (required.needed(base.into()), u64::from(hands.in_favour) + casting);
-    if u128::from(in_favour) >= needed {
+/// Checks the casting vote on a tie of ballots.
+pub(super) fn check_on_tie(outline: &Outline<'_>, decision: &Decision, tie: OpenTie) -> Result<(), Problem> {
+    if contradiction_of(outline, decision, &[])?.is_none() {
         return Ok(());
     }
-    Err(invalid(
-        "hands",
-        format!("this vote's majority needs {needed} in favour, and has {in_favour}; record it as rejected, or count again"),
-    ))
+    let Some(tie) = outline.without_barred(tie) else {
+        return Err(out_of_order("all who are tied hold another office: members must vote again"));
+    };
+    let choice = format!("choose {} of {}", tie.seats, join_with_and(&tie.candidates));
+    let named = if let Ruling::Elected(names) = &decision.ruling { names.len() } else { 0 };
+    Err(match tie.seat_names {
+        _ if named == usize::from(tie.seats) => invalid("elected", format!("the rules do not let these win together; {choice}")),
+        Some(names) => invalid("elected", format!("{choice}, in the order of the seats: {}", names.join(", "))),
+        None => invalid("elected", choice),
+    })
 }
 
-#[cfg(test)]
-mod tests {
-    use voting_core::ids::ItemId;
-
-    use super::*;
-
-    fn carries(required: RequiredMajority, manner: Manner, (in_favour, against, abstaining): (u32, u32, u32)) -> bool {
-        let mut decision = Decision::new(ItemId([1; 16]), "Boat".to_owned(), manner, Ruling::Carried);
-        decision.hands = Some(Hands::new(in_favour, against, Some(abstaining)));
-        check_majority(&decision, Some(required)).is_ok()
+/// Refuses to give somebody a second office, and then asks the count.
+fn contradiction_of(
+    outline: &Outline<'_>,
+    decision: &Decision,
+    instructed: &[Entitlement],
+) -> Result<Option<Contradiction>, Problem> {
+    let meeting = outline.meeting;
+    let vote = outline.state.election(vote_of(meeting, decision)).map(|vote| &**vote);
+    let vote = vote.filter(|vote| vote.meeting_id() == Some(meeting.id()));
+    let barred = match vote {
+        Some(vote) => check_offices(outline, vote, decision)?,
+        None => Vec::new(),
+    };
+    match judge(meeting, vote, decision, Moment::Now { barred: &barred, instructed }) {
+        Judgement::Contradicts(contradiction) => Ok(Some(contradiction)),
+        Judgement::Agrees | Judgement::Unchecked(_) => Ok(None),
     }
+}
 
-    #[test]
-    fn hands_must_reach_the_majority_that_the_vote_was_set_up_with() {
-        let (half, two_thirds) = (RequiredMajority::SIMPLE, RequiredMajority::TWO_THIRDS);
-        assert!(carries(two_thirds, Manner::Hands, (6, 3, 9)) && !carries(two_thirds, Manner::Hands, (5, 3, 0)));
-        assert!(!carries(half.of(MajorityBase::WithAbstentions), Manner::Hands, (6, 3, 3)));
-        assert!(carries(half.of(MajorityBase::Present), Manner::Hands, (7, 3, 3)));
-        assert!(carries(half, Manner::CastingVote, (4, 4, 0)) && !carries(two_thirds, Manner::CastingVote, (4, 4, 0)));
+/// Returns the candidates who hold another office.
+fn check_offices(outline: &Outline<'_>, vote: &ElectionState, decision: &Decision) -> Result<Vec<String>, Problem> {
+    let barred = outline.barred(vote, decision.contest);
+    if let Ruling::Elected(names) = &decision.ruling {
+        outline.check_offices_known(vote, decision.contest)?;
+        if let Some(holder) = barred.iter().find(|holder| names.contains(&holder.candidate.name)) {
+            let name = &holder.candidate.name;
+            let office = &holder.office;
+            return Err(invalid("elected", format!("`{name}` is already elected to `{office}`, and may hold only one office")));
+        }
     }
+    Ok(barred.into_iter().map(|holder| holder.candidate.name).collect())
 }

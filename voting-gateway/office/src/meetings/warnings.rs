@@ -5,7 +5,6 @@ use std::sync::LazyLock;
 
 use voting_api::SecrecyWarning;
 use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Phase, Question, Secrecy};
-use voting_core::entry::AttendanceChange;
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::state::{Attendee, ElectionState, LedgerState, Voice};
 use voting_core::time::Timestamp;
@@ -92,7 +91,6 @@ fn entitled(meeting: &ElectionState, vote: Option<&ElectionState>, at: Timestamp
 }
 
 /// A member's attendance at one time.
-#[derive(Default)]
 struct Place {
     is_present: bool,
     holder: Option<Pseudonym>,
@@ -100,16 +98,7 @@ struct Place {
 
 impl Place {
     fn of(attendee: &Attendee, at: Timestamp) -> Self {
-        let mut place = Self::default();
-        for step in attendee.steps.iter().take_while(|step| step.timestamp <= at) {
-            match step.change {
-                AttendanceChange::Arrive => place.is_present = true,
-                AttendanceChange::Leave => place.is_present = false,
-                AttendanceChange::Grant { holder } => place.holder = Some(holder),
-                AttendanceChange::Revoke => place.holder = None,
-                _ => {}
-            }
-        }
-        place
+        let (is_present, holder) = attendee.place_after(|time| time <= at);
+        Self { is_present, holder }
     }
 }

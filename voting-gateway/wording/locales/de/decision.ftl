@@ -20,3 +20,13 @@ result-hands-abstentions = { $count } Enthaltungen
 result-chairs-word = Von der Versammlungsleitung festgestellt. Es gibt keine Stimmzettel, an denen sich das nachprüfen lässt.
 result-chairs-word-after-tie = Von der Versammlungsleitung festgestellt. Die Stimmzettel zeigen nur die Stimmengleichheit.
 result-amendment-tied = Es besteht Stimmengleichheit. Über den Änderungsantrag steht der Stichentscheid noch aus.
+
+result-unchecked-attendance = Die Regel wurde nicht geprüft, weil nicht festgehalten ist, wer anwesend war.
+result-unchecked-figures = Die Regel wurde nicht geprüft, weil die Handzeichen nicht gezählt wurden.
+result-unchecked-weights = Die Regel wurde nicht geprüft, weil Handzeichen keine Stimmgewichte zeigen.
+result-unchecked-groups = Die Regel wurde nicht geprüft, weil Handzeichen nicht zeigen, wie jede Gruppe gestimmt hat.
+result-unchecked-abstentions = Die Regel wurde nicht geprüft, weil die Enthaltungen nicht gezählt wurden.
+result-unchecked-marks = Die Regel wurde nicht geprüft, weil Handzeichen keine Rangfolgen oder Punkte zeigen.
+result-unchecked-choice = Die Regel wurde nicht geprüft, weil ein Stimmzettel den Mitgliedern eine Wahl gelassen hätte.
+result-unchecked-rule = Es gab mehr Stimmen dafür als dagegen. Ob eine größere Mehrheit nötig war, wurde nicht geprüft.
+result-unchecked-contradicted = Die festgehaltenen Zahlen und die Anwesenheit tragen dieses Ergebnis nach der Regel nicht.

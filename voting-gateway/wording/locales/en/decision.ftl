@@ -30,3 +30,15 @@ result-hands-abstentions = { $count } abstentions
 result-chairs-word = Declared by the chair. There are no ballots to check this against.
 result-chairs-word-after-tie = Declared by the chair. The ballots show only the tie.
 result-amendment-tied = The ballot is tied. The amendment awaits the chair’s casting vote.
+
+## Follows that, if the figures do not show that the decision meets its rule
+
+result-unchecked-attendance = The rule was not checked, because the record does not show who was present.
+result-unchecked-figures = The rule was not checked, because the hands were not counted.
+result-unchecked-weights = The rule was not checked, because hands do not show voting weights.
+result-unchecked-groups = The rule was not checked, because hands do not show how each group voted.
+result-unchecked-abstentions = The rule was not checked, because the abstentions were not counted.
+result-unchecked-marks = The rule was not checked, because hands do not show rankings or points.
+result-unchecked-choice = The rule was not checked, because a ballot would have given members a choice.
+result-unchecked-rule = More hands were for it than against it. Whether it needed a larger majority was not checked.
+result-unchecked-contradicted = The recorded figures and attendance do not support this outcome under the rule.

@@ -30,6 +30,8 @@ export interface Matter {
   /** Who can be elected. Without any, it is carried or rejected. */
   candidates?: string[];
   seats?: number;
+  /** The names of those seats, if they differ. The chair then ticks the elected in their order. */
+  seatNames?: string[];
   isUnopposed?: boolean;
   /** A topic has no wording of its own that could be carried. */
   takesWording?: boolean;
@@ -54,14 +56,16 @@ export function DecideItem({ meeting, item }: ItemProps) {
   const contest = useQuery({ ...setUpQuery(meeting.id, id), enabled: kind === 'election' }).data?.contests[0];
   const field = kind === 'election' ? contest && fieldOf(contest) : kind === 'ballot' ? null : {};
   if (!field) return null;
-  const rest = { isUnopposed: item.unopposed !== undefined, takesWording: kind === 'topic', earlyBallots: item.early_ballots };
+  // Those of a cancelled vote were told that they could vote again.
+  const earlyBallots = item.set_aside_by === 'cancellation' ? item.set_aside : item.early_ballots;
+  const rest = { isUnopposed: item.unopposed !== undefined, takesWording: kind === 'topic', earlyBallots };
   return <Decide meeting={meeting} matter={{ title, about: { subject: id }, ...field, ...rest }} />;
 }
 
 /** Offers the casting vote on a tie of ballots. `title` is that of the tied question. */
 export function DecideTie({ meeting, tie, title }: { meeting: Meeting; tie: OpenTie; title: string }) {
-  const { vote, contest, candidates, seats } = tie;
-  return <Decide meeting={meeting} matter={{ title, about: { subject: vote, contest }, candidates, seats, isTied: true }} />;
+  const { vote, contest, candidates, seats, seat_names: seatNames } = tie;
+  return <Decide meeting={meeting} matter={{ title, about: { subject: vote, contest }, candidates, seats, seatNames, isTied: true }} />;
 }
 
 export function Decide({ meeting, matter }: { meeting: Meeting; matter: Matter }) {
@@ -92,7 +96,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
   const t = useTranslations('chair.decide');
   const common = useTranslations('admin.overview');
   const region = useRegion();
-  const { title, about, candidates = [], seats = 0, isTied, earlyBallots = 0 } = matter;
+  const { title, about, candidates = [], seats = 0, seatNames, isTied, earlyBallots = 0 } = matter;
   const [isOpen, setIsOpen] = useState(true);
   const [figures, setFigures] = useState(NO_FIGURES);
   const [wording, setWording] = useState('');
@@ -100,7 +104,12 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
   const losers = Math.max(0, candidates.length - seats);
   const startsTicked = !isTied && losers < seats;
   const [ticked, setTicked] = useState(startsTicked ? candidates : []);
-  const tickRule = startsTicked ? t('untick', { count: losers }) : t(isTied ? 'tickExactly' : 'tickUpTo', { count: seats });
+  const tickCount = startsTicked ? t('untick', { count: losers }) : t(isTied ? 'tickExactly' : 'tickUpTo', { count: seats });
+  const tickRule = seatNames ? t('tickInOrder', { seats: seatNames.join(', ') }) : tickCount;
+  const withSeat = (name: string): string => {
+    const seat = seatNames?.[ticked.indexOf(name)];
+    return seat === undefined ? name : `${name} (${seat})`;
+  };
   const [fault, setFault] = useState<ReturnType<typeof faultIn> | 'tick'>();
   const lead = useRef<HTMLParagraphElement>(null);
   // Focus on a figure would cover the outcomes with a phone's keyboard, and on an outcome it would let Enter record that.
@@ -139,7 +148,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
     const rejected = choice(t(`${by}.${isElection ? 'nobody' : 'rejected'}`), { by, outcome: 'rejected' });
     if (!isElection) return [choice(t(`${by}.carried`), { by, outcome: 'carried' }), rejected];
     const elected = isTicked
-      ? [choice(t(`${by}.ticked`), { by, elected: candidates.filter((name) => ticked.includes(name)) })]
+      ? [choice(t(`${by}.ticked`), { by, elected: seatNames ? ticked : candidates.filter((name) => ticked.includes(name)) })]
       : candidates.map((name) => choice(t(`${by}.elected`, { name }), { by, elected: [name] }));
     return by === 'hands' || (!isTied && candidates.length === 1) ? [...elected, rejected] : elected;
   };
@@ -157,7 +166,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
           {candidates.map((name) => (
             <CheckField
               key={name}
-              label={name}
+              label={withSeat(name)}
               checked={ticked.includes(name)}
               onChange={(isOn) => setTicked(isOn ? [...ticked, name] : ticked.filter((other) => other !== name))}
             />
@@ -209,10 +218,12 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
 /** Only the server compares the hands with the attendance and the majority. */
 function Refusal({ error }: { error: unknown }) {
   const t = useTranslations('chair.decide');
-  if (problemFrom(error).field !== 'hands') return <AdminProblem error={error} />;
+  const { field, detail } = problemFrom(error);
+  if (field !== 'hands') return <AdminProblem error={error} />;
   return (
     <Notice tone="danger" urgent>
-      {t('faults.refused')}
+      <p>{t('faults.refused')}</p>
+      <p lang="en">{detail?.replace(/^hands: (.)/, (_, first: string) => first.toUpperCase())}.</p>
     </Notice>
   );
 }

@@ -1,0 +1,42 @@
+//! States the rules that a decision without ballots had to meet. A ballot states its own.
+
+use voting_api::motions::is_proposal;
+use voting_api::{DecisionModel, UncheckedBecause};
+use voting_core::count::{Edition, RequiredMajority};
+use voting_core::state::ElectionState;
+use voting_gateway_mail::template::own_rules::read_back;
+use voting_wording::Language;
+
+use crate::elections::derive::standing;
+
+/// `vote` is the decision's subject, if that was set up as a vote. A simple majority goes without saying, unless it is in doubt.
+pub(super) fn of(decision: &DecisionModel, vote: Option<&ElectionState>, words: Language) -> Vec<String> {
+    // A vote can be changed once its decision is taken back.
+    if decision.contest.is_some() || decision.retracted_at.is_some() {
+        return Vec::new();
+    }
+    let mut rules = vote.map(|vote| special_rules(vote, words)).unwrap_or_default();
+    let elects = vote.is_some_and(|vote| !vote.rules().contests.iter().any(is_proposal)) || !decision.elected.is_empty();
+    let is_in_doubt = decision.unchecked.is_some_and(|because| because != UncheckedBecause::Rule);
+    if rules.is_empty() && is_in_doubt && !elects {
+        rules.push(words.text("result-rule-more-for"));
+    }
+    if let Some(first) = rules.first_mut() {
+        *first = words.labelled("result-rule-label", first);
+    }
+    rules
+}
+
+fn special_rules(vote: &ElectionState, words: Language) -> Vec<String> {
+    let charter = standing(vote);
+    let completed = charter.rules();
+    let Some(contest) = completed.contests.first() else { return Vec::new() };
+    let is_by_head = charter.terms.question(0).is_by_head;
+    let mut bylaws = charter.terms.bylaws(0).clone();
+    let is_usual = bylaws.is_empty() && is_proposal(contest) && contest.thresholds.required() == Some(RequiredMajority::SIMPLE);
+    if !is_usual {
+        bylaws.conditions = [contest.thresholds.conditions(is_by_head), bylaws.conditions].concat();
+    }
+    // Early voters count for nothing here, as the latest edition says of the attendance.
+    read_back(Edition::LATEST, &bylaws, contest, is_by_head, true, words)
+}

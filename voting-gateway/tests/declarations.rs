@@ -1,0 +1,183 @@
+//! What the chair declares is checked against the vote's rules: by hands, unopposed, and by the casting vote.
+
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use crate::minutes::pdf_text;
+use crate::own_rules::{HOUSES, Synod, by_houses, marks, options};
+use crate::own_rules_mixed::Session;
+
+/// A meeting of the synod, whose chair has a casting vote.
+struct Sitting {
+    synod: Synod,
+    session: Session,
+}
+
+impl Sitting {
+    async fn open(questions: &[Value], members: &[u64]) -> Self {
+        let synod = Synod::start().await;
+        let new = json!({"title": "Synod", "secrecy": "open", "rules": {"casting_vote": true}});
+        let session = Session::open(&synod, new, questions, members).await;
+        Self { synod, session }
+    }
+
+    async fn post(&self, route: &str, body: Value) -> (u16, Value) {
+        self.synod.ask(Method::POST, &format!("{}/{route}", self.session.path), body).await
+    }
+
+    async fn decide(&self, item: usize, mut decision: Value) -> (u16, Value) {
+        decision["subject"] = json!(self.session.votes[item]);
+        self.post("decisions", decision).await
+    }
+
+    async fn records(&self, item: usize, decision: Value) -> Value {
+        let (status, recorded) = self.decide(item, decision).await;
+        assert_eq!(status, 201, "{recorded}");
+        recorded
+    }
+
+    async fn refuses(&self, item: usize, decision: Value, words: &str) {
+        let (status, problem) = self.decide(item, decision).await;
+        assert!(status >= 400 && problem["detail"].as_str().unwrap().contains(words), "{problem}");
+    }
+
+    async fn item(&self, item: usize) -> Value {
+        self.synod.ok(Method::GET, &self.session.path, Value::Null).await["agenda"][item].take()
+    }
+
+    /// Closes the meeting, and returns its minutes.
+    async fn close(self) -> String {
+        assert_eq!(self.post("close", json!({})).await.0, 200);
+        let path = format!("{}/minutes.pdf", self.session.path.replace("meetings", "elections"));
+        let minutes = pdf_text(&self.synod.gateway, &path, Some(&self.synod.admin)).await;
+        self.synod.gateway.stop().await;
+        minutes
+    }
+}
+
+/// A motion in which everybody has one vote, and that needs this share of the votes `of` some base.
+fn motion(title: &str, needs: &str, of: &str) -> Value {
+    let rules = json!({"conditions": [{"measure": "votes", "needs": needs, "of": of}]});
+    json!({"title": title, "motion": true, "by_head": true, "rules": rules})
+}
+
+fn board(title: &str, rules: &Value) -> Value {
+    json!({"title": title, "method": "approval", "seats": 2, "options": options(&["Ada", "Bob", "Cyd"]), "rules": rules})
+}
+
+fn hands(outcome: &str, in_favour: u32, against: u32) -> Value {
+    json!({"by": "hands", "outcome": outcome, "hands": {"in_favour": in_favour, "against": against}})
+}
+
+fn electing(by: &str, names: &[&str]) -> Value {
+    json!({"by": by, "elected": names})
+}
+
+fn reserved_for_cyd() -> Value {
+    let candidates =
+        [("Ada", "man"), ("Bob", "man"), ("Cyd", "woman")].map(|(name, gender)| json!({"name": name, "gender": gender}));
+    json!({"limits": [{"label": "gender", "value": "woman", "at_least": 1}], "candidates": candidates})
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_declaration_that_the_count_contradicts_is_refused_whichever_way_it_errs() {
+    let above =
+        json!({"conditions": [{"measure": "above-default", "needs": "more than 1/2"}], "default_option": "Further discussion"});
+    let questions = [
+        motion("Dissolve", "at least 2/3", "entitled"),
+        motion("Statutes", "at least 2/3", "cast"),
+        json!({"title": "Library", "motion": true}),
+        by_houses(&HOUSES),
+        board("Board", &reserved_for_cyd()),
+        json!({"title": "Leaders", "method": "schulze", "seats": 2, "options": options(&["Ada", "Further discussion"]), "rules": above}),
+    ];
+    let sitting = Sitting::open(&questions, &[1, 2, 3, 4, 5]).await;
+    sitting.refuses(0, hands("carried", 4, 1), "4 of 9 possible votes were for the motion; it needed 6").await;
+    sitting.refuses(0, json!({"by": "unopposed"}), "even if all of them are in favour").await;
+    sitting.refuses(1, hands("carried", 3, 2), "it needed 4").await;
+    let mut tied = hands("carried", 2, 2);
+    tied["by"] = json!("casting-vote");
+    sitting.refuses(1, tied, "no tie that one more vote would decide").await;
+    sitting.refuses(2, hands("rejected", 4, 1), "cannot be rejected").await;
+    sitting.refuses(3, hands("carried", 5, 0), "fall short of the majority").await;
+    sitting.refuses(4, electing("hands", &["Ada", "Bob"]), "the minimum of 1 seat").await;
+    sitting.refuses(5, json!({"by": "unopposed"}), "say who is elected").await;
+
+    for (item, decision) in [(1, hands("carried", 4, 1)), (2, hands("carried", 4, 1)), (4, electing("hands", &["Ada", "Cyd"]))] {
+        assert_eq!(sitting.records(item, decision).await.get("unchecked"), None);
+    }
+    let minutes = sitting.close().await;
+    assert!(minutes.contains("Rule: The motion needs at least two thirds") && !minutes.contains("not checked"), "{minutes}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn what_hands_cannot_tell_is_recorded_as_not_checked_by_the_attendance_of_its_time() {
+    let sitting = Sitting::open(&[json!({"title": "Sale", "motion": true})], &[1, 2, 9]).await;
+    let recorded = sitting.records(0, hands("carried", 2, 1)).await;
+    assert_eq!(
+        (&recorded["unchecked"], &recorded["unchecked_reason"]),
+        (&json!("weights"), &json!("hands do not show voting weights"))
+    );
+
+    assert_eq!(sitting.post("check-out", json!({"label": "9"})).await.0, 200);
+    let mut thanks = hands("rejected", 2, 0);
+    thanks["title"] = json!("Thanks");
+    assert_eq!(sitting.post("decisions", thanks).await.1["unchecked"], "rule");
+    for label in ["1", "2"] {
+        sitting.post("check-out", json!({"label": label})).await;
+    }
+    assert!(sitting.post("decisions", json!({"title": "Lights", "by": "unopposed"})).await.0 >= 400, "nobody is left");
+
+    let minutes = sitting.close().await;
+    let said = ["Rule: More votes for than against", "The rule was not checked", "voting weights"];
+    assert!(said.iter().all(|words| minutes.contains(words)), "{minutes}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_casting_vote_decides_ties_under_own_rules() {
+    let terms = json!({"named_seats": [{"name": "two years", "seats": 1}, {"name": "one year", "seats": 1}]});
+    let questions = [motion("Statutes", "more than 1/2", "cast"), board("Board", &terms), board("Council", &reserved_for_cyd())];
+    let sitting = Sitting::open(&questions, &[1, 2, 3, 4]).await;
+    let Sitting { synod, session } = &sitting;
+    session.hold(synod, &session.votes[0], &[0, 0, 1, 1]).await;
+    sitting.records(0, json!({"by": "casting-vote", "outcome": "carried"})).await;
+
+    for vote in &session.votes[1..] {
+        sitting.post(&format!("votes/{vote}/open"), json!({})).await;
+        for (member, cells) in [(1, &[0, 1][..]), (2, &[0, 1]), (3, &[2])] {
+            synod.cast(vote, member, vec![marks(cells)]).await;
+        }
+        sitting.post(&format!("votes/{vote}/close"), json!({})).await;
+    }
+    let tie = sitting.item(1).await["ties"][0].take();
+    assert_eq!((&tie["candidates"], &tie["seat_names"]), (&json!(["Ada", "Bob"]), &json!(["two years", "one year"])));
+    sitting.refuses(1, electing("casting-vote", &["Bob"]), "in the order of the seats").await;
+    sitting.records(1, electing("casting-vote", &["Bob", "Ada"])).await;
+    let first = sitting.item(1).await["outcomes"][0]["winners"][0].take();
+    assert_eq!((&first["name"], &first["seat"]), (&json!("Bob"), &json!("two years")));
+
+    sitting.refuses(2, electing("casting-vote", &["Ada", "Bob"]), "no more than 1 person").await;
+    sitting.records(2, electing("casting-vote", &["Bob"])).await;
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_casting_vote_gives_nobody_a_second_office() {
+    let sitting = Sitting::open(&[], &[1, 2]).await;
+    let office = |title: &str, rules: Value| json!({"title": title, "method": "plurality", "options": options(&["Ada", "Bob"]), "rules": rules});
+    let contests = [office("Chair", json!({"ties": ["fail"]})), office("Treasurer", json!({"one_office": true, "ties": ["fail"]}))];
+    let vote = sitting.post("votes", json!({"title": "Officers", "contests": contests})).await.1["id"].take();
+    let id = vote.as_str().unwrap();
+    for (member, option) in [(1, 0), (2, 1)] {
+        sitting.synod.cast(id, member, vec![marks(&[option]), marks(&[option])]).await;
+    }
+    sitting.post(&format!("votes/{id}/close"), json!({})).await;
+    let cast = async |contest: u16, name: &str| {
+        sitting.post("decisions", json!({"subject": id, "contest": contest, "by": "casting-vote", "elected": [name]})).await
+    };
+    assert_eq!(cast(0, "Ada").await.0, 201);
+    assert_eq!(sitting.item(0).await["ties"][0]["candidates"], json!(["Bob"]));
+    assert!(cast(1, "Ada").await.1["detail"].as_str().unwrap().contains("only one office"));
+    assert_eq!(cast(1, "Bob").await.0, 201);
+    sitting.close().await;
+}
