@@ -5,6 +5,7 @@
 use voting_api::{is_kept_place, kept_places, takes_all};
 use voting_core::count::Role;
 use voting_core::count::bylaws::{Bylaws, Measure};
+use voting_core::declared::is_unopposed;
 use voting_core::election::{Charter, Contest, ContestOption, ContestTexts, Presentation, Question};
 use voting_core::ids::Digest;
 use voting_core::text::tidied;
@@ -66,15 +67,10 @@ impl Ballot {
         self.sheets.iter().position(|sheet| !sheet.question.is_motion && sheet.title() == title)
     }
 
-    /// Whether the rules, or an answer such as *None of the above*, may keep one of a post's candidates from a seat although there are
-    /// seats for all, or the rules need to know who has won.
-    pub(super) fn needs_count(&self, title: &str) -> bool {
+    /// Whether a post can leave the ballot: no vote could keep its candidates from their seats, and no question needs to know who won.
+    pub(super) fn can_elect_without_vote(&self, title: &str) -> bool {
         let from_there = self.post(title).and_then(|at| self.sheets.get(at..)).unwrap_or_default();
-        let is_answer = |line: &Line| !line.is_person() && !line.is_reopen && !line.is_withdrawn;
-        let decides = |sheet: &Sheet| {
-            !sheet.bylaws.limits.is_empty() || sheet.bylaws.named_seats.len() > 1 || sheet.lines.iter().any(is_answer)
-        };
-        from_there.first().is_some_and(decides) || from_there.iter().any(|sheet| sheet.bylaws.one_office)
+        from_there.first().is_some_and(Sheet::is_unopposed) && !from_there.iter().any(|sheet| sheet.bylaws.one_office)
     }
 
     /// Returns the place that is kept for members' motions, and adds one at the end if there is none.
@@ -248,6 +244,17 @@ impl Sheet {
             name_seats(&mut self.bylaws, 0, self.contest.seats);
         }
         self.awaits = false;
+    }
+
+    fn is_unopposed(&self) -> bool {
+        let closed = Self { awaits: false, ..self.clone() };
+        let mut contest = closed.contest();
+        contest.thresholds = closed.question().complete(contest.thresholds);
+        let bylaws = narrowed(&self.bylaws, &contest);
+        // Nominees get their labels after the close, and until then a limit cannot say whom it would stop.
+        let has_label = |name: &String, label: &str| bylaws.labels_of(name).is_some_and(|labels| labels.get(label).is_some());
+        let are_labelled = bylaws.limits.iter().all(|limit| self.candidates().iter().all(|name| has_label(name, &limit.label)));
+        are_labelled && is_unopposed(&contest, &bylaws)
     }
 
     fn kept_places(&self) -> Vec<String> {

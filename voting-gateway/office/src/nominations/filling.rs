@@ -131,12 +131,12 @@ impl Book {
         let sheet = ballot.as_ref().and_then(|ballot| ballot.sheets.get(ballot.post(&post.title)?));
         let Some(sheet) = sheet else { return Slate { seats: 0, candidates: Vec::new(), outcome: PostOutcome::Vacant } };
         let (seats, candidates) = (sheet.seats(), sheet.candidates());
-        let needs_count = ballot.as_ref().is_some_and(|ballot| ballot.needs_count(&post.title));
+        let needs_no_vote = || ballot.as_ref().is_some_and(|ballot| ballot.can_elect_without_vote(&post.title));
         let outcome = match self.call.rules.too_few.unwrap_or_default() {
             _ if candidates.len() > usize::from(seats) => PostOutcome::Contested,
             TooFewCandidates::Extend if !self.call.is_extended() => PostOutcome::MustExtend,
             _ if candidates.is_empty() => PostOutcome::Vacant,
-            TooFewCandidates::Elect if !needs_count => PostOutcome::Unopposed,
+            TooFewCandidates::Elect if needs_no_vote() => PostOutcome::Unopposed,
             _ => PostOutcome::Uncontested,
         };
         Slate { seats, candidates, outcome }

@@ -375,12 +375,34 @@ fn too_few_demand_one_new_deadline_after_the_first_has_passed() {
     assert_eq!(book.close_on(21).unwrap(), PostOutcome::Uncontested);
 }
 
+/// Ada has been put on it, and there is no other option.
+fn draft_without_reopening() -> Charter {
+    let mut plain = draft();
+    "Ada".clone_into(&mut plain.definition.contests[0].options[0].name);
+    plain.with_questions(Vec::new(), vec![Question::default()])
+}
+
+#[test]
+fn nobody_is_elected_without_a_ballot_on_which_members_could_say_no() {
+    let book = too_few("elect");
+    let under = |rules: Value| draft_without_reopening().with_bylaws(vec![from_value(rules).unwrap()]);
+    let yes_or_no =
+        under(json!({"ballot": "yes-no", "conditions": [{"measure": "votes", "needs": "2/3", "of": "for-and-against"}]}));
+    let unlabelled = under(json!({"limits": [{"label": "employer", "at_most": 1}]}));
+    for charter in [draft(), yes_or_no, unlabelled] {
+        assert_eq!(book.slate(&book.call.posts[0], Some(&charter)).outcome, PostOutcome::Uncontested);
+    }
+}
+
 #[test]
 fn the_description_names_those_elected_without_a_vote() {
     let mut book = too_few("elect");
-    assert_eq!(book.close_on(11).unwrap(), PostOutcome::Unopposed);
-    assert!(book.revise(&draft(), Language::default(), None).is_empty);
-    let closed = book.applied_to(&draft());
+    let draft = draft_without_reopening();
+    let slate = book.slate(&book.call.posts[0], Some(&draft));
+    assert_eq!(slate.outcome, PostOutcome::Unopposed);
+    book.call.closing = Some(book.closing(vec![slate], false, on(11).now).unwrap());
+    assert!(book.revise(&draft, Language::default(), None).is_empty);
+    let closed = book.applied_to(&draft);
     assert!(closed.definition.description.starts_with("Elected unopposed for “Board”, without a vote: Ada."));
     assert!(awaits_nominations(&closed.definition.contests[0]), "nothing is left to vote on");
 }
