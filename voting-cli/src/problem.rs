@@ -39,7 +39,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("draft_deleted", "ask whoever sent you the link for the right one"),
     (
         "early_ballots",
-        "count them, with `voting meetings open-vote MEETING VOTE`; or run this command again with --set-aside-early-ballots",
+        "to go on without them, run this command again with --set-aside-early-ballots; `voting meetings open-vote MEETING VOTE` calls a vote that is still on the agenda",
     ),
     (
         "exception_not_on_roll",

@@ -235,6 +235,7 @@ codes! {
     // The member list
     NoMembers = "no_members", 409, "there is no member list",
         detail: "no member list has been imported yet";
+    GroupNeeded = "group_needed", 422, "neither the member list nor a late voter's row says which group they are in, or the two differ";
     UnknownGroup = "unknown_group", 422, "the member list has no such group or column";
     ExceptionNotOnRoll = "exception_not_on_roll", 422, "a group leaves out somebody who is not on the roll";
     InvalidGroups = "invalid_groups", 422, "a column cannot make groups; `detail` says why";
@@ -456,6 +457,8 @@ codes! {
     InvalidCorrection = "invalid_correction", 422, "the correction names no text of the election, changes nothing, gives an option another one's name, or is beyond a limit";
     TooManyCorrections = "too_many_corrections", 409, "the election has as many corrections as it may";
     EarlyBallots = "early_ballots", 409, "members have voted early on this item, and their ballots would not count";
+    Instructed = "instructed", 409, "the member voted early on this question, so their proxy cannot vote for them",
+        detail: "this member voted early on the same question, and that instruction still binds their proxy; only they can vote again";
     NoItem = "no_item", 404, "the meeting has no such item, amendment or decision";
 
     // Practices

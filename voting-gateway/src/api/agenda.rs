@@ -115,6 +115,7 @@ impl AgendaApi {
     ) -> Result<Json<MeetingVote>, Problem> {
         let (meeting, vote) = self.chaired(headers, &id, &vote).await?;
         let id = self.0.meetings.open_vote(&meeting, &vote, body.ahead.unwrap_or(false)).await?;
+        self.0.mail.tell_of_set_aside(id).await;
         self.show(id)
     }
 
@@ -182,9 +183,17 @@ impl AgendaApi {
     /// For those who run the meeting. Gives every member one vote, whatever their weight. A vote on the agenda is changed. One that
     /// has been called is cancelled unread and called again, so members vote again; the response is the new vote.
     #[oai(path = "/meetings/:id/votes/:vote/by-head", method = "post", operation_id = "countVoteByHead")]
-    async fn by_head(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
+    async fn by_head(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        vote: Path<String>,
+        /// Confirms that the vote's early ballots are set aside. Without it, a vote that has any is refused with `early_ballots`.
+        set_aside_early_ballots: Query<Option<bool>>,
+    ) -> Result<Json<MeetingVote>, Problem> {
         let (meeting, vote) = self.chaired(headers, &id, &vote).await?;
-        let id = self.0.meetings.count_by_head(&meeting, &vote).await?;
+        let id = self.0.meetings.count_by_head(&meeting, &vote, set_aside_early_ballots.0 == Some(true)).await?;
+        self.0.mail.tell_of_set_aside(id).await;
         note_about(&format!("vote {id}"));
         self.show(id)
     }
@@ -198,10 +207,17 @@ impl AgendaApi {
         headers: &HeaderMap,
         id: Path<String>,
         vote: Path<String>,
+        /// Confirms that the vote's early ballots are set aside. Without it, a vote that has any is refused with `early_ballots`.
+        set_aside_early_ballots: Query<Option<bool>>,
         body: Json<Cancel>,
     ) -> Result<Json<MeetingVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;
+        if !vote.phase().is_finished() {
+            self.0.meetings.check_may_cancel(&vote)?;
+            self.0.meetings.check_early_ballots(&vote, set_aside_early_ballots.0 == Some(true))?;
+        }
         self.0.meetings.cancel_vote(vote.id(), body.0.reason).await?;
+        self.0.mail.tell_of_set_aside(vote.id()).await;
         self.show(vote.id())
     }
 
@@ -216,12 +232,18 @@ impl AgendaApi {
         headers: &HeaderMap,
         id: Path<String>,
         vote: Path<String>,
+        /// Confirms that the vote's early ballots are set aside. Without it, a vote that has any is refused with `early_ballots`.
+        set_aside_early_ballots: Query<Option<bool>>,
         body: Json<RepeatVote>,
     ) -> Result<Json<MeetingVote>, Problem> {
         let (meeting, earlier) = self.chaired(headers, &id, &vote).await?;
+        if earlier.phase() >= Phase::Tallied {
+            self.0.meetings.check_early_ballots(&earlier, set_aside_early_ballots.0 == Some(true))?;
+        }
         let language = self.0.mail.current().await?.language();
         let title = |subject: &str| next_title(&earlier.definition().title, subject, language);
         let id = self.0.meetings.repeat_vote(&meeting, &earlier, body.0, title).await?;
+        self.0.mail.tell_of_set_aside(id).await;
         note_about(&format!("vote {id}"));
         self.show(id)
     }

@@ -10,7 +10,7 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{BallotStatus, ReceiptModel};
 use voting_cluster::EntryStatus;
-use voting_core::ballot::{Selection, SignedBallot};
+use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::codec::Canonical;
 use voting_core::election::RevoteRule;
 use voting_core::ids::{BallotHash, ElectionId};
@@ -18,6 +18,7 @@ use voting_core::state::{ElectionState, Position};
 
 use super::models::{CastBallot, PendingBallot};
 use super::voters::{Enrolled, enrolled, revoke_key_if_signed_out};
+use crate::agenda::Instructions;
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::elections::Cast;
@@ -164,6 +165,9 @@ impl VotesApi {
             return Err(Problem::new(Code::OutOfOrder, detail));
         }
         let roll = self.0.ledgers.meeting_of(election);
+        if election.ballot_position(hash).is_none() {
+            self.check_not_instructed(election, &roll, &signed.ballot)?;
+        }
         let mut voter = None;
         let mut lasting_key_of = None;
         if let Some(caller) = caller.filter(|_| signer_of(&roll, &signed.ballot.voter).is_none()) {
@@ -188,6 +192,16 @@ impl VotesApi {
             Cast::AlreadyRecorded(position) => CastResponse::AlreadyRecorded(self.receipt_of(id, hash, position).await?),
             Cast::Pending => self.pending(hash),
         })
+    }
+
+    /// Refuses a holder's ballot for a member who voted early on the same question. The authorities would accept it.
+    fn check_not_instructed(&self, vote: &ElectionState, meeting: &ElectionState, ballot: &Ballot) -> Result<(), Problem> {
+        let Some(member) = meeting.attendance().grantor(vote.proxy_number(ballot.sequence)) else { return Ok(()) };
+        let state = self.0.ledgers.chains().of(vote.id()).replica.state();
+        if Instructions::in_vote(&state, vote).is_some_and(|instructions| instructions.bind(&member)) {
+            return Err(Code::Instructed.into());
+        }
+        Ok(())
     }
 
     /// In a members-only election, a ballot that comes without a session must show that the sender is a member: by its key, or by

@@ -63,7 +63,12 @@ fn describe_course(meeting: &Meeting, item: &AgendaItem) -> String {
         }
         text.push_str(&describe_numbered_decision(decision));
     }
-    if item.set_aside > 0 {
+    if item.set_aside_by == Some(voting_client::api::SetAsideBy::Repeat) {
+        text.push_str(&format!(
+            "{} counted in the first round only.\n",
+            pluralize(item.set_aside, "early ballot", "early ballots")
+        ));
+    } else if item.set_aside > 0 {
         text.push_str(&format!("{} set aside.\n", pluralize(item.set_aside, "early ballot was", "early ballots were")));
     }
     text.extend(item.ties.iter().map(|tie| describe_tie(meeting, item, tie)));

@@ -43,7 +43,11 @@ pub(super) struct AdjournArgs {
 pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting> {
     let meeting = args.which.managed(&context.client()?).await?;
     // A program token may run a meeting that it may not read.
-    let votes = meeting.show_full().await.map(|shown| shown.votes).unwrap_or_default();
+    let shown = meeting.show_full().await.ok();
+    if let Some(shown) = &shown {
+        super::early::warn_of_unused(shown, &context.out);
+    }
+    let votes = shown.map(|shown| shown.votes).unwrap_or_default();
     for vote in votes.iter().filter(|vote| vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none()) {
         let Ok(id) = vote.id.parse::<ElectionId>() else { continue };
         if meeting.vote(id).election().tie().await.is_ok_and(|tie| tie.is_some()) {

@@ -68,6 +68,9 @@ pub(super) async fn advise_holder(error: CliError, voter: &Voter) -> CliError {
 /// Returns the ballot of the represented member with this name or distinction, or with the only name that begins with it.
 pub(super) async fn ballot_for(voter: &Voter, name: &str) -> Result<OpenBallot> {
     if let [only] = voter.ballots_named(name).await?.as_slice() {
+        if only.is_instructed {
+            return Err(CliError::new(Exit::Refused, describe_instruction(only), "ask them to vote again with their own link"));
+        }
         return Ok(only.clone());
     }
     let names: Vec<_> = voter.ballots().await?.iter().filter_map(member_of).collect();
@@ -78,6 +81,19 @@ pub(super) async fn ballot_for(voter: &Voter, name: &str) -> Result<OpenBallot> 
             format!("choose one of: {}", names.join(", ")),
         ),
     })
+}
+
+/// Returns all the ballots that a holder may still cast, after a warning for each that an instruction rules out.
+pub(super) async fn ballots_left(voter: &Voter, out: &Output) -> Result<Vec<OpenBallot>> {
+    let left = voter.ballots_to_cast().await?;
+    for ballot in voter.ballots().await?.iter().filter(|ballot| ballot.is_instructed) {
+        out.warn(describe_instruction(ballot));
+    }
+    Ok(left)
+}
+
+fn describe_instruction(ballot: &OpenBallot) -> String {
+    format!("you cannot vote for {}, who voted early on the same question", member_of(ballot).unwrap_or_default())
 }
 
 /// Names the member for whom a ballot is cast by proxy, so that a namesake cannot be taken for them.

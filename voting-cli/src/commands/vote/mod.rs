@@ -197,7 +197,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 async fn cast_all(voter: &Voter, booth: Booth, args: &Args, out: &Output) -> Result<()> {
     let ballots = match &args.for_member {
         Some(name) => vec![meeting::ballot_for(voter, name).await?],
-        None if args.for_all => voter.ballots_to_cast().await?,
+        None if args.for_all => meeting::ballots_left(voter, out).await?,
         None => {
             let left = standing::proxies_left(&booth.election().standing());
             let is_in_meeting = booth.election().full.meeting.is_some();

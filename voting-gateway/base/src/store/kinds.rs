@@ -107,6 +107,7 @@ kinds! {
     TrusteeContacts  "trustee-mail"              "election:{election}"                Always      WithMail;
     ProxyMailPace    "proxy-mails"               "pace:{election}:{name}"             Never       WithMail;
     ToldOfMove       "proxy-mails"               "moved:{election}:{number}:{hash}"   Never       WithMail;
+    ToldOfSetAside   "set-aside-mails"           "told:{election}:{hash}"             Never       WithMail;
 
     // Queues and records of mail that all elections share.
     Notice           "mail"                      "single:{name}"                      Never       WithMail;
@@ -114,6 +115,7 @@ kinds! {
     ProxyMail        "proxy-mails"               "single:{name}"                      Never       WithMail;
     NominationMail   "nomination-mails"          "single:{name}"                      Never       WithMail;
     StrikeMail       "strike-mails"              "single:{name}"                      Never       WithMail;
+    SetAsideMail     "set-aside-mails"           "single:{name}"                      Never       WithMail;
     TrusteeMail      "trustee-mail"              "single:{name}"                      Never       WithMail;
     /// An erasure itself sends one of these, to ask trustees to delete their keys.
     Alert            "alerts"                    "single:{name}"                      Never       Kept;

@@ -43,6 +43,8 @@ pub struct OpenBallot {
     pub distinction: Option<String>,
     /// Whether it is still to be cast. One's own is, even if a proxy has voted in one's place.
     pub is_due: bool,
+    /// Whether a holder cannot cast it, because the member voted early on the same question in an earlier vote.
+    pub is_instructed: bool,
 }
 
 impl Voter {
@@ -110,6 +112,7 @@ impl Voter {
             for_member: ballot.for_member.clone(),
             distinction: ballot.distinction.clone(),
             is_due: ballot.is_due(),
+            is_instructed: ballot.proxy > 0 && ballot.instructed == Some(true),
         }
     }
 
@@ -124,7 +127,7 @@ impl Voter {
         }
         let mut left = Vec::new();
         for listed in all {
-            if listed.proxy > 0 && listed.in_person {
+            if listed.proxy > 0 && (listed.in_person || listed.instructed == Some(true)) {
                 continue;
             }
             let ballot = self.to_open_ballot(listed);

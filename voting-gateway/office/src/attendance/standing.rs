@@ -5,11 +5,11 @@ use voting_api::{DeclinedProxy, RollPlace, VoterStanding, VotingStatus};
 use voting_core::ballot::split_sequence;
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, LedgerState};
 
 use super::history::{held_by, mandates, proxy_of, steps_of};
 use super::service::Door;
-use crate::agenda;
+use crate::agenda::{self, Instructions};
 use crate::codes::Code;
 use crate::ledger::members::own_key;
 use crate::problem::Problem;
@@ -58,9 +58,7 @@ impl Door {
         standing.declined = self.declined(election, &company, &pseudonym).await?;
         standing.warnings = self.warnings_for(election, &company, person).await?;
         let open = state.votes_of(election).chain([election]).filter(|vote| !vote.is_meeting() && vote.phase() == Phase::Open);
-        standing.votes = open
-            .map(|vote| self.ballots_in(vote, election, if agenda::is_outdated(&state, vote) { &[] } else { seats.as_slice() }))
-            .collect();
+        standing.votes = open.map(|vote| self.ballots_in(&state, vote, election, &seats)).collect();
         standing.holds =
             seats.into_iter().filter_map(|seat| if let Seat::Held(_, proxy) = seat { Some(proxy) } else { None }).collect();
         Ok(standing)
@@ -99,8 +97,14 @@ impl Door {
         Ok(Some(declined))
     }
 
-    fn ballots_in(&self, vote: &ElectionState, meeting: &ElectionState, seats: &[Seat]) -> StandingVote {
-        let ballots = seats.iter().filter_map(|seat| self.ballot(vote, meeting, seat));
+    fn ballots_in(&self, state: &LedgerState, vote: &ElectionState, meeting: &ElectionState, seats: &[Seat]) -> StandingVote {
+        let seats: &[Seat] = if agenda::is_outdated(state, vote) { &[] } else { seats };
+        let has_proxies = seats.iter().any(|seat| match seat {
+            Seat::Own(member, _) => proxy_of(meeting, member).is_some(),
+            Seat::Held(..) => true,
+        });
+        let instructions = if has_proxies { Instructions::in_vote(state, vote) } else { None };
+        let ballots = seats.iter().filter_map(|seat| self.ballot(vote, meeting, seat, instructions.as_ref()));
         let mut model = StandingVote::new(vote.id().to_string(), ballots.collect());
         let own = model.ballots.iter().find(|ballot| ballot.proxy == 0).and_then(|ballot| ballot.standing.as_ref());
         let can_instruct =
@@ -110,15 +114,33 @@ impl Door {
     }
 
     /// Returns the ballot for a seat in an open vote or election, unless the call has left the seat out.
-    fn ballot(&self, vote: &ElectionState, meeting: &ElectionState, seat: &Seat) -> Option<StandingBallot> {
+    fn ballot(
+        &self,
+        vote: &ElectionState,
+        meeting: &ElectionState,
+        seat: &Seat,
+        instructions: Option<&Instructions<'_>>,
+    ) -> Option<StandingBallot> {
         let is_safe = |height| self.ledgers.is_safe(vote.id(), height);
-        let (member, proxy, standing) = match seat {
+        let (member, proxy, mut standing) = match seat {
             Seat::Own(member, place) => (member, None, VoterStanding::of_voter(vote, meeting, Some(member), *place, &is_safe)),
             Seat::Held(member, proxy) => (member, Some(proxy), VoterStanding::for_holder(vote, meeting, member, &is_safe)?),
         };
         let number = proxy.map_or(0, |proxy| proxy.number);
         let last = vote.voter(member).and_then(|record| record.counted).map(|ballot| split_sequence(ballot.sequence));
         let last_sequence = last.filter(|(through, _)| *through == number).map_or(0, |(_, sequence)| sequence);
-        (standing.status != VotingStatus::Absent).then(|| StandingBallot::new(proxy, last_sequence, standing))
+        if standing.status == VotingStatus::Absent {
+            return None;
+        }
+        let is_instructed = standing.voted.is_none() && instructions.is_some_and(|instructions| instructions.bind(member));
+        match (instructions, proxy) {
+            (Some(instructions), None) => instructions.restrict(&mut standing, vote, meeting, member),
+            // With this status, clients that know nothing of instructions do not offer the ballot either.
+            (_, Some(_)) if is_instructed => standing.status = VotingStatus::AlreadyVoted,
+            _ => {}
+        }
+        let mut ballot = StandingBallot::new(proxy, last_sequence, standing);
+        ballot.instructed = is_instructed.then_some(true);
+        Some(ballot)
     }
 }

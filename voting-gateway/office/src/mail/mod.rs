@@ -30,6 +30,7 @@ mod resend;
 mod results;
 mod sender;
 mod service;
+mod set_aside;
 #[cfg_attr(not(feature = "smtp"), path = "../absent/mail_setup.rs")]
 mod setup;
 mod standalone;

@@ -248,6 +248,7 @@ impl Sender {
         let mut has_sent = self.send_due(GLOBAL_TAG, stop).await?;
         has_sent |= self.send_due(ALERT_TAG, stop).await?;
         has_sent |= self.send_due(LINK_TAG, stop).await?;
+        has_sent |= self.send_due(proxy_mail::SET_ASIDE_TAG, stop).await?;
         has_sent |= self.send_due(proxy_mail::TAG, stop).await?;
         has_sent |= self.send_due(nominations::TAG, stop).await?;
         has_sent |= self.send_due(strike_mail::TAG, stop).await?;

@@ -1,8 +1,9 @@
-//! A queued mail about proxies, and its wording.
+//! A queued mail about proxies or an early ballot, and its wording.
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
+use voting_api::SetAsideBy;
 use voting_core::election::{Phase, Timing};
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
@@ -11,12 +12,14 @@ use voting_core::state::ElectionState;
 use super::service::Mail;
 use super::template::{Draft, Language, Period, Values};
 use super::{Letter, compose, meeting};
-use crate::agenda::venue;
+use crate::agenda::{Outline, venue};
 use crate::roll::{Company, Participant};
 use crate::store::RecordKind;
 
 /// The tag of these mails, and of each holder's pace. During an upgrade, an older gateway would stop at one in its own queue.
 pub(super) const TAG: &str = RecordKind::ProxyMail.tag();
+/// The tag of the mails about early ballots, which some of those gateways cannot read either.
+pub(super) const SET_ASIDE_TAG: &str = RecordKind::SetAsideMail.tag();
 
 /// What has become of a proxy, for its holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,6 +45,8 @@ pub(super) enum Subject {
     Declined { holder: String, has_cast: bool },
     /// The meeting's time or place has changed for the `revision`-th time. Members hear of that from a mailing.
     Moved { revision: u32 },
+    /// The recipient's early ballot is set aside. `round` is the last vote on its item.
+    SetAside { round: ElectionId },
 }
 
 impl Subject {
@@ -60,7 +65,11 @@ impl ProxyMail {
     /// Composes the mail, or returns `None` if it has nothing to say, nobody to say it to, or comes too late.
     pub(super) async fn compose(&self, mail: &Mail) -> Result<Option<Letter>, StoreError> {
         let election = mail.ledgers.chains().election(self.election);
-        let Some(election) = election.filter(|it| matches!(it.phase(), Phase::Scheduled | Phase::Open)) else { return Ok(None) };
+        // A member must learn of a lost ballot even if the meeting has ended since.
+        let is_lasting = matches!(self.about, Subject::SetAside { .. });
+        let Some(election) = election.filter(|it| is_lasting || matches!(it.phase(), Phase::Scheduled | Phase::Open)) else {
+            return Ok(None);
+        };
         let Some(secret) = mail.rolls.keyring().load(self.election).await? else { return Ok(None) };
         let Some(recipient) = mail.rolls.participant(&election, &self.to).await? else { return Ok(None) };
         let Some(address) = recipient.working_address() else { return Ok(None) };
@@ -125,8 +134,49 @@ impl Writer<'_> {
                 values.insert("note", language.text("mail-proxy-check-in"));
                 "mail-proxy-moved"
             }
+            Subject::SetAside { round } => {
+                let Some(news) = self.set_aside(*round) else { return Ok(None) };
+                values.extend(news);
+                "mail-set-aside"
+            }
         };
         Ok(Some(Draft::new(section, language, values)))
+    }
+
+    /// Says why the recipient's early ballot is set aside, and what they can do as things stand. A later round has its own mail.
+    fn set_aside(&self, round: ElectionId) -> Option<[(&'static str, String); 2]> {
+        let state = self.mail.ledgers.chains().of(round).replica.state();
+        let meeting = state.election(self.election.id())?;
+        let outline = Outline::of(&state, meeting);
+        let (item, _) = outline.find(round.into())?;
+        let last = item.own.votes.last().copied().filter(|last| last.id() == round)?;
+        let why = match item.set_aside_by()? {
+            _ if item.own.decision().is_some() => "mail-set-aside-decided",
+            SetAsideBy::Amendment => "mail-set-aside-amended",
+            SetAsideBy::Decision => "mail-set-aside-decided",
+            SetAsideBy::Repeat => "mail-set-aside-repeated",
+            _ => "mail-set-aside-cancelled",
+        };
+        let member = self.company.pseudonym(self.recipient);
+        let is_open = last.is_called() && last.phase() == Phase::Open;
+        let is_entitled = is_open && last.vote().is_some_and(|vote| vote.is_entitled(&member));
+        let was_cancelled = last.is_called() && last.phase() == Phase::Cancelled;
+        let may_come = was_cancelled && meeting.phase() == Phase::Open && item.own.decision().is_none();
+        let mut sentences = Vec::new();
+        if is_entitled {
+            sentences.push("mail-set-aside-vote-now");
+        } else if is_open {
+            sentences.push("mail-set-aside-left-out");
+        } else if may_come {
+            sentences.push("mail-set-aside-vote-later");
+        }
+        let has_holder = meeting.attendance().member(&member).is_some_and(|it| it.proxy.is_some() && !it.is_present);
+        if has_holder && (is_entitled || may_come) {
+            let is_bound = item.is_instructed_by(&member, Some(last));
+            sentences.push(if is_bound { "mail-set-aside-holder-bound" } else { "mail-set-aside-holder-free" });
+        }
+        let note: Vec<_> = sentences.into_iter().map(|id| self.language.text(id)).collect();
+        Some([("change", self.language.say(why, &[("item", item.title())])), ("note", note.join(" "))])
     }
 
     fn values(&self) -> Values {

@@ -18,7 +18,13 @@ const CALLED_AGAIN: &str = voting_api::ServerReason::CalledAgain.as_str();
 impl Meetings {
     /// Returns the id of the vote that is counted by head. A vote on the agenda is changed. One that has been called is cancelled
     /// unread, and called again, because its ballots are bound to its rules. Repeating it goes no further.
-    pub async fn count_by_head(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<ElectionId, Problem> {
+    /// `is_confirmed` is whether the chair knows that this sets its early ballots aside.
+    pub async fn count_by_head(
+        &self,
+        meeting: &ElectionState,
+        vote: &ElectionState,
+        is_confirmed: bool,
+    ) -> Result<ElectionId, Problem> {
         if (0..vote.definition().contests.len()).all(|at| vote.terms().question(at).is_by_head) {
             return Ok(vote.id());
         }
@@ -35,7 +41,10 @@ impl Meetings {
             Phase::Open if call_of(vote).is_none_or(|call| call.ahead.voters > 0) => {
                 wrong_phase("this vote was opened for early voting, and members who are not here could not vote again")
             }
-            Phase::Open => self.call_again_by_head(meeting, vote).await,
+            Phase::Open => {
+                self.check_early_ballots(vote, is_confirmed)?;
+                self.call_again_by_head(meeting, vote).await
+            }
             Phase::Cancelled if vote.cancel_reason() == Some(CALLED_AGAIN) => self.call_again_by_head(meeting, vote).await,
             _ => wrong_phase("this vote is closed, so its rules cannot change"),
         }

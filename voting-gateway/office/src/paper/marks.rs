@@ -8,7 +8,9 @@ use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, PaperState};
 
 use super::service::{Paper, paper_of};
+use crate::agenda::Instructions;
 use crate::codes::Code;
+use crate::keyring::ElectionSecret;
 use crate::ledger::members::roll_id;
 use crate::problem::{LineError, Problem};
 use crate::roll::Voter;
@@ -24,6 +26,7 @@ impl Paper {
             self.rolls.check_entitled(election, &voter.label).await?;
         }
         let secret = self.rolls.secret(roll_id(election)).await?;
+        self.check_not_instructed(election, &secret, &voters)?;
         let mark_of = |voter: &Voter| PaperMark {
             pseudonym: secret.pseudonym(&voter.label),
             entitlement: self.rolls.entitlement(election, voter).to_certified(),
@@ -41,6 +44,25 @@ impl Paper {
             }
         }
         self.outcome(id, changed, voters)
+    }
+
+    /// The paper ballot of a represented member is their holder's, who cannot vote for somebody who voted early on the same question.
+    fn check_not_instructed(&self, vote: &ElectionState, secret: &ElectionSecret, voters: &[Voter]) -> Result<(), Problem> {
+        let state = self.ledgers.chains().of(vote.id()).replica.state();
+        let Some(instructions) = Instructions::in_vote(&state, vote) else { return Ok(()) };
+        let meeting = state.election(roll_id(vote));
+        for voter in voters {
+            let member = secret.pseudonym(&voter.label);
+            let is_represented = vote.vote().is_some_and(|called| called.proxy_at_call(&member).is_some());
+            // Somebody who has come in since the call asks for their own paper.
+            let has_come = meeting.is_some_and(|meeting| meeting.attendance().is_present(&member));
+            if is_represented && !has_come && instructions.bind(&member) {
+                let detail =
+                    format!("`{}` voted early on the same question, so their proxy gets no ballot paper for them", voter.label);
+                return Err(Problem::new(Code::Instructed, detail));
+            }
+        }
+        Ok(())
     }
 
     /// Takes voters' marks back. If one of them is unknown, nobody is unmarked.

@@ -94,6 +94,8 @@ minutes-amendment-withdrawn = Änderungsantrag { $number } wurde zurückgezogen.
 minutes-amendment-undecided = Über Änderungsantrag { $number } ist nicht entschieden worden.
 
 minutes-set-aside-amended = Nicht gezählte Vorabstimmen: { $number }. Stimmen zum ursprünglichen Wortlaut gelten nicht für den geänderten Antrag.
+minutes-set-aside-cancelled = Nicht gezählte Vorabstimmen: { $number }. Sie entfielen, als ihre Abstimmung abgebrochen wurde.
+minutes-set-aside-repeated = Nicht übertragene Vorabstimmen: { $number }. Sie zählten nur im ersten Durchgang.
 minutes-set-aside-decided = Nicht gezählte Vorabstimmen: { $number }. Sie entfielen, als die Versammlungsleitung eine Entscheidung ohne Stimmzettel feststellte.
 
 minutes-decision-on-amendment = Entscheidung über Änderungsantrag { $number }

@@ -98,3 +98,34 @@ mail-proxy-no-own-vote = Sie stehen nicht auf der Liste der Stimmberechtigten un
 mail-proxy-check-in = Sie können in Vollmacht abstimmen, sobald Sie sich bei der Versammlung angemeldet haben.
 mail-proxy-do-not-forward = Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link oder den Code kennt, kann an Ihrer Stelle abstimmen.
 mail-proxy-sign-in = Melden Sie sich auf dieser Seite an, oder geben Sie den Zugangscode ein, den Sie erhalten haben.
+
+mail-set-aside-subject = { $title }: Ihre vorab abgegebene Stimme ist entfallen
+mail-set-aside-heading = { $title }
+mail-set-aside-button = Zur Versammlung
+mail-set-aside-text =
+    Guten Tag { $name },
+
+    { $change }
+
+    { $note }
+
+    { $link }
+
+    Falls der Link nicht funktioniert, öffnen Sie { $code_page } und geben Sie diesen Zugangscode ein:
+    { $access_code }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-set-aside-amended = die Versammlung hat „{ $item }“ geändert. Ihre vorab abgegebene Stimme zum ursprünglichen Wortlaut zählt daher nicht.
+mail-set-aside-decided = die Versammlungsleitung hat zu „{ $item }“ eine Entscheidung ohne Stimmzettel festgestellt. Ihre vorab abgegebene Stimme zählt daher nicht.
+mail-set-aside-cancelled = die Abstimmung über „{ $item }“ wurde abgebrochen. Ihre vorab abgegebene Stimme zählt daher nicht.
+mail-set-aside-repeated = über „{ $item }“ wird erneut abgestimmt. Ihre vorab abgegebene Stimme hat im ersten Durchgang gezählt, lässt sich aber nicht übertragen.
+mail-set-aside-vote-now = Bitte stimmen Sie jetzt erneut ab. Das geht mit Ihrem Link von überall, bis die Versammlungsleitung die Abstimmung schließt.
+mail-set-aside-left-out = An der neuen Abstimmung können Sie nicht teilnehmen, weil Sie bei ihrem Aufruf weder angemeldet noch vertreten waren.
+mail-set-aside-vote-later = Falls die Frage noch einmal gestellt wird, stimmen Sie bitte erneut ab. Das geht nur, wenn Sie oder Ihre Vertretung beim Aufruf der Abstimmung in der Versammlung angemeldet sind.
+mail-set-aside-holder-bound = Solange die Frage unverändert ist, kann Ihre Vertretung dazu nicht für Sie abstimmen.
+mail-set-aside-holder-free = Ihre Vertretung kann für Sie abstimmen. Stimmen Sie selbst ab, zählt Ihre eigene Stimme.

@@ -96,6 +96,8 @@ minutes-amendment-withdrawn = Amendment { $number } was withdrawn.
 minutes-amendment-undecided = Amendment { $number } has not been decided.
 
 minutes-set-aside-amended = Early ballots set aside: { $number }. Ballots on the original wording do not count for the amended motion.
+minutes-set-aside-cancelled = Early ballots set aside: { $number }. They were dropped when their vote was cancelled.
+minutes-set-aside-repeated = Early ballots set aside: { $number }. They counted in the first round only.
 minutes-set-aside-decided = Early ballots set aside: { $number }. They were dropped when the chair declared a decision without ballots.
 
 minutes-decision-on-amendment = Decision on amendment { $number }

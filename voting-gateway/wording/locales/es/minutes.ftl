@@ -94,6 +94,8 @@ minutes-amendment-withdrawn = Se retiró la enmienda { $number }.
 minutes-amendment-undecided = No se ha decidido sobre la enmienda { $number }.
 
 minutes-set-aside-amended = Votos anticipados no computados: { $number }. Los votos sobre el texto original no cuentan para la moción enmendada.
+minutes-set-aside-cancelled = Votos anticipados no computados: { $number }. Se descartaron al cancelarse su votación.
+minutes-set-aside-repeated = Votos anticipados no trasladados: { $number }. Solo contaron en la primera vuelta.
 minutes-set-aside-decided = Votos anticipados no computados: { $number }. Se descartaron cuando la presidencia declaró una decisión tomada sin papeletas.
 
 minutes-decision-on-amendment = Decisión sobre la enmienda { $number }

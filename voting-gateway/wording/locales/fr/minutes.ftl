@@ -94,6 +94,8 @@ minutes-amendment-withdrawn = L’amendement { $number } a été retiré.
 minutes-amendment-undecided = L’amendement { $number } n’a fait l’objet d’aucune décision.
 
 minutes-set-aside-amended = Bulletins anticipés écartés : { $number }. Les bulletins portant sur le texte initial ne comptent pas pour la motion amendée.
+minutes-set-aside-cancelled = Bulletins anticipés écartés : { $number }. Ils l’ont été lors de l’annulation de leur vote.
+minutes-set-aside-repeated = Bulletins anticipés non reportés : { $number }. Ils n’ont compté qu’au premier tour.
 minutes-set-aside-decided = Bulletins anticipés écartés : { $number }. Ils l’ont été lorsque la présidence a constaté une décision prise sans bulletins.
 
 minutes-decision-on-amendment = Décision sur l’amendement { $number }

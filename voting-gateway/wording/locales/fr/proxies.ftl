@@ -98,3 +98,34 @@ mail-proxy-no-own-vote = Vous ne figurez pas sur la liste des votants et n’ave
 mail-proxy-check-in = Vous pourrez voter par procuration dès que votre présence à l’assemblée sera enregistrée.
 mail-proxy-do-not-forward = Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
 mail-proxy-sign-in = Sur cette page, connectez-vous ou saisissez le code d’accès que vous avez reçu.
+
+mail-set-aside-subject = { $title } : votre vote par anticipation a été écarté
+mail-set-aside-heading = { $title }
+mail-set-aside-button = Accéder à l’assemblée
+mail-set-aside-text =
+    Bonjour { $name },
+
+    { $change }
+
+    { $note }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-set-aside-amended = L’assemblée a amendé « { $item } ». Votre vote par anticipation sur le texte initial ne compte donc pas.
+mail-set-aside-decided = La présidence a constaté une décision sans scrutin sur « { $item } ». Votre vote par anticipation ne compte donc pas.
+mail-set-aside-cancelled = Le vote sur « { $item } » a été annulé. Votre vote par anticipation ne compte donc pas.
+mail-set-aside-repeated = La présidence a ouvert un nouveau vote sur « { $item } ». Votre vote par anticipation a compté au premier tour, mais ne peut pas être reporté.
+mail-set-aside-vote-now = Merci de voter à nouveau dès maintenant. Vous pouvez le faire de n’importe où avec votre lien, jusqu’à la clôture du vote.
+mail-set-aside-left-out = Vous ne pouvez pas prendre part au nouveau vote, car ni votre présence ni celle de votre mandataire n’était enregistrée à son ouverture.
+mail-set-aside-vote-later = Si la question est remise aux voix, merci de voter à nouveau. Ce ne sera possible que si votre présence ou celle de votre mandataire est enregistrée à l’ouverture du vote.
+mail-set-aside-holder-bound = Tant que la question reste inchangée, votre mandataire ne peut pas voter pour vous sur ce point.
+mail-set-aside-holder-free = Votre mandataire peut voter pour vous. Si vous votez vous-même, votre vote remplace le sien.

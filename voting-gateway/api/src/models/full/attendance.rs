@@ -224,6 +224,10 @@ pub struct StandingBallot {
     pub voted: bool,
     /// Whether that member cast it in person. A proxy cannot replace it.
     pub in_person: bool,
+    /// Present if that member voted early on the same question, in a vote that was then cancelled or repeated. Only they can cast
+    /// this ballot, and their holder cannot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub instructed: Option<bool>,
     /// Where that member stands, as far as the caller may know. Omitted by older gateways.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]
     pub standing: Option<VoterStanding>,
@@ -241,6 +245,7 @@ impl StandingBallot {
             last_sequence,
             voted: standing.voted.is_some(),
             in_person: standing.voted == Some(VotedBy::Voter) || standing.paper.is_some(),
+            instructed: None,
             standing: Some(standing),
         }
     }

@@ -16,6 +16,8 @@ pub(super) struct Facts {
     pub(super) is_struck: bool,
     /// Who cast the voter's online ballot.
     pub(super) online: Option<VotedBy>,
+    /// Whether that ballot is older than the call of its vote.
+    pub(super) is_early: bool,
     /// The election's rule for paper, if the voter is marked.
     pub(super) mark: Option<Precedence>,
     /// Whether the settlement of the paper ballots has removed an online one.
@@ -46,6 +48,7 @@ impl Facts {
             is_left_out: false,
             is_struck: false,
             online: None,
+            is_early: false,
             mark: None,
             was_replaced: false,
             is_represented: false,
@@ -61,6 +64,7 @@ impl Facts {
             status: self.status(),
             voted: if is_own && self.is_set_aside() { self.online } else { self.voted() },
             online: is_own && self.online == Some(VotedBy::Voter),
+            early: (is_own && self.is_early).then_some(true),
             paper: self.mark.filter(|_| is_own && !is_void).map(|rule| self.paper(rule)),
             represented: self.is_represented,
             proxies_left: if self.phase == Phase::Open { self.proxies_left } else { 0 },

@@ -21,6 +21,9 @@ pub struct VoterStanding {
     pub voted: Option<VotedBy>,
     /// Whether the ledger holds an online ballot that the caller cast for themselves, so that they have a receipt.
     pub online: bool,
+    /// Present if a meeting's vote has been called, and the voter's online ballot was cast before that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub early: Option<bool>,
     /// What becomes of the voter's paper ballot. Omitted if they have none, or if the election was cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paper: Option<PaperStanding>,

@@ -100,7 +100,9 @@ fn facts(
     };
     let ballot = voter.and_then(|voter| election.voter(voter)?.counted).filter(|ballot| is_safe(ballot.position.height));
     let marked = election.paper().zip(voter).filter(|(paper, voter)| paper.is_marked(voter));
+    let call = election.vote().and_then(|vote| vote.call());
     Facts {
+        is_early: ballot.as_ref().zip(call).is_some_and(|(ballot, call)| ballot.position < call.position),
         contests: entitlement.map(answerable).unwrap_or_default(),
         online: ballot.map(|ballot| if election.proxy_number(ballot.sequence) == 0 { VotedBy::Voter } else { VotedBy::Proxy }),
         mark: marked.map(|(paper, _)| paper.precedence()),

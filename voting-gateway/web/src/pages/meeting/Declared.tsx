@@ -4,7 +4,7 @@ import '../../styles/voteResult.css';
 import { Section } from '../../i18n/sections';
 import { formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { type Decision, stands } from './business';
+import { type AgendaItem, type Decision, stands } from './business';
 
 /** It loads its own texts, so a page needs no section for it. */
 export function Declared({ decision }: { decision: Decision }) {
@@ -15,18 +15,19 @@ export function Declared({ decision }: { decision: Decision }) {
   );
 }
 
-/** Says how many early ballots of an item were not counted. It loads its own texts. */
-export function SetAside({ count }: { count: number }) {
-  if (count === 0) return null;
+/** Says how many early ballots of an item were set aside. It loads its own texts. */
+export function SetAside({ item }: { item: AgendaItem | undefined }) {
+  if (!item?.set_aside) return null;
   return (
     <Section name="result">
-      <SetAsideWords count={count} />
+      <SetAsideWords item={item} />
     </Section>
   );
 }
 
-function SetAsideWords({ count }: { count: number }) {
-  return <p>{useTranslations('result.declared')('setAside', { count })}</p>;
+function SetAsideWords({ item }: { item: AgendaItem }) {
+  const t = useTranslations('result.declared');
+  return <p>{t(item.set_aside_by === 'repeat' ? 'firstRoundOnly' : 'setAside', { count: item.set_aside })}</p>;
 }
 
 function Words({ decision }: { decision: Decision }) {

@@ -1,16 +1,23 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import type { Meeting, MeetingVote } from '../../meeting/api';
 import { ActionDialog } from '../ActionDialog';
 import { cancelElection } from '../service';
+import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
 import { cancelVote, useRefresh } from './service';
 
 /** Cancels a vote, or takes it off the agenda. */
-export function CancelVote({ id, vote }: { id: string; vote: MeetingVote }) {
+export function CancelVote({ meeting, vote }: { meeting: Meeting; vote: MeetingVote }) {
+  const { id } = meeting;
+  const early = earlyBallotsIn(meeting, vote);
   const kind = vote.called_at === undefined && !vote.ahead ? 'item' : 'vote';
-  return <Cancel id={id} kind={kind} title={vote.title} run={(reason) => cancelVote(id, vote.id, reason)} />;
+  return (
+    <Cancel id={id} kind={kind} title={vote.title} run={(reason) => cancelVote(id, vote.id, reason, early)}>
+      <EarlyBallots count={early} vote={vote} />
+    </Cancel>
+  );
 }
 
 export function CancelMeeting({ meeting: { id, title } }: { meeting: Meeting }) {
@@ -23,9 +30,10 @@ interface CancelProps {
   kind: 'item' | 'vote' | 'meeting';
   title: string;
   run: (reason: string) => Promise<unknown>;
+  children?: ReactNode;
 }
 
-function Cancel({ id, kind, title, run }: CancelProps) {
+function Cancel({ id, kind, title, run, children }: CancelProps) {
   const t = useTranslations('chair.cancel');
   const refresh = useRefresh(id);
   const [isAsking, setIsAsking] = useState(false);
@@ -57,6 +65,7 @@ function Cancel({ id, kind, title, run }: CancelProps) {
           onLeave={leave}
         >
           <p>{t(`${kind}.body`, { title })}</p>
+          {children}
           {kind !== 'item' && (
             <Field
               label={t('reason')}

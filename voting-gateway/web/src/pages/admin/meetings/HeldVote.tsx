@@ -100,7 +100,7 @@ function Unfinished({ meeting, vote }: VoteProps) {
             {t(isOpen ? 'markPaper' : 'countPaper')}
           </ButtonLink>
         )}
-        {!isCounted && <CancelVote id={id} vote={vote} />}
+        {!isCounted && <CancelVote meeting={meeting} vote={vote} />}
       </div>
     </>
   );

@@ -70,7 +70,7 @@ function Item({ meeting, item }: { meeting: Meeting; item: AgendaItem }) {
       {isAmended && <h4 style={{ margin: 0 }}>{t(item.final_wording === undefined ? 'motion' : 'amended')}</h4>}
       {wording && wording !== item.title && <p style={{ whiteSpace: 'pre-line' }}>{wording}</p>}
       {isDecided(meeting, item) ? <Outcome meeting={meeting} matter={item} /> : <p className="muted">{t('undecided')}</p>}
-      <SetAside count={item.set_aside} />
+      <SetAside item={item} />
     </>
   );
 }

@@ -78,6 +78,7 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
             {hasOwn && others && <p>{t('alsoFor', { names: others })}</p>}
           </Notice>
         )}
+        {mandates.map(({ proxy, instructed, for: name }) => instructed && name && <p key={proxy}>{t('instructed', { name })}</p>)}
         {earlier.map(
           (one) =>
             !done.includes(one) && <p key={one.proxy}>{one.for === undefined ? t('byProxy') : t('inPerson', { name: one.for })}</p>,

@@ -61,7 +61,7 @@ export function Decided({ decision, item }: { decision: Decision; item: AgendaIt
       <h2>{decision.title}</h2>
       <Declared decision={decision} />
       {!isOnAmendment && <Wording text={decision.wording} />}
-      <SetAside count={item?.set_aside ?? 0} />
+      <SetAside item={item} />
     </>
   );
 }

@@ -114,7 +114,7 @@ function Vote({ meeting, vote }: VoteProps) {
       </p>
       <h2>{vote.title}</h2>
       <Progress meeting={meeting} vote={vote} />
-      <SetAside count={item?.set_aside ?? 0} />
+      <SetAside item={item} />
     </>
   );
 }

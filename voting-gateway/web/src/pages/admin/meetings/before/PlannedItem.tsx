@@ -61,7 +61,7 @@ export function PlannedVote({ vote, ...props }: ItemProps & { vote: MeetingVote 
     </AskFirst>
   );
   return (
-    <Card {...props} facts={facts} first={early} last={<CancelVote id={id} vote={vote} />}>
+    <Card {...props} facts={facts} first={early} last={<CancelVote meeting={meeting} vote={vote} />}>
       {wording && !vote.ahead && !isNominating && <SoleCandidates id={id} item={wording} />}
     </Card>
   );

@@ -77,7 +77,7 @@ function DealtWith(props: CardProps) {
     return (
       <>
         <Declared decision={decision} />
-        <SetAside count={item.set_aside} />
+        <SetAside item={item} />
         <div className="row">
           <Next {...props} isMain />
           <TakeBack meeting={meeting} decision={decision} setAside={item.set_aside} />
@@ -97,7 +97,7 @@ function DealtWith(props: CardProps) {
     <>
       {vote && !isDecidable && !isTied && vote.phase !== 'open' && <div className="row">{next}</div>}
       {vote ? <HeldVote key={vote.id} meeting={meeting} vote={vote} besideCasting={next} /> : last && <Declared decision={last} />}
-      <SetAside count={item.set_aside} />
+      <SetAside item={item} />
       {vote?.phase === 'cancelled' && meeting.phase === 'open' && <Repeat meeting={meeting} vote={vote} />}
       {isDecidable && (
         <div className="row">

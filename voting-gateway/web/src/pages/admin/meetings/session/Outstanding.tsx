@@ -73,7 +73,7 @@ export function OutstandingVote({ vote, ...props }: CardProps & { vote: MeetingV
       {shown !== item.title && <Wording>{shown}</Wording>}
       {losesBallots && <Notice tone="warning">{t('item.setsAside', { count: item.early_ballots })}</Notice>}
       {vote.ahead && !losesBallots && <p className="small">{t('agenda.isAhead', { count: vote.voted })}</p>}
-      <SetAside count={item.set_aside} />
+      <SetAside item={item} />
       <div className="row">
         {/* Whether a candidate stands alone is not known until the question has loaded. */}
         {(item.unopposed === undefined || contest) && (
@@ -89,7 +89,7 @@ export function OutstandingVote({ vote, ...props }: CardProps & { vote: MeetingV
             {t('agenda.edit')}
           </Button>
         )}
-        {isIntact && <CancelVote id={meeting.id} vote={vote} />}
+        {isIntact && <CancelVote meeting={meeting} vote={vote} />}
       </Others>
     </>
   );
