@@ -1,9 +1,10 @@
 //! Requests that a second organiser must agree to: adding late voters, striking voters, and withdrawing a candidate.
 
+use voting_client::api::ChangeRisk;
 use voting_client::office::Election;
 use voting_core::ElectionId;
 
-use crate::output::Output;
+use crate::output::{Output, sanitize};
 
 /// The state of a request that nobody has answered.
 const ASKED: &str = "asked";
@@ -30,5 +31,12 @@ pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) {
         out.warn(format!(
             "a request to withdraw a candidate is unanswered, so they are still in the count: voting elections withdraw {id}"
         ));
+    }
+}
+
+/// Warns of what agreeing to a request would do to the result, or to the secrecy of ballots.
+pub(crate) fn warn_of_risks(number: u32, risks: &[ChangeRisk], out: &Output) {
+    for risk in risks {
+        out.warn(format!("request {number}: {}", sanitize(&risk.message)));
     }
 }

@@ -4,15 +4,17 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_core::election::{Entitlement, Phase};
 use voting_core::state::ElectionState;
 
+use super::models::LateVoterGroups;
 use super::models::full::{LateRequest, LateRequests};
 use super::upload::{VoterList, blocking, read_list};
 use super::voters::voter_model;
 use crate::accounts::Account;
 use crate::problem::Problem;
 use crate::proposals::Request;
-use crate::roll::LateVoters;
+use crate::roll::{LateVoters, Voter};
 use crate::state::GatewayState;
 
 pub(crate) struct LateApi(pub(super) GatewayState);
@@ -24,6 +26,9 @@ impl LateApi {
     /// For those who run the election, from its publication until it closes. A second person who runs it must approve. The number
     /// of added voters, the time and the reason then become public. Whoever is on the roll already stays as they are, and is
     /// named in `ignored`.
+    ///
+    /// A voter's groups come from the member list, or from their row. If neither tells, or they differ, the request is refused with
+    /// `group_needed`. It is refused with `audience_too_small` if their ballot would cost a question its result.
     #[oai(path = "/elections/:id/late-voters", method = "post", operation_id = "askToAddVoters")]
     async fn ask(
         &self,
@@ -40,14 +45,12 @@ impl LateApi {
         if !reading.issues.is_empty() {
             return Err(reading.refusal());
         }
-        let request = self
-            .0
-            .rolls
-            .request_late_voters(&election, &caller.account, &reading.list, reason.0.as_deref().unwrap_or_default())
-            .await?;
+        let request =
+            self.0.rolls.request_late_voters(&election, &caller.account, &reading, reason.0.as_deref().unwrap_or_default()).await?;
         let added: Vec<String> = request.proposal.voters.iter().map(|voter| voter.label.clone()).collect();
-        let mut shown = self.show(&election, &caller.account, request)?;
-        shown.ignored = blocking(move || reading.ignored_when_adding(&added.iter().map(String::as_str).collect())).await?;
+        let mut shown = self.show(&election, &caller.account, request).await?;
+        let groups = self.0.rolls.group_columns(&election).await?;
+        shown.ignored = blocking(move || reading.ignored_when_adding(&added.iter().map(String::as_str).collect(), &groups)).await?;
         Ok(Json(shown))
     }
 
@@ -57,14 +60,16 @@ impl LateApi {
     #[oai(path = "/elections/:id/late-voters", method = "get", operation_id = "listLateRequests")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<LateRequests>, Problem> {
         let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
-        let requests = self.0.rolls.late_requests(election.id()).await?;
-        let shown = requests.into_iter().map(|request| self.show(&election, &caller.account, request));
-        Ok(Json(LateRequests::new(shown.collect::<Result<_, _>>()?)))
+        let mut shown = Vec::new();
+        for request in self.0.rolls.late_requests(election.id()).await? {
+            shown.push(self.show(&election, &caller.account, request).await?);
+        }
+        Ok(Json(LateRequests::new(shown)))
     }
 
     /// Approve a request to add late voters
     ///
-    /// For those who run the election, except the request's author. Repeat the call to resume after an interruption.
+    /// For those who run the election, except the request's author. Look at the request's `risks` first. Repeat the call to resume after an interruption.
     #[oai(path = "/elections/:id/late-voters/:number/agree", method = "post", operation_id = "agreeToAddVoters")]
     async fn agree(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<LateRequest>, Problem> {
         self.answer(headers, &id, number.0, true).await
@@ -83,18 +88,38 @@ impl LateApi {
     async fn answer(&self, headers: &HeaderMap, id: &str, number: u32, agrees: bool) -> Result<Json<LateRequest>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_roll_manager(headers, id).await?;
         let request = self.0.helpdesk.answer_late_voters(&election, &caller.account, number, agrees).await?;
-        Ok(Json(self.show(&election, &caller.account, request)?))
+        Ok(Json(self.show(&election, &caller.account, request).await?))
     }
 
-    fn show(&self, election: &ElectionState, account: &Account, request: Request<LateVoters>) -> Result<LateRequest, Problem> {
+    async fn show(
+        &self,
+        election: &ElectionState,
+        account: &Account,
+        request: Request<LateVoters>,
+    ) -> Result<LateRequest, Problem> {
         let (is_awaited, state) = (request.awaits(account), request.state("added"));
         let Request { number, proposal: LateVoters { voters, reason, .. }, asked, answer } = request;
         let mut shown = LateRequest::default();
         (shown.number, shown.state, shown.reason, shown.may_agree) = (number, state.to_owned(), reason, is_awaited);
+        if answer.is_none() && election.phase() <= Phase::Open {
+            shown.risks = self.0.rolls.risks_of_adding(election, &voters).await?;
+        }
+        if !election.terms().audiences().is_empty() {
+            shown.groups = voters.iter().map(|voter| groups_of(election, voter)).collect();
+        }
         shown.voters = voters.into_iter().map(|voter| voter_model(&self.0, election, voter)).collect::<Result<_, _>>()?;
         (shown.asked_by, shown.asked_at) = (asked.name, asked.at.to_string());
         shown.answered_at = answer.as_ref().map(|answer| answer.said.at.to_string());
         shown.answered_by = answer.map(|answer| answer.said.name);
         Ok(shown)
     }
+}
+
+fn groups_of(election: &ElectionState, voter: &Voter) -> LateVoterGroups {
+    let entitlement = Entitlement { weight: voter.weight, audiences: voter.audiences };
+    let own = election.terms().audiences().iter().enumerate().filter(|(at, _)| entitlement.is_in(*at));
+    let mut shown = LateVoterGroups::default();
+    shown.label.clone_from(&voter.label);
+    shown.groups = own.map(|(_, name)| name.clone()).collect();
+    shown
 }

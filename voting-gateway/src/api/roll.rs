@@ -37,10 +37,12 @@ impl RollApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<ListReview>, Problem> {
-        let election = self.0.access.require_roll_manager(headers, &id).await?.1.id();
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let (list, window) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
-        let difference = self.0.rolls.preview_import(election, &list.list, &Progress::default()).await?;
-        Ok(Json(review(list, window, difference).await?))
+        let difference = self.0.rolls.preview_import(election.id(), &list.list, &Progress::default()).await?;
+        // Only late voters take groups from their rows.
+        let groups = if election.was_announced() { self.0.rolls.group_columns(&election).await? } else { Vec::new() };
+        Ok(Json(review(list, window, difference, groups).await?))
     }
 
     /// Get an import's progress
@@ -120,12 +122,17 @@ impl RollApi {
     }
 }
 
-async fn review(mut list: ParsedList, window: Option<RowWindow>, difference: Difference) -> Result<ListReview, Problem> {
+async fn review(
+    mut list: ParsedList,
+    window: Option<RowWindow>,
+    difference: Difference,
+    groups: Vec<String>,
+) -> Result<ListReview, Problem> {
     let taken = list.list.voters.len().saturating_sub(difference.issues.len()) as u64;
     let has_weights = list.list.voters.iter().any(|voter| voter.weight.is_some());
     let headings = list.headings();
     list.add_issues(difference.issues);
-    let (mut reading, ignored) = describe_list(list, window).await?;
+    let (mut reading, ignored) = describe_list(list, window, groups).await?;
     if difference.decimals > 0 && has_weights {
         let at = reading.findings.partition_point(|finding| finding.is_warning);
         reading.findings.insert(at, weights_in_parts(difference.decimals));

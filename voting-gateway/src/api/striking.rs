@@ -40,7 +40,7 @@ impl StrikingApi {
 
     /// Approve a request to strike voters
     ///
-    /// For those who run the election, except the request's author. It cannot be undone: look at the request's `too_few` first.
+    /// For those who run the election, except the request's author. It cannot be undone: look at the request's `risks` first.
     /// Repeat the call to resume after an interruption.
     #[oai(path = "/elections/:id/strikes/:number/agree", method = "post", operation_id = "agreeToStrike")]
     async fn agree(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<StrikeRequest>, Problem> {

@@ -78,9 +78,21 @@ pub(super) async fn read_list(
     Ok((blocking(move || roll::parse(&bytes, &options)).await?.map_err(unreadable)?, window))
 }
 
-/// Describes a list for a preview.
-pub(super) async fn describe_list(list: ParsedList, window: Option<RowWindow>) -> Result<(ListReading, Option<Ignored>), Problem> {
-    blocking(move || list.reading(window.as_ref()).map(|reading| (reading, list.ignored()))).await?
+/// Describes a list for a preview. The columns with the headings `groups` are read too.
+pub(super) async fn describe_list(
+    list: ParsedList,
+    window: Option<RowWindow>,
+    groups: Vec<String>,
+) -> Result<(ListReading, Option<Ignored>), Problem> {
+    blocking(move || {
+        let mut reading = list.reading(window.as_ref())?;
+        if !groups.is_empty() {
+            // It would name the group columns too.
+            reading.findings.retain(|finding| finding.code != "columns_ignored");
+        }
+        Ok((reading, list.ignored_beside(&groups)))
+    })
+    .await?
 }
 
 /// Runs a pass over a list. A long one takes time, and must not block other requests.

@@ -7,7 +7,8 @@ use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
 
 use super::elections::refuse_meeting;
-use super::models::{NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
+use super::models::NewWithdrawal;
+use super::models::full::{WithdrawalRequest, WithdrawalRequests};
 use crate::accounts::Account;
 use crate::elections::withdrawals::Withdrawal;
 use crate::problem::Problem;
@@ -47,13 +48,14 @@ impl WithdrawalsApi {
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<WithdrawalRequests>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         let requests = self.0.elections.withdrawal_requests(election.id()).await?;
-        let shown = requests.into_iter().map(|request| show(&election, &caller.account, request));
-        Ok(Json(WithdrawalRequests { requests: shown.collect() }))
+        let mut shown = WithdrawalRequests::default();
+        shown.requests = requests.into_iter().map(|request| show(&election, &caller.account, request)).collect();
+        Ok(Json(shown))
     }
 
     /// Approve a withdrawal request
     ///
-    /// For those who run the election, except the request's author. Repeat the call to resume after an interruption.
+    /// For those who run the election, except the request's author. Look at the request's `risks` first. Repeat the call to resume after an interruption.
     #[oai(path = "/elections/:id/withdrawals/:number/agree", method = "post", operation_id = "agreeToLeaveOut")]
     async fn agree(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<WithdrawalRequest>, Problem> {
         self.answer(headers, &id, number.0, true).await
@@ -77,20 +79,21 @@ impl WithdrawalsApi {
 }
 
 fn show(election: &ElectionState, account: &Account, request: Request<Withdrawal>) -> WithdrawalRequest {
-    let (may_agree, state) = (request.awaits(account), request.state("left-out").to_owned());
-    let name = request.proposal.name(election).unwrap_or_default().to_owned();
-    let Request { number, proposal: Withdrawal { contest, option, reason }, asked, answer } = request;
-    WithdrawalRequest {
-        number,
-        state,
-        contest,
-        option,
-        name,
-        reason,
-        asked_by: asked.name,
-        asked_at: asked.at.to_string(),
-        answered_at: answer.as_ref().map(|answer| answer.said.at.to_string()),
-        answered_by: answer.map(|answer| answer.said.name),
-        may_agree,
+    let mut shown = WithdrawalRequest::default();
+    shown.may_agree = request.awaits(account);
+    shown.state = request.state("left-out").to_owned();
+    let Request { number, proposal, asked, answer } = request;
+    if answer.is_none() {
+        shown.risks = proposal.risks(election);
     }
+    shown.number = number;
+    shown.contest = proposal.contest;
+    shown.option = proposal.option;
+    shown.name = proposal.name(election).unwrap_or_default().to_owned();
+    shown.reason = proposal.reason;
+    shown.asked_by = asked.name;
+    shown.asked_at = asked.at.to_string();
+    shown.answered_at = answer.as_ref().map(|answer| answer.said.at.to_string());
+    shown.answered_by = answer.map(|answer| answer.said.name);
+    shown
 }

@@ -1,9 +1,10 @@
 //! `voting elections withdraw`: excludes an option, or somebody on a closed list, from the count after publication.
 
+use voting_client::api::full::WithdrawalRequest;
 use voting_client::voter::option_named;
 use voting_core::election::Phase;
 use voting_core::text::is_same_name;
-use voting_gateway::api::{ParsedElection, WithdrawalRequest};
+use voting_gateway::api::ParsedElection;
 
 use super::ElectionArg;
 use crate::client::Client;
@@ -13,7 +14,7 @@ use crate::exit::{CliError, Result};
 use crate::mistakes::{corrected, corrected_person};
 use crate::naming::{find_listed_option, managed};
 use crate::output::{sanitize, table};
-use crate::requests::{describe_state, note_who_can_agree};
+use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 
 /// The option to withdraw, or the request to answer.
 #[derive(Debug, clap::Args)]
@@ -46,9 +47,10 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
         return context.out.result(&request, || format!("{} still stands.\n", sanitize(&request.name)));
     }
     if let Some(number) = args.agree {
-        if args.consent.needs_prompt(&context.out) {
-            let requests = election.withdrawals().await?;
-            if let Some(request) = requests.requests.iter().find(|request| request.number == number && request.may_agree) {
+        let requests = election.withdrawals_full().await?;
+        if let Some(request) = requests.requests.iter().find(|request| request.number == number && request.may_agree) {
+            warn_of_risks(number, &request.risks, &context.out);
+            if args.consent.needs_prompt(&context.out) {
                 let contests = election.show().await?.election.contests;
                 let is_option = contests
                     .get(usize::from(request.contest))
@@ -67,7 +69,10 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
         return context.out.result(&request, || format!("{} is left out of the count.\n", sanitize(&request.name)));
     }
     let Some((name, reason)) = args.option.as_ref().zip(args.reason.as_ref()) else {
-        let requests = election.withdrawals().await?;
+        let requests = election.withdrawals_full().await?;
+        for request in &requests.requests {
+            warn_of_risks(request.number, &request.risks, &context.out);
+        }
         let is_too_late = election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Closed);
         return context.out.result(&requests, || describe(&requests.requests, is_too_late));
     };
@@ -84,7 +89,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
         }
     };
     let option = find_withdrawn(&shown, contest, name)?;
-    let request = election.request_withdrawal(contest as u16, option, reason).await?;
+    let request = election.request_withdrawal_full(contest as u16, option, reason).await?;
     context.out.result(&request, || {
         format!(
             "Asked to leave {} out of the count.\nThis takes effect when another organiser agrees: voting elections withdraw {id} --agree {}\n",
@@ -92,6 +97,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
             request.number
         )
     })?;
+    warn_of_risks(request.number, &request.risks, &context.out);
     note_who_can_agree(id, &context.out);
     Ok(())
 }

@@ -1,27 +1,28 @@
 //! `voting voters late`: adds voters after the election was announced.
 
-use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use voting_client::api::full::LateRequest;
 use voting_client::office::Election;
 use voting_core::election::Phase;
-use voting_gateway::api::{LateRequest, MemberGroup, VoterItem};
+use voting_gateway::api::VoterItem;
 
 use super::{print_notes, read_file};
+use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::Result;
-use crate::journey::is_meeting;
 use crate::lists::{ListArgs, describe_ignored};
 use crate::naming::managed;
 use crate::output::{join_with_and, pluralize, sanitize, table};
-use crate::requests::{describe_state, note_who_can_agree};
+use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 
 /// Add forgotten voters after the election was announced.
 ///
 /// This takes two organisers: one makes the request with a list and a reason, and another agrees. The number of voters, the time
 /// and the reason are then public, so the reason should name nobody. Without a list, the command shows the requests.
 ///
-/// A late voter is in a group only if the member list says so when the request is made. A column in the file does not count.
+/// A late voter gets their groups from the member list, or from the columns of the same names in the file, where `-` means none.
+/// If neither tells, the request is refused. Both organisers are warned if it would void or reveal the result.
 ///
 /// Both must run the election: see `voting elections helpers`. A request lapses when voting closes.
 #[derive(Debug, clap::Args)]
@@ -47,13 +48,18 @@ pub(super) struct LateArgs {
     decline: Option<u32>,
     #[command(flatten)]
     reading: ListArgs,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     let list = args.file.as_deref().map(read_file).transpose()?;
     let election = managed(&context.client()?, &args.election).await?;
     let answered = match (args.agree, args.decline) {
-        (Some(number), _) => Some(election.agree_to_late_voters(number).await?),
+        (Some(number), _) => {
+            confirm_risks(&election, number, args.consent, context).await?;
+            Some(election.agree_to_late_voters(number).await?)
+        }
         (_, Some(number)) => Some(election.decline_late_voters(number).await?),
         (None, None) => None,
     };
@@ -68,7 +74,10 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
         return Ok(());
     }
     let Some(bytes) = list else {
-        let requests = election.late_voters().await?;
+        let requests = election.late_voters_full().await?;
+        for request in &requests.requests {
+            warn_of_risks(request.number, &request.risks, &context.out);
+        }
         let is_too_late = election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Open);
         return context.out.result(&requests, || describe(&requests.requests, is_too_late));
     };
@@ -80,41 +89,36 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
         format!(
             "Asked for {}: {}.\nThey can vote once another organiser agrees: voting voters late {id} --agree {number}\n{}",
             pluralize(request.voters.len() as u64, "voter", "voters"),
-            names(&request.voters),
+            names_with_groups(&request),
             describe_ignored(request.ignored.as_ref()),
         )
     })?;
-    if let Some(warning) = describe_groups(&groups_of(&election).await, &election.id().to_string(), request.number) {
-        context.out.warn(warning);
-    }
+    warn_of_risks(request.number, &request.risks, &context.out);
     note_who_can_agree(election.id(), &context.out);
     Ok(())
 }
 
-/// Returns the groups of the member list that questions are limited to. A hint is not worth an error.
-async fn groups_of(election: &Election) -> Vec<MemberGroup> {
-    if election.show().await.is_ok_and(|shown| is_meeting(&shown.election)) {
-        let audiences = election.client().office().meeting(election.id()).audiences().await;
-        audiences.unwrap_or_default().into_iter().flat_map(|audience| audience.groups).collect()
-    } else {
-        election.audiences().await.unwrap_or_default().into_iter().flat_map(|audience| audience.groups).collect()
-    }
+/// Tells the second organiser what agreeing would risk, and asks at a terminal.
+async fn confirm_risks(election: &Election, number: u32, consent: Consent, context: &Context) -> Result<()> {
+    let requests = election.late_voters_full().await?.requests;
+    let request = requests.iter().find(|request| request.number == number && request.may_agree);
+    let Some(request) = request.filter(|request| !request.risks.is_empty()) else { return Ok(()) };
+    warn_of_risks(number, &request.risks, &context.out);
+    consent.confirm(&context.out, "This cannot be undone. Add them?", "the roll stays as it is")
 }
 
-/// Says that only the member list puts a late voter in a group, and how to ask again while there is still time.
-fn describe_groups(groups: &[MemberGroup], id: &str, request: u32) -> Option<String> {
-    let columns: BTreeSet<String> = groups.iter().map(|group| format!("`{}`", group.column)).collect();
-    let columns = Vec::from_iter(columns);
-    (!columns.is_empty()).then(|| {
-        format!(
-            "some questions are only for a group, which is taken from {} in the member list, never from this file. A late voter who \
-             is not in the group there cannot answer its questions, and that is final once the request is agreed. To put it right:\n  \
-             take the request back: voting voters late {id} --decline {request}\n  \
-             have an administrator add or edit the member: voting members add MEMBER --name NAME --group COLUMN=VALUE\n  \
-             ask again: voting members enrol MEMBER --election {id} --reason TEXT",
-            join_with_and(columns.as_slice())
-        )
-    })
+/// Names the voters, each with their groups if the election has any.
+fn names_with_groups(request: &LateRequest) -> String {
+    let mut all = Vec::new();
+    for voter in &request.voters {
+        let name = names(std::slice::from_ref(voter));
+        all.push(match request.groups.iter().find(|own| own.label == voter.label) {
+            Some(own) if own.groups.is_empty() => format!("{name} (in no group)"),
+            Some(own) => format!("{name} (in {})", sanitize(&join_with_and(&own.groups))),
+            None => name,
+        });
+    }
+    all.join(", ")
 }
 
 fn names(voters: &[VoterItem]) -> String {
@@ -130,7 +134,7 @@ fn describe(requests: &[LateRequest], is_too_late: bool) -> String {
         let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
         [
             request.number.to_string(),
-            names(&request.voters),
+            names_with_groups(request),
             sanitize(&request.reason),
             sanitize(&request.asked_by),
             describe_state(&request.state, is_too_late),
@@ -138,17 +142,4 @@ fn describe(requests: &[LateRequest], is_too_late: bool) -> String {
         ]
     });
     table(["number", "voters", "reason", "asked by", "state", "answered by"], rows) + "\n"
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_an_election_with_groups_warns_that_the_file_cannot_set_them() {
-        let groups: [MemberGroup; 2] = ["House=A", "House=B"].map(|group| group.parse().unwrap());
-        let warning = describe_groups(&groups, "e1", 2).unwrap();
-        assert!(warning.contains("from `House` in the member list") && warning.contains("late e1 --decline 2"), "{warning}");
-        assert_eq!(describe_groups(&[], "e1", 2), None);
-    }
 }

@@ -12,8 +12,8 @@ use crate::decisions::{awaited_step, describe_too_few};
 use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::managed;
-use crate::output::{pluralize, sanitize, table};
-use crate::requests::{describe_state, note_who_can_agree};
+use crate::output::{Output, pluralize, sanitize, table};
+use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 
 /// Strike voters from the roll, and take their ballots out of the count (organisers).
 ///
@@ -79,9 +79,7 @@ async fn ask(election: &Election, labels: Vec<String>, reason: &str, context: &C
             request.number
         )
     })?;
-    if let Some(too_few) = request.too_few {
-        context.out.warn(describe_too_few(too_few));
-    }
+    warn(&request, &context.out);
     note_who_can_agree(id, &context.out);
     Ok(())
 }
@@ -89,9 +87,7 @@ async fn ask(election: &Election, labels: Vec<String>, reason: &str, context: &C
 async fn agree(election: &Election, number: u32, consent: Consent, context: &Context) -> Result<()> {
     let (all, out) = (election.strikes().await?, &context.out);
     if let Some(request) = all.requests.iter().find(|request| request.number == number && request.may_agree) {
-        if let Some(too_few) = request.too_few {
-            out.warn(describe_too_few(too_few));
-        }
+        warn(request, out);
         if consent.needs_prompt(out) {
             let question = format!(
                 "{} would be struck from the roll: {}\nNo ballot of theirs will be counted. This cannot be undone.\nStrike them?",
@@ -117,7 +113,18 @@ async fn list(election: &Election, context: &Context) -> Result<()> {
     let is_too_late = election.show().await.is_ok_and(|shown| {
         shown.election.phase > Phase::Closed || shown.election.full.struck.is_some_and(|struck| struck.is_final)
     });
+    for request in &all.requests {
+        warn(request, &context.out);
+    }
     context.out.result(&all, || describe(&all.requests, is_too_late))
+}
+
+fn warn(request: &StrikeRequest, out: &Output) {
+    warn_of_risks(request.number, &request.risks, out);
+    // An older gateway knows only this one.
+    if let Some(too_few) = request.too_few.filter(|_| request.risks.is_empty()) {
+        out.warn(describe_too_few(too_few));
+    }
 }
 
 fn names(voters: &[StrikeRequestVoter]) -> String {

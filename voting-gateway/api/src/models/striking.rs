@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use voting_core::entry::Determination;
 use voting_core::state::{Determined, ElectionState};
 
+use super::risks::ChangeRisk;
 use super::voters::VoterItem;
 
 /// Who has been struck from an election's roll. It names nobody.
@@ -97,6 +98,10 @@ pub struct StrikeRequest {
     /// Present until it is answered, if striking them now would leave a secret election with too few ballots to be decrypted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub too_few: Option<TooFewLeft>,
+    /// What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub risks: Vec<ChangeRisk>,
     /// The person who made the request.
     pub asked_by: String,
     /// When the request was made.

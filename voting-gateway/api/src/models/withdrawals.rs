@@ -81,6 +81,8 @@ pub struct NewWithdrawal {
 }
 
 /// A request to withdraw an option.
+///
+/// Deprecated: use [`full::WithdrawalRequest`](crate::full::WithdrawalRequest), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct WithdrawalRequest {
@@ -112,6 +114,8 @@ pub struct WithdrawalRequest {
 }
 
 /// All withdrawal requests of an election.
+///
+/// Deprecated: use [`full::WithdrawalRequests`](crate::full::WithdrawalRequests), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct WithdrawalRequests {

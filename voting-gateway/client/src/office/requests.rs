@@ -13,6 +13,11 @@ impl Election {
 
     /// Lists the requests to add voters.
     pub async fn late_voters(&self) -> Result<LateRequests> {
+        self.late_voters_full().await.map(Into::into)
+    }
+
+    /// Like [`Self::late_voters`], with each voter's groups and with what agreeing would risk.
+    pub async fn late_voters_full(&self) -> Result<full::LateRequests> {
         self.client().get_private(self.path("/late-voters")).await
     }
 
@@ -29,11 +34,21 @@ impl Election {
     /// Asks to leave an option out of the count. Questions and options are counted from 0. The people on closed lists are numbered on
     /// from the last list, in the order of the rules' candidates.
     pub async fn request_withdrawal(&self, contest: u16, option: u16, reason: &str) -> Result<WithdrawalRequest> {
+        self.request_withdrawal_full(contest, option, reason).await.map(Into::into)
+    }
+
+    /// Like [`Self::request_withdrawal`], with what agreeing would risk.
+    pub async fn request_withdrawal_full(&self, contest: u16, option: u16, reason: &str) -> Result<full::WithdrawalRequest> {
         self.client().post(&self.path("/withdrawals"), &NewWithdrawal { contest, option, reason: reason.to_owned() }).await
     }
 
     /// Lists the requests to leave an option out.
     pub async fn withdrawals(&self) -> Result<WithdrawalRequests> {
+        self.withdrawals_full().await.map(Into::into)
+    }
+
+    /// Like [`Self::withdrawals`], with what agreeing would risk.
+    pub async fn withdrawals_full(&self) -> Result<full::WithdrawalRequests> {
         self.client().get_private(self.path("/withdrawals")).await
     }
 

@@ -50,9 +50,10 @@ impl ParsedList {
         self.report(groups).done()
     }
 
-    /// Like [`Self::ignored`], for a request that adds the voters with these labels, and leaves the others as they are.
-    pub fn ignored_when_adding(&self, added: &HashSet<&str>) -> Option<Ignored> {
-        let mut report = self.report(&[]);
+    /// Like [`Self::ignored`], for a request that adds the voters with these labels, and leaves the others as they are. Their
+    /// groups come from the columns with the headings `groups`.
+    pub fn ignored_when_adding(&self, added: &HashSet<&str>, groups: &[String]) -> Option<Ignored> {
+        let mut report = self.report(groups);
         for voter in self.list.voters.iter().filter(|voter| !added.contains(voter.label.as_str())) {
             let ListedVoter { label, name, .. } = voter;
             report.row(&voter.place(), ALREADY_ON_ROLL, || clipped(name.as_deref().unwrap_or(label)));

@@ -4,6 +4,7 @@
 //! the reason public.
 
 use serde::{Deserialize, Serialize};
+use voting_api::ChangeRisk;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Determination, MAX_REASON_BYTES, Wording};
 use voting_core::ids::ElectionId;
@@ -16,6 +17,7 @@ use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::proposals::{Proposal, Request, Resolution};
+use crate::roll::risks_of_withdrawal;
 
 /// A proposal to remove an option from the count.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,6 +41,14 @@ impl Withdrawal {
             Some(person) => election.wording(&Wording::Person { question: self.contest, person }),
             None => election.definition().option_name(self.contest, self.option),
         }
+    }
+
+    /// Returns what carrying it out now would do to the result.
+    pub fn risks(&self, election: &ElectionState) -> Vec<ChangeRisk> {
+        if self.check(election).is_err() {
+            return Vec::new();
+        }
+        risks_of_withdrawal(election, self.contest, self.option, self.person(election))
     }
 
     /// Returns the index among the rules' candidates, if it is about somebody on a closed list.

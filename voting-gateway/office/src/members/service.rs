@@ -19,7 +19,7 @@ use crate::codes::Code;
 use crate::jobs;
 use crate::problem::Problem;
 use crate::roll::columns::ParsedList;
-use crate::roll::{List, MemberGroups, typed_label};
+use crate::roll::{List, ListedGroups, MemberGroups, typed_label};
 use crate::secrets::random_bytes;
 use crate::store::revisions::{Revisions, Subject, Topic};
 
@@ -335,6 +335,21 @@ impl MemberGroups for Members {
             Ok(list.selected(&groups)?.flat_map(|member| std::iter::once(&member.label).chain(&member.formerly)).cloned().collect())
         })
         .await?
+    }
+
+    async fn groups_of(&self, labels: Vec<String>) -> Result<ListedGroups, Problem> {
+        self.check_current().await?;
+        let (_, list) = self.current().await?;
+        blocking(move || {
+            let mut members = HashMap::new();
+            for label in labels {
+                if let Some(member) = list.get(&label).or_else(|| list.formerly(&label)) {
+                    members.insert(label, list.groups.named(&member.groups));
+                }
+            }
+            ListedGroups { columns: list.groups.model(), members }
+        })
+        .await
     }
 }
 

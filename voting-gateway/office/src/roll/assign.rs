@@ -258,15 +258,11 @@ impl Rolls {
         Ok(false)
     }
 
-    /// Assigns voters who are about to be added to a published election.
-    pub(super) async fn assign_late_voters(&self, election: &ElectionState, voters: &mut [Voter]) -> Result<(), Problem> {
-        // An earlier election knows nothing of these voters.
-        let audiences = self.audiences(election).await?.into_iter().map(|audience| Audience { earlier: None, ..audience });
-        let membership = self.membership(&audiences.collect::<Vec<_>>()).await?;
-        for voter in voters {
-            voter.audiences = membership.of(&voter.label);
-        }
-        membership.problems.into_iter().next().map_or(Ok(()), |(_, problem)| Err(problem))
+    /// Checks that the member list still has the groups of these audiences. If one was renamed, a late voter would be missed.
+    pub(super) async fn check_listed(&self, audiences: Vec<Audience>) -> Result<(), Problem> {
+        // An earlier election knows nothing of late voters.
+        let audiences: Vec<_> = audiences.into_iter().map(|audience| Audience { earlier: None, ..audience }).collect();
+        self.membership(&audiences).await?.problems.into_iter().next().map_or(Ok(()), |(_, problem)| Err(problem))
     }
 
     /// Returns the audiences that the ledger names, in its order.

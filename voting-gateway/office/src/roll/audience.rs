@@ -2,11 +2,11 @@
 //!
 //! The ledger has only their names. Groups and people stay here, because they are private.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
-use voting_api::{MemberGroup, NewAudience};
+use voting_api::{GroupColumn, MemberGroup, NewAudience};
 use voting_core::election::{MAX_AUDIENCES, Phase};
 use voting_core::ids::ElectionId;
 use voting_core::seams::store::MAX_VALUE_BYTES;
@@ -29,6 +29,17 @@ const MAX_BYTES: usize = MAX_VALUE_BYTES / 4;
 pub trait MemberGroups: Send + Sync {
     /// Returns the labels of the members in these groups. An unknown group is an error.
     async fn labels(&self, groups: Vec<MemberGroup>) -> Result<Vec<String>, Problem>;
+
+    /// Returns what the member list says about the people who have or had these labels.
+    async fn groups_of(&self, labels: Vec<String>) -> Result<ListedGroups, Problem>;
+}
+
+/// The groups of the member list, and those of some of its members.
+#[derive(Debug, Default)]
+pub struct ListedGroups {
+    pub columns: Vec<GroupColumn>,
+    /// By the label that was asked for. A member without a value in a column is in the group of the empty one.
+    pub members: HashMap<String, Vec<MemberGroup>>,
 }
 
 /// Who may answer some questions of an election.

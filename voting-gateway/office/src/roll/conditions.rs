@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use voting_api::{GroupDisclosure, GroupRisk, Scale};
+use voting_api::{ChangeRisk, GroupDisclosure, GroupRisk, RiskKind, Scale};
 use voting_core::count::bylaws::{Base, Condition};
 use voting_core::election::{Charter, Entitlement, Phase};
 use voting_core::state::ElectionState;
-use voting_core::text::{join_with_and, pluralize};
 
 use super::assign::each_voter;
+use super::risks::{Electorate, examine};
 use super::scales::stored_scale;
 use super::service::Rolls;
 use crate::codes::Code;
@@ -67,10 +67,12 @@ impl Rolls {
         if least <= 1 || !charter.terms.further_sums().any(|sum| sum.has_votes && sum.audience.is_some()) {
             return Ok(());
         }
-        let mut classes = Classes::new();
-        each_voter(store, owner.id(), |voter, _| *classes.entry(voter.audiences).or_default() += 1).await?;
-        (0..charter.definition.contests.len())
-            .try_for_each(|at| check_classes(charter, at, owner.terms().audiences(), &classes, least))
+        let mut electorate = Electorate::new(owner.terms().audiences());
+        each_voter(store, owner.id(), |voter, _| {
+            electorate.add(Entitlement { weight: voter.weight, audiences: voter.audiences }, 1)
+        })
+        .await?;
+        check_groups_suffice(&examine(charter, &electorate), "Change the groups, or set up the election with a lower `min_ballots`")
     }
 }
 
@@ -86,31 +88,12 @@ fn first_in_plain_votes(charter: &Charter) -> Option<(usize, usize)> {
     })
 }
 
-/// The sums of groups can be subtracted from each other, and from the whole. So the ledger withholds a question unless the voters
-/// in each combination of its groups are none or enough. `names` are those of the bits in `classes`.
-fn check_classes(charter: &Charter, contest: usize, names: &[String], classes: &Classes, least: u64) -> Result<(), Problem> {
-    let views = charter.terms.bylaws(contest).views(charter.terms.question(contest).is_by_head);
-    let is_summed = |name: &String| views.iter().any(|view| view.has_sums && view.among.as_ref() == Some(name));
-    let groups: Vec<(u32, &String)> = (0..u32::BITS).zip(names).filter(|(_, name)| is_summed(name)).collect();
-    let mut sizes = BTreeMap::<Vec<&String>, u64>::new();
-    for (audiences, voters) in classes {
-        let own = groups.iter().filter(|(bit, _)| (audiences >> bit) & 1 == 1).map(|(_, name)| *name);
-        *sizes.entry(own.collect()).or_default() += voters;
+/// Refuses a roll on which one ballot from a small group would cost a question its result. `remedy` says what to do instead.
+pub(super) fn check_groups_suffice(risks: &[ChangeRisk], remedy: &str) -> Result<(), Problem> {
+    match risks.iter().find(|risk| risk.kind == RiskKind::SmallGroup) {
+        Some(risk) => Err(Problem::new(Code::AudienceTooSmall, format!("{}. {remedy}", risk.message))),
+        None => Ok(()),
     }
-    let Some((own, voters)) = sizes.into_iter().find(|(_, voters)| *voters < least && !groups.is_empty()) else { return Ok(()) };
-    let quoted: Vec<_> = own.iter().map(|name| format!("`{name}`")).collect();
-    let place = match own.len() {
-        0 => "in none of its groups".to_owned(),
-        all if all == groups.len() => format!("in {}", join_with_and(&quoted)),
-        _ => format!("in {} and in none of its other groups", join_with_and(&quoted)),
-    };
-    let detail = format!(
-        "`{}` could get no result: only {} {place}, and the groups' sums would reveal the votes of fewer than {least}. Change the \
-         groups, or set up the election with a lower `min_ballots`",
-        title(charter, contest),
-        pluralize(voters, "voter is", "voters are"),
-    );
-    Err(Problem::new(Code::AudienceTooSmall, detail))
 }
 
 fn title(charter: &Charter, contest: usize) -> &str {

@@ -12,6 +12,8 @@ use voting_core::state::ElectionState;
 use voting_core::text::check_line;
 
 use super::change::check_extendable;
+use super::columns::ParsedList;
+use super::conditions::check_groups_suffice;
 use super::issue::refused_list;
 use super::max_weight::check_guardable;
 use super::plan::Edit;
@@ -48,10 +50,10 @@ impl Rolls {
         &self,
         election: &ElectionState,
         account: &Account,
-        list: &List,
+        rows: &ParsedList,
         reason: &str,
     ) -> Result<Request<LateVoters>, Problem> {
-        self.proposals.propose(election.id(), account, self.late_voters(election, list, reason).await?).await
+        self.proposals.propose(election.id(), account, self.late_voters(election, &rows.list, Some(rows), reason).await?).await
     }
 
     /// Like [`Self::request_late_voters`], for voters who are to be invited as soon as they are on the roll.
@@ -62,12 +64,18 @@ impl Rolls {
         list: &List,
         reason: &str,
     ) -> Result<Request<LateVoters>, Problem> {
-        let proposal = LateVoters { are_invited: true, ..self.late_voters(election, list, reason).await? };
+        let proposal = LateVoters { are_invited: true, ..self.late_voters(election, list, None, reason).await? };
         self.proposals.propose(election.id(), account, proposal).await
     }
 
     /// Checks that the new voters on a list can be added, and returns the proposal to add them.
-    async fn late_voters(&self, election: &ElectionState, list: &List, reason: &str) -> Result<LateVoters, Problem> {
+    async fn late_voters(
+        &self,
+        election: &ElectionState,
+        list: &List,
+        rows: Option<&ParsedList>,
+        reason: &str,
+    ) -> Result<LateVoters, Problem> {
         let (id, reason) = (election.id(), reason.trim());
         check_extendable(election)?;
         self.check_whole(id).await?;
@@ -93,8 +101,19 @@ impl Rolls {
             more => return refused(format!("{more} voters are not on the roll; ask for {MAX_LATE_VOTERS} at a time")),
         }
         check_guardable(election.definition(), election.roll_size() + voters.len() as u64)?;
-        self.assign_late_voters(election, &mut voters).await?;
+        self.assign_late_voters(election, &mut voters, rows).await?;
+        self.check_may_add(election, &voters).await?;
         Ok(LateVoters { voters, reason: reason.to_owned(), are_invited: false })
+    }
+
+    /// Refuses voters with whom the election could not have been announced. A meeting is only warned: it can put a question
+    /// in another way, and must not lose a member over one vote.
+    async fn check_may_add(&self, election: &ElectionState, voters: &[Voter]) -> Result<(), Problem> {
+        if election.is_meeting() {
+            return Ok(());
+        }
+        let remedy = "Give them one of its groups, or replace the election";
+        check_groups_suffice(&self.risks_of_adding(election, voters).await?, remedy)
     }
 
     /// Answers a request. An approval adds the voters; if that fails, approving again resumes it.
@@ -105,6 +124,13 @@ impl Rolls {
         number: u32,
         agrees: bool,
     ) -> Result<Request<LateVoters>, Problem> {
+        // The roll may have changed since the request, which may also be older than this check.
+        if agrees && let Some(request) = self.late_requests(id).await?.iter().find(|it| it.number == number && it.answer.is_none())
+        {
+            let election = self.ledgers.election(&id.to_string(), true)?;
+            check_extendable(&election)?;
+            self.check_may_add(&election, &request.proposal.voters).await?;
+        }
         let check = |_: &LateVoters| check_extendable(self.ledgers.election(&id.to_string(), true)?.as_ref());
         match self.proposals.answer(id, account, number, agrees, check).await? {
             Resolution::Settled(request) => Ok(request),

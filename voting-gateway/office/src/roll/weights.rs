@@ -32,7 +32,7 @@ struct Reading {
 }
 
 /// The number of voters with each weight and set of audiences.
-type Entitlements = BTreeMap<(u64, u32), u64>;
+pub(super) type Entitlements = BTreeMap<(u64, u32), u64>;
 
 /// Its lock lets concurrent requests share one reading.
 type Slot = Arc<tokio::sync::Mutex<Option<Reading>>>;
@@ -60,20 +60,17 @@ impl RollWeights {
         !matches!(self.exposure(store, election).await, Ok(Exposure::Hidden))
     }
 
+    /// Returns the weights and audiences on an election's roll.
+    pub(super) async fn entitlements(&self, store: &dyn Store, election: &ElectionState) -> Result<Arc<Entitlements>, StoreError> {
+        let slot = Arc::clone(self.0.lock().get_or_insert(election.id(), Slot::default));
+        let mut known = slot.lock().await;
+        Ok(Arc::clone(&refreshed(&mut known, store, election).await?.voters))
+    }
+
     async fn exposure(&self, store: &dyn Store, election: &ElectionState) -> Result<Exposure, StoreError> {
         let slot = Arc::clone(self.0.lock().get_or_insert(election.id(), Slot::default));
         let mut known = slot.lock().await;
-        let now = match known.as_ref() {
-            Some(Reading { stamp: None, declared, .. }) if *declared == election.roll() && is_fixed(election) => None,
-            _ => Some(stamp(store, roll_id(election)).await?),
-        };
-        let reading = match known.take_if(|known| known.stamp == now) {
-            Some(current) => known.insert(current),
-            None => {
-                let voters = Arc::new(read(store, roll_id(election)).await?);
-                known.insert(Reading { declared: election.roll(), stamp: now, voters, exposure: None })
-            }
-        };
+        let reading = refreshed(&mut known, store, election).await?;
         if is_fixed(election) {
             if reading.voters.values().sum::<u64>() < election.roll_size() {
                 return Ok(Exposure::Undecided);
@@ -93,7 +90,7 @@ impl RollWeights {
 }
 
 /// Examines each audience with the contests in which its weights count, and then each contest's further sums.
-fn examine(voters: &Entitlements, Charter { definition, terms }: &Charter) -> Exposure {
+pub(super) fn examine(voters: &Entitlements, Charter { definition, terms }: &Charter) -> Exposure {
     let (cells, mut by_audience) = (terms.cells(definition), BTreeMap::new());
     for (at, contest) in cells.contests.iter().enumerate().filter(|(at, _)| !terms.question(*at).is_by_head) {
         by_audience.entry(terms.question(at).audience).or_insert((at, Vec::new())).1.push(contest.clone());
@@ -128,4 +125,23 @@ async fn read(store: &dyn Store, election: ElectionId) -> Result<Entitlements, S
             None => return Ok(all),
         }
     }
+}
+
+/// Returns the reading of a roll, and reads that again if it has changed.
+async fn refreshed<'a>(
+    known: &'a mut Option<Reading>,
+    store: &dyn Store,
+    election: &ElectionState,
+) -> Result<&'a mut Reading, StoreError> {
+    let now = match known.as_ref() {
+        Some(Reading { stamp: None, declared, .. }) if *declared == election.roll() && is_fixed(election) => None,
+        _ => Some(stamp(store, roll_id(election)).await?),
+    };
+    Ok(match known.take_if(|known| known.stamp == now) {
+        Some(current) => known.insert(current),
+        None => {
+            let voters = Arc::new(read(store, roll_id(election)).await?);
+            known.insert(Reading { declared: election.roll(), stamp: now, voters, exposure: None })
+        }
+    })
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use voting_api::{NewStrike, StrikeRequest, StrikeRequestVoter};
+use voting_api::{NewStrike, RiskKind, StrikeRequest, StrikeRequestVoter, TooFewLeft};
 use voting_core::election::Phase;
 use voting_core::entry::{Determination, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES};
 use voting_core::ids::ElectionId;
@@ -61,7 +61,7 @@ impl Strikes {
             Some(earlier) => earlier,
             None => self.proposals.propose(id, account, strike).await?,
         };
-        Ok(describe(request, election, &secret, account))
+        self.describe(request, election, &secret, account).await
     }
 
     /// Finds those of the voters with these labels who are not struck yet, each once.
@@ -104,7 +104,7 @@ impl Strikes {
                 self.proposals.settle(id, request, version).await?
             }
         };
-        Ok(describe(request, self.current(id)?.as_ref(), &secret, account))
+        self.describe(request, self.current(id)?.as_ref(), &secret, account).await
     }
 
     /// Strikes those of the voters whom an earlier attempt, or another request, has not.
@@ -128,7 +128,31 @@ impl Strikes {
             return Ok(Vec::new()); // an erasure has deleted the secret with them
         }
         let secret = self.rolls.secret(election.id()).await?;
-        Ok(requests.into_iter().map(|request| describe(request, election, &secret, account)).collect())
+        let mut shown = Vec::new();
+        for request in requests {
+            shown.push(self.describe(request, election, &secret, account).await?);
+        }
+        Ok(shown)
+    }
+
+    /// Describes a request to `account`, with its risks as long as it can be approved.
+    async fn describe(
+        &self,
+        request: Request<Strike>,
+        election: &ElectionState,
+        secret: &ElectionSecret,
+        account: &Account,
+    ) -> Result<StrikeRequest, Problem> {
+        let mut risks = Vec::new();
+        if request.answer.is_none() && check_may_strike(election).is_ok() {
+            let voters = request.proposal.remaining(election, secret);
+            risks = self.rolls.risks_of_striking(election, &voters).await?;
+        }
+        let mut shown = model(request, account);
+        let too_few = risks.iter().find(|risk| risk.kind == RiskKind::FewBallots);
+        shown.too_few = too_few.and_then(|risk| TooFewLeft::of(risk.left, risk.needed));
+        shown.risks = risks;
+        Ok(shown)
     }
 
     /// Counts the requests that `account` can approve, as long as any can be carried out.
@@ -184,12 +208,10 @@ impl Strikes {
     }
 }
 
-/// Describes a request to `account`.
-fn describe(request: Request<Strike>, election: &ElectionState, secret: &ElectionSecret, account: &Account) -> StrikeRequest {
+fn model(request: Request<Strike>, account: &Account) -> StrikeRequest {
     let mut shown = StrikeRequest::default();
     (shown.may_agree, shown.state) = (request.awaits(account), request.state("struck").to_owned());
     let Request { number, proposal, asked, answer } = request;
-    shown.too_few = if answer.is_none() { proposal.too_few(election, secret) } else { None };
     let voter = |Named { label, name, by_mail, .. }: Named| {
         let mut voter = StrikeRequestVoter::default();
         (voter.label, voter.name, voter.by_mail) = (label, name, by_mail);

@@ -1,7 +1,6 @@
 //! A proposal to strike voters, and whether an election can take it.
 
 use serde::{Deserialize, Serialize};
-use voting_api::TooFewLeft;
 use voting_core::election::Phase;
 use voting_core::entry::StruckVoter;
 use voting_core::state::ElectionState;
@@ -62,14 +61,6 @@ impl Strike {
             election.check_strike(&remaining, &self.reason)?;
         }
         Ok(())
-    }
-
-    /// Says whether it would take out ballots, and leave too few for a decryption.
-    pub(super) fn too_few(&self, election: &ElectionState, secret: &ElectionSecret) -> Option<TooFewLeft> {
-        let needed = election.definition().secrecy.trustees()?.min_ballots;
-        let has_ballot = |voter: &&StruckVoter| election.voter(&voter.pseudonym).is_some_and(|record| record.counted.is_some());
-        let taken_out = self.remaining(election, secret).iter().filter(has_ballot).count() as u64;
-        TooFewLeft::of(election.voted().saturating_sub(taken_out), needed).filter(|_| taken_out > 0)
     }
 }
 

@@ -32,6 +32,8 @@ pub(crate) use parts::{Classes, Part};
 use search::{Effort, Group};
 use sums::Sums;
 
+/// With fewer people than this, each can subtract their own votes from the result, and read the other's.
+pub(crate) const MIN_PEOPLE: u64 = 3;
 /// Search steps for one result or one roll. They take a fraction of a second, and a request may be waiting.
 const MAX_STEPS: u64 = 4_000_000;
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::{Ignored, ListFinding, ListPreview, ListProblem, ListReading, MemberDetails, NewVoter, VoterItem};
+use crate::models::{ChangeRisk, Ignored, LateVoterGroups, ListFinding, ListPreview, ListProblem, ListReading, MemberDetails, NewVoter, VoterItem};
 
 /// People as data, for a roll or for the member list. Give either `members` or `voters`.
 #[derive(Debug, Clone, Default, Serialize)]
@@ -145,6 +145,14 @@ pub struct LateRequest {
     /// The rows, columns and sheets of the list that were not used, if there are any. Only the response to the list has them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ignored: Option<Ignored>,
+    /// The groups of each voter. Omitted if the election has none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub groups: Vec<LateVoterGroups>,
+    /// What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub risks: Vec<ChangeRisk>,
 }
 
 /// All requests to add late voters to an election.

@@ -121,6 +121,13 @@ convert!(it: full::LateRequests => view::LateRequests {
     ;
     requests: all(it.requests),
 });
+convert!(it: full::WithdrawalRequest => view::WithdrawalRequest {
+    number state contest option name reason asked_by asked_at answered_by answered_at may_agree;
+});
+convert!(it: full::WithdrawalRequests => view::WithdrawalRequests {
+    ;
+    requests: all(it.requests),
+});
 convert!(it: view::NewVoters => full::NewVoters {
     ;
     voters: Some(it.voters),

@@ -21,7 +21,7 @@ fn rows_have_the_numbers_that_a_spreadsheet_shows() {
     let list = reading(text);
     let ignored = list.ignored().unwrap();
     assert_eq!(rows(&ignored), [(1, "above_headings", "Members 2030"), (7, "vacant", "5"), (9, "total", "Total")]);
-    let late = list.ignored_when_adding(&["1", "3"].into()).unwrap();
+    let late = list.ignored_when_adding(&["1", "3"].into(), &[]).unwrap();
     assert_eq!((late.row_count, rows(&late)[3]), (4, (5, "already_on_roll", "Ben Ott")));
     assert_eq!(reading("Number,Name\n1,Ann Lee\n").ignored(), None);
 }

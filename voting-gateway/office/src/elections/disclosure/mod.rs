@@ -22,13 +22,12 @@ mod result;
 
 use voting_core::state::ElectionState;
 
+use crate::weights::MIN_PEOPLE;
 pub(crate) use forecast::{forecast, warn_of_difference};
 pub(crate) use memo::Memo;
 pub use public::{has_public_sealed_ballots, why_hidden};
 pub use result::{Disclosure, has_unexamined_figures};
 
-/// With fewer people than this, each can subtract their own votes from the result, and read the other's.
-const MIN_PEOPLE: u64 = 3;
 /// With fewer people than this, each learns much about the others.
 pub const MIN_ANONYMOUS_BALLOTS: u64 = 10;
 

@@ -6,7 +6,7 @@ import { Scale } from 'voting-sdk/api/scale';
 import type { LateRequest } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
-import { formatDecimal } from '../../ui/format';
+import { formatDecimal, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
@@ -14,6 +14,7 @@ import { AdminProblem } from './AdminProblem';
 import { ListEntry } from './list/ListEntry';
 import { uploadOf } from './list/upload';
 import { useListPreview } from './list/useListPreview';
+import { Risks } from './Risks';
 import { RollChanges } from './RollChanges';
 import { answerLateRequest, previewVoters, requestLateVoters, lateRequestsQuery } from './service';
 import { hasContent, NO_LIST } from './voterList';
@@ -49,6 +50,10 @@ function PendingRequest({ id, request }: { id: string; request: LateRequest }) {
       void queries.invalidateQueries({ queryKey: ['elections'] });
     },
   });
+  const groupsOf = (voter: string): string | undefined => {
+    const groups = request.groups?.find(({ label }) => label === voter)?.groups;
+    return groups && ` · ${groups.length > 0 ? t('groups', { groups: formatList(groups, region) }) : t('noGroup')}`;
+  };
   return (
     <Notice tone="warning" title={t('asked', { who: request.asked_by, count: request.voters.length })}>
       <ul>
@@ -57,10 +62,12 @@ function PendingRequest({ id, request }: { id: string; request: LateRequest }) {
             {name && `${name} · `}
             {label.includes('@') ? label : t('number', { label })}
             {` · ${t('weight', { weight: formatDecimal(new Scale(decimals).text(weight), region) })}`}
+            {groupsOf(label)}
           </li>
         ))}
       </ul>
       <p>{t('because', { reason: request.reason })}</p>
+      <Risks risks={request.risks} />
       {!request.may_agree && <p>{t('second')}</p>}
       <div className="row">
         {request.may_agree && (

@@ -14,6 +14,7 @@ import { toast } from '../../ui/toasts';
 import { ActionDialog } from './ActionDialog';
 import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
+import { Risks } from './Risks';
 import { listedNames, wordingOf } from './remedies/texts';
 import { answerWithdrawal, requestWithdrawal, withdrawalsQuery } from './service';
 
@@ -89,6 +90,7 @@ function PendingRequest({ election, request }: { election: Election; request: Wi
   return (
     <Notice tone="warning" title={t('asked', { who, name })}>
       <p>{t('because', { reason })}</p>
+      <Risks risks={request.risks} />
       {!request.may_agree && <p>{t('second')}</p>}
       <div className="row">
         {request.may_agree && (
@@ -117,6 +119,7 @@ function PendingRequest({ election, request }: { election: Election; request: Wi
           onLeave={() => setIsAgreeing(false)}
         >
           <p>{t(effectOf(election, request.contest, request.option))}</p>
+          <Risks risks={request.risks} />
           <p>{t('forGood')}</p>
         </ActionDialog>
       )}

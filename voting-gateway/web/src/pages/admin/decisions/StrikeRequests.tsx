@@ -6,6 +6,7 @@ import { Notice } from '../../../ui/Notice';
 import { toast } from '../../../ui/toasts';
 import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
+import { Risks } from '../Risks';
 import { answerStrike, openStrikesQuery, type StrikeRequest } from './service';
 
 export default function StrikeRequests({ id }: { id: string }): ReactNode {
@@ -23,7 +24,7 @@ function Request({ id, request }: { id: string; request: StrikeRequest }): React
   const queries = useQueryClient();
   const refresh = (): void => void queries.invalidateQueries();
   const [isAgreeing, setIsAgreeing] = useState(false);
-  const { number, state, voters, reason, asked_by: who, may_agree: mayAgree, too_few: tooFew } = request;
+  const { number, state, voters, reason, asked_by: who, may_agree: mayAgree, too_few: tooFew, risks } = request;
   const declining = useMutation({
     mutationFn: () => answerStrike(id, number, false),
     onSuccess: () => toast(t('declined')),
@@ -31,12 +32,14 @@ function Request({ id, request }: { id: string; request: StrikeRequest }): React
   });
   const count = voters.length;
   const unreached = voters.filter(({ by_mail: byMail }) => !byMail);
-  const warning = tooFew && t('tooFew', { ballots: tooFew.ballots, needed: tooFew.needed });
+  // An older gateway knows only this risk.
+  const warning = !risks && tooFew && t('tooFew', { ballots: tooFew.ballots, needed: tooFew.needed });
   return (
     <Notice tone="warning" title={t('asked', { who, count })}>
       <p>{namesOf(voters)}</p>
       <p>{t('because', { reason })}</p>
       {warning && <p>{warning}</p>}
+      <Risks risks={risks} />
       {state === 'agreed' && <p>{t('interrupted')}</p>}
       {!mayAgree && <p>{t('second')}</p>}
       <div className="row">
@@ -69,6 +72,7 @@ function Request({ id, request }: { id: string; request: StrikeRequest }): React
             {t('leadsTo')} {t('forGood')}
           </p>
           {warning && <Notice tone="danger">{warning}</Notice>}
+          <Risks risks={risks} />
           {unreached.length < count && <p>{t('mailed')}</p>}
           {unreached.length > 0 && <p>{t('notMailed', { names: namesOf(unreached) })}</p>}
         </ActionDialog>

@@ -1,0 +1,139 @@
+//! A late voter, a strike and a withdrawal are checked as the announcement is, and a late voter gets their groups.
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use voting_api::{ChangeRisk, PlainVerdict, RiskKind};
+use voting_client::office::{Election, MemberImport};
+use voting_client::{Choice, Client};
+use voting_gateway::Role;
+
+use crate::organisers::someone;
+use crate::own_rules::{HOUSES, Synod, by_houses, open_ballots, options};
+
+const REASON: &str = "A mistake in the list";
+
+/// A secret motion that needs all three houses, and three ballots for a decryption.
+fn guarded() -> Value {
+    let sealing = json!({"min_ballots": 3, "trustees": [{"name": "The voting server"}]});
+    json!({"title": "Synod", "timing": "officer", "striking": true, "sealing": sealing, "contests": [by_houses(&HOUSES)]})
+}
+
+fn kinds(risks: &[ChangeRisk]) -> Vec<RiskKind> {
+    risks.iter().map(|risk| risk.kind).collect()
+}
+
+/// Returns the same election for a second organiser.
+async fn for_second(synod: &Synod, election: &Election) -> Election {
+    let token = someone(&synod.gateway, "olga", Role::Admin).await;
+    Client::new(synod.gateway.url("")).unwrap().with_token(token).office().election(election.id())
+}
+
+async fn refusal(election: &Election, list: &str) -> voting_client::Error {
+    election.request_late_voters_full(list.to_owned(), REASON).await.unwrap_err()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_late_voter_needs_a_house_and_gets_it_from_their_row() {
+    let synod = Synod::start().await;
+    let mut new = guarded();
+    new["striking"] = false.into(); // so that closing counts it
+    let election = synod.open(new).await;
+    for (list, code, words) in [
+        ("Member no;Name\n10;Kim\n", "group_needed", "a column headed `House`"),
+        ("Member no;Name;House\n10;Kim;\n", "group_needed", "does not say"),
+        ("Member no;Name;House\n10;Kim;Lords\n", "group_needed", "`Lords`"),
+        ("Member no;Name;House\n10;Kim;-\n", "audience_too_small", "only 1 voter is in none of its groups"),
+    ] {
+        let error = refusal(&election, list).await;
+        assert!(error.has_code(code) && error.to_string().contains(words), "{list}: {error}");
+    }
+    let list = format!("Member no;Name;house\n10;Kim;{}\n", HOUSES[1].to_uppercase());
+    let request = election.request_late_voters_full(list, REASON).await.unwrap();
+    assert_eq!(request.groups[0].groups, [HOUSES[1]]);
+    assert_eq!((request.ignored, request.risks), (None, Vec::new()));
+    for_second(&synod, &election).await.agree_to_late_voters(request.number).await.unwrap();
+    for member in 1..=10 {
+        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
+    }
+    assert_eq!(synod.close(&election).await[0].verdict, PlainVerdict::Carried);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_row_cannot_overrule_the_member_list_and_a_voter_in_no_house_is_warned_of() {
+    let synod = Synod::start().await;
+    let election = synod.open(open_ballots(&json!([by_houses(&HOUSES)]))).await;
+    let rows: Vec<_> = (1..=10).map(|number| format!("{number};Member {number};{}", HOUSES[(number - 1) / 3 % 3])).collect();
+    let import = MemberImport::new(format!("Member no;Name;House\n{}\n", rows.join("\n"))).group_by(["House"]);
+    election.client().office().members().import_full(&import).await.unwrap();
+    let error = refusal(&election, &format!("Member no;Name;House\n10;Kim;{}\n", HOUSES[1])).await;
+    assert!(error.has_code("group_needed") && error.to_string().contains("differ"), "{error}");
+    let listed = election.request_late_voters_full("Member no;Name\n10;Kim\n", REASON).await.unwrap();
+    assert_eq!(listed.groups[0].groups, [HOUSES[0]]);
+
+    let homeless = election.request_late_voters_full("Member no;Name;House\n11;Lee;-\n", REASON).await.unwrap();
+    assert_eq!(kinds(&homeless.risks), [RiskKind::NoGroup]);
+    let second = for_second(&synod, &election).await;
+    assert_eq!(second.late_voters_full().await.unwrap().requests[1].risks, homeless.risks);
+    second.agree_to_late_voters(homeless.number).await.unwrap();
+    assert!(second.late_voters_full().await.unwrap().requests[1].risks.is_empty());
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn striking_a_house_down_to_two_is_warned_of_before_and_after_the_close() {
+    let synod = Synod::start().await;
+    let election = synod.open(guarded()).await;
+    for member in 1..=9 {
+        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
+    }
+    let request = election.request_strike(["1"], REASON).await.unwrap();
+    assert_eq!(kinds(&request.risks), [RiskKind::SmallGroup]);
+    assert_eq!((&request.risks[0].groups[0][..], request.risks[0].left, request.risks[0].needed), (HOUSES[0], 2, 3));
+
+    synod.ok(Method::POST, &format!("/elections/{}/close", election.id()), json!({})).await;
+    let shown = for_second(&synod, &election).await.strikes().await.unwrap();
+    assert_eq!(kinds(&shown.requests[0].risks), [RiskKind::FewInGroup]);
+    let whole_house = election.request_strike(["1", "2", "3"], REASON).await.unwrap();
+    assert_eq!(kinds(&whole_house.risks), [RiskKind::OutOfReach]);
+    let most = election.request_strike(["1", "2", "3", "4", "5", "6", "7"], REASON).await.unwrap();
+    assert_eq!(most.too_few.map(|too_few| too_few.ballots), Some(2));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_strike_that_costs_the_quorum_or_points_to_an_open_ballot_is_warned_of() {
+    let synod = Synod::start().await;
+    let rules = json!({"conditions": [{"measure": "turnout", "needs": "at least 2"}]});
+    let mut new = open_ballots(&json!([{"title": "Boat", "motion": true, "rules": rules}]));
+    new["striking"] = true.into();
+    let election = synod.open(new).await;
+    for member in 1..=2 {
+        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
+    }
+    assert_eq!(kinds(&election.request_strike(["1"], REASON).await.unwrap().risks), [RiskKind::OpenBallot]);
+    synod.ok(Method::POST, &format!("/elections/{}/close", election.id()), json!({})).await;
+    assert_eq!(kinds(&election.strikes().await.unwrap().requests[0].risks), [RiskKind::OutOfReach, RiskKind::OpenBallot]);
+    assert_eq!(election.request_strike(["3"], REASON).await.unwrap().risks, []);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_withdrawal_that_leaves_a_seat_without_a_candidate_is_warned_of() {
+    let synod = Synod::start().await;
+    let people = json!([{"name": "Ada", "gender": "woman"}, {"name": "Bob", "gender": "man"}, {"name": "Cyd", "gender": "man"}]);
+    let limits = json!([{"label": "gender", "value": "woman", "at_least": 1}]);
+    let rules = json!({"method": "approval", "seats": 2, "limits": limits, "candidates": people});
+    let board = json!({"title": "Board", "options": options(&["Ada", "Bob", "Cyd"]), "rules": rules});
+    let election = synod.open(open_ballots(&json!([board]))).await;
+    let of_ada = election.request_withdrawal_full(0, 0, REASON).await.unwrap();
+    assert_eq!(kinds(&of_ada.risks), [RiskKind::ReservedSeats]);
+    let of_bob = election.request_withdrawal_full(0, 1, REASON).await.unwrap();
+    assert_eq!(of_bob.risks, []);
+
+    let second = for_second(&synod, &election).await;
+    second.agree_to_withdrawal(of_bob.number).await.unwrap();
+    let waiting = second.withdrawals_full().await.unwrap().requests;
+    assert_eq!(kinds(&waiting[0].risks), [RiskKind::FewCandidates, RiskKind::ReservedSeats]);
+    synod.gateway.stop().await;
+}
