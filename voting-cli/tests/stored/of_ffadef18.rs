@@ -155,7 +155,9 @@ fn finish_the_meeting(club: &Stored, admin: &Person) {
     admin.line("meetings close Spring").exits(0);
     admin.line("meetings minutes Spring").exits(0).says("A lively debate.");
     admin.run(&["export", "Spring", "-o", &club.path("spring.bundle")]).exits(0);
-    admin.run(&["verify", &club.path("spring.bundle")]).exits(0).says("Every check holds.");
+    // That release let three hands out of five carry a motion that needed three quarters.
+    let verified = admin.run(&["verify", &club.path("spring.bundle")]).exits(0).says("No check fails");
+    verified.says("contradicts itself in 1 place").says("- Flag: It was decided by a show of hands, but the hands fall short");
 }
 
 /// Starts the server, and finishes everything that was under way. Returns the text of its saved rules, if it has them.

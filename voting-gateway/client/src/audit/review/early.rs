@@ -56,6 +56,8 @@ fn asks_the_same(record: &MeetingRecord<'_>, first: &ElectionState, later: &Elec
     let has_one_question = first.rules().contests.len() == 1;
     Round::all(later).all(|again| {
         let before = if has_one_question { Round::all(first).next() } else { again.asked_in(first) };
-        before.is_some_and(|before| again.standing().count() >= before.standing().count())
+        // The definition has those who stood when early voting began.
+        let opened = before.and_then(|before| first.definition().contests.get(usize::from(before.index)));
+        opened.is_some_and(|opened| again.standing().count() + opened.withdrawn.len() >= opened.options.len())
     })
 }

@@ -43,7 +43,9 @@ pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Bu
     let mut offices: Vec<Office<'_>> = standing.into_values().filter(|office| !office.holders.is_empty()).collect();
     offices.sort_by_cached_key(|office| (businesses.get(&office.item).and_then(first_put), office.first.index));
     for (place, later) in offices.iter().enumerate().filter(|(_, office)| office.first.bylaws().one_office) {
-        for earlier in offices.iter().take(place) {
+        // The rule covers other items only if the vote's first question has it too.
+        let covers_others = later.first.vote.terms().bylaws(0).one_office;
+        for earlier in offices.iter().take(place).filter(|earlier| covers_others || earlier.item == later.item) {
             found.extend(later.shared_with(earlier));
         }
     }
