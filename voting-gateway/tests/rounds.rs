@@ -8,7 +8,7 @@ use crate::own_rules::{Synod, marks, open_ballots, options};
 use crate::own_rules_mixed::{Session, get, path_of, post};
 
 fn office(title: &str, names: &[&str], is_exclusive: bool) -> Value {
-    let mut contest = json!({"title": title, "options": options(names), "ties": "fail"});
+    let mut contest = json!({"title": title, "method": "plurality", "options": options(names), "ties": "fail"});
     if is_exclusive {
         contest["rules"] = json!({"one_office": true});
     }
@@ -119,6 +119,22 @@ async fn an_outcome_shows_neither_a_draft_nor_an_unpublished_run_off() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_public_run_off_tells_nothing_of_a_round_that_is_for_members_only() {
+    let synod = Synod::start().await;
+    let mut new = open_ballots(&json!([office("Chair", &["Ada", "Bob"], false)]));
+    new["members_only"] = json!(true);
+    let first = synod.open(new).await;
+    vote_and_close(&synod, &first, &[&[&[0]], &[&[1]]]).await;
+    let second = run_off(&synod, &format!("/elections/{}", first.id()), 0).await;
+    synod.ok(Method::PUT, &format!("/elections/{}/visibility", second.id()), json!({"members_only": false})).await;
+    second.open().await.unwrap();
+    vote_and_close(&synod, &second, &[&[&[0]]]).await;
+    let (_, result) = synod.gateway.get(&format!("/elections/{}/results", second.id()), None).await;
+    assert_eq!(told(&result["outcomes"][0]), "elected [Ada]: ballot stands");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_run_off_keeps_those_with_the_highest_share_of_yes() {
     let synod = Synod::start().await;
     let rules = json!({"ballot": "yes-no-by-share", "ties": ["fail"]});
@@ -152,7 +168,8 @@ async fn a_run_off_for_a_reserved_seat_keeps_the_only_woman() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_repeat_supersedes_the_rounds_that_it_puts_again() {
     let synod = Synod::start().await;
-    let board = json!({"title": "Board", "options": options(&["Ada", "Bob", "Cyd"]), "seats": 2, "ties": "fail"});
+    let board =
+        json!({"title": "Board", "method": "plurality", "options": options(&["Ada", "Bob", "Cyd"]), "seats": 2, "ties": "fail"});
     let session = meeting(&synod, &[board, json!({"title": "Boat", "motion": true})]).await;
     let first = &session.votes[0];
     session.hold(&synod, first, &[0, 0, 1, 2]).await;
@@ -179,8 +196,10 @@ async fn a_repeat_supersedes_the_rounds_that_it_puts_again() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_casting_vote_gives_an_office_until_it_is_taken_back() {
     let synod = Synod::start().await;
-    let session = meeting(&synod, &[]).await;
+    let session = meeting(&synod, &[office("Chair of the meeting", &["Ada", "Bob"], false)]).await;
     let path = &session.path;
+    // Only a later question has `one_office`, so this office bars nobody.
+    session.hold(&synod, &session.votes[0], &[0]).await;
     let vote = post(&synod, &format!("{path}/votes"), json!({"title": "Officers", "contests": officers(), "when": "now"})).await;
     let vote = vote["id"].as_str().unwrap();
     for (member, option) in [(1, 0), (2, 1)] {
@@ -189,14 +208,14 @@ async fn a_casting_vote_gives_an_office_until_it_is_taken_back() {
     post(&synod, &format!("{path}/votes/{vote}/close"), json!({})).await;
     let for_ada = |contest: u16| json!({"subject": vote, "contest": contest, "by": "casting-vote", "elected": ["Ada"]});
     let decided = post(&synod, &format!("{path}/decisions"), for_ada(0)).await;
-    assert_eq!(told(&outcome_of(&synod, &session, 0).await), "elected [Ada]: ballot stands, casting-vote stands");
+    assert_eq!(told(&outcome_of(&synod, &session, 1).await), "elected [Ada]: ballot stands, casting-vote stands");
     assert!(refusal(&synod, &format!("{path}/decisions"), for_ada(1)).await.contains("already elected to `Chair`"));
     let offers = get(&synod, &format!("/elections/{vote}/run-off")).await["contests"].take();
     assert_eq!(offers.as_array().unwrap().len(), 1, "{offers}");
     assert_eq!(offers[0]["choices"][0]["options"], json!(["Cyd", "Dan"]));
 
     post(&synod, &format!("{path}/decisions/{}/retract", decided["number"]), json!({"reason": "Wrong name"})).await;
-    assert_eq!(told(&outcome_of(&synod, &session, 0).await), "undecided []: ballot stands, casting-vote cancelled");
+    assert_eq!(told(&outcome_of(&synod, &session, 1).await), "undecided []: ballot stands, casting-vote cancelled");
     post(&synod, &format!("{path}/decisions"), for_ada(1)).await;
     assert_eq!(choices(&synod, &format!("/elections/{vote}")).await["all"], json!(["Bob"]));
     synod.gateway.stop().await;

@@ -213,7 +213,7 @@ fn each_question_of_a_vote_gets_its_run_off_and_nobody_gets_two_offices() {
     let id = spring(admin, "--by-name");
     let tied = |title: &str, names: &[&str], rules: serde_json::Value| {
         let options: Vec<_> = names.iter().map(|name| json!({"name": name})).collect();
-        json!({"title": title, "options": options, "ties": "fail", "rules": rules})
+        json!({"title": title, "method": "plurality", "options": options, "ties": "fail", "rules": rules})
     };
     let contests =
         [tied("Chair", &["Ada", "Bob"], json!({})), tied("Treasurer", &["Ada", "Cyd", "Dan"], json!({"one_office": true}))];

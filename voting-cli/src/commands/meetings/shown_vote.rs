@@ -179,6 +179,7 @@ fn describe(meeting: &full::Meeting, vote: &full::MeetingVote, scale: Scale) -> 
         ("phase", stage_of(meeting, vote)),
     ];
     rows.extend(vote.cancel_reason.clone().map(|reason| ("reason", reason)));
+    rows.extend(vote.withdrawals.iter().map(|withdrawal| ("left out", format!("{}: {}", withdrawal.name, withdrawal.reason))));
     rows.extend(vote.audience.clone().map(|name| ("limited to", name)));
     rows.extend(vote.entitled.map(|entitled| ("entitled", describe_members(entitled, scale))));
     rows.extend(vote.quorum.map(|quorum| ("quorum", describe_quorum(quorum, scale))));

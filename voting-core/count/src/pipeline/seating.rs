@@ -102,7 +102,7 @@ mod tests {
         let lapsing = under(reserved.clone());
         let minimum = Reason::Minimum { limit: 0, value: "f".to_owned() };
         assert_eq!(Seating::new(&board(), &lapsing, &[0, 1, 2, 3]).seat_all(&[0, 1]), Err((1, Some(minimum))));
-        assert_eq!(Seating::new(&board(), &lapsing, &[0, 1, 2]).seat_all(&[0, 1, 2]), Err((2, None)));
+        assert_eq!(Seating::new(&board(), &lapsing, &[0, 1, 2]).seat_all(&[0, 1]), Ok(()));
         let keeping = under(Limit { if_too_few: IfTooFew::Vacant, ..reserved });
         assert_eq!(Seating::new(&board(), &keeping, &[0, 1, 2]).open(), 1);
     }

@@ -60,11 +60,9 @@ impl<'a> Business<'a> {
     /// a casting vote has decided, and those whose figures are held.
     pub(crate) fn ties(&self, state: &LedgerState) -> Vec<(&'a ElectionState, OpenTie)> {
         let mut ties = Vec::new();
-        for (round, vote) in self.ballots().enumerate() {
+        for vote in self.ballots() {
             for tie in Count::of(state, vote).map(|count| count.ties).unwrap_or_default() {
-                let title = vote.definition().contests.get(usize::from(tie.contest)).map(|contest| &contest.title);
-                let mut later = self.ballots().skip(round + 1).flat_map(|later| &later.definition().contests);
-                if !later.any(|contest| Some(&contest.title) == title) {
+                if !self.is_put_again(vote, tie.contest) {
                     ties.push((vote, tie));
                 }
             }

@@ -94,6 +94,11 @@ fn has_rule(terms: &Terms) -> bool {
     terms.all_bylaws().iter().any(|bylaws| bylaws.one_office)
 }
 
+/// Whether a question's `one_office` looks beyond its own ballot. Only a vote's first question can mean nothing else by it.
+fn reaches_other_votes(terms: &Terms, question: u16) -> bool {
+    terms.bylaws(0).one_office && terms.bylaws(question.into()).one_office
+}
+
 impl Outline<'_> {
     /// Returns the candidates of a vote's contest who hold an office that cannot be held together with this one.
     pub(crate) fn barred(&self, vote: &ElectionState, contest: u16) -> Vec<Barred> {
@@ -116,11 +121,13 @@ impl Outline<'_> {
     /// out. Without an `item`, the question is new, and comes after all others.
     fn offices_beside(&self, item: Option<&Item<'_>>, terms: &Terms, question: u16, skipped: &[u16]) -> Offices {
         let own = item.and_then(|item| self.items.iter().position(|other| other.own.id == item.own.id));
-        let is_exclusive = terms.bylaws(question.into()).one_office;
+        let is_exclusive = reaches_other_votes(terms, question);
         let mut offices = Offices::default();
         for (at, other) in self.items.iter().enumerate() {
+            // Whoever is chosen under a topic or from the floor, such as a teller, holds no office.
+            let Some(first) = other.vote() else { continue };
             for theirs in 0..other.questions() {
-                let is_other_exclusive = other.vote().is_some_and(|vote| vote.terms().bylaws(theirs.into()).one_office);
+                let is_other_exclusive = reaches_other_votes(first.terms(), theirs);
                 let excludes = match own {
                     None => is_exclusive,
                     Some(own) if own == at => exclude_each_other(terms, question, theirs) && !skipped.contains(&theirs),

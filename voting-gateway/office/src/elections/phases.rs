@@ -97,6 +97,7 @@ impl Elections {
 
     pub(super) fn check_can_be_held(&self, election: &ElectionState, roll: Size) -> Result<(), Problem> {
         self.check_may_replace(election.id())?;
+        self.run_offs().check_up_to_date(election)?;
         self.check_trustees(election)?;
         preconditions::check(election, roll, self.clock.now())
     }
@@ -109,6 +110,7 @@ impl Elections {
         }
         if election.phase() == Phase::Scheduled {
             preconditions::check_end(election, self.clock.now())?;
+            self.run_offs().check_up_to_date(election)?;
             self.check_countable(election).await?;
         }
         self.ledgers.advance(election, Phase::Open).await

@@ -1,7 +1,7 @@
 //! What everybody may know about a meeting.
 
 use voting_api::full::{Meeting, MeetingVote};
-use voting_api::{HeadcountModel, MeetingRules, VoteObstacle};
+use voting_api::{HeadcountModel, MeetingRules, VoteObstacle, WithdrawalModel};
 use voting_core::election::{Phase, Secrecy, SecrecyLevel};
 use voting_core::entry::{Determination, Proceeding};
 use voting_core::ids::{ElectionId, Height};
@@ -85,6 +85,7 @@ pub(crate) fn vote_model(vote: &ElectionState) -> MeetingVote {
     model.voted = if vote.phase() == Phase::Cancelled { 0 } else { counted_voters(vote) + marked_so_far(vote) };
     model.waiting_for = obstacle(vote);
     model.cancel_reason = vote.cancel_reason().map(str::to_owned);
+    model.withdrawals = WithdrawalModel::all(vote);
     model
 }
 

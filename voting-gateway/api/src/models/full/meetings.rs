@@ -9,7 +9,7 @@ use super::{Election, Standing};
 use crate::models::fields::{InvalidField, decode, invalid_as_default, parse};
 use crate::models::{
     Adjournment, AgendaItem, AnnouncedVerdict, CorrectionModel, Floor, HeadcountModel, MeetingRules, MissedQuorum, ProxyRulesModel,
-    QuorumRule, QuorumStatus, RollUnits, SecrecyWarning, VoteObstacle,
+    QuorumRule, QuorumStatus, RollUnits, SecrecyWarning, VoteObstacle, WithdrawalModel,
 };
 
 /// A meeting. Apart from `question`, it is the same for every caller, and shows nothing secret.
@@ -231,6 +231,11 @@ pub struct MeetingVote {
     /// The outcome of each question. Present if the figures are held, and the chair has announced the outcome without them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub verdicts: Option<Vec<AnnouncedVerdict>>,
+    /// The candidates who were withdrawn since it opened, such as those whom the meeting has elected to another office. Omitted if
+    /// there are none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub withdrawals: Vec<WithdrawalModel>,
 }
 
 impl MeetingVote {

@@ -130,17 +130,26 @@ fn usual_account(facts: &Facts<'_>) -> ResultAccount {
     }
 }
 
+impl QuestionKind {
+    /// Returns the kind of a contest whose options have these roles.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of(rules: &Contest, roles: &[Role]) -> Self {
+        if rules.thresholds.is_motion() {
+            Self::Motion
+        } else if rules.method.is_list_method() {
+            Self::Lists
+        } else if roles.contains(&Role::Person) {
+            Self::Candidates
+        } else {
+            Self::Answers
+        }
+    }
+}
+
 impl Facts<'_> {
     fn kind(&self) -> QuestionKind {
-        if self.rules.thresholds.is_motion() {
-            QuestionKind::Motion
-        } else if self.rules.method.is_list_method() {
-            QuestionKind::Lists
-        } else if self.roles.contains(&Role::Person) {
-            QuestionKind::Candidates
-        } else {
-            QuestionKind::Answers
-        }
+        QuestionKind::of(self.rules, &self.roles)
     }
 
     fn has_role(&self, option: u16, role: Role) -> bool {

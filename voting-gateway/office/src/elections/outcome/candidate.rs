@@ -21,11 +21,6 @@ pub(crate) struct Candidate {
 }
 
 impl Candidate {
-    /// Somebody who is known only by name.
-    pub(super) fn named(name: &str) -> Self {
-        Self::new(None, name, Bylaws::none())
-    }
-
     fn new(option: Option<u16>, name: &str, bylaws: &Bylaws) -> Self {
         let label = bylaws.labels_of(name).and_then(|labels| labels.get(Labelled::PERSON)).map(str::to_owned);
         Self { option, name: name.to_owned(), original: name.to_owned(), label }

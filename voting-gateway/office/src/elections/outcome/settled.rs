@@ -73,7 +73,6 @@ impl Fold<'_, '_> {
         let Some((vote, question)) = history.question else {
             for name in names {
                 self.add_winner(name, 1, None, step);
-                self.settled.holders.push(Candidate::named(name));
             }
             self.settled.outcome.kind = QuestionKind::Candidates;
             self.settled.outcome.seats = u16::try_from(names.len()).unwrap_or(u16::MAX);

@@ -18,6 +18,9 @@ impl RunOffs<'_> {
             return Err(refused(format!("`{title}` already has another run-off: cancel that one, or delete this draft")));
         }
         let open = before.outcome.open_seats;
+        if open == 0 {
+            return Err(refused(format!("`{title}` has no seat left to fill: delete this draft")));
+        }
         if run_off.definition().contests.first().is_some_and(|asked| asked.seats > open) {
             let seats = pluralize(open, "seat", "seats");
             return Err(refused(format!("`{title}` has only {seats} left to fill: give its run-off no more than that")));

@@ -39,9 +39,13 @@ impl<'a> RunOffs<'a> {
     /// Returns what stands on each question of an election outside a meeting, after its earlier and later rounds.
     pub fn outcomes(&self, election: &ElectionState) -> Vec<QuestionOutcome> {
         let state = self.ledgers.chains().of(election.id()).replica.state();
-        let is_members_only = |round: &ElectionState| state.find_record(round.id(), &Record::MembersOnly).is_some();
+        let setting = |round: &ElectionState| self.ledgers.privacy().final_setting(round);
+        // The record outlasts a draft that was made public again, so it counts only while the setting is unknown.
+        let may_be_members_only =
+            |round: &ElectionState| setting(round).unwrap_or_else(|| state.find_record(round.id(), &Record::MembersOnly).is_some());
         // Whoever may see this election might not be allowed to see such a round.
-        let is_hidden = |(round, _): &Round| is_members_only(round) && !is_members_only(election);
+        let is_hidden =
+            |(round, _): &Round| round.id() != election.id() && may_be_members_only(round) && setting(election) != Some(true);
         let mut outcomes = Vec::new();
         for contest in (0..=u16::MAX).take(election.definition().contests.len()) {
             let mut rounds = self.up_to(election.id(), contest);

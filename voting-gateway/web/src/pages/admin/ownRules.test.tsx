@@ -7,6 +7,7 @@ import { show } from '../ruled/testing';
 import { BallotWords } from './BallotWords';
 import { ConfirmAct } from './ConfirmAct';
 import { asMethod, ballotOf, newDraft, newOption, newQuestion } from './draft';
+import { LeftOut } from './meetings/LeftOut';
 import { AgendaRows } from './meetings/session/AgendaRows';
 
 const count = (voters: number) => ({ voters, weight: voters });
@@ -38,6 +39,12 @@ it('tells the hall that a vote misses its own quorum, although the meeting has o
   await screen.findByText(/It needs 6 members, and has 5/);
   screen.getByText('No quorum for this vote');
   expect(screen.queryByText('Quorum met')).toBeNull();
+});
+
+it('tells the chair who was left out of a vote, and why', async () => {
+  const withdrawals = [{ contest: 0, option: 0, name: 'Ada', reason: 'Already elected to Chair' }];
+  await show(<LeftOut vote={{ withdrawals } as never} />, ['admin']);
+  await screen.findByText('Ada: “Already elected to Chair”');
 });
 
 it.each([

@@ -180,7 +180,7 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
           </ElectorateContext>
         </HasCastingVote>
       </InMeeting>
-      <Vacancies questions={draft.questions} isMeetingVote />
+      <Vacancies questions={draft.questions} />
       {hasTitle && (
         <Field
           label={t('title')}

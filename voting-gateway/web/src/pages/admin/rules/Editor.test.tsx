@@ -64,7 +64,7 @@ function Form({ first }: { first: QuestionDraft }): ReactNode {
         opened={{ place: 0, open: vi.fn(), show: vi.fn() }}
         isSeen={false}
       />
-      <Vacancies questions={draft.questions} isMeetingVote />
+      <Vacancies questions={draft.questions} />
     </>
   );
 }
@@ -142,11 +142,6 @@ it('warns of “Abstain” under the options and in the checklist, and does not 
 it('leaves the warning of “Abstain” to the reading of a question’s own rules', async () => {
   await show({ rules: { one_office: true }, options: ['Ada', 'Abstain'].map((name) => ({ ...newOption(), name })) });
   expect(screen.queryByText(/counts like any other option/)).toBeNull();
-});
-
-it('says that one office each does nothing in a meeting’s vote with one question', async () => {
-  await show({ rules: { one_office: true } });
-  await screen.findByText(/does nothing in a vote with one question/);
 });
 
 it('uses saved rules, asks for the labels that they need, and saves them without those', async () => {

@@ -1,15 +1,20 @@
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../../ui/Button';
 import { AdminProblem } from '../../AdminProblem';
+import { Differences } from '../../Differences';
 import { canCall } from '../agenda';
 import { putForAgainst } from '../agendaService';
-import { openVote, useAct } from '../service';
+import { differencesQuery, openVote, useAct } from '../service';
 import { VoteDifferences } from '../VoteDifferences';
 import { Confirm } from './Confirm';
 import type { ItemProps } from './course';
 
-/** Calls an item's vote. It asks first if that sets early ballots aside, or turns `soleCandidate`'s election into a motion. */
+/**
+ * Calls an item's vote. It asks first if that sets early ballots aside, leaves out somebody who holds another office, or turns
+ * `soleCandidate`'s election into a motion.
+ */
 export function PutToVote({ meeting, item, soleCandidate }: ItemProps & { soleCandidate: string | undefined }) {
   const t = useTranslations('chair');
   const answer = useTranslations('admin.statutes.motion');
@@ -20,7 +25,13 @@ export function PutToVote({ meeting, item, soleCandidate }: ItemProps & { soleCa
     const vote = soleCandidate === undefined ? item : await putForAgainst(id, item.id, answers);
     return openVote(id, vote.id, false);
   };
-  const calling = useAct(id, call);
+  const queries = useQueryClient();
+  const [leftOut, setLeftOut] = useState<string[]>([]);
+  const calling = useAct(id, async () => {
+    const sentences = item.kind === 'motion' ? [] : await queries.fetchQuery(differencesQuery(id, item.id, { step: 'open' }));
+    setLeftOut(sentences);
+    return sentences.length > 0 ? setIsAsking(true) : call();
+  });
   const isAmended = item.final_wording !== undefined;
   const lost = isAmended ? item.early_ballots : 0;
   const label = t(soleCandidate !== undefined ? 'item.forAgainst' : isAmended ? 'item.putAmended' : 'agenda.open');
@@ -40,6 +51,7 @@ export function PutToVote({ meeting, item, soleCandidate }: ItemProps & { soleCa
         <Confirm id={id} title={item.title} action={t('floor.open')} run={call} onLeave={() => setIsAsking(false)}>
           {lost > 0 && <p>{t('item.setsAside', { count: lost })}</p>}
           {isAmended && <VoteDifferences meeting={id} vote={item.id} next={{ step: 'open' }} />}
+          {leftOut.length > 0 && <Differences sentences={leftOut} />}
           {soleCandidate !== undefined && <p>{t('item.forAgainstBody', { name: soleCandidate })}</p>}
         </Confirm>
       )}
