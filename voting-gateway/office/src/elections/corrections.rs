@@ -48,12 +48,23 @@ impl Elections {
                 if let Some(refusal) = now.refusal_of(&entry)? {
                     return Err(refusal.into());
                 }
+                check_undecided(now.state(), now.election()?)?;
                 check_roles(now.election()?, place, correction.corrected())?;
                 check_correction(now.election()?, place, correction.corrected())?;
                 Ok(Plan::submit(entry))
             })
             .await
     }
+}
+
+/// A vote that is decided without a ballot stays on the agenda, so the ledger would still take corrections to it.
+fn check_undecided(state: &LedgerState, vote: &ElectionState) -> Result<(), Problem> {
+    let meeting = vote.meeting_id().and_then(|id| state.election(id));
+    if meeting.is_some_and(|meeting| meeting.proceedings().decision(vote.id().into(), 0).is_some()) {
+        let detail = format!("`{}` has been declared decided: take that decision back to correct it", vote.definition().title);
+        return Err(Problem::new(Code::AlreadyDecided, detail));
+    }
+    Ok(())
 }
 
 /// Refuses a name that would make an option look like something else than it counts for. The count keeps the announced names.
