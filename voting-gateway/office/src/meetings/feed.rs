@@ -45,6 +45,8 @@ pub struct View {
     /// Its JSON, and the units in it.
     pub json: OnceLock<(RollUnits, Bytes)>,
     running: Option<(Height, ElectionId)>,
+    /// A member who votes again changes no turnout, but may no longer be among an item's early voters.
+    replaced_ballots: u64,
 }
 
 impl View {
@@ -146,16 +148,17 @@ impl Feeds {
         }
         let meeting = state.election(id).ok_or_else(|| Problem::no_election(id))?;
         let (model, agenda) = (without_agenda(&state, meeting, vote_model), agenda_height(&state, meeting).0);
+        let replaced_ballots = state.votes_of(meeting).map(|vote| vote.ballots().saturating_sub(vote.voted())).sum();
         let still_holds = |view: &Arc<View>| {
             let mut then = model.clone();
             then.height = view.model.height;
-            agenda <= view.model.height && view.model == then
+            agenda <= view.model.height && view.model == then && view.replaced_ballots == replaced_ballots
         };
         let unchanged = latest.take().map(|(view, _)| view).filter(still_holds);
         // What the votes disclose changes only together with the agenda or the attendance.
         let view = unchanged.unwrap_or_else(|| {
             let disclosed = meeting_model(&state, meeting, |vote| disclosed_vote(&state, vote));
-            Arc::new(View { model, disclosed, json: OnceLock::new(), running: running_vote(&state, meeting) })
+            Arc::new(View { model, disclosed, replaced_ballots, json: OnceLock::new(), running: running_vote(&state, meeting) })
         });
         *latest = Some((Arc::clone(&view), state.height()));
         for (sender, height) in [(&feed.agenda, agenda), (&feed.turnout, view.model.height)] {
