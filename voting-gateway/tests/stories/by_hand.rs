@@ -3,6 +3,7 @@
 use voting_client::api::DecidedBy;
 use voting_core::CountMethodId;
 use voting_core::count::bylaws::IfTooFew;
+use voting_core::count::{MajorityBase, RequiredMajority};
 
 use crate::campaign::{Troupe, Twin};
 use crate::laws::{own_rules, stranger};
@@ -11,25 +12,12 @@ use crate::site::Site;
 use crate::stage::play;
 use crate::story::own_rules::{OwnRules, TieChain};
 use crate::story::{
-    AGAINST, Audience, Caps, Declaration, Desk, FOR, GUEST, Hand, Item, Keep, MOTION, Matter, Member, Name, Occasion, Procedure,
-    Question, Quorum, Secrecy, Step, Story, Who,
+    AGAINST, Caps, Declaration, Desk, FOR, GUEST, Hand, Item, Keep, MOTION, Matter, Member, Name, Occasion, Procedure, Question,
+    Quorum, Secrecy, Step, Story, Who,
 };
 
 /// Three equal members vote on a motion.
 fn motion(secrecy: Secrecy, steps: impl IntoIterator<Item = Step>) -> Story {
-    let question = Question {
-        title: MOTION,
-        text: "",
-        method: CountMethodId::Plurality,
-        options: vec![FOR, AGAINST],
-        seats: 1,
-        majority: None,
-        quorum: 0,
-        ties_fail: true,
-        is_by_head: false,
-        audience: Audience::Everyone,
-        own: OwnRules::default(),
-    };
     Story {
         members: vec![Member { hundredths: 100, is_youth: false, is_namesake: false, has_address: true, is_forgotten: false }; 3],
         is_listed_backwards: false,
@@ -40,7 +28,7 @@ fn motion(secrecy: Secrecy, steps: impl IntoIterator<Item = Step>) -> Story {
         procedure: Procedure::default(),
         desk: Desk::default(),
         agenda: vec![Item {
-            questions: vec![question],
+            questions: vec![Question::plain_motion(MOTION)],
             paper: None,
             allows_revoting: false,
             is_by_name: false,
@@ -53,6 +41,60 @@ fn motion(secrecy: Secrecy, steps: impl IntoIterator<Item = Step>) -> Story {
 
 fn cast(caster: Who, who: Who, side: Name) -> Step {
     Step::Cast { item: 0, who, caster, mind: vec![vec![side]] }
+}
+
+/// The same in a meeting with a casting vote. The first two members are in the hall after the steps `before`.
+fn meeting(before: impl IntoIterator<Item = Step>, steps: impl IntoIterator<Item = Step>) -> Story {
+    let mut story = motion(Secrecy::Open, []);
+    story.occasion = Occasion::Meeting { quorum: None };
+    story.procedure.has_casting_vote = true;
+    let arrivals = [0, 1].map(|who| Step::Arrive { who, hand: Hand::Office });
+    story.steps = before.into_iter().chain([Step::OpenMeeting]).chain(arrivals).chain(steps).collect();
+    story
+}
+
+/// Plays a story, and returns the steps that were refused, in plain words.
+async fn refusals(story: &Story) -> Vec<String> {
+    let mut troupe = Troupe::default();
+    let outcome = Box::pin(troupe.perform(story, None)).await;
+    assert!(outcome.is_ok(), "{:?}\n{:#?}", outcome.err(), troupe.diary);
+    troupe.diary.iter().filter_map(|line| Some(line.split_once(" Refused: ")?.0.to_owned())).collect()
+}
+
+fn decide(item: usize, by: DecidedBy, hands: Option<(u32, u32)>) -> Step {
+    Step::Decide { matter: Matter::Item(item), declaration: Declaration { hands, ..Declaration::carried(by) } }
+}
+
+#[tokio::test]
+async fn hands_need_the_majority_of_all_members_and_what_they_decide_cannot_be_corrected() {
+    let hands = |in_favour| decide(0, DecidedBy::Hands, Some((in_favour, 0)));
+    let mut story = meeting([], [hands(1), hands(2), Step::Correct { item: 0, takes_back: false }]);
+    story.agenda[0].questions[0].majority = Some(RequiredMajority::TWO_THIRDS.of(MajorityBase::Entitled));
+    let refused =
+        ["The chair declares the matter of vote 1 carried (by hands; 1 to 0).", "The organiser corrects a typo in vote 1."];
+    assert_eq!(refusals(&story).await, refused);
+}
+
+#[tokio::test]
+async fn an_early_ballot_binds_the_holder_after_its_vote_is_cancelled() {
+    let before = [Step::Grant { who: 2, holder: 0, hand: Hand::Office }, Step::OpenEarly { item: 0 }, cast(2, 2, AGAINST)];
+    let repeat = [Step::Open { item: 0 }, Step::Cancel { item: 0 }, Step::Again { item: 0, keep: Keep::All }];
+    let story = meeting(before, repeat.into_iter().chain([cast(0, 0, FOR), cast(0, 2, FOR)]));
+    assert_eq!(refusals(&story).await, ["Ann votes for Cem in vote 1: For."]);
+}
+
+#[tokio::test]
+async fn a_casting_vote_names_two_seats_and_its_winners_get_no_second_office() {
+    let vote = |item, who| Step::Cast { item, who, caster: who, mind: vec![vec!["Ada", "Bob"]] };
+    let board = [Step::Open { item: 0 }, vote(0, 0), vote(0, 1), Step::Close { item: 0 }, decide(0, DecidedBy::CastingVote, None)];
+    let mut story = meeting([], board.into_iter().chain([decide(1, DecidedBy::Hands, None), Step::Open { item: 1 }, vote(1, 0)]));
+    let own = OwnRules { has_named_seats: true, ..OwnRules::default() };
+    let options = vec!["Ada", "Bob", "Cyd"];
+    let board = Question { method: CountMethodId::Approval, options, seats: 2, own, ..Question::plain_motion("Chair") };
+    let own = OwnRules { has_one_office: true, ..OwnRules::default() };
+    let treasurer = Question { title: "Treasurer", seats: 1, own, ..board.clone() };
+    story.agenda = [board, treasurer].map(|question| Item { questions: vec![question], ..story.agenda[0].clone() }).into();
+    assert_eq!(refusals(&story).await, ["The chair declares the matter of vote 2 won by Ada (by hands)."]);
 }
 
 #[tokio::test]

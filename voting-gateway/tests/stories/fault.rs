@@ -7,7 +7,13 @@ use voting_client::Error;
 pub(crate) enum Law {
     WhatIsAllowedWorks,
     WhatIsForbiddenIsRefused,
+    ARepetitionChangesNothing,
     TheResultIsTheModels,
+    AQuestionHasOneOutcome,
+    LimitsHoldAcrossRounds,
+    NoBallotIsSetAsideInSilence,
+    ADerivedVoteIsUpToDate,
+    AnHonestMeetingGetsNoWarning,
     RevealingFiguresAreHeld,
     WhatPeopleAreToldIsTrue,
     NobodyCountsTwice,

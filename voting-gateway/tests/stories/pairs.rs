@@ -1,16 +1,17 @@
 //! Which features have met. Two features meet in a question that was counted or declared decided, if it had both or if they were
-//! used on the way. A motion and its amendments go the same way.
+//! used on the way. A motion and its amendments go the same way. A count of which the model cannot say who wins brings nothing together.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write as _};
 
 use voting_client::api::DecidedBy;
-use voting_core::CountMethodId;
 use voting_core::count::BallotForm;
 use voting_core::count::bylaws::FurtherMethod;
+use voting_core::{CountMethodId, Digest};
 
 use crate::model::{Model, Phase, Session};
-use crate::story::{Audience, GUEST, Matter, REOPEN, Step};
+use crate::story::own_rules::OpenLists;
+use crate::story::{Audience, GUEST, Matter, REOPEN, Step, Story};
 
 macro_rules! features {
     ($($feature:ident),+ $(,)?) => {
@@ -32,15 +33,78 @@ features! {
     Election, FixedTimes, Replacement, Meeting, MembersOnly, OpenBallots, ServerKey, Trustees,
     Motion, Majority, Quorum, Seats, Reopen, ByHead, Paper, Proxies, Revoting,
     Leaving, Revoking, EarlyVoting, OtherDevice, Withdrawal, LateVoter, Repeat, RunOff, Restart, Restore, Erasure, NextYear,
-    DeclinedProxy, Correction, Nominations, SingleMember, Practice,
+    DeclinedProxy, Correction, Nominations, SingleMember, Practice, ShortLinks,
     Place, NewNotice, Topic, Reordering, Representative, Adjournment, SecondCall,
     Hands, Unopposed, InPlaceOfBallot, CastingVote, Retraction, AmendmentBallot, WithdrawnAmendment, AmendedMotion, Copying,
     Striking, OwnQuorum, GroupCondition, BothUnits, TieChain,
-    OneOffice, Maximum, Minimum, NamedSeats, Substitutes, SpareSeat, YesNo, PointsTotal, Ers97, ListPeople, LargestRemainder,
+    OneOffice, Maximum, Minimum, NamedSeats, Substitutes, SpareSeat, YesNo, PointsTotal,
+    DefaultOption, Recount, VotesForPeople, StrikeOuts, Ers97, ListPeople, LargestRemainder,
+}
+
+/// The features that a year's steps have used, in one item or in all.
+#[derive(Clone, Default)]
+pub(crate) struct Used(BTreeSet<(Option<usize>, Feature)>);
+
+impl Used {
+    pub(crate) fn note(&mut self, item: Option<usize>, feature: Feature) {
+        self.0.insert((item, feature));
+    }
+
+    /// Notes a step that was allowed and has worked. `model` has yet to follow it.
+    pub(crate) fn note_step(&mut self, model: &Model<'_>, step: &Step) {
+        let item = step.clone().item_mut().map(|item| model.story.motion_of(*item));
+        for feature in proceedings_in(model, step).into_iter().chain(feature_of(step)) {
+            self.note(item, feature);
+        }
+        if matches!(step, Step::AddLate { .. }) && model.story.desk.adds_singly {
+            self.note(None, Feature::SingleMember);
+        }
+    }
+
+    /// Whatever a year has had is something that its copy must keep or leave behind.
+    pub(crate) fn note_copy(&mut self, story: &Story) {
+        if story.procedure.is_copied {
+            self.note(None, Feature::Copying);
+        }
+    }
+
+    /// Next year's roll is copied from an election that has been through some of these.
+    pub(crate) fn next_year(&self) -> Self {
+        use Feature::{Copying, Erasure, LateVoter, Restart, Restore, Striking};
+        let mut next = self.clone();
+        next.0.retain(|(_, feature)| matches!(feature, LateVoter | Striking | Restart | Restore | Erasure | Copying));
+        next.note(None, Feature::NextYear);
+        next
+    }
+
+    /// Returns the features of each question that was judged. `counted` has the model, the item and the lots' seed of each count.
+    pub(crate) fn in_questions<'a>(
+        &self,
+        last: &Model<'_>,
+        counted: impl Iterator<Item = (&'a Model<'a>, usize, Digest)>,
+    ) -> Vec<BTreeSet<Feature>> {
+        let mut all = Vec::new();
+        for (model, item, lot) in counted {
+            for (place, features) in features_of(model, item).iter().enumerate() {
+                if model.outcome(&model.votes[item], place, lot).decision.is_some() {
+                    all.push(features | &self.on_the_way(model, item));
+                }
+            }
+        }
+        for item in (0..last.votes.len()).filter(|item| last.is_decided(*item) && !last.votes[*item].is_counted()) {
+            all.push(&features_of(last, item)[0] | &self.on_the_way(last, item));
+        }
+        all
+    }
+
+    fn on_the_way(&self, model: &Model<'_>, item: usize) -> BTreeSet<Feature> {
+        let motion = model.story.motion_of(item);
+        self.0.iter().filter(|(item, _)| item.is_none_or(|item| item == motion)).map(|(_, feature)| *feature).collect()
+    }
 }
 
 /// The feature that a step uses, where the count does not show it.
-pub(crate) fn feature_of(step: &Step) -> Option<Feature> {
+fn feature_of(step: &Step) -> Option<Feature> {
     Some(match step {
         Step::Leave { .. } => Feature::Leaving,
         Step::Revoke { .. } => Feature::Revoking,
@@ -60,7 +124,7 @@ pub(crate) fn feature_of(step: &Step) -> Option<Feature> {
 }
 
 /// The features of proceedings that an accepted step uses. `model` has yet to follow it.
-pub(crate) fn proceedings_in(model: &Model<'_>, step: &Step) -> Vec<Feature> {
+fn proceedings_in(model: &Model<'_>, step: &Step) -> Vec<Feature> {
     let is_amendment = |item: usize| model.story.agenda[item].is_amendment;
     let is_uncalled = |item: usize| matches!(model.votes[item].phase, Phase::Waiting | Phase::Early);
     match *step {
@@ -88,7 +152,7 @@ pub(crate) fn proceedings_in(model: &Model<'_>, step: &Step) -> Vec<Feature> {
 }
 
 /// The features of each question of an item's latest round.
-pub(crate) fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Feature>> {
+fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Feature>> {
     let (story, vote) = (model.story, &model.votes[item]);
     let members = || vote.entitled.iter().map(|who| story.members[*who]);
     let is_secret = story.is_secret(&vote.rules);
@@ -115,15 +179,16 @@ pub(crate) fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Featur
             (Feature::Paper, !model.paper_answers(vote, place).is_empty()),
             (Feature::Proxies, vote.counted_online().any(|(who, ballot)| ballot.caster != who)),
             (Feature::Revoting, vote.rules.allows_revoting),
-            (Feature::Withdrawal, !vote.withdrawn_from(place).is_empty()),
+            (Feature::Withdrawal, !vote.withdrawn[place].is_empty()),
             (Feature::Nominations, model.nominated == Some(item) && question.title == story.title_of(Matter::Item(item))),
+            (Feature::ShortLinks, story.desk.has_short_links),
             (Feature::Place, !model.proceedings.notice.place.is_empty()),
             (Feature::OwnQuorum, own.quorum.is_some()),
             (Feature::GroupCondition, own.mention_youth()),
             (Feature::BothUnits, own.needs_both_units),
             (Feature::TieChain, own.ties.is_some()),
             // The earlier question has a part in this too.
-            (Feature::OneOffice, vote.rules.questions.iter().any(|other| other.own.has_one_office)),
+            (Feature::OneOffice, story.agenda[item].questions.iter().any(|other| other.own.has_one_office)),
             (Feature::Maximum, own.has_maximum),
             (Feature::Minimum, own.minimum.is_some()),
             (Feature::NamedSeats, own.has_named_seats),
@@ -131,6 +196,10 @@ pub(crate) fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Featur
             (Feature::SpareSeat, own.has_spare_seat),
             (Feature::YesNo, own.is_yes_no),
             (Feature::PointsTotal, own.has_total),
+            (Feature::DefaultOption, own.has_default),
+            (Feature::Recount, own.recounts),
+            (Feature::VotesForPeople, own.open_lists == Some(OpenLists::People)),
+            (Feature::StrikeOuts, own.open_lists == Some(OpenLists::StrikeOuts)),
             (Feature::Ers97, own.method == Some(FurtherMethod::Ers97)),
             (Feature::ListPeople, own.has_people),
             (Feature::LargestRemainder, own.method == Some(FurtherMethod::LargestRemainder)),
@@ -167,29 +236,32 @@ fn exclude_each_other(one: Feature, other: Feature) -> bool {
                 Maximum => method.is_list_method(),
                 NamedSeats => method.is_list_method() || method.fills_one_seat(),
                 SpareSeat => method.fills_one_seat(),
-                ListPeople => !method.is_list_method(),
-                _ => method_of(feature).is_some_and(|needed| needed != method),
+                _ => !is_counted_by(feature, method),
             }
         }
         _ => false,
     }
 }
 
-/// The method that an own rule needs. People may stand on the lists of either method, but they exclude the same.
-fn method_of(rule: Feature) -> Option<CountMethodId> {
-    match rule {
-        Feature::YesNo => Some(CountMethodId::Approval),
-        Feature::PointsTotal => Some(CountMethodId::Score),
-        Feature::Ers97 => Some(CountMethodId::WigmStv),
-        Feature::ListPeople | Feature::LargestRemainder => Some(CountMethodId::Dhondt),
-        _ => None,
+/// Whether a feature can go with a method, as far as it needs a particular one.
+fn is_counted_by(feature: Feature, method: CountMethodId) -> bool {
+    match feature {
+        Feature::YesNo | Feature::StrikeOuts => method == CountMethodId::Approval,
+        Feature::PointsTotal => method == CountMethodId::Score,
+        Feature::DefaultOption => method.form() == BallotForm::Ranking,
+        Feature::Recount => method.transfers_votes(),
+        Feature::VotesForPeople => method.form() != BallotForm::Ranking && !method.is_list_method(),
+        Feature::Ers97 => method == CountMethodId::WigmStv,
+        Feature::ListPeople => method.is_list_method(),
+        Feature::LargestRemainder => method == CountMethodId::Dhondt,
+        _ => true,
     }
 }
 
 /// Like [`exclude_each_other`], where the second is striking or one of a question's own rules.
 fn excludes_own_rule(one: Feature, rule: Feature) -> bool {
     use Feature::*;
-    let place = method_of(rule).and_then(|needed| CountMethodId::ALL.iter().position(|method| *method == needed));
+    let mut methods = (0..CountMethodId::ALL.len()).filter(|place| is_counted_by(rule, CountMethodId::ALL[*place]));
     match (one, rule) {
         (Meeting | Proxies | Leaving | Revoking | EarlyVoting | Repeat | DeclinedProxy, Striking) => true,
         (_, Striking) => (Place..=Copying).contains(&one),
@@ -197,11 +269,14 @@ fn excludes_own_rule(one: Feature, rule: Feature) -> bool {
         (Groups, GroupCondition) | (Paper, BothUnits) => true,
         (Motion, _) => rule > OneOffice,
         (AmendmentBallot | WithdrawnAmendment | AmendedMotion, _) => rule >= OneOffice,
-        // Several questions need ballots.
-        (InPlaceOfBallot, OneOffice) => true,
+        // What holds for closed lists holds for open ones.
+        (Majority | Reopen | RunOff | InPlaceOfBallot | CastingVote | Maximum | NamedSeats, VotesForPeople | StrikeOuts) => true,
+        (YesNo | VotesForPeople, VotesForPeople | StrikeOuts) | (RunOff, DefaultOption) => true,
+        // These are possible, but a story does not know the list of a nominee, and gives open lists their seats by divisors.
+        (Nominations, VotesForPeople | StrikeOuts) => true,
         // A person's decision leaves no tie, and with a seat for everybody there is none for the last.
         (CastingVote, TieChain | SpareSeat) | (Nominations, SpareSeat) => true,
-        _ => place.is_some_and(|place| exclude_each_other(one, Method(place))),
+        _ => methods.all(|place| exclude_each_other(one, Method(place))),
     }
 }
 
@@ -211,9 +286,20 @@ pub(crate) struct Meetings(BTreeMap<(Feature, Feature), u32>);
 
 impl Meetings {
     pub(crate) fn add_story(&mut self, questions: &[BTreeSet<Feature>]) {
-        let pairs =
-            questions.iter().flat_map(|features| features.iter().flat_map(|one| features.range(one..).map(|other| (*one, *other))));
-        pairs.collect::<BTreeSet<_>>().into_iter().for_each(|pair| *self.0.entry(pair).or_default() += 1);
+        for pair in pairs_in(questions).collect::<BTreeSet<_>>() {
+            *self.0.entry(pair).or_default() += 1;
+        }
+    }
+
+    /// Whether these questions have a possible pair that has not met yet.
+    pub(crate) fn lack_a_pair_of(&self, questions: &[BTreeSet<Feature>]) -> bool {
+        pairs_in(questions)
+            .any(|(one, other)| one != other && !self.0.contains_key(&(one, other)) && !exclude_each_other(one, other))
+    }
+
+    /// The possible pairs that have not met, in words.
+    pub(crate) fn unmet(&self) -> Vec<String> {
+        self.possible().iter().filter(|(stories, ..)| *stories == 0).map(|(_, one, other)| format!("{one} with {other}")).collect()
     }
 
     pub(crate) fn unused(&self) -> Vec<Feature> {
@@ -244,6 +330,11 @@ impl Meetings {
     }
 }
 
+/// Each feature also makes a pair with itself.
+fn pairs_in(questions: &[BTreeSet<Feature>]) -> impl Iterator<Item = (Feature, Feature)> {
+    questions.iter().flat_map(|features| features.iter().flat_map(|one| features.range(one..).map(|other| (*one, *other))))
+}
+
 impl fmt::Display for Feature {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -262,4 +353,5 @@ fn features_meet_only_in_the_same_question() {
         |pair| meetings.possible().into_iter().find(|(_, one, other)| (*one, *other) == pair).map(|(stories, ..)| stories);
     let pairs = [(Feature::Paper, Feature::Proxies), (Feature::Motion, Feature::Paper), (Feature::Election, Feature::Meeting)];
     assert_eq!(pairs.map(stories), [Some(1), Some(0), None]);
+    assert_eq!(pairs.map(|(one, other)| meetings.lack_a_pair_of(&[[one, other].into()])), [false, true, false]);
 }

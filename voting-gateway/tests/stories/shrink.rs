@@ -5,7 +5,7 @@ use crate::story::own_rules::OwnRules;
 use crate::story::{Audience, GUEST, Occasion, Procedure, Secrecy, Step, Story, Who};
 
 /// Each of these drops some of a question's own rules.
-const WITHOUT_A_RULE: [fn(&mut OwnRules); 15] = [
+const WITHOUT_A_RULE: [fn(&mut OwnRules); 18] = [
     |own| *own = OwnRules::default(),
     |own| own.has_maximum = false,
     |own| own.minimum = None,
@@ -20,6 +20,9 @@ const WITHOUT_A_RULE: [fn(&mut OwnRules); 15] = [
     |own| own.is_yes_no = false,
     |own| own.has_total = false,
     |own| own.has_people = false,
+    |own| own.open_lists = None,
+    |own| own.has_default = false,
+    |own| own.recounts = false,
     |own| own.method = None,
 ];
 
@@ -76,6 +79,7 @@ fn simpler(story: &Story) -> Vec<Story> {
     change(&|story| story.desk.has_nominations = false);
     change(&|story| story.desk.adds_singly = false);
     change(&|story| story.desk.allows_striking = false);
+    change(&|story| story.desk.has_short_links = false);
     change(&|story| story.proxies = None);
     change(&|story| story.proxies.iter_mut().for_each(|caps| caps.most_percent = None));
     change(&|story| match &mut story.occasion {

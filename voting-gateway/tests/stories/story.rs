@@ -34,6 +34,8 @@ const GUEST_NAME: &str = "Lex Law";
 /// The title of the motion that is amended. Each of its wordings begins with it.
 pub(crate) const MOTION: &str = "Dues";
 pub(crate) const AMENDMENT: &str = "Amendment";
+/// What a motion's text should have said. It has no word by which the laws find their way through a record.
+pub(crate) const MISSING_TEXT: &str = "It applies from next spring";
 pub(crate) const PLACE: &str = "Boathouse";
 pub(crate) const NEW_PLACE: &str = "Town hall";
 pub(crate) const NEW_TIME: &str = "2099-03-01T18:00:00Z";
@@ -136,6 +138,8 @@ pub(crate) struct Desk {
     pub(crate) adds_singly: bool,
     /// Whether the election announces that voters may be struck from its roll.
     pub(crate) allows_striking: bool,
+    /// Whether members come in by short links, as from a membership application.
+    pub(crate) has_short_links: bool,
 }
 
 /// An election's ballot, or one vote of a meeting.
@@ -449,7 +453,29 @@ pub(crate) fn decimal(units: u64, decimals: u8) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
+/// What a candidate's name should have been.
+pub(crate) fn full_name(name: &str) -> String {
+    format!("{name} Smith")
+}
+
 impl Question {
+    /// A motion for everybody, which needs more votes for than against.
+    pub(crate) fn plain_motion(title: &'static str) -> Self {
+        Self {
+            title,
+            text: "",
+            method: CountMethodId::Plurality,
+            options: vec![FOR, AGAINST],
+            seats: 1,
+            majority: None,
+            quorum: 0,
+            ties_fail: true,
+            is_by_head: false,
+            audience: Audience::Everyone,
+            own: OwnRules::default(),
+        }
+    }
+
     pub(crate) fn is_motion(&self) -> bool {
         self.options[0] == FOR
     }
@@ -468,6 +494,11 @@ impl Question {
 
     pub(crate) fn is_scored(&self) -> bool {
         self.method.form() == BallotForm::Scores
+    }
+
+    /// Whether a ballot gives an option one vote or none, as a hand does.
+    pub(crate) fn takes_marks(&self) -> bool {
+        matches!(self.method, CountMethodId::Plurality | CountMethodId::Approval)
     }
 
     /// The most options that one answer has.

@@ -5,9 +5,11 @@
 //! ```
 //!
 //! Chance would seldom bring a tie or a sitting without its quorum, so these are arranged. The further item is made for that: it may
-//! be amended, tied or unopposed. [`desk`] then adds to any kind of story, and so does [`own_rules`].
+//! be amended, tied or unopposed. [`desk`] then adds to any kind of story, and so does [`own_rules`]. Last, [`minds`] makes
+//! some votes close.
 
 mod desk;
+mod minds;
 mod own_rules;
 
 use std::mem;
@@ -31,7 +33,7 @@ const MOST_DEEDS: usize = 1;
 
 /// Returns the story of a seed.
 pub(crate) fn story_of(seed: u64) -> Story {
-    own_rules::weave(without_own_rules(seed), seed)
+    minds::weave(own_rules::weave(without_own_rules(seed), seed), seed)
 }
 
 fn without_own_rules(seed: u64) -> Story {
@@ -171,6 +173,11 @@ impl Loom {
         {
             self.decide(Matter::Item(item), 0.8);
         }
+        if let Step::Close { item } = *step
+            && self.dice.chance(0.1)
+        {
+            self.abandon(item);
+        }
         self.steps.push(step.clone());
         match *step {
             Step::Open { item } if self.story.procedure.has_representative => {
@@ -201,6 +208,10 @@ impl Loom {
             self.steps.push(Step::Open { item });
             return;
         }
+        if self.dice.chance(0.15) {
+            self.steps.push(Step::Open { item });
+            self.abandon(item);
+        }
         self.hold_ballot(Step::Open { item }, item, self.is_tied);
         if self.dice.chance(0.2) {
             if self.is_tied && self.dice.chance(0.4) {
@@ -210,6 +221,23 @@ impl Loom {
         }
         if self.is_tied {
             self.give_casting_vote(item, 0.2);
+        }
+    }
+
+    /// Cancels a vote that is under way. The chair may try hands, and then puts it again. The holders vote first.
+    fn abandon(&mut self, item: usize) {
+        self.steps.push(Step::Cancel { item });
+        if self.dice.chance(0.5) {
+            self.decide(Matter::Item(item), 0.5);
+        }
+        self.steps.push(Step::Again { item, keep: Keep::All });
+        if item == self.last && self.is_tied {
+            return;
+        }
+        let members = (0..self.story.members.len()).map(|who| (who, who));
+        for (who, caster) in self.grants.clone().into_iter().chain(members) {
+            let mind = self.dice.draw(draw::mind());
+            self.steps.push(Step::Cast { item, who, caster, mind });
         }
     }
 
@@ -264,14 +292,14 @@ impl Loom {
         }
     }
 
-    /// Declares a decision without ballots. A few have figures that cannot be true.
+    /// Declares a decision without ballots. Its figures are close to the usual majorities, and a few cannot be true.
     fn decide(&mut self, matter: Matter, retraction: f64) {
         let (by, is_carried, hands) = match self.dice.draw(0..16_u8) {
             0..=4 => (DecidedBy::Unopposed, true, None),
-            5..=7 => (DecidedBy::Hands, true, None),
-            8 => (DecidedBy::Hands, false, None),
-            9..=11 => (DecidedBy::Hands, true, Some(self.dice.pick(&[(1, 0), (2, 0), (2, 1)]))),
-            12 => (DecidedBy::Hands, false, Some((1, 1))),
+            5 | 6 => (DecidedBy::Hands, true, None),
+            7 => (DecidedBy::Hands, false, None),
+            8..=10 => (DecidedBy::Hands, true, Some(self.dice.pick(&[(1, 0), (2, 0), (2, 1), (3, 1), (3, 2)]))),
+            11 | 12 => (DecidedBy::Hands, false, Some(self.dice.pick(&[(1, 1), (1, 2), (2, 0), (2, 1), (3, 2)]))),
             13 | 14 => (DecidedBy::CastingVote, self.dice.chance(0.7), Some((1, 1))),
             _ => (DecidedBy::Hands, true, Some(self.dice.pick(&[(1, 1), (14, 0)]))),
         };
@@ -380,7 +408,7 @@ fn a_seed_fixes_its_story_and_weaving_only_adds_to_it() {
     let (mut plain, mut eventful) = (0_u32, 0_u32);
     for seed in 0..40 {
         let (drawn, woven) = (draw::story_of(seed), without_own_rules(seed));
-        assert_eq!(own_rules::weave(woven.clone(), seed), story_of(seed));
+        assert_eq!(minds::weave(own_rules::weave(woven.clone(), seed), seed), story_of(seed));
         let mut steps = woven.steps.iter();
         assert!(drawn.steps.iter().all(|step| steps.any(|other| other == step)), "seed {seed} has lost a step");
         assert!(woven.members == drawn.members && woven.agenda.starts_with(&drawn.agenda), "seed {seed} has other rules");

@@ -5,7 +5,7 @@ use voting_core::count::bylaws::{FurtherMethod, IfTooFew};
 use voting_core::election::Precedence;
 
 use crate::model::Model;
-use crate::story::own_rules::{OwnQuorum, OwnRules, TieChain};
+use crate::story::own_rules::{OpenLists, OwnQuorum, OwnRules, TieChain};
 use crate::story::{
     Audience, Declaration, GUEST, Hand, Item, Keep, Matter, Member, Mind, Occasion, Person, Question, Secrecy, Step, Story, Who,
     decimal,
@@ -46,6 +46,7 @@ pub(crate) fn setting(story: &Story) -> Vec<String> {
         (procedure.has_representative, format!("{} is no member, but may hold proxies.", Person(GUEST))),
         (story.desk.adds_singly, "Late voters come from the member list.".to_owned()),
         (story.desk.allows_striking, "Voters may be struck from the roll.".to_owned()),
+        (story.desk.has_short_links, "Members come in by short links.".to_owned()),
     ];
     lines.extend(further.into_iter().filter(|(applies, _)| *applies).map(|(_, words)| words));
     lines.extend(story.agenda.iter().enumerate().map(|(place, item)| format!("Vote {}: {}.", place + 1, describe_item(item))));
@@ -108,6 +109,11 @@ fn describe_own_rules(own: &OwnRules) -> String {
         (own.is_yes_no, "yes and no in turn, and more yes than no"),
         (own.has_total, "4 points in all"),
         (own.has_people, "two people on each list"),
+        (own.open_lists.is_some(), "Ada and Bob on the list Acme, Cyd and Dee on Zenith"),
+        (own.open_lists == Some(OpenLists::People), "votes for people"),
+        (own.open_lists == Some(OpenLists::StrikeOuts), "strike-outs"),
+        (own.has_default, "winners must beat further discussion"),
+        (own.recounts, "a recount if a winner is passed over"),
         (own.quorum == Some(OwnQuorum::Turnout), "two thirds must vote"),
         (own.quorum == Some(OwnQuorum::YouthTurnout), "two thirds of the youth must vote"),
         (own.quorum == Some(OwnQuorum::Attendance), "two thirds must attend"),
@@ -197,7 +203,7 @@ pub(crate) fn step(model: &Model<'_>, step: &Step) -> String {
             format!(
                 "The chair declares {} {}",
                 subject(matter),
-                describe_declaration(*declaration, &model.elected(*matter, *declaration))
+                describe_declaration(*declaration, &model.choice(*matter, *declaration).named)
             )
         }
         Step::Retract { matter } => format!("The chair takes back the decision on {}", subject(matter)),

@@ -5,12 +5,13 @@ use voting_client::api::ResultAccount;
 use voting_client::office::Invitation;
 use voting_core::ElectionId;
 use voting_core::election::Phase;
+use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 
 use crate::fault::{Checked, ensure};
 use crate::site::Traces;
 use crate::stage::{Corrected, Stage, Year};
-use crate::story::{NOMINATORS, Question, REFUSED_NOMINEE, Step, Story, address_of};
+use crate::story::{FOR, MISSING_TEXT, NOMINATORS, Question, REFUSED_NOMINEE, Step, Story, address_of};
 
 const REPLACES: &str = "This election replaces an earlier one";
 
@@ -50,6 +51,27 @@ pub(crate) async fn check_corrections(stage: &Stage<'_, '_>, verified: &Election
     Ok(())
 }
 
+/// The round that has just opened has every correction so far, and nobody stands in it who has withdrawn or holds another office.
+pub(crate) fn check_up_to_date(stage: &Stage<'_, '_>, item: usize) -> Checked {
+    let (model, state) = (&stage.year.model, stage.site.backend().replica.state());
+    let (vote, recorded) = (&model.votes[item], state.election(stage.year.latest(item)).unwrap());
+    for (question, asked) in (0..).zip(&vote.rules.questions) {
+        let (title, place) = (asked.title, usize::from(question));
+        if asked.is_motion() {
+            let text = recorded.wording(&Wording::QuestionText { question });
+            let is_right = (text == Some(MISSING_TEXT)) == model.corrected.contains(&(title, FOR));
+            ensure!(is_right, ADerivedVoteIsUpToDate, "“{title}” has the text {text:?}.");
+            continue;
+        }
+        let contest = &recorded.rules().contests[place];
+        let standing = (0..contest.options.len() as u16).filter(|option| !contest.withdrawn.contains(option));
+        let found: Vec<&str> = standing.filter_map(|option| recorded.wording(&Wording::Option { question, option })).collect();
+        let expected: Vec<String> = vote.standing(place).into_iter().map(|name| model.spelling(title, name)).collect();
+        ensure!(found == expected, ADerivedVoteIsUpToDate, "{found:?} stand for “{title}”, not {expected:?}.");
+    }
+    Ok(())
+}
+
 /// Minutes and mail say whether the election is a replacement, and state its corrections and those of its counted votes.
 pub(crate) fn check_remarks(record: &str, text: &str, home: ElectionId, year: &Year<'_>) -> Checked {
     let is_due =
@@ -70,9 +92,12 @@ pub(crate) fn check_bundle(bundle: &[u8], home: ElectionId, year: &Year<'_>) -> 
     let needs_it = year.nominated_in == Some(home) || year.corrections.iter().any(|made| made.home == home);
     // A run-off, a replacement or a copy inherits the nominations if it has the same candidates.
     let has_nominations = story.nominated_item().is_some();
-    let has_rules = story.desk.allows_striking || story.questions().any(|question| !question.own.are_none());
+    // A further round needs rules if too few are left for its seats.
+    let rounds = (0..story.agenda.len()).flat_map(|item| year.model.rounds(item));
+    let questions: Vec<&Question> = rounds.flat_map(|vote| &vote.rules.questions).chain(story.questions()).collect();
+    let has_rules = story.desk.allows_striking || questions.iter().any(|question| !question.own.are_none());
     let is_right = match &bundle[..16] {
-        b"voting/bundle/v9" => story.questions().any(Question::depends_on_edition),
+        b"voting/bundle/v9" => questions.into_iter().any(Question::depends_on_edition),
         b"voting/bundle/v8" => has_rules,
         b"voting/bundle/v7" => needs_it || has_nominations,
         _ => !needs_it,

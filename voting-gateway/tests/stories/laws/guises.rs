@@ -34,6 +34,10 @@ pub(crate) fn retell(counted: &Counted<'_>, guise: Guise) -> Option<Story> {
     // A quota is rounded to whole votes or to a few decimals, so it does not grow in proportion.
     let has_quota = |method| matches!(method, CountMethodId::ScottishStv | CountMethodId::WigmStv | CountMethodId::MeekStv);
     let is_rounded = guise == Guise::TenTimesTheWeight && vote.rules.questions.iter().any(|question| has_quota(question.method));
+    // A story withdraws people only from a first question. Others leave a later one because they have won another office.
+    if vote.withdrawn.iter().skip(1).any(|names| !names.is_empty()) {
+        return None;
+    }
     // Only paper can be spoilt.
     if counted.accounts.iter().any(|account| is_chance(account) || account.invalid > 0) || is_rounded {
         return None;
@@ -87,7 +91,7 @@ pub(crate) fn retell(counted: &Counted<'_>, guise: Guise) -> Option<Story> {
         Guise::OnPaper => Step::HandInPaper { item, who, mind },
         _ => Step::Cast { item, who, caster: if is_represented(&who) { holder } else { who }, mind },
     }));
-    twin.steps.extend(vote.withdrawn.iter().map(|&option| Step::Withdraw { item, option }));
+    twin.steps.extend(vote.withdrawn[0].iter().map(|&option| Step::Withdraw { item, option }));
     twin.steps.extend([Step::Close { item }, Step::Count { item }, Step::Publish { item }]);
     (sensible(twin.clone()) == twin).then_some(twin)
 }

@@ -1,8 +1,10 @@
-//! What must hold in every story. Only [`own_rules`], [`proceedings`], [`result`] and [`told`] depend on what the model expects.
+//! What must hold in every story. Only [`outcome`], [`own_rules`], [`proceedings`], [`result`] and [`told`] depend on what the model expects.
 
 pub(crate) mod ballots;
 pub(crate) mod desk;
 pub(crate) mod guises;
+pub(crate) mod harmless;
+pub(crate) mod outcome;
 pub(crate) mod own_rules;
 pub(crate) mod proceedings;
 pub(crate) mod records;

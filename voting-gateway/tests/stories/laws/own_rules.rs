@@ -10,6 +10,7 @@ use crate::fault::{Checked, ensure};
 use crate::model::count::Effects;
 use crate::site::Site;
 use crate::stage::Counted;
+use crate::story::own_rules::DEFAULT;
 
 /// What the findings say that the rules have done.
 pub(crate) fn effects_of(account: &ResultAccount) -> Effects {
@@ -30,6 +31,7 @@ pub(crate) fn check_account(account: &ResultAccount) -> Checked {
             _ if is_motion => ["for the motion", "it needed"],
             Reason::Condition { .. } => [name, "dropped out"],
             Reason::OtherOffice { .. } => [name, "left out"],
+            _ if passed.caused_recount => [name, "counted again without"],
             _ => [name, "passed over"],
         };
         let is_explained = account.explanations.iter().any(|sentence| words.iter().all(|word| sentence.contains(*word)));
@@ -39,9 +41,11 @@ pub(crate) fn check_account(account: &ResultAccount) -> Checked {
         return Ok(());
     }
     let (effects, announced) = (effects_of(account), account.announced().winners);
-    for option in &account.options {
+    // The findings seat the default option like a person.
+    for option in account.options.iter().filter(|option| option.name != DEFAULT) {
         let (name, seat) = (&option.name, effects.seated.get(&option.name));
-        let substitute = effects.substitutes.iter().position(|other| other == name).map(|place| place as u16 + 1);
+        let mut substitutes = findings.substitutes.iter().filter(|other| other.list == option.list);
+        let substitute = substitutes.position(|other| other.who.name == *name).map(|place| place as u16 + 1);
         let expected = (seat.is_some(), seat.is_some(), seat.cloned().flatten(), substitute, effects.passed_over.contains(name));
         let (has_won, is_announced) = (account.winner_names().contains(name), announced.iter().any(|winner| winner.name == *name));
         let found = (has_won, is_announced, option.seat.clone(), option.substitute, option.passed_over == Some(true));

@@ -1,17 +1,21 @@
 //! API, verifier, mail and minutes state the proceedings that the model has, and mark each decision as the chair's word.
 
 use voting_client::api::full::Meeting;
-use voting_client::api::{AgendaItem, AmendmentStatus, DecidedBy, DecisionModel, DecisionOutcome, ServerReason};
+use voting_client::api::{
+    AgendaItem, AmendmentStatus, DecidedBy, DecisionModel, DecisionOutcome, OpenTie, PlainVerdict, ServerReason, SetAsideBy,
+    TieEnding,
+};
 use voting_client::office::NextMeeting;
 use voting_core::entry::{Manner, Proceeding, Ruling};
 use voting_core::state::ElectionState;
 use voting_core::{ElectionId, Timestamp};
 
+use super::outcome;
 use crate::fault::{Checked, ensure};
 use crate::model::proceedings::{Decided, Fate};
-use crate::model::{Model, Session};
-use crate::stage::Stage;
-use crate::story::{Declaration, Matter};
+use crate::model::{Model, Phase, Session};
+use crate::stage::{Counted, Stage};
+use crate::story::{Declaration, MISSING_TEXT, Matter, Name};
 
 const CHAIRS_WORD: &str = "Declared by the chair.";
 
@@ -94,12 +98,32 @@ fn check_item(shown: &Meeting, listed: &AgendaItem, model: &Model<'_>, item: usi
     let (found, expected) = ((found, listed.final_wording.as_deref()), (expected, model.amended_wording(item)));
     ensure!(found == expected, TheResultIsTheModels, "The amendments and the wording are {found:?}, not {expected:?}.");
 
-    let (found, expected) = (listed.set_aside, model.proceedings.set_aside.get(&item).copied().unwrap_or(0));
-    ensure!(found == expected, NoBallotCountsForAnotherWording, "{found} early ballots are set aside, not {expected}.");
+    for (shown, amendment) in listed.amendments.iter().zip(model.amendments_to(item)) {
+        outcome::check("amendment", &shown.outcomes, model, amendment, &model.story.agenda[amendment].questions)?;
+    }
+    outcome::check("agenda", &listed.outcomes, model, item, &model.story.agenda[item].questions)?;
+    check_early_ballots(shown, listed, model, item)
+}
+
+fn check_early_ballots(shown: &Meeting, listed: &AgendaItem, model: &Model<'_>, item: usize) -> Checked {
+    // The server may have cancelled such a vote, or taken its paper into account, by itself.
+    if model.votes[item].phase == Phase::Closed {
+        return Ok(());
+    }
+    let (found, expected) = ((listed.early_ballots, listed.set_aside), model.early_ballots(item));
+    ensure!(
+        found == expected,
+        NoBallotIsSetAsideInSilence,
+        "The early ballots that count and do not are {found:?}, not {expected:?}."
+    );
     let reason = shown.votes.iter().find(|vote| vote.id == listed.id).and_then(|vote| vote.cancel_reason.as_deref());
-    let is_explained =
-        matches!(reason.and_then(ServerReason::of), Some(ServerReason::Amended | ServerReason::DecidedWithoutBallot));
-    ensure!(found == 0 || is_explained, NoBallotVanishes, "Those who voted early are given the reason {reason:?}.");
+    let is_explained = match listed.set_aside_by {
+        None => listed.set_aside == 0,
+        Some(SetAsideBy::Decision) => reason.and_then(ServerReason::of) == Some(ServerReason::DecidedWithoutBallot),
+        Some(SetAsideBy::Repeat) => reason.is_none(),
+        Some(_) => reason.is_some(),
+    };
+    ensure!(is_explained, NoBallotVanishes, "Those who voted early are told of {:?} and {reason:?}.", listed.set_aside_by);
     Ok(())
 }
 
@@ -110,10 +134,34 @@ pub(crate) async fn check_wording(stage: &Stage<'_, '_>, item: usize, id: Electi
     let question = &shown.contests[0];
     let asked = question.text.as_deref().filter(|text| !text.is_empty()).unwrap_or(question.title.as_str());
     let wording = model.amended_wording(item).unwrap_or(vote.rules.questions[0].wording());
-    ensure!(asked == wording, NoBallotCountsForAnotherWording, "The ballot asks about “{asked}”, not “{wording}”.");
+    // A vote that takes the place of another has its corrected words.
+    ensure!(
+        asked == wording || asked == MISSING_TEXT,
+        NoBallotCountsForAnotherWording,
+        "The ballot asks about “{asked}”, not “{wording}”."
+    );
     let has_ballots = stage.year.confirmed.iter().any(|confirmed| confirmed.ballot.election == id);
     ensure!(!has_ballots || !vote.online.is_empty(), NoBallotCountsForAnotherWording, "The vote keeps its early ballots.");
     Ok(())
+}
+
+/// Checks the casting vote that is offered after a ranking. Returns who is tied, and for how many seats.
+pub(crate) fn check_tie(tie: Option<&OpenTie>, counted: &Counted<'_>, model: &Model<'_>) -> Checked<Option<(Vec<Name>, usize)>> {
+    let (account, vote) = (&counted.accounts[0], &model.votes[counted.item]);
+    let holders = model.offices_against(counted.item, vote.rules.questions[0].title, &[]).holders;
+    let mut people = vote.people(0);
+    people.retain(|name| !holders.contains(name));
+    let Some(tie) = tie else {
+        let is_duel = account.verdict == PlainVerdict::Tied && people.len() == 2 && vote.standing(0).len() == 2;
+        let may_be_cast =
+            model.story.procedure.has_casting_vote && model.session == Session::Open && !model.is_decided(counted.item);
+        ensure!(!(is_duel && may_be_cast), NoDeadEnd, "{people:?} are tied, but the chair is offered no casting vote.");
+        return Ok(None);
+    };
+    people.retain(|name| tie.candidates.iter().any(|tied| tied.starts_with(name)));
+    let is_right = people.len() == tie.candidates.len() && account.tied(TieEnding::Nothing).next().is_some();
+    ensure!(is_right, TheResultIsTheModels, "The chair is offered {tie:?}, after {account:?}.");
+    Ok(Some((people, tie.seats.into())))
 }
 
 /// A copy has the agenda that was announced, and the members unless they were erased.
@@ -179,11 +227,18 @@ pub(crate) fn check_minutes(text: &str, model: &Model<'_>) -> Checked {
             "The minutes should say “{phrase}” {times} times:\n  {text}"
         );
     }
-    let set_aside =
-        record.set_aside.values().filter(|ballots| **ballots > 0).map(|ballots| format!("Early ballots set aside: {ballots}."));
+    let set_aside: Vec<u64> =
+        (0..model.votes.len()).map(|item| model.early_ballots(item).1).filter(|ballots| *ballots > 0).collect();
+    let phrase = "Early ballots set aside: ";
+    let is_stated = |ballots: &u64| text.contains(&format!("{phrase}{ballots}."));
+    ensure!(
+        text.matches(phrase).count() == set_aside.len() && set_aside.iter().all(is_stated),
+        NoBallotIsSetAsideInSilence,
+        "The minutes should count {set_aside:?} early ballots as set aside:\n  {text}"
+    );
     let wordings =
         (0..model.votes.len()).filter_map(|item| model.amended_wording(item)).map(|text| format!("Final wording {text}"));
-    for phrase in set_aside.chain(wordings) {
+    for phrase in wordings {
         ensure!(text.contains(&phrase), AllRecordsAgree, "The minutes should say “{phrase}”:\n  {text}");
     }
     Ok(())

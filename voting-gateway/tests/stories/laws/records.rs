@@ -1,26 +1,29 @@
 //! API, verifier, mail and minutes state the same verdict and figures, and none of them shows figures that are held.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use serde_json::json;
-use voting_client::api::{MailPreview, OptionMark, PlainVerdict, QuestionKind, ResultAccount, Scale};
+use voting_client::api::{MailPreview, OptionMark, PlainVerdict, QuestionKind, QuestionOutcome, ResultAccount, Scale};
 use voting_client::audit::{Extent, replay};
 use voting_client::minutes::MinutesOptions;
 use voting_client::{Client, Result};
 use voting_core::ElectionId;
 use voting_core::verify::Options;
 
-use super::{ballots, desk, own_rules, proceedings};
+use super::{ballots, desk, outcome, own_rules, proceedings};
 use crate::draw::TITLES;
 use crate::fault::{Checked, Fault, Law, ensure};
-use crate::model::proceedings::Fate;
 use crate::stage::{Corrected, Counted, Stage, Year};
-use crate::story::{MOTION, decimal};
+use crate::story::own_rules::employer_of;
+use crate::story::{CANDIDATES, MOTION, decimal};
 
 /// No row of a story's tables has more bytes after the name.
 const LONGEST_ROW: usize = 100;
+
+/// What the result of each round says now stands on its questions.
+type Outcomes = BTreeMap<ElectionId, Vec<QuestionOutcome>>;
 
 pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
     let (office, year) = (stage.office.client(), &stage.year);
@@ -33,22 +36,23 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
         if rounds.is_empty() && !has_more_than_votes {
             continue;
         }
-        check_api_and_verifier(stage, home, &rounds).await?;
+        let outcomes = check_api_and_verifier(stage, home, &rounds).await?;
         check_hidden(stage, home, &rounds).await?;
         if !stage.story.is_meeting() && rounds[0].is_held {
             continue;
         }
         let reader = if stage.story.is_members_only { office.clone() } else { stage.site.device() };
         let text = year.corrections.iter().fold(minutes(&reader, home).await?, unwrapped);
-        check_text("minutes", &text, year, &rounds)?;
+        let text = without_leads("minutes", text, &rounds, &outcomes)?;
+        check_text("minutes", &text, year, &rounds, &outcomes)?;
         proceedings::check_minutes(&text, &year.model)?;
         desk::check_remarks("minutes", &text, home, year)?;
         if stage.office.election(home).erasure_full().await?.erased_at.is_none()
             && year.model.session != crate::model::Session::Open
         {
             let mail: MailPreview = office.post(&format!("/elections/{home}/mailings/preview"), &json!({"kind": "result"})).await?;
-            let text = in_one_line(&mail.text);
-            check_text("mail", &text, year, &rounds)?;
+            let text = without_leads("mail", in_one_line(&mail.text), &rounds, &outcomes)?;
+            check_text("mail", &text, year, &rounds, &outcomes)?;
             proceedings::check_mail(&text, &year.model)?;
             desk::check_remarks("mail", &text, home, year)?;
         }
@@ -56,18 +60,38 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
     Ok(())
 }
 
-async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds: &[&Counted<'_>]) -> Checked {
+/// Checks that a record leads with the outcome of each question that took more than one step, and takes those passages out.
+fn without_leads(record: &str, mut text: String, rounds: &[&Counted<'_>], outcomes: &Outcomes) -> Checked<String> {
+    let mut seen = BTreeSet::new();
+    for counted in rounds {
+        let rules = &counted.model.votes[counted.item].rules;
+        for (outcome, question) in outcomes[&counted.id].iter().zip(&rules.questions) {
+            if seen.insert((counted.item, question.title)) {
+                text = outcome::without_lead(record, &text, outcome, !rules.is_amendment)?;
+            }
+        }
+    }
+    Ok(text)
+}
+
+async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds: &[&Counted<'_>]) -> Checked<Outcomes> {
     let (office, bundle) = (stage.office.client(), bundle(stage.office.client(), home).await?);
     let replayed = replay(&bundle[..], Options::default(), |_| ())?;
     let whole = replayed.clone().accept(home)?;
+    let warnings = replayed.contradictions();
+    ensure!(warnings.is_empty(), AnHonestMeetingGetsNoWarning, "The verifier warns of {warnings:?}.");
     proceedings::check_bundle(&bundle, whole.state(), &stage.year.model)?;
     desk::check_bundle(&bundle, home, &stage.year)?;
     if stage.story.is_meeting() {
         desk::check_corrections(stage, whole.state()).await?;
     }
+    let mut outcomes = Outcomes::new();
     for counted in rounds {
         let result = office.reported_result_full(counted.id).await?;
         proceedings::check_casting_vote(&result.casting_votes, stage.year.casting_vote(counted.id))?;
+        let asked = &counted.model.votes[counted.item].rules.questions;
+        outcome::check("result", &result.outcomes, &stage.year.model, counted.item, asked)?;
+        outcomes.insert(counted.id, result.outcomes);
         let now = result.accounts;
         ensure!(same(&now, &counted.accounts), AllRecordsAgree, "The result was\n  {:?}, and is now\n  {now:?}.", counted.accounts);
         let verified = replayed.clone().accept(counted.id)?;
@@ -76,7 +100,7 @@ async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds:
         desk::check_corrections(stage, verified.state()).await?;
         ballots::check(counted, &stage.year.confirmed, &bundle, verified.state())?;
     }
-    Ok(())
+    Ok(outcomes)
 }
 
 /// A restore is added to the accounts of a result that is still held.
@@ -134,14 +158,20 @@ fn proposal(counted: &Counted<'_>) -> &'static str {
     if counted.model.votes[counted.item].rules.is_amendment { "amendment" } else { "motion" }
 }
 
+/// What is said of a round in place of its own verdict, if that would mislead.
+fn summary<'a>(outcomes: &'a Outcomes, counted: &Counted<'_>, account: &ResultAccount) -> Option<&'a str> {
+    outcomes[&counted.id].get(usize::from(account.contest))?.round_of(&counted.id.to_string())?.summary_in("en")
+}
+
 /// Each question has a passage, from its title to the next one's.
-fn check_text(record: &str, text: &str, year: &Year<'_>, rounds: &[&Counted<'_>]) -> Checked {
+fn check_text(record: &str, text: &str, year: &Year<'_>, rounds: &[&Counted<'_>], outcomes: &Outcomes) -> Checked {
     // The minutes go back from the amendments to their motion without its title, and a mail has that title within each amendment.
     let text = text.replace("Final wording", MOTION).replace(&format!("to “{MOTION}” Changes:"), "");
     // Whoever is left out because of another office is told which.
     let text = TITLES.iter().fold(text, |text, [first, _]| text.replace(&format!(", having won “{first}”"), ""));
-    own_rules::check_struck(record, &text, rounds)?;
     let titles: BTreeSet<_> = year.model.story.questions().map(|question| question.title).collect();
+    let text = titles.iter().fold(text, |text, title| text.replace(&format!("Already elected to “{title}”"), ""));
+    own_rules::check_struck(record, &text, rounds)?;
     let mut starts: Vec<_> =
         titles.iter().flat_map(|title| text.match_indices(*title)).map(|(at, _)| at).chain([text.len()]).collect();
     starts.sort_unstable();
@@ -158,9 +188,8 @@ fn check_text(record: &str, text: &str, year: &Year<'_>, rounds: &[&Counted<'_>]
         // A casting vote takes the place of the verdict, and leaves the figures as they are.
         if let Some(decided) = year.casting_vote(counted.id).filter(|_| account.contest == 0) {
             phrases[0] = proceedings::sentence(decided);
-        }
-        if counted.model.votes[counted.item].rules.is_amendment && year.model.fate(counted.item) == Fate::Pending {
-            phrases[0] = "The amendment awaits the chair’s casting vote.".to_owned();
+        } else if let Some(summary) = summary(outcomes, counted, account) {
+            phrases[0] = summary.to_owned();
         }
         let states_it = |passage: &&str| {
             passage.starts_with(heading(counted, account)) && phrases.iter().all(|phrase| has_in_full(passage, phrase))
@@ -169,7 +198,7 @@ fn check_text(record: &str, text: &str, year: &Year<'_>, rounds: &[&Counted<'_>]
         ensure!(place.is_some(), AllRecordsAgree, "The {record} should say {phrases:?} of “{}”:\n  {text}", account.title);
         passages.remove(place.unwrap());
     }
-    check_held(record, &passages, year, rounds)
+    check_held(record, &passages, year, rounds, outcomes)
 }
 
 /// Whether a passage has a phrase, and does not go on with more digits or more winners.
@@ -180,7 +209,7 @@ fn has_in_full(passage: &str, phrase: &str) -> bool {
 }
 
 /// The passages that are left have no figures, and only the verdicts that the chair has announced.
-fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Counted<'_>]) -> Checked {
+fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Counted<'_>], outcomes: &Outcomes) -> Checked {
     let mut announced: Vec<(&str, PlainVerdict)> = Vec::new();
     for counted in rounds.iter().filter(|counted| counted.is_held) {
         for account in &counted.accounts {
@@ -189,7 +218,8 @@ fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Count
             let shows_them = |passage: &&str| passage.starts_with(title) && figures.iter().any(|figure| passage.contains(figure));
             ensure!(!passages.iter().any(shows_them), StrangersLearnNothing, "The {record} has held figures: {passages:?}");
             let has_casting_vote = account.contest == 0 && year.casting_vote(counted.id).is_some();
-            announced.extend((counted.is_announced && !has_casting_vote).then_some((proposal(counted), account.verdict)));
+            let is_last_word = !has_casting_vote && summary(outcomes, counted, account).is_none();
+            announced.extend((counted.is_announced && is_last_word).then_some((proposal(counted), account.verdict)));
         }
     }
     for kind in ["motion", "amendment"] {
@@ -217,6 +247,7 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Op
         PlainVerdict::Elected if account.kind == QuestionKind::Lists && record == "minutes" => "The seats are allocated",
         PlainVerdict::Elected if account.kind == QuestionKind::Lists => "Seats: ",
         PlainVerdict::Elected => "Elected: ",
+        PlainVerdict::Answered => "Decision: ",
         PlainVerdict::Vacant => "nominations re-open",
         PlainVerdict::NoQuorum => "the quorum was not met",
         PlainVerdict::NoMajority => "nobody reached the required majority",
@@ -226,13 +257,8 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Op
         PlainVerdict::Withheld => "There is no result.",
         other => unreachable!("no story ends as {other:?}"),
     };
-    let with = |name: String, detail: Option<&String>| match detail {
-        Some(detail) if name.ends_with(')') => format!("{name} – {detail}"),
-        Some(detail) => format!("{name} ({detail})"),
-        None => name,
-    };
     let candidates = account.winners().filter(|_| account.kind == QuestionKind::Candidates);
-    let candidates = candidates.map(|option| with(marked(&option.name, correction), option.seat.as_ref()));
+    let candidates = candidates.map(|option| with(marked(&option.name, correction), option.seat.as_ref().or(option.list.as_ref())));
     let winners: Vec<_> =
         candidates.chain(people.iter().map(|person| with(person.who.name.clone(), person.list.as_ref()))).collect();
     let names = match winners.split_last() {
@@ -248,6 +274,15 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Op
     let withdrawn = account.withdrawals.iter().filter(|_| record == "mail" && account.verdict != PlainVerdict::Withheld);
     let withdrawn = withdrawn.map(|withdrawal| format!("Withdrawn: {}.", marked(&withdrawal.name, correction)));
     [format!("{verdict}{names}")].into_iter().chain(turnout).chain(withdrawn).chain(figures(record, account, correction)).collect()
+}
+
+/// Adds a seat or a list to a name.
+fn with(name: String, detail: Option<&String>) -> String {
+    match detail {
+        Some(detail) if name.ends_with(')') => format!("{name} – {detail}"),
+        Some(detail) => format!("{name} ({detail})"),
+        None => name,
+    }
 }
 
 /// An option's name, as mail and minutes have it.
@@ -266,7 +301,8 @@ fn unwrapped(mut text: String, made: &Corrected) -> String {
         let starts: Vec<_> = text.rmatch_indices(head).map(|(start, _)| start + head.len()).collect();
         for start in starts {
             let Some((cells, _)) = text[start..].split_once(tail) else { continue };
-            let begins_with_figure = cells.trim_start().starts_with(|first: char| first.is_ascii_digit());
+            let figures = cells.trim_start().trim_start_matches(employer_of(CANDIDATES[0]).unwrap()).trim_start();
+            let begins_with_figure = figures.starts_with(|first: char| first.is_ascii_digit());
             if begins_with_figure && cells.len() <= LONGEST_ROW && !cells.contains(&made.new) {
                 let (end, mended) = (start + cells.len() + tail.len(), format!("{tail}{cells}"));
                 text.replace_range(start..end, &mended);
@@ -280,7 +316,10 @@ fn unwrapped(mut text: String, made: &Corrected) -> String {
 fn figures(record: &str, account: &ResultAccount, correction: Option<&Corrected>) -> Vec<String> {
     let has_figures = account.verdict != PlainVerdict::Withheld;
     let standing = account.options.iter().filter(|option| has_figures && option.mark != Some(OptionMark::Withdrawn));
-    let name = |option: &voting_client::api::OptionAccount| marked(&option.name, correction);
+    let name = |option: &voting_client::api::OptionAccount| match &option.list {
+        Some(list) if record == "minutes" => format!("{} {list}", marked(&option.name, correction)),
+        list => with(marked(&option.name, correction), list.as_ref()),
+    };
     let yes_and_no = |option: &voting_client::api::OptionAccount| {
         let [yes, no] = [option.votes, option.against?].map(|votes| decimal(votes, account.decimals));
         Some(if record == "minutes" {

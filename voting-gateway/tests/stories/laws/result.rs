@@ -3,17 +3,19 @@
 use std::collections::BTreeMap;
 
 use voting_client::api::{MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict, ResultAccount, TieEnding};
-use voting_core::Digest;
 
 use super::own_rules;
 use crate::fault::{Checked, ensure};
 use crate::model::count::{Decision, Outcome};
+use crate::model::standing::Tally;
 use crate::stage::Counted;
 use crate::story::{FOR, Name, Question, REOPEN};
 
-pub(crate) fn check(counted: &Counted<'_>, lot: Digest) -> Checked {
+/// Returns what each question gave.
+pub(crate) fn check(counted: &Counted<'_>) -> Checked<Vec<Tally>> {
     let (model, vote) = (&counted.model, &counted.model.votes[counted.item]);
     ensure!(counted.accounts.len() == vote.rules.questions.len(), TheResultIsTheModels, "The result lacks a question.");
+    let mut tallies = Vec::new();
     for (place, (account, question)) in counted.accounts.iter().zip(&vote.rules.questions).enumerate() {
         check_consistency(account)?;
         own_rules::check_account(account)?;
@@ -26,7 +28,7 @@ pub(crate) fn check(counted: &Counted<'_>, lot: Digest) -> Checked {
         );
         let (title, decimals) = (question.title, if question.is_by_head { 0 } else { model.decimals });
         ensure!(account.decimals == decimals, TheResultIsTheModels, "“{title}” has {} decimals, not {decimals}.", account.decimals);
-        let mut expected = model.outcome(vote, place, lot);
+        let mut expected = model.outcome(vote, place, counted.lot);
         // A run-off has no rules if none of them is about anybody who is left.
         expected.effects = expected.effects.filter(|_| account.rules.is_some() || vote.round == 1);
         let figures = |figure: fn(&OptionAccount) -> u64| -> BTreeMap<Name, u64> {
@@ -45,6 +47,9 @@ pub(crate) fn check(counted: &Counted<'_>, lot: Digest) -> Checked {
             effects: expected.effects.as_ref().map(|_| own_rules::effects_of(account)),
         };
         ensure!(found == expected, TheResultIsTheModels, "The result of “{title}” is\n  {found:?}, but should be\n  {expected:?}.");
+        let mut people = if question.own.has_people { question.people() } else { Vec::new() };
+        people.retain(|person| account.winner_names().iter().any(|winner| winner == person));
+        tallies.push(Tally { decision: decision_of(account, question), people, has_ballots: account.ballots > 0 });
     }
     let is_right = model.must_be_held(vote).is_none_or(|must| must == counted.is_held);
     ensure!(
@@ -53,7 +58,7 @@ pub(crate) fn check(counted: &Counted<'_>, lot: Digest) -> Checked {
         "The figures are {}.",
         if counted.is_held { "held for no reason" } else { "published at once" }
     );
-    Ok(())
+    Ok(tallies)
 }
 
 fn check_consistency(account: &ResultAccount) -> Checked {
@@ -83,7 +88,7 @@ pub(crate) fn decision_of(account: &ResultAccount, question: &Question) -> Decis
         PlainVerdict::Withheld => Decision::Withheld,
         PlainVerdict::NoQuorum => Decision::NoQuorum,
         PlainVerdict::Carried => Decision::Seats([(FOR, 1)].into()),
-        PlainVerdict::Elected | PlainVerdict::Vacant => {
+        PlainVerdict::Elected | PlainVerdict::Vacant | PlainVerdict::Answered => {
             let seats = account.winners().map(|option| (name_in(question, &option.name), option.seats));
             Decision::Seats(seats.chain((account.vacant_seats > 0).then_some((REOPEN, account.vacant_seats))).collect())
         }

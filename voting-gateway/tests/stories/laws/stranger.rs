@@ -41,7 +41,7 @@ pub(crate) fn swap(year: &Year<'_>) -> Option<Story> {
             *mind = ballot.answers.iter().map(|answer| answer.clone().unwrap_or_default()).collect();
         }
         // A later ballot cannot name somebody who has withdrawn.
-        (story.is_secret(&vote.rules) && vote.withdrawn.is_empty()).then_some(twin)
+        (story.is_secret(&vote.rules) && !vote.has_withdrawals()).then_some(twin)
     })
 }
 

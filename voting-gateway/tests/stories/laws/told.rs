@@ -10,6 +10,7 @@ use voting_core::ElectionId;
 
 use crate::fault::{Checked, ensure};
 use crate::stage::{Counted, Stage};
+use crate::story::own_rules::OpenLists;
 use crate::story::{Who, label_of};
 
 /// A member is offered the ballot exactly if they can cast it.
@@ -79,10 +80,13 @@ pub(crate) async fn check_turnout(stage: &Stage<'_, '_>, counted: &Counted<'_>, 
     for (who, ballot) in vote.counted_online() {
         let named = names.iter().find(|named| named.label == label_of(who));
         let has_choices = |choices: &[String]| {
-            let mut answers = ballot.answers.iter().zip(choices);
+            // With strike-outs, the record names the list and those who are struck out.
+            let answers = ballot.answers.iter().zip(choices).zip(&vote.rules.questions);
+            let mut answers = answers.filter(|(_, question)| question.own.open_lists != Some(OpenLists::StrikeOuts));
             choices.len() == ballot.answers.len()
-                && answers
-                    .all(|(answer, text)| answer.iter().flatten().all(|name| text.contains(name) || vote.withdrawn.contains(name)))
+                && answers.all(|((answer, text), _)| {
+                    answer.iter().flatten().all(|name| text.contains(name) || vote.withdrawn.concat().contains(name))
+                })
         };
         let is_right = named.is_some_and(|named| named.by_proxy == (ballot.caster != who) && has_choices(&named.choices));
         ensure!(is_right, WhatPeopleAreToldIsTrue, "The vote by name has {named:?} for {ballot:?}.");

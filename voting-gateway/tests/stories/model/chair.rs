@@ -1,11 +1,13 @@
 //! Which proceedings are in order, and which steps of a vote they rule out.
 
-use voting_client::api::DecidedBy;
-use voting_core::CountMethodId;
-use voting_core::count::RequiredMajority;
+use std::collections::BTreeSet;
 
+use voting_client::api::DecidedBy;
+
+use super::count::can_all_sit;
+use super::hands::Hall;
 use super::proceedings::Fate;
-use super::rulings::{Check, Ruling, refuse_if, unsaid_if};
+use super::rulings::{Check, harmless_if, refuse_if};
 use super::{Model, Phase, Session};
 use crate::story::{Declaration, Matter, NEW_TIME, Question, REOPEN, Step};
 
@@ -14,10 +16,17 @@ impl Model<'_> {
         let is_amendment = |item: usize| self.story.agenda[item].is_amendment;
         match *step {
             Step::ChangeNotice => {
-                unsaid_if(self.proceedings.starts_at == Some(NEW_TIME))?;
+                harmless_if(self.proceedings.starts_at == Some(NEW_TIME))?;
                 refuse_if(self.session != Session::Announced, "the meeting has begun")
             }
-            Step::AddTopic | Step::Reorder => refuse_if(self.session == Session::Over, "the meeting is over"),
+            Step::AddTopic => {
+                harmless_if(self.proceedings.notice.agenda.contains(&Matter::Topic))?;
+                refuse_if(self.session == Session::Over, "the meeting is over")
+            }
+            Step::Reorder => {
+                harmless_if(self.proceedings.notice.agenda.len() < 2)?;
+                refuse_if(self.session == Session::Over, "the meeting is over")
+            }
             Step::Adjourn => {
                 refuse_if(matches!(self.session, Session::Announced | Session::Over), "the meeting is not open")?;
                 refuse_if(self.is_voting(), "a vote is open")
@@ -30,33 +39,40 @@ impl Model<'_> {
                     "the motion has been put or cancelled",
                 )?;
                 self.check_is_free(motion)?;
-                unsaid_if(self.votes[motion].is_superseded)
+                refuse_if(self.votes[motion].is_superseded, "a decision has set its early ballots aside")
             }
             Step::WithdrawAmendment { item } => {
-                unsaid_if(self.fate(item) == Fate::Withdrawn)?;
+                refuse_if(!self.amendments_to(self.story.motion_of(item)).contains(&item), "it has not been moved")?;
+                harmless_if(self.fate(item) == Fate::Withdrawn)?;
                 refuse_if(self.session == Session::Over, "the meeting is over")?;
                 refuse_if(self.is_decided(item), "it has been decided")?;
                 refuse_if(!matches!(self.votes[item].phase, Phase::Waiting | Phase::Cancelled), "it has been put to the vote")
             }
             Step::Decide { matter, declaration } => self.check_decision(matter, declaration),
             Step::Retract { matter } => {
+                harmless_if(self.standing(matter).is_none())?;
                 refuse_if(self.session == Session::Over, "the meeting is over")?;
                 let is_built_on = matches!(matter, Matter::Item(item) if is_amendment(item) && !self.is_unsettled(item));
                 refuse_if(is_built_on, "the meeting has built on this amendment")
             }
             Step::OpenEarly { item } => {
                 refuse_if(self.is_decided(item), "it has been decided")?;
-                unsaid_if(self.needs_new_vote(item) || self.pending_amendment(item).is_some())
+                let is_uncalled = !self.votes[item].was_called;
+                refuse_if(is_uncalled && self.needs_new_vote(item), "the meeting has dealt with it")?;
+                refuse_if(
+                    self.votes[item].phase == Phase::Waiting && self.pending_amendment(item).is_some(),
+                    "an amendment is pending",
+                )
             }
             Step::Open { item } => {
                 self.check_is_free(item)?;
                 refuse_if(is_amendment(item) && !self.is_unsettled(item), "the amendment is not before the meeting")
             }
-            // A casting vote on one question leaves the run-off of another.
-            Step::Again { item, .. } => {
-                refuse_if(self.is_decided(item) && self.story.agenda[item].questions.len() == 1, "it has been decided")
+            Step::Cancel { item } if self.votes[item].phase != Phase::Cancelled => {
+                refuse_if(self.is_decided(item), "it has been decided")?;
+                let is_voting = self.pending_amendment(item).is_some_and(|amendment| self.votes[amendment].phase == Phase::Open);
+                refuse_if(is_voting, "members are voting on its amendment")
             }
-            Step::Cancel { item } => unsaid_if(self.is_decided(item) || self.pending_amendment(item).is_some()),
             _ => Ok(()),
         }
     }
@@ -75,64 +91,49 @@ impl Model<'_> {
         )?;
         let Matter::Item(item) = matter else {
             refuse_if(matter == Matter::Topic && self.standing(matter).is_some(), "it has been decided")?;
-            return self.check_hall(declaration, None);
+            let question = Question::plain_motion(self.story.title_of(matter));
+            return Hall::new(self, &question, &BTreeSet::new()).check(declaration, false);
         };
-        let (vote, question) = (&self.votes[item], &self.votes[item].rules.questions[0]);
+        let vote = &self.votes[item];
         self.check_is_free(item)?;
         refuse_if(vote.rules.is_amendment && !self.is_unsettled(item), "the amendment is not before the meeting")?;
-        unsaid_if(vote.phase == Phase::Cancelled)?;
-        if !matches!(vote.phase, Phase::Waiting | Phase::Early) {
-            return self.check_casting_vote(item, declaration);
+        refuse_if(vote.phase == Phase::Cancelled && !vote.was_called, "it was cancelled before it was put")?;
+        if self.rounds(item).any(|round| round.was_called && round.phase != Phase::Cancelled) {
+            self.check_casting_vote(item, declaration)
+        } else {
+            self.check_in_place_of_ballot(item, declaration)
         }
-        refuse_if(vote.rules.questions.len() > 1, "several questions need ballots")?;
-        refuse_if(question.method.is_list_method(), "lists need ballots")?;
-        refuse_if(!vote.online.is_empty() && !declaration.sets_aside, "it has early ballots")?;
-        let is_contested = vote.candidates().len() > usize::from(question.seats);
-        refuse_if(declaration.by == DecidedBy::Unopposed && is_contested, "others stand too")?;
-        self.check_hall(declaration, Some(question))?;
-        let elected = self.elected(matter, declaration);
-        refuse_if(elected.iter().any(|&name| question.own.keep_apart(name, &elected)), "they have the same employer")?;
-        if question.own.quorum.is_some() {
-            unsaid_if(vote.is_superseded)?;
-            let is_of_attendance = question.own.quorum == Some(crate::story::own_rules::OwnQuorum::Attendance);
-            let attending = if is_of_attendance { self.attendees(true) } else { self.entitled_at_call(&vote.online) };
-            let attending: Vec<_> = attending.into_iter().collect();
-            refuse_if(!self.make_own_quorum(question, &attending, &self.roll), "too few attend for the vote's own quorum")?;
-        }
-        unsaid_if(declaration.hands.is_some() && !takes_half(question))
     }
 
-    /// A decision without ballots needs the quorum, and figures that can be true.
-    fn check_hall(&self, Declaration { by, is_carried, hands, .. }: Declaration, question: Option<&Question>) -> Check {
-        refuse_if(!self.has_quorum(), "there is no quorum")?;
-        let Some((in_favour, against)) = hands else { return Ok(()) };
-        let fits = if by == DecidedBy::CastingVote { in_favour == against } else { !is_carried || in_favour > against };
-        refuse_if(!fits, "the figures say otherwise")?;
-        let raised = (in_favour + against) as usize;
-        refuse_if(raised > self.roll.len(), "there are more hands than members")?;
-        let voters = self.attendees(true).into_iter().filter(|who| question.is_none_or(|question| self.may_answer(question, *who)));
-        unsaid_if(raised > voters.count())
+    fn check_in_place_of_ballot(&self, item: usize, declaration: Declaration) -> Check {
+        let vote = &self.votes[item];
+        let question = &vote.rules.questions[0];
+        refuse_if(vote.rules.questions.len() > 1, "several questions need ballots")?;
+        refuse_if(question.apportions(), "lists need ballots")?;
+        refuse_if(self.would_leave_out_early_voters(item) && !declaration.sets_aside, "it has early ballots")?;
+        let offices = self.offices_against(item, question.title, &[]);
+        let mut eligible = vote.candidates();
+        eligible.retain(|name| !offices.holders.contains(name));
+        if declaration.is_carried && !question.is_motion() {
+            let named = self.choice(Matter::Item(item), declaration).named;
+            refuse_if(named.is_empty(), "nobody stands")?;
+            let rivals = vote.standing(0).into_iter().filter(|name| *name != REOPEN).count();
+            refuse_if(declaration.by == DecidedBy::Unopposed && rivals > named.len(), "the ballot has other choices")?;
+            self.check_offices_are_known(&offices, &vote.people(0))?;
+            refuse_if(named.iter().any(|name| offices.holders.contains(name)), "one of them holds another office")?;
+            refuse_if(!can_all_sit(question, &eligible, &named), "the limits do not let them all have a seat")?;
+        }
+        Hall::new(self, question, &self.instructors(item)).check(declaration, question.is_motion() || !eligible.is_empty())
     }
 
     /// The ballot had its quorum, so this needs none.
     fn check_casting_vote(&self, item: usize, declaration: Declaration) -> Check {
-        let (vote, question) = (&self.votes[item], &self.votes[item].rules.questions[0]);
+        let vote = &self.votes[item];
+        let question = &vote.rules.questions[0];
         refuse_if(declaration.by != DecidedBy::CastingVote || declaration.hands.is_some(), "members have voted by ballot")?;
-        refuse_if(!vote.has_public_outcome(), "the outcome is not public")?;
-        unsaid_if(!question.own.are_none())?;
-        let tied = self.tied(vote).ok_or(Ruling::Unsaid)?;
-        refuse_if(tied.is_empty(), "there is no tie")?;
-        if question.is_motion() {
-            return unsaid_if(!takes_half(question));
-        }
-        let counts_marks = matches!(question.method, CountMethodId::Plurality | CountMethodId::Approval);
-        let is_plain = counts_marks && question.ties_fail && question.majority.is_none() && !question.options.contains(&REOPEN);
-        let picks_one = self.elected(Matter::Item(item), declaration).iter().any(|name| tied.contains(name));
-        unsaid_if(!(is_plain && tied.len() == 2 && picks_one))
+        refuse_if(!vote.has_public_outcome(), "this round has no public outcome")?;
+        refuse_if(self.casting_choice(item).is_none(), "there is no tie that one more vote would decide")?;
+        refuse_if(!question.is_motion() && !declaration.is_carried, "the chair must choose among the tied")?;
+        self.check_offices_are_known(&self.offices_against(item, question.title, &[]), &vote.people(0))
     }
-}
-
-/// Whether more votes for than against are enough.
-fn takes_half(question: &Question) -> bool {
-    question.majority.is_none_or(|majority| majority == RequiredMajority::SIMPLE)
 }

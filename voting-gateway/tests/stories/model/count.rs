@@ -5,9 +5,10 @@ mod own_rules;
 use std::collections::{BTreeMap, BTreeSet};
 
 use voting_core::{CountMethodId, Digest};
-use voting_count::{BallotBox, Comparison, MajorityBase, Rules, Seed, Thresholds, TieBreak, Ties};
+use voting_count::{BallotBox, Comparison, MajorityBase, RequiredMajority, Rules, Seed, Thresholds, TieBreak, Ties};
 
-pub(crate) use self::own_rules::Effects;
+pub(super) use self::own_rules::can_all_sit;
+pub(crate) use self::own_rules::{Choice, Effects};
 use super::{Model, Vote};
 use crate::story::{AGAINST, Answer, Audience, FOR, Name, Question, REOPEN, SPOILT, TOP_SCORE, Who};
 
@@ -77,19 +78,24 @@ impl Model<'_> {
         answered > 0 && (ballots < fewest || self.has_small_class(vote, place, fewest))
     }
 
+    fn contest<'v>(&self, vote: &'v Vote, place: usize, lot: Digest) -> Contest<'v> {
+        let question = &vote.rules.questions[place];
+        let weight = |members: &BTreeSet<Who>| -> u64 {
+            members.iter().filter(|who| self.may_answer(question, **who)).map(|who| self.weight_in(question, *who)).sum()
+        };
+        let weights = (weight(&vote.entitled), weight(&vote.roll));
+        Contest { question, withdrawn: &vote.withdrawn[place], weights, lot: (place == 0).then_some(lot) }
+    }
+
     pub(crate) fn outcome(&self, vote: &Vote, place: usize, lot: Digest) -> Outcome {
         let question = &vote.rules.questions[place];
-        let group = |members: &BTreeSet<Who>| -> Vec<u64> {
-            members.iter().filter(|who| self.may_answer(question, **who)).map(|who| self.weight_in(question, *who)).collect()
-        };
-        let (entitled, roll) = (group(&vote.entitled), group(&vote.roll));
-        let weights = (entitled.iter().sum(), roll.iter().sum());
-        let contest = Contest { question, withdrawn: vote.withdrawn_from(place), weights, lot: (place == 0).then_some(lot) };
+        let entitled = vote.entitled.iter().filter(|who| self.may_answer(question, **who)).count();
+        let contest = self.contest(vote, place, lot);
         let (online, paper) = (self.online_answers(vote, place), self.paper_answers(vote, place));
         let (all, is_unopened) = ([&online[..], &paper].concat(), self.is_unopened(vote, place));
         let (decision, effects) = if is_unopened && paper.is_empty() {
             (Some(Decision::Withheld), None)
-        } else if all.len() * 100 < usize::from(question.quorum) * entitled.len() || !self.has_own_quorum(vote, place) {
+        } else if all.len() * 100 < usize::from(question.quorum) * entitled || !self.has_own_quorum(vote, place) {
             (Some(Decision::NoQuorum), None)
         } else if is_unopened {
             (contest.decide_by_paper(&paper, weight_of(&online)), None)
@@ -104,7 +110,7 @@ impl Model<'_> {
         let weigh = |wanted: &[Name]| all.iter().filter(|(_, answer)| answer == wanted).map(|(weight, _)| weight).sum();
         let (invalid, blank) = (weigh(&[SPOILT]), (!is_unopened && contest.withdrawn.is_empty()).then(|| weigh(&[])));
         Outcome {
-            entitled: entitled.len() as u64,
+            entitled: entitled as u64,
             ballots: all.len() as u64,
             weight: weight_of(&all),
             invalid,
@@ -149,11 +155,11 @@ impl Model<'_> {
                 people.values().map(|answers| weight_of(answers)).chain(paper.iter().map(|ballot| ballot.0)).collect();
             is_plain &= weights.len() <= 1 && online.len() == people.len() && paper.len() == hands.len();
             // Further sums and no votes are more figures, from which more can follow.
-            is_plain &= !question.own.have_further_sums() && !question.own.is_yes_no;
+            is_plain &= !question.own.have_further_sums() && !question.own.is_yes_no && question.own.open_lists.is_none();
             // An election also waits if it is unanimous, which several marks or ranks can be in many ways.
             let is_divided = question.most_choices() == 1
                 && online.iter().filter_map(|(_, answer)| answer.first()).collect::<BTreeSet<_>>().len() > 1;
-            is_plain &= self.story.is_meeting() || (is_divided && vote.withdrawn.is_empty());
+            is_plain &= self.story.is_meeting() || (is_divided && !vote.has_withdrawals());
         }
         is_plain.then_some(false)
     }
@@ -206,9 +212,7 @@ impl Contest<'_> {
             MajorityBase::Present => self.weights.0,
             _ => self.weights.1,
         };
-        let share = base * u64::from(majority.numerator()) * if self.question.is_scored() { TOP_SCORE.into() } else { 1 };
-        let parts = u64::from(majority.denominator());
-        Some(if majority.comparison() == Comparison::AtLeast { share.div_ceil(parts) } else { share / parts + 1 })
+        Some(share_needed(majority, base * if self.question.is_scored() { TOP_SCORE.into() } else { 1 }))
     }
 
     /// Calls the count method.
@@ -259,6 +263,13 @@ impl Contest<'_> {
             ..Rules::of(method)
         }
     }
+}
+
+/// The fewest votes that make a majority of `base`.
+pub(super) fn share_needed(majority: RequiredMajority, base: u64) -> u64 {
+    let share = base * u64::from(majority.numerator());
+    let parts = u64::from(majority.denominator());
+    if majority.comparison() == Comparison::AtLeast { share.div_ceil(parts) } else { share / parts + 1 }
 }
 
 pub(crate) fn weight_of(answers: &[Weighed]) -> u64 {

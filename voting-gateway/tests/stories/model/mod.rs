@@ -2,16 +2,24 @@
 
 mod chair;
 pub(crate) mod count;
+mod early;
+mod hands;
 pub(crate) mod proceedings;
 mod rulings;
+pub(crate) mod standing;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
 
+use voting_core::Digest;
 use voting_core::election::Precedence;
 
+use self::early::Early;
 use self::proceedings::Proceedings;
 pub(crate) use self::rulings::Ruling;
-use crate::story::{Answer, Audience, GUEST, Item, Mind, Name, Occasion, Question, SPOILT, Step, Story, Who};
+use self::standing::Tally;
+use crate::story::own_rules::{OpenLists, employer_of};
+use crate::story::{Answer, Audience, GUEST, Item, Mind, Name, Occasion, Question, SPOILT, Step, Story, Who, full_name};
 
 /// One year of an organisation.
 #[derive(Debug, Clone)]
@@ -23,11 +31,18 @@ pub(crate) struct Model<'a> {
     pub(crate) session: Session,
     /// Who is checked in. The guest may be among them.
     pub(crate) present: BTreeSet<Who>,
+    /// Whether anybody has ever checked in.
+    has_check_in: bool,
     /// The proxy that each member has granted.
     pub(crate) proxies: BTreeMap<Who, Proxy>,
     grants: u32,
     /// The latest round of each item.
     pub(crate) votes: Vec<Vote>,
+    /// The rounds before those, the oldest first.
+    earlier: Vec<Vec<Vote>>,
+    early: Vec<Early>,
+    /// The titles of the questions that have been corrected, each with the name that had the typo. A motion has `For`.
+    pub(crate) corrected: BTreeSet<(&'static str, Name)>,
     pub(crate) proceedings: Proceedings,
     /// The item that has a nominee this year.
     pub(crate) nominated: Option<usize>,
@@ -55,6 +70,7 @@ pub(crate) struct Vote {
     pub(crate) rules: Item,
     pub(crate) round: u32,
     pub(crate) phase: Phase,
+    pub(crate) was_called: bool,
     /// Who may vote. In a meeting, the call fixes this and the next two.
     pub(crate) entitled: BTreeSet<Who>,
     pub(crate) roll: BTreeSet<Who>,
@@ -67,12 +83,26 @@ pub(crate) struct Vote {
     pub(crate) left_behind: BTreeSet<Who>,
     /// Those who were struck from its roll. They are in none of the fields above.
     pub(crate) struck: BTreeSet<Who>,
-    /// The candidates who have left the first question.
-    pub(crate) withdrawn: Vec<Name>,
+    /// The candidates who have left each question.
+    pub(crate) withdrawn: Vec<Vec<Name>>,
+    /// The seed of its lots, and what each question gave, once it is counted.
+    lot: Digest,
+    pub(crate) tallies: Vec<Tally>,
+    pub(crate) offers: Offers,
     /// Whether the chair has announced its outcome while the figures were held.
     is_announced: bool,
     /// Whether a decision has ended its early voting. If that is taken back, another vote must take its place.
     pub(crate) is_superseded: bool,
+}
+
+/// What the organiser's page offers after a count. That can depend on a lot or on the order of a ranking, so the model is told.
+/// Laws check it against the result, and exactly what is offered must work.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Offers {
+    /// The place of the first question that has a run-off, and whether that can drop the last.
+    pub(crate) run_off: Option<(usize, bool)>,
+    /// Those among whom the chair may choose after a ranking, and for how many seats.
+    pub(crate) tie: Option<(Vec<Name>, usize)>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -104,13 +134,22 @@ impl<'a> Model<'a> {
             roll,
             session: Session::Announced,
             present: BTreeSet::new(),
+            has_check_in: false,
             proxies: BTreeMap::new(),
             grants: 0,
             votes: story.agenda.iter().map(|rules| Vote::new(rules.clone(), 1)).collect(),
+            earlier: vec![Vec::new(); story.agenda.len()],
+            early: vec![Early::default(); story.agenda.len()],
+            corrected: BTreeSet::new(),
             proceedings: Proceedings::of(story),
             nominated: story.nominated_item(),
             is_erased: false,
         }
+    }
+
+    /// The first year of a story.
+    pub(crate) fn of(story: &'a Story) -> Self {
+        Self::new(story, (0..story.members.len()).filter(|who| !story.members[*who].is_forgotten).collect())
     }
 
     /// Follows a step that the server has accepted.
@@ -118,7 +157,10 @@ impl<'a> Model<'a> {
         self.record(step);
         match *step {
             Step::OpenMeeting => self.session = Session::Open,
-            Step::Arrive { who, .. } => drop(self.present.insert(who)),
+            Step::Arrive { who, .. } => {
+                self.present.insert(who);
+                self.has_check_in = true;
+            }
             Step::Leave { who, .. } => drop(self.present.remove(&who)),
             Step::Grant { who, holder, .. } if self.holder_of(who) != Some(holder) => {
                 self.grants += 1;
@@ -147,13 +189,18 @@ impl<'a> Model<'a> {
             Step::Cast { item, who, caster, ref mind } => {
                 let answers = self.answers(item, who, mind);
                 self.votes[item].online.insert(who, Ballot { caster, answers });
+                self.note_ballot(item, who, caster);
             }
             Step::HandInPaper { item, who, ref mind } => {
                 let answers = self.answers(item, who, mind);
                 self.votes[item].paper.entry(who).or_insert(answers);
             }
             Step::Unmark { item, who } => drop(self.votes[item].paper.remove(&who)),
-            Step::Withdraw { item, option } => self.votes[item].withdrawn.push(option),
+            Step::Withdraw { item, option } => self.votes[item].withdrawn[0].push(option),
+            Step::Correct { item, takes_back: false } => {
+                let question = &self.votes[item].rules.questions[0];
+                self.corrected.insert((question.title, question.options[0]));
+            }
             Step::Close { item } if self.votes[item].phase == Phase::Open => self.votes[item].phase = Phase::Closed,
             Step::AnnounceOutcome { item } => self.votes[item].is_announced = true,
             Step::Publish { item } if self.votes[item].phase == Phase::Held => self.votes[item].phase = Phase::Published,
@@ -169,29 +216,63 @@ impl<'a> Model<'a> {
         }
     }
 
+    /// Follows the count of an item's latest round. The `tallies` are the server's. They have been compared with the model's own,
+    /// wherever that knows them.
+    pub(crate) fn note_count(&mut self, item: usize, lot: Digest, tallies: Vec<Tally>, is_held: bool) {
+        self.settle_early_ballots(item);
+        let vote = &mut self.votes[item];
+        vote.phase = if is_held { Phase::Held } else { Phase::Published };
+        vote.lot = lot;
+        vote.tallies = tallies;
+    }
+
+    /// Publishes the figures of every round that is held.
+    pub(crate) fn publish_everything(&mut self) {
+        for vote in self.earlier.iter_mut().flatten().chain(&mut self.votes).filter(|vote| vote.phase == Phase::Held) {
+            vote.phase = Phase::Published;
+        }
+    }
+
+    /// The rounds of an item, the oldest first.
+    pub(crate) fn rounds(&self, item: usize) -> impl Iterator<Item = &Vote> {
+        self.earlier[item].iter().chain([&self.votes[item]])
+    }
+
+    /// Returns a name as the question with this title now spells it.
+    pub(crate) fn spelling(&self, title: &'static str, name: Name) -> String {
+        if self.corrected.contains(&(title, name)) { full_name(name) } else { name.to_owned() }
+    }
+
     /// Begins a further round, with these questions. Proxies stay in force.
-    pub(crate) fn hold_again(&mut self, item: usize, questions: Vec<Question>, withdrawn: Vec<Name>) {
+    pub(crate) fn hold_again(&mut self, item: usize, questions: Vec<Question>, withdrawn: Vec<Vec<Name>>) {
         let earlier = &self.votes[item];
-        self.votes[item] = Vote { withdrawn, ..Vote::new(Item { questions, ..earlier.rules.clone() }, earlier.round + 1) };
+        let next = Vote { withdrawn, ..Vote::new(Item { questions, ..earlier.rules.clone() }, earlier.round + 1) };
+        self.earlier[item].push(mem::replace(&mut self.votes[item], next));
         self.call(item);
     }
 
     /// Opens an election's replacement, with these questions. No ballot carries over, but roll and proxies do.
-    pub(crate) fn replace(&mut self, questions: Vec<Question>, withdrawn: Vec<Name>) {
+    pub(crate) fn replace(&mut self, questions: Vec<Question>, withdrawn: Vec<Vec<Name>>) {
         let round = self.votes[0].round;
+        self.votes[0].phase = Phase::Cancelled;
         self.hold_again(0, questions, withdrawn);
         self.votes[0].round = round;
     }
 
     fn call(&mut self, item: usize) {
-        if self.needs_new_vote(item) {
-            self.set_early_ballots_aside(item);
+        if self.earlier[item].is_empty() && self.needs_new_vote(item) {
+            self.overtake(item);
             self.votes[item].is_superseded = false;
         }
         let (entitled, represented) = (self.entitled_at_call(&self.votes[item].online), self.represented());
         self.votes[item].attending = self.attendees(true);
         let vote = &mut self.votes[item];
         (vote.phase, vote.entitled, vote.represented, vote.roll) = (Phase::Open, entitled, represented, self.roll.clone());
+        vote.was_called = true;
+        self.proceedings.put.push(item);
+        if self.story.is_meeting() {
+            self.withdraw_office_holders(item);
+        }
     }
 
     /// In a meeting, those who are present or represented, or have voted early.
@@ -244,8 +325,12 @@ impl<'a> Model<'a> {
         let vote = &self.votes[item];
         let answer = |(place, question): (usize, &Question)| {
             let stands =
-                |name: &&Name| **name == SPOILT || question.options.contains(name) && !vote.withdrawn_from(place).contains(name);
+                |name: &&Name| **name == SPOILT || question.options.contains(name) && !vote.withdrawn[place].contains(name);
             let mut answer: Answer = mind[place].iter().filter(stands).take(question.most_choices()).copied().collect();
+            if question.own.open_lists == Some(OpenLists::StrikeOuts) {
+                let list = answer.first().and_then(|name| employer_of(name));
+                answer.retain(|name| employer_of(name) == list);
+            }
             if !question.is_ranked() && !question.is_scored() && !question.own.is_yes_no {
                 answer.sort_unstable();
             }
@@ -267,6 +352,12 @@ impl<'a> Model<'a> {
         members.into_iter().map(|who| self.weight(who)).sum()
     }
 
+    /// Whether the count of a closed vote waits for tellers, trustees or the final roll.
+    pub(crate) fn count_needs_people(&self, item: usize) -> bool {
+        let rules = &self.votes[item].rules;
+        rules.paper.is_some() || self.story.desk.allows_striking || (self.story.has_trustees() && self.story.is_secret(rules))
+    }
+
     /// Fewer online ballots than this are not decrypted.
     pub(crate) fn fewest_ballots(&self, rules: &Item) -> usize {
         if self.story.has_trustees() && self.story.is_secret(rules) { 3 } else { 1 }
@@ -276,9 +367,11 @@ impl<'a> Model<'a> {
 impl Vote {
     fn new(rules: Item, round: u32) -> Self {
         Self {
+            withdrawn: vec![Vec::new(); rules.questions.len()],
             rules,
             round,
             phase: Phase::Waiting,
+            was_called: false,
             entitled: BTreeSet::new(),
             roll: BTreeSet::new(),
             represented: BTreeMap::new(),
@@ -287,7 +380,9 @@ impl Vote {
             paper: BTreeMap::new(),
             left_behind: BTreeSet::new(),
             struck: BTreeSet::new(),
-            withdrawn: Vec::new(),
+            lot: Digest::ZERO,
+            tallies: Vec::new(),
+            offers: Offers::default(),
             is_announced: false,
             is_superseded: false,
         }
@@ -297,8 +392,8 @@ impl Vote {
         matches!(self.phase, Phase::Held | Phase::Published)
     }
 
-    pub(crate) fn withdrawn_from(&self, question: usize) -> &[Name] {
-        if question == 0 { &self.withdrawn } else { &[] }
+    pub(crate) fn has_withdrawals(&self) -> bool {
+        self.withdrawn.iter().any(|names| !names.is_empty())
     }
 
     /// The members whose online ballot was cast by this holder.

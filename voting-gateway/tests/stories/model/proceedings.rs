@@ -1,13 +1,10 @@
 //! What a meeting has on record besides its votes: its notice, its amendments, the chair's decisions and its adjournments.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::mem;
+use std::collections::BTreeSet;
 
-use voting_core::Digest;
-
-use super::count::Decision;
+use super::count::{Choice, Decision};
 use super::{Model, Phase, Session, Vote};
-use crate::story::{CANDIDATES, Declaration, FOR, Matter, NEW_PLACE, NEW_TIME, NEXT_SITTING, Name, PLACE, Step, Story};
+use crate::story::{Declaration, FOR, Matter, NEW_PLACE, NEW_TIME, NEXT_SITTING, Name, PLACE, Step, Story};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Proceedings {
@@ -19,8 +16,8 @@ pub(crate) struct Proceedings {
     moved: Vec<usize>,
     withdrawn: BTreeSet<usize>,
     pub(crate) decisions: Vec<Decided>,
-    /// The number of each item's early ballots that do not count.
-    pub(crate) set_aside: BTreeMap<usize, u64>,
+    /// The item of each call and each decision, in their order.
+    pub(super) put: Vec<usize>,
     /// Whether each sitting that was adjourned had its quorum.
     pub(crate) adjournments: Vec<bool>,
     /// Whether the meeting has any of this, or a further rule.
@@ -36,8 +33,15 @@ pub(crate) struct Notice {
 #[derive(Debug, Clone)]
 pub(crate) struct Decided {
     matter: Matter,
+    /// The title of the question.
+    title: &'static str,
+    /// The round whose tie it decides. Without one, it takes the place of a ballot.
+    round: Option<u32>,
     pub(crate) declaration: Declaration,
-    pub(crate) elected: Vec<Name>,
+    /// Those whom the chair has named, as they were spelt by then.
+    pub(crate) elected: Vec<String>,
+    /// Those, with the winners of the tied ballot.
+    pub(super) seated: Vec<Name>,
     /// Whether it has not been taken back.
     pub(crate) stands: bool,
 }
@@ -104,21 +108,25 @@ impl Model<'_> {
     }
 
     fn declare(&mut self, matter: Matter, declaration: Declaration) {
-        let elected = self.elected(matter, declaration);
-        self.proceedings.decisions.push(Decided { matter, declaration, elected, stands: true });
+        let Choice { named, seated } = self.choice(matter, declaration);
+        let mut title = self.story.title_of(matter);
+        let mut round = None;
         match matter {
             Matter::Floor => self.proceedings.notice.agenda.push(matter),
-            Matter::Item(item) if self.votes[item].phase == Phase::Early => {
-                self.set_early_ballots_aside(item);
-                (self.votes[item].phase, self.votes[item].is_superseded) = (Phase::Waiting, true);
+            Matter::Topic => {}
+            Matter::Item(item) => {
+                let vote = &self.votes[item];
+                title = vote.rules.questions[0].title;
+                round = vote.is_counted().then_some(vote.round);
+                if vote.phase == Phase::Early {
+                    self.overtake(item);
+                    (self.votes[item].phase, self.votes[item].is_superseded) = (Phase::Waiting, true);
+                }
+                self.proceedings.put.push(item);
             }
-            _ => {}
         }
-    }
-
-    pub(super) fn set_early_ballots_aside(&mut self, item: usize) {
-        let ballots = mem::take(&mut self.votes[item].online);
-        *self.proceedings.set_aside.entry(item).or_default() += ballots.len() as u64;
+        let elected = named.into_iter().map(|name| self.spelling(title, name)).collect();
+        self.proceedings.decisions.push(Decided { matter, title, round, declaration, elected, seated, stands: true });
     }
 
     /// Whether an item cannot be put with the vote that it was set up with.
@@ -136,17 +144,32 @@ impl Model<'_> {
         self.proceedings.decisions.iter().rposition(|decided| decided.matter == matter && decided.stands)
     }
 
+    /// Whether a decision stands on the first question of an item's latest round.
     pub(crate) fn is_decided(&self, item: usize) -> bool {
-        self.standing(Matter::Item(item)).is_some()
+        let vote = &self.votes[item];
+        [None, Some(vote.round)].into_iter().any(|round| self.decision_on(item, vote.rules.questions[0].title, round).is_some())
     }
 
-    /// The chair favours the first candidates on the ballot. After a count, only the last seat is theirs to give.
-    pub(crate) fn elected(&self, matter: Matter, declaration: Declaration) -> Vec<Name> {
-        let Matter::Item(item) = matter else { return Vec::new() };
+    /// Returns the decision that stands on the tie of a round, or else in place of a ballot.
+    pub(super) fn decision_on(&self, item: usize, title: &str, round: Option<u32>) -> Option<&Decided> {
+        let mut standing = self.proceedings.decisions.iter().filter(|decided| decided.stands);
+        standing.find(|decided| decided.matter == Matter::Item(item) && decided.title == title && decided.round == round)
+    }
+
+    pub(super) fn was_ever_decided(&self, item: usize) -> bool {
+        self.proceedings.decisions.iter().any(|decided| decided.matter == Matter::Item(item))
+    }
+
+    /// Returns whom the chair declares elected. They favour the first on the ballot, and try that even where there is no tie.
+    pub(crate) fn choice(&self, matter: Matter, declaration: Declaration) -> Choice {
+        let Matter::Item(item) = matter else { return Choice::default() };
+        if !declaration.is_carried {
+            return Choice::default();
+        }
         let vote = &self.votes[item];
-        let seats = usize::from(vote.rules.questions[0].seats);
-        let filled = if vote.is_counted() { seats - 1 } else { 0 };
-        vote.candidates().into_iter().take(seats).skip(filled).filter(|_| declaration.is_carried).collect()
+        let seats = if vote.is_counted() { 1 } else { usize::from(vote.rules.questions[0].seats) };
+        let named: Vec<Name> = vote.candidates().into_iter().take(seats).collect();
+        self.casting_choice(item).unwrap_or(Choice { seated: named.clone(), named })
     }
 
     pub(crate) fn amendments_to(&self, motion: usize) -> Vec<usize> {
@@ -175,7 +198,7 @@ impl Model<'_> {
             _ if self.proceedings.withdrawn.contains(&amendment) => return Fate::Withdrawn,
             Some(place) => self.proceedings.decisions[place].declaration.is_carried,
             None if !vote.has_public_outcome() || self.awaits_casting_vote(amendment) => return Fate::Pending,
-            None => self.outcome(vote, 0, Digest::ZERO).decision == Some(Decision::Seats([(FOR, 1)].into())),
+            None => vote.tallies[0].decision == Decision::Seats([(FOR, 1)].into()),
         };
         if is_carried { Fate::Carried } else { Fate::Rejected }
     }
@@ -183,19 +206,8 @@ impl Model<'_> {
     /// A tie gives the figures away, so it waits for the chair only once they are published.
     fn awaits_casting_vote(&self, amendment: usize) -> bool {
         let vote = &self.votes[amendment];
-        let is_tied = vote.phase == Phase::Published && self.tied(vote).is_some_and(|tied| !tied.is_empty());
+        let is_tied = vote.phase == Phase::Published && self.casting_choice(amendment).is_some();
         is_tied && self.story.procedure.has_casting_vote && self.is_unsettled(amendment)
-    }
-
-    /// The options that are level for the last seat of a counted vote's first question. `None` where the votes alone do not say.
-    pub(super) fn tied(&self, vote: &Vote) -> Option<Vec<Name>> {
-        let question = &vote.rules.questions[0];
-        let sums = self.outcome(vote, 0, Digest::ZERO).sums.filter(|_| !question.is_scored())?;
-        let mut figures: Vec<u64> = sums.values().copied().collect();
-        figures.sort_unstable_by(|one, other| other.cmp(one));
-        let seats = usize::from(question.seats);
-        let level = figures.get(seats).copied().filter(|votes| *votes > 0 && *votes == figures[seats - 1]);
-        Some(sums.into_iter().filter(|(_, votes)| Some(*votes) == level).map(|(option, _)| option).collect())
     }
 
     /// The notice when the meeting opened, without what was cancelled by then.
@@ -220,11 +232,5 @@ impl Model<'_> {
 impl Vote {
     pub(super) fn has_public_outcome(&self) -> bool {
         self.phase == Phase::Published || (self.phase == Phase::Held && self.is_announced)
-    }
-
-    /// The people who stand in its first question.
-    pub(super) fn candidates(&self) -> Vec<Name> {
-        let options = self.rules.questions[0].options.iter().copied();
-        options.filter(|name| CANDIDATES.contains(name) && !self.withdrawn.contains(name)).collect()
     }
 }

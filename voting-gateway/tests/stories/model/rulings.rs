@@ -11,8 +11,8 @@ use crate::story::{Audience, CANDIDATES, GUEST, Hand, Item, Keep, NOMINATORS, Na
 pub(crate) enum Ruling {
     Allowed,
     Refused(&'static str),
-    /// The step changes nothing, or the guides do not say. The model follows the server.
-    Unsaid,
+    /// What the step asks for is so already. It may be accepted or refused, but must change nothing.
+    Harmless,
 }
 
 /// The first `Err` decides.
@@ -22,8 +22,8 @@ pub(super) fn refuse_if(applies: bool, reason: &'static str) -> Check {
     if applies { Err(Ruling::Refused(reason)) } else { Ok(()) }
 }
 
-pub(super) fn unsaid_if(applies: bool) -> Check {
-    if applies { Err(Ruling::Unsaid) } else { Ok(()) }
+pub(super) fn harmless_if(applies: bool) -> Check {
+    if applies { Err(Ruling::Harmless) } else { Ok(()) }
 }
 
 impl Model<'_> {
@@ -50,24 +50,26 @@ impl Model<'_> {
     fn check(&self, step: &Step) -> Check {
         match *step {
             Step::OpenMeeting => {
-                unsaid_if(self.session == Session::Open)?;
+                harmless_if(self.session == Session::Open)?;
                 refuse_if(self.session == Session::Over, "the meeting is over")
             }
             Step::Arrive { who, .. } | Step::Leave { who, .. } => {
-                unsaid_if(self.present.contains(&who) == matches!(step, Step::Arrive { .. }))?;
+                harmless_if(self.present.contains(&who) == matches!(step, Step::Arrive { .. }))?;
                 refuse_if(self.session != Session::Open, "the meeting is not in session")?;
                 self.check_on_roll(who)
             }
-            Step::Grant { who, hand: Hand::Own, .. } | Step::Revoke { who, hand: Hand::Own } if self.is_bound_elsewhere(who) => {
-                Err(Ruling::Unsaid)
+            Step::Grant { who, holder, hand } => {
+                harmless_if(self.holder_of(who) == Some(holder))?;
+                self.check_can_sign(who, hand)?;
+                self.check_grant(who, holder)
             }
-            Step::Grant { who, holder, .. } => self.check_grant(who, holder),
-            Step::Revoke { who, .. } => {
-                unsaid_if(self.holder_of(who).is_none())?;
+            Step::Revoke { who, hand } => {
+                harmless_if(self.holder_of(who).is_none())?;
+                self.check_can_sign(who, hand)?;
                 refuse_if(self.is_over(), "voting is over")
             }
             Step::Decline { who } => {
-                unsaid_if(self.holder_of(who).is_none_or(|holder| self.is_bound_elsewhere(holder)))?;
+                harmless_if(self.holder_of(who).is_none())?;
                 refuse_if(self.is_over(), "voting is over")
             }
             Step::AddLate { who } => {
@@ -84,65 +86,65 @@ impl Model<'_> {
                 self.check_on_roll(who)
             }
             Step::OpenEarly { item } => {
-                unsaid_if(matches!(self.votes[item].phase, Phase::Early | Phase::Open))?;
+                refuse_if(!self.story.is_meeting(), "only a meeting has early voting")?;
+                harmless_if(matches!(self.votes[item].phase, Phase::Early | Phase::Open))?;
                 refuse_if(self.votes[item].phase != Phase::Waiting, "the vote is over")?;
                 self.check_enough_voters(&self.votes[item].rules, &self.roll)
             }
             Step::Open { item } => {
                 let vote = &self.votes[item];
-                unsaid_if(vote.phase == Phase::Open)?;
+                harmless_if(vote.phase == Phase::Open)?;
                 refuse_if(!matches!(vote.phase, Phase::Waiting | Phase::Early), "a vote cannot be reopened")?;
                 let none = BTreeMap::new();
-                self.check_call(&vote.rules, if self.needs_new_vote(item) { &none } else { &vote.online })
+                self.check_call(item, &vote.rules, if self.needs_new_vote(item) { &none } else { &vote.online })
             }
             Step::Cast { item, who, caster, .. } => {
                 refuse_if(self.votes[item].phase == Phase::Early && self.amended_wording(item).is_some(), "it has been amended")?;
+                refuse_if(caster != who && self.is_instructed(item, who), "the member has voted early on the same question")?;
                 self.check_ballot(&self.votes[item], who, caster)
             }
             Step::HandInPaper { item, who, .. } | Step::Unmark { item, who } => {
                 let vote = &self.votes[item];
-                unsaid_if(vote.paper.contains_key(&who) == matches!(step, Step::HandInPaper { .. }))?;
+                harmless_if(vote.paper.contains_key(&who) == matches!(step, Step::HandInPaper { .. }))?;
                 refuse_if(vote.rules.paper.is_none(), "the vote has no paper")?;
                 refuse_if(!matches!(vote.phase, Phase::Open | Phase::Closed), "paper is marked from the opening to the count")?;
                 refuse_if(!vote.entitled.contains(&who), "they are not entitled")?;
-                unsaid_if(!self.has_a_question(vote, who))
+                let is_holders = vote.represented.contains_key(&who) && !self.present.contains(&who);
+                refuse_if(is_holders && self.is_instructed(item, who), "their early ballot binds the holder")
             }
             Step::Withdraw { item, option } => self.check_withdrawal(&self.votes[item], option),
             Step::Close { item } => {
-                unsaid_if(matches!(self.votes[item].phase, Phase::Closed | Phase::Held | Phase::Published | Phase::Cancelled))?;
+                harmless_if(matches!(self.votes[item].phase, Phase::Closed | Phase::Held | Phase::Published | Phase::Cancelled))?;
                 refuse_if(self.votes[item].phase != Phase::Open, "the vote has not been opened")
             }
             Step::AnnounceOutcome { item } | Step::Publish { item } => {
-                unsaid_if(self.votes[item].phase == Phase::Published)?;
+                harmless_if(self.votes[item].phase == Phase::Published)?;
                 refuse_if(self.votes[item].phase != Phase::Held, "the vote has no result")
             }
-            Step::Again { item, keep } => self.check_again(&self.votes[item], keep),
+            Step::Again { item, keep } => self.check_again(item, keep),
             Step::Cancel { item } => {
-                unsaid_if(matches!(self.votes[item].phase, Phase::Held | Phase::Cancelled))?;
-                refuse_if(self.votes[item].phase == Phase::Published, "a published result stands")
+                harmless_if(self.votes[item].phase == Phase::Cancelled)?;
+                refuse_if(self.votes[item].is_counted(), "it has been counted")
             }
             Step::CloseMeeting => {
                 refuse_if(self.is_voting(), "a vote is open")?;
-                let has_begun = matches!(self.session, Session::Open | Session::Adjourned);
-                unsaid_if(!has_begun || self.votes.iter().any(|vote| vote.phase == Phase::Closed))
+                harmless_if(self.session == Session::Over)?;
+                refuse_if(self.session == Session::Announced, "the meeting has not begun")
             }
             Step::CorrectTitle => refuse_if(self.is_over(), "voting is over"),
             Step::Correct { item, .. } => {
-                unsaid_if(self.votes[item].is_superseded || self.is_decided(item))?;
+                refuse_if(self.is_decided(item), "it has been decided")?;
+                refuse_if(self.votes[item].is_superseded, "a decision has ended its vote")?;
                 refuse_if(!matches!(self.votes[item].phase, Phase::Waiting | Phase::Early | Phase::Open), "voting is over")
             }
             Step::PrepareReplacement { .. } | Step::AnnounceReplacement => {
-                // The server may have counted it by itself.
-                unsaid_if(self.votes[0].phase == Phase::Closed)?;
                 refuse_if(self.votes[0].is_counted(), "it has been counted")?;
                 refuse_if(self.is_erased, "the roll is erased")
             }
-            Step::EditMember { who } => unsaid_if(self.is_over() || !self.roll.contains(&who)),
-            // During a count, the server writes to the real ledger by itself.
-            Step::Practise => unsaid_if(self.is_over() || self.votes.iter().any(|vote| vote.phase == Phase::Closed)),
+            // The member list can always be edited. That leaves a roll alone which is finished, or does not have the member.
+            Step::EditMember { who } => harmless_if(self.is_over() || !self.roll.contains(&who)),
             Step::Erase if self.story.is_meeting() => refuse_if(self.session != Session::Over, "the meeting is not over"),
             Step::Erase if self.votes[0].round == 1 => {
-                unsaid_if(self.votes[0].phase == Phase::Held)?;
                 refuse_if(!matches!(self.votes[0].phase, Phase::Published | Phase::Cancelled), "the election is not over")
             }
             _ => Ok(()),
@@ -162,6 +164,10 @@ impl Model<'_> {
         !self.story.is_meeting() && !self.votes[0].rules.allows_revoting && self.votes[0].left_behind.contains(&who)
     }
 
+    fn check_can_sign(&self, who: Who, hand: Hand) -> Check {
+        refuse_if(hand == Hand::Own && self.is_bound_elsewhere(who), "they have voted on another device")
+    }
+
     fn check_on_roll(&self, who: Who) -> Check {
         let is_admitted = who == GUEST && self.story.procedure.has_representative;
         refuse_if(!self.roll.contains(&who) && !is_admitted, "they are not on the roll")
@@ -172,7 +178,6 @@ impl Model<'_> {
     }
 
     fn check_grant(&self, who: Who, holder: Who) -> Check {
-        unsaid_if(self.holder_of(who) == Some(holder))?;
         refuse_if(self.story.proxies.is_none(), "proxies are not allowed")?;
         refuse_if(self.is_over(), "voting is over")?;
         self.check_on_roll(who).and(self.check_on_roll(holder))?;
@@ -188,9 +193,9 @@ impl Model<'_> {
         let is_due = |vote: &Vote| {
             let is_represented = vote.represented.get(&who).is_some_and(|proxy| self.proxies.get(&who) == Some(proxy))
                 && !self.present.contains(&who);
-            vote.phase == Phase::Open && is_represented && self.has_a_question(vote, who) && !vote.online.contains_key(&who)
+            let has_voted = vote.online.contains_key(&who) || vote.paper.contains_key(&who);
+            vote.phase == Phase::Open && is_represented && self.has_a_question(vote, who) && !has_voted
         };
-        unsaid_if(self.votes.iter().any(|vote| is_due(vote) && vote.paper.contains_key(&who)))?;
         refuse_if(self.votes.iter().any(is_due), "the present holder has yet to cast their ballot")
     }
 
@@ -203,13 +208,14 @@ impl Model<'_> {
         refuse_if(!is_within, "the holder is at the limit")
     }
 
-    fn check_call(&self, rules: &Item, early: &BTreeMap<Who, Ballot>) -> Check {
+    fn check_call(&self, item: usize, rules: &Item, early: &BTreeMap<Who, Ballot>) -> Check {
         if !self.story.is_meeting() {
             return Ok(());
         }
         refuse_if(self.session != Session::Open, "the meeting is not in session")?;
         refuse_if(self.is_voting(), "another vote is open")?;
         refuse_if(!self.has_quorum(), "there is no quorum")?;
+        self.check_offices(item, &rules.questions)?;
         self.check_enough_voters(rules, &self.entitled_at_call(early))
     }
 
@@ -241,26 +247,26 @@ impl Model<'_> {
     }
 
     fn check_withdrawal(&self, vote: &Vote, option: Name) -> Check {
-        let question = &vote.rules.questions[0];
         refuse_if(!CANDIDATES.contains(&option), "an answer cannot be withdrawn")?;
-        refuse_if(vote.withdrawn.contains(&option), "they have been withdrawn")?;
+        refuse_if(!vote.standing(0).contains(&option), "they do not stand")?;
         refuse_if(matches!(vote.phase, Phase::Held | Phase::Published | Phase::Cancelled), "the vote is over")?;
-        let others = question.options.iter().filter(|name| CANDIDATES.contains(name)).count() - vote.withdrawn.len() - 1;
-        unsaid_if(others <= question.seats.into() || (self.story.is_meeting() && vote.phase == Phase::Waiting))
+        refuse_if(self.story.is_meeting() && vote.phase == Phase::Waiting, "a vote that has not opened is edited instead")?;
+        refuse_if(vote.standing(0).len() == 1, "nothing would be left on the ballot")
     }
 
-    fn check_again(&self, vote: &Vote, keep: Keep) -> Check {
-        if self.story.is_meeting() {
-            unsaid_if(vote.phase == Phase::Cancelled || vote.rules.questions.len() > 1)?;
-            refuse_if(!matches!(vote.phase, Phase::Held | Phase::Published), "the vote is not over")?;
-            self.check_call(&vote.rules, &BTreeMap::new())?;
-            if keep == Keep::All {
-                return Ok(());
-            }
+    fn check_again(&self, item: usize, keep: Keep) -> Check {
+        let vote = &self.votes[item];
+        let mut rules = vote.rules.clone();
+        if let Some((place, can_drop_last)) = vote.offers.run_off {
+            refuse_if(keep == Keep::DropLast && !can_drop_last, "dropping the last is not on offer")?;
+            refuse_if(self.is_erased, "the roll is erased")?;
+            rules.questions = vec![rules.questions.remove(place)];
+        } else {
+            refuse_if(!self.story.is_meeting() || keep != Keep::All, "no run-off is on offer")?;
+            let is_over = vote.is_counted() || vote.phase == Phase::Cancelled;
+            refuse_if(!vote.was_called || !is_over, "only a vote that was called and is over can be repeated")?;
+            refuse_if(self.is_decided(item), "it has been decided")?;
         }
-        refuse_if(vote.phase != Phase::Published, "a run-off needs published figures")?;
-        refuse_if(self.is_erased, "the roll is erased")?;
-        // Whether a seat is open can depend on a lot, so `laws::run_off` checks the offer.
-        Err(Ruling::Unsaid)
+        self.check_call(item, &rules, &BTreeMap::new())
     }
 }

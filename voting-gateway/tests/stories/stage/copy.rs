@@ -8,7 +8,8 @@ use voting_core::ElectionId;
 use super::setting::{TITLE, new_vote};
 use super::{Attempt, Stage, Year};
 use crate::laws;
-use crate::story::{CANDIDATES, Matter, Step};
+use crate::model::Vote;
+use crate::story::Matter;
 
 impl Stage<'_, '_> {
     pub(super) async fn copy_meeting(&mut self, earlier: &Year<'_>) -> Attempt<ElectionId> {
@@ -29,9 +30,9 @@ impl Stage<'_, '_> {
             self.year.ids[item] = Some(id);
             let lacks_group =
                 next.notes.iter().any(|note| note.kind == CopyNoteKind::ChooseGroup && note.item.as_ref() == Some(&copied.id));
-            // The copy leaves out those who withdrew, but in a story they stand again.
-            let withdraws = |step: &Step| matches!(*step, Step::Withdraw { item: from, option } if from == item && CANDIDATES.contains(&option));
-            if lacks_group || story.steps.iter().any(withdraws) {
+            // The copy leaves out last year's nominees and those who withdrew, but in a story they stand again.
+            let lacks_candidates = earlier.model.nominated == Some(item) || earlier.model.rounds(item).any(Vote::has_withdrawals);
+            if lacks_group || lacks_candidates {
                 next.meeting.vote(id).replace_full(new_vote(story, &story.agenda[item], VoteTime::Later)).await?;
             }
         }

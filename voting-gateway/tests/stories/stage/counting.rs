@@ -9,11 +9,13 @@ use voting_client::error::TrusteeError;
 use voting_client::office::{Election, WaitsFor};
 use voting_core::election::Phase as LedgerPhase;
 
+use super::organiser::REASON;
 use super::{Counted, Setback, Stage, until};
 use crate::fault::{Checked, Fault, Law, ensure};
 use crate::laws;
 use crate::model::Phase;
 use crate::model::count::{Weighed, weight_of};
+use crate::story::own_rules::{OpenLists, employer_of};
 use crate::story::{Person, Question, SPOILT, label_of};
 
 impl Stage<'_, '_> {
@@ -35,8 +37,10 @@ impl Stage<'_, '_> {
         if !has_result {
             self.diary.push("Too few have voted for a result, so the vote is cancelled.".to_owned());
             self.year.model.votes[item].phase = Phase::Cancelled;
-            if phase != LedgerPhase::Cancelled {
-                self.cancel(id).await?;
+            if phase != LedgerPhase::Cancelled && self.story.is_meeting() {
+                self.office.meeting(self.year.home()).vote(id).setting_aside_early_ballots().cancel_full(REASON).await?;
+            } else if phase != LedgerPhase::Cancelled {
+                election.cancel(REASON).await?;
             }
             return Ok(());
         }
@@ -51,22 +55,20 @@ impl Stage<'_, '_> {
             item,
             model: model.clone(),
             accounts: result.accounts,
+            lot,
             has_lot,
             is_held,
             is_announced: false,
         };
-        laws::result::check(&counted, lot)?;
+        let tallies = laws::result::check(&counted)?;
         laws::told::check_turnout(self, &counted, result.total_votes).await?;
         // The check of the spreadsheets knows no own rules.
         if counted.accounts.iter().all(|account| account.rules.is_none()) {
             self.results.push(json!({"election": election.show().await?, "accounts": counted.accounts}));
         }
-        if !is_held {
-            laws::run_off::check_offers(&counted, &election.run_offs().await?)?;
-        }
-        self.year.model.votes[item].phase = if is_held { Phase::Held } else { Phase::Published };
+        self.year.model.note_count(item, lot, tallies, is_held);
         self.year.counted.push(counted);
-        Ok(())
+        self.read_run_offs(item).await
     }
 
     /// Presses *Close* again, and decides a tie or lets the trustees act. Returns the phase once the vote is counted, or the
@@ -158,11 +160,15 @@ fn figures(question: &Question, envelopes: &[Weighed]) -> FiguresModel {
         valid.iter().map(|(weight, answer)| weight * u64::from(question.says_no(answer, option))).sum()
     };
     let no_votes = question.options.iter().filter(|_| question.own.is_yes_no).map(against);
+    let of_list = |list: &'static str| -> u64 {
+        valid.iter().filter(|(_, answer)| employer_of(answer[0]) == Some(list)).map(|(weight, _)| weight).sum()
+    };
+    let lists = question.rivals().into_iter().filter(|_| question.own.open_lists == Some(OpenLists::StrikeOuts)).map(of_list);
     FiguresModel {
         valid: weight_of(&valid),
         blank: weight_of(&blank),
         invalid: weight_of(&spoilt),
-        votes: (!question.is_ranked()).then(|| question.options.iter().map(sum).chain(no_votes).collect()),
+        votes: (!question.is_ranked()).then(|| question.options.iter().map(sum).chain(no_votes).chain(lists).collect()),
         rankings: question.is_ranked().then(|| valid.iter().map(ranking).collect()),
     }
 }

@@ -9,12 +9,9 @@ use super::organiser::REASON;
 use super::{Attempt, Corrected, Setback, Stage};
 use crate::fault::{Fault, Law};
 use crate::laws;
-use crate::model::Ruling;
-use crate::pairs::Feature;
-use crate::story::{Keep, Step, Story, Who, address_of, decimal, label_of};
+use crate::model::{Phase, Ruling};
+use crate::story::{Keep, MISSING_TEXT, Step, Story, Who, address_of, decimal, full_name, label_of};
 
-/// What a motion's text should have said. It has no word by which the laws find their way through a record.
-const MISSING_TEXT: &str = "It applies from next spring";
 const NEW_ADDRESS: &str = "1 Quay Street";
 /// Few, because each of them casts a ballot.
 const INVENTED_VOTERS: u32 = 6;
@@ -22,6 +19,8 @@ const INVENTED_VOTERS: u32 = 6;
 impl Stage<'_, '_> {
     pub(super) async fn act_at_the_desk(&mut self, step: &Step) -> Attempt {
         let is_allowed = self.year.model.ruling(step) == Ruling::Allowed;
+        // During a count, the server writes to the real ledger by itself. That would pass for a trace of a practice.
+        let is_counting = self.year.model.votes.iter().any(|vote| vote.phase == Phase::Closed);
         match *step {
             Step::CorrectTitle => {
                 let home = self.year.home();
@@ -38,7 +37,11 @@ impl Stage<'_, '_> {
             Step::AnnounceReplacement => Box::pin(self.announce_replacement()).await,
             Step::AddLate { who } => self.add_singly(who).await,
             Step::EditMember { who } if is_allowed => self.edit_member(who).await,
-            Step::Practise if is_allowed => Box::pin(self.practise()).await,
+            Step::EditMember { who } => {
+                self.office.members().put(&label_of(who), &details_of(self.story, who).with_postal(NEW_ADDRESS)).await?;
+                Ok(())
+            }
+            Step::Practise if !is_counting => Box::pin(self.practise()).await,
             _ => Err(Setback::Pointless),
         }
     }
@@ -49,7 +52,7 @@ impl Stage<'_, '_> {
             return self.correct(id, Wording::QuestionText { question: 0 }, question.text, MISSING_TEXT).await;
         }
         let (place, name) = (Wording::Option { question: 0, option: 0 }, question.options[0]);
-        let full_name = format!("{name} Smith");
+        let full_name = full_name(name);
         self.correct(id, place, name, &full_name).await?;
         if takes_back {
             let attempt = self.correct(id, place, &full_name, name).await;
@@ -63,6 +66,17 @@ impl Stage<'_, '_> {
         let home = self.year.home();
         self.year.corrections.push(Corrected { id, home, old: old.to_owned(), new: new.to_owned() });
         Ok(())
+    }
+
+    /// A meeting's further round has the very words of the one before, so it must have that one's corrections too.
+    pub(super) fn expect_corrections(&mut self, item: usize) {
+        let (id, home) = (self.year.latest(item), self.year.home());
+        let model = &self.year.model;
+        let question = &model.votes[item].rules.questions[0];
+        for name in question.options.iter().filter(|name| model.corrected.contains(&(question.title, **name))) {
+            let (old, new) = if question.is_motion() { (question.text, MISSING_TEXT.to_owned()) } else { (*name, full_name(name)) };
+            self.year.corrections.push(Corrected { id, home, old: old.to_owned(), new });
+        }
     }
 
     /// Nobody gets a new link. The replacement opens at once, as a run-off does.
@@ -79,7 +93,7 @@ impl Stage<'_, '_> {
         // The page of the old link passes its code on like this.
         self.year.links.extend(links.into_iter().map(|link| ((id, link.label), format!("/vote/{id}#{}", link.code))));
         let contests = self.office.election(id).show().await?.election.contests;
-        let next = laws::run_off::check(&self.year.model.votes[0], None, Keep::All, &contests)?;
+        let next = laws::run_off::check(&self.year.model, 0, None, Keep::All, &contests)?;
         self.year.model.replace(next.questions, next.withdrawn);
         self.year.homes.pop();
         self.year.homes.push(id);
@@ -94,9 +108,7 @@ impl Stage<'_, '_> {
         let missing = first.add_member(&RollAddition::new(label_of(who)).because(REASON)).await?.missing;
         let request = missing.ok_or(Setback::Pointless)?.request;
         let number = request.ok_or_else(|| Fault::new(Law::WhatIsAllowedWorks, "Nobody is asked to approve the addition."))?;
-        self.give_up_unless(second.agree_to_late_voters(number).await, second.decline_late_voters(number)).await?;
-        self.year.happened.insert((None, Feature::SingleMember));
-        Ok(())
+        self.give_up_unless(second.agree_to_late_voters(number).await, second.decline_late_voters(number)).await
     }
 
     async fn edit_member(&self, who: Who) -> Attempt {

@@ -6,7 +6,8 @@ use super::{Attempt, Confirmed, Setback, Stage};
 use crate::fault::{Fault, Law};
 use crate::laws;
 use crate::model::{Phase, Ruling};
-use crate::story::{Answer, GUEST, Hand, Mind, Person, Question, Step, Who, label_of};
+use crate::story::own_rules::{OpenLists, employer_of};
+use crate::story::{Answer, GUEST, Hand, Mind, Name, Person, Question, Step, Who, label_of};
 
 impl Stage<'_, '_> {
     /// Opens the link of a member or the guest on their device.
@@ -19,6 +20,8 @@ impl Stage<'_, '_> {
                 known
             } else if who == GUEST {
                 Some(roll.hand_out_link(&label).await?.link)
+            } else if self.story.desk.has_short_links {
+                Some(roll.short_link(&label, None).await?.link)
             } else {
                 roll.invitations().await?.into_iter().find(|link| link.label == label).map(|link| link.link)
             };
@@ -85,8 +88,8 @@ impl Stage<'_, '_> {
             voter = voter.by_proxy(number.ok_or_else(|| without_proxy(caster, is_allowed))?);
         }
         let (vote, answers) = (&self.year.model.votes[item], self.year.model.answers(item, who, mind));
-        let choices =
-            vote.rules.questions.iter().zip(&answers).filter_map(|(question, answer)| Some(choice(question, answer.as_ref()?)));
+        let asked = vote.rules.questions.iter().zip(&vote.withdrawn).zip(&answers);
+        let choices = asked.filter_map(|((question, withdrawn), answer)| Some(choice(question, withdrawn, answer.as_ref()?)));
         let cast = voter.cast(choices).await;
         // "You have already voted" would make a holder believe that nothing is left to do.
         let is_misleading = matches!(&cast, Err(error @ Error::Refused(_)) if error.has_code("already_voted"));
@@ -118,9 +121,14 @@ fn without_proxy(holder: Who, is_allowed: bool) -> Setback {
     if is_allowed { fault.into() } else { Setback::Pointless }
 }
 
-fn choice(question: &Question, answer: &Answer) -> Choice {
+fn choice(question: &Question, withdrawn: &[Name], answer: &Answer) -> Choice {
     match answer.clone() {
         names if names.is_empty() => Choice::Blank,
+        names if question.own.open_lists == Some(OpenLists::StrikeOuts) => {
+            let list = employer_of(names[0]).unwrap();
+            let struck = question.people_on(list).into_iter().filter(|name| !names.contains(name) && !withdrawn.contains(name));
+            Choice::list_without(list, struck)
+        }
         names if question.own.is_yes_no => {
             let (no, yes): (Answer, Answer) = names.into_iter().partition(|&name| question.says_no(answer, name));
             Choice::yes_no(yes, no)

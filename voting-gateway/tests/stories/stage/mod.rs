@@ -7,6 +7,7 @@ mod decisions;
 mod desk;
 mod members;
 mod nominations;
+mod offers;
 mod organiser;
 mod setting;
 
@@ -19,12 +20,13 @@ use tokio::time::{sleep, timeout};
 use voting_client::api::{DecisionModel, ResultAccount};
 use voting_client::error::VoteError;
 use voting_client::{Client, Error, Office, Voter};
-use voting_core::{Ballot, ElectionId, SigningKey};
+use voting_core::{Ballot, Digest, ElectionId, SigningKey};
 
 use crate::fault::{Checked, Fault, Law};
+use crate::laws::harmless::{self, Facts};
 use crate::model::proceedings::Decided;
 use crate::model::{Model, Phase, Ruling, Session};
-use crate::pairs::{self, Feature};
+use crate::pairs::{Feature, Used};
 use crate::rollback::Rollback;
 use crate::site::Site;
 use crate::story::{GUEST, Matter, Step, Story, Who, label_of};
@@ -76,8 +78,7 @@ pub(crate) struct Year<'a> {
     pub(crate) replacement: Option<ElectionId>,
     pub(crate) confirmed: Vec<Confirmed>,
     pub(crate) counted: Vec<Counted<'a>>,
-    /// The features that steps have used, in one item or in all.
-    happened: BTreeSet<(Option<usize>, Feature)>,
+    used: Used,
     is_finished: bool,
 }
 
@@ -113,6 +114,8 @@ pub(crate) struct Counted<'a> {
     /// The model at the count.
     pub(crate) model: Model<'a>,
     pub(crate) accounts: Vec<ResultAccount>,
+    /// The seed of its lots.
+    pub(crate) lot: Digest,
     /// Whether a lot was drawn. It orders the table even if it decides no seat.
     pub(crate) has_lot: bool,
     pub(crate) is_held: bool,
@@ -179,12 +182,11 @@ pub(crate) async fn play_with<'a>(
     diary: &mut Vec<String>,
 ) -> Checked<Played<'a>> {
     diary.extend(words::setting(story));
-    let roll = (0..story.members.len()).filter(|who| !story.members[*who].is_forgotten).collect();
     let mut stage = Stage {
         story,
         office: site.office(),
         site,
-        year: Year::new(Model::new(story, roll)),
+        year: Year::new(Model::of(story)),
         backup: None,
         changed_since_backup: Vec::new(),
         rollback,
@@ -220,7 +222,7 @@ impl<'a> Year<'a> {
             replacement: None,
             confirmed: Vec::new(),
             counted: Vec::new(),
-            happened: BTreeSet::new(),
+            used: Used::default(),
             is_finished: false,
         }
     }
@@ -243,16 +245,12 @@ impl<'a> Year<'a> {
     }
 
     fn features(&self) -> Vec<BTreeSet<Feature>> {
-        let is_declared = |item: &usize| self.model.is_decided(*item) && !self.model.votes[*item].is_counted();
-        let declared = (0..self.ids.len()).filter(is_declared).map(|item| (&self.model, item));
-        let mut all = Vec::new();
-        for (model, item) in self.counted.iter().map(|counted| (&counted.model, counted.item)).chain(declared) {
-            let motion = model.story.motion_of(item);
-            let happened = self.happened.iter().filter(|(item, _)| item.is_none_or(|item| item == motion));
-            let happened: BTreeSet<_> = happened.map(|(_, feature)| *feature).collect();
-            all.extend(pairs::features_of(model, item).iter().map(|features| features | &happened));
-        }
-        all
+        self.used.in_questions(&self.model, self.counted.iter().map(|counted| (&counted.model, counted.item, counted.lot)))
+    }
+
+    /// The id of an item's latest round, which must have one.
+    pub(crate) fn latest(&self, item: usize) -> ElectionId {
+        self.ids[item].unwrap()
     }
 
     fn id(&self, item: usize) -> Attempt<ElectionId> {
@@ -282,8 +280,7 @@ impl<'a> Stage<'a, '_> {
                 Step::ClearTheWay => self.clear_the_way().await?,
                 Step::NextYear => {
                     self.publish_everything().await?;
-                    // Whatever this year has had is something that the copy must keep or leave behind.
-                    self.year.happened.extend(self.story.procedure.is_copied.then_some((None, Feature::Copying)));
+                    self.year.used.note_copy(self.story);
                     features.extend(self.year.features());
                     self.begin_next_year().await?;
                 }
@@ -315,14 +312,17 @@ impl<'a> Stage<'a, '_> {
 
     /// Tries a step. The model follows if the server accepts it.
     async fn take(&mut self, step: &Step) -> Checked {
+        Box::pin(self.read_offers(step)).await?;
         let ruling = self.year.model.ruling(step);
         self.diary.push(words::step(&self.year.model, step));
+        let before = (ruling == Ruling::Harmless).then(|| Facts::of_all(self.site, self.year.home()));
         let attempt = Box::pin(self.attempt(step)).await;
-        if self.judge(ruling, attempt)? {
-            let feature = pairs::feature_of(step).filter(|_| ruling != Ruling::Unsaid);
-            let features = pairs::proceedings_in(&self.year.model, step).into_iter().chain(feature);
-            let item = step.clone().item_mut().map(|item| self.story.motion_of(*item));
-            self.year.happened.extend(features.map(|feature| (item, feature)));
+        let is_taken = self.judge(ruling, attempt)?;
+        if let Some(before) = before {
+            return harmless::check(&before, Facts::of_all(self.site, self.year.home()));
+        }
+        if is_taken {
+            self.year.used.note_step(&self.year.model, step);
             self.year.model.apply(step);
             Box::pin(self.follow_up(step)).await?;
             // Most steps are ballots and arrivals, and these leave the agenda alone.
@@ -394,28 +394,22 @@ impl<'a> Stage<'a, '_> {
 
     async fn follow_up(&mut self, step: &Step) -> Checked {
         match *step {
-            Step::Open { item } if self.year.model.proceedings.is_used => {
-                laws::proceedings::check_wording(self, item, self.year.ids[item].unwrap()).await
+            Step::Open { item } => {
+                laws::desk::check_up_to_date(self, item)?;
+                if self.year.model.proceedings.is_used {
+                    laws::proceedings::check_wording(self, item, self.year.latest(item)).await?;
+                }
+                Ok(())
             }
-            Step::Close { item } => {
-                let vote = &self.year.model.votes[item];
-                let needs_people = vote.rules.paper.is_some()
-                    || self.story.desk.allows_striking
-                    || (self.story.has_trustees() && self.story.is_secret(&vote.rules));
-                if vote.phase == Phase::Closed && !needs_people { self.count(item).await } else { Ok(()) }
-            }
+            Step::Again { item, .. } => laws::desk::check_up_to_date(self, item),
+            Step::AnnounceReplacement => laws::desk::check_up_to_date(self, 0),
+            Step::Close { item } if !self.year.model.count_needs_people(item) => self.count(item).await,
             Step::Erase => {
                 self.sessions.clear();
                 laws::told::check_erased(&self.office.election(self.year.homes[0])).await?;
                 laws::records::check(self).await
             }
-            Step::Publish { item } => match self.year.counted.iter().rfind(|counted| counted.item == item) {
-                // A tie that the chair has decided has no run-off.
-                Some(counted) if self.year.casting_vote(counted.id).is_none() => {
-                    laws::run_off::check_offers(counted, &self.office.election(counted.id).run_offs().await?)
-                }
-                _ => Ok(()),
-            },
+            Step::Publish { item } => self.read_run_offs(item).await,
             _ => Ok(()),
         }
     }
@@ -465,7 +459,7 @@ impl<'a> Stage<'a, '_> {
         if held.is_empty() {
             return Ok(());
         }
-        (0..self.story.agenda.len()).for_each(|item| self.year.model.apply(&Step::Publish { item }));
+        self.year.model.publish_everything();
         self.await_end_of_meeting().await?;
         laws::records::check(self).await
     }
@@ -479,16 +473,7 @@ impl<'a> Stage<'a, '_> {
 
     async fn begin_next_year(&mut self) -> Checked {
         self.diary.push(words::step(&self.year.model, &Step::NextYear));
-        // The roll is copied from an election that has been through these.
-        let mut happened = self.year.happened.clone();
-        happened.retain(|(_, feature)| {
-            matches!(
-                feature,
-                Feature::LateVoter | Feature::Striking | Feature::Restart | Feature::Restore | Feature::Erasure | Feature::Copying
-            )
-        });
-        happened.insert((None, Feature::NextYear));
-        let next = Year { happened, ..Year::new(self.year.model.next_year()) };
+        let next = Year { used: self.year.used.next_year(), ..Year::new(self.year.model.next_year()) };
         let last = mem::replace(&mut self.year, next);
         self.backup = None;
         let attempt = Box::pin(self.announce(Some(&last))).await;

@@ -2,15 +2,14 @@
 
 use std::time::Duration;
 
-use voting_client::Error;
 use voting_client::api::{AmendmentBallot, NewRunOff, PaperVoters, RunOffKeep, VoteTime};
-use voting_client::office::{Election, Meeting};
+use voting_client::office::{Election, Meeting, MeetingVote};
 use voting_core::ElectionId;
 use voting_core::election::Phase as LedgerPhase;
 
 use super::setting::{list_of, new_vote};
 use super::{Attempt, Setback, Stage, until};
-use crate::fault::Checked;
+use crate::fault::{Checked, Fault, Law};
 use crate::laws;
 use crate::model::{Phase, Ruling};
 use crate::pairs::Feature;
@@ -59,7 +58,7 @@ impl Stage<'_, '_> {
             }
             Step::Publish { item } => self.publish(self.year.id(item)?).await?,
             Step::Again { item, keep } => self.hold_again(item, keep).await?,
-            Step::Cancel { item } => self.cancel(self.year.id(item)?).await?,
+            Step::Cancel { item } => self.cancel(item).await?,
             Step::Erase => drop(self.office.election(self.year.homes[0]).erase_full().await?),
             _ => self.act_as_chair(step).await?,
         }
@@ -140,14 +139,37 @@ impl Stage<'_, '_> {
         Ok(())
     }
 
-    pub(super) async fn cancel(&mut self, id: ElectionId) -> voting_client::Result<()> {
-        if self.story.is_meeting() {
-            self.office.meeting(self.year.home()).vote(id).cancel_full(REASON).await?;
-        } else {
+    async fn cancel(&self, item: usize) -> Attempt {
+        let id = self.year.id(item)?;
+        if !self.story.is_meeting() {
             self.office.election(id).cancel(REASON).await?;
+            return Ok(());
         }
-        self.year.counted.retain(|counted| counted.id != id);
-        Ok(())
+        let cancel = async |vote: MeetingVote| vote.cancel_full(REASON).await.map(drop);
+        self.after_warning(item, self.year.model.is_first_vote(item), cancel).await
+    }
+
+    /// Takes a step on an item's latest round, and confirms it if the server warns of early ballots. It must do that if there are
+    /// any, and the step `sets_them_aside`.
+    async fn after_warning<T>(
+        &self,
+        item: usize,
+        sets_them_aside: bool,
+        step: impl AsyncFn(MeetingVote) -> voting_client::Result<T>,
+    ) -> Attempt<T> {
+        let id = self.year.id(item)?;
+        let (early, _) = self.year.model.early_ballots(item);
+        // The server may have ended such a vote by itself.
+        let is_known = self.year.model.votes[item].phase != Phase::Closed;
+        match step(self.meeting()?.vote(id)).await {
+            Ok(_) if early > 0 && sets_them_aside && is_known => {
+                Err(Fault::new(Law::NoBallotIsSetAsideInSilence, format!("The chair is not told of {early} early ballots.")).into())
+            }
+            Err(error) if error.has_code("early_ballots") && early > 0 => {
+                Ok(step(self.meeting()?.vote(id).setting_aside_early_ballots()).await?)
+            }
+            outcome => Ok(outcome?),
+        }
     }
 
     async fn hold_again(&mut self, item: usize, keep: Keep) -> Attempt {
@@ -157,28 +179,30 @@ impl Stage<'_, '_> {
             Keep::DropLast => RunOffKeep::DropLast,
             Keep::TopTwo => RunOffKeep::TopTwo,
         };
-        let vote = &self.year.model.votes[item];
-        let offer = if vote.phase == Phase::Published { earlier.run_offs().await?.into_iter().next() } else { None };
-        // What is offered must work, unless something else stands in its way.
-        let is_free = self.year.model.ruling(&Step::Again { item, keep }) == Ruling::Unsaid && vote.rules.questions.len() == 1;
-        let is_promised = is_free && offer.as_ref().is_some_and(|offer| offer.choices.iter().any(|choice| choice.keep == rule));
-        let broken = |error: Error| if is_promised { Setback::Fault(error.into()) } else { error.into() };
+        let offer = self.year.model.votes[item].offers.run_off;
+        let ruling = self.year.model.ruling(&Step::Again { item, keep });
         let id = if self.story.is_meeting() {
-            self.meeting()?.vote(earlier.id()).repeat(rule).await.map_err(broken)?.id()
+            self.after_warning(item, true, async |vote: MeetingVote| vote.repeat(rule).await).await?.id()
         } else {
-            let new = NewRunOff { contest: offer.map_or(0, |offer| offer.contest), keep: rule, title: None };
-            let id = earlier.run_off(&new).await.map_err(broken)?.election.id;
+            let new = NewRunOff { contest: offer.map_or(0, |(place, _)| place as u16), keep: rule, title: None };
+            let id = earlier.run_off(&new).await?.election.id;
             self.year.homes.push(id);
             let opened = async { self.publish_with_ceremony(id).await.and(self.open_election(id).await) }.await;
             self.judge(Ruling::Allowed, opened)?;
             id
         };
+        if ruling != Ruling::Allowed {
+            return Ok(());
+        }
         let contests = self.office.election(id).show().await?.election.contests;
         let counted = self.year.counted.iter().find(|counted| counted.id == earlier.id());
-        let next = laws::run_off::check(&self.year.model.votes[item], counted, keep, &contests)?;
-        self.year.happened.insert((Some(item), if next.is_run_off { Feature::RunOff } else { Feature::Repeat }));
+        let next = laws::run_off::check(&self.year.model, item, counted.filter(|_| offer.is_some()), keep, &contests)?;
+        self.year.used.note(Some(item), if offer.is_some() { Feature::RunOff } else { Feature::Repeat });
         self.year.model.hold_again(item, next.questions, next.withdrawn);
         self.year.ids[item] = Some(id);
+        if self.story.is_meeting() {
+            self.expect_corrections(item);
+        }
         Ok(())
     }
 }

@@ -3,14 +3,16 @@
 use voting_core::CountMethodId;
 use voting_core::count::Comparison;
 use voting_core::count::bylaws::{
-    BallotKind, Bar, Base, Bylaws, Condition, FurtherMethod, IfTooFew, Labelled, Limit, Lists, Measure, NamedSeats, StvLimits,
-    TieStep, Unit,
+    BallotKind, Bar, Base, Bylaws, Condition, FurtherMethod, IfTooFew, Labelled, Limit, ListOrder, Lists, Measure, NamedSeats,
+    StvLimits, TieStep, Unit,
 };
 
-use super::{Audience, CANDIDATES, Item, Name, Question, Story};
+use super::{Audience, CANDIDATES, Item, Name, Question, REOPEN, Story};
 
 /// The name of the group that conditions are about.
 pub(crate) const YOUTH: &str = "Youth";
+/// The option that every candidate of a ranking may have to beat.
+pub(crate) const DEFAULT: Name = "Further discussion";
 pub(crate) const FIRST_SEAT: Name = "long term";
 pub(crate) const OTHER_SEATS: Name = "short term";
 /// What a voter gives their first and their second choice, if a ballot has a total.
@@ -48,7 +50,13 @@ pub(crate) struct OwnRules {
     pub(crate) has_total: bool,
     /// Whether people stand on its lists.
     pub(crate) has_people: bool,
-    /// ERS97, or largest remainders.
+    /// Present if the candidates stand on their employers' lists, and get the seats of those in the order of their votes.
+    pub(crate) open_lists: Option<OpenLists>,
+    /// Whether a winner must beat the [`DEFAULT`] option.
+    pub(crate) has_default: bool,
+    /// Whether a count by transfers starts again when a limit passes a winner over.
+    pub(crate) recounts: bool,
+    /// ERS97, largest remainders, or the divisors for open lists.
     pub(crate) method: Option<FurtherMethod>,
     /// In a run-off, those who have won a seat already.
     pub(crate) sitting: Vec<Name>,
@@ -61,6 +69,15 @@ pub(crate) enum OwnQuorum {
     /// The same, among the youth alone.
     YouthTurnout,
     Attendance,
+}
+
+/// How voters choose among the people on lists.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OpenLists {
+    /// Their marks or points for people also count for those people's lists.
+    People,
+    /// They take the list of their first choice, and strike out those whom they do not name.
+    StrikeOuts,
 }
 
 /// How a tie is broken. The person picks the last on the ballot, or carries the motion.
@@ -94,21 +111,18 @@ impl OwnRules {
 
     /// Whether the maximum keeps somebody from sitting with these winners.
     pub(crate) fn keep_apart(&self, name: Name, winners: &[Name]) -> bool {
-        let employer = |name: Name| profile_of(name).map(|[employer, ..]| employer);
         self.has_maximum
-            && employer(name).is_some()
-            && winners.iter().any(|&other| other != name && employer(other) == employer(name))
-    }
-
-    /// Returns the people on a list, in order.
-    pub(crate) fn people_on(&self, list: Name) -> Vec<Name> {
-        let lists = CANDIDATES.into_iter().zip(PEOPLE).filter(|(name, _)| *name == list && self.has_people);
-        lists.flat_map(|(_, people)| people).collect()
+            && employer_of(name).is_some()
+            && winners.iter().any(|&other| other != name && employer_of(other) == employer_of(name))
     }
 }
 
 fn profile_of(name: Name) -> Option<[&'static str; 3]> {
     CANDIDATES.iter().position(|other| *other == name).map(|place| PROFILES[place])
+}
+
+pub(crate) fn employer_of(name: Name) -> Option<Name> {
+    profile_of(name).map(|[employer, ..]| employer)
 }
 
 pub(crate) fn is_from_the_south(name: Name) -> bool {
@@ -120,19 +134,66 @@ pub(crate) fn birth_of(name: Name) -> Option<&'static str> {
 }
 
 impl Question {
+    /// Whether its seats go to lists.
+    pub(crate) fn apportions(&self) -> bool {
+        self.method.is_list_method() || self.own.open_lists.is_some()
+    }
+
+    /// Returns those between whom its seats are shared out: its open lists, or else its options.
+    pub(crate) fn rivals(&self) -> Vec<Name> {
+        if self.own.open_lists.is_none() {
+            return self.options.clone();
+        }
+        let mut lists: Vec<Name> = self.options.iter().filter_map(|name| employer_of(name)).collect();
+        lists.dedup();
+        lists
+    }
+
+    /// Returns the people on a list, in order.
+    pub(crate) fn people_on(&self, list: Name) -> Vec<Name> {
+        if self.own.open_lists.is_some() {
+            return self.options.iter().copied().filter(|name| employer_of(name) == Some(list)).collect();
+        }
+        let lists = CANDIDATES.into_iter().zip(PEOPLE).filter(|(name, _)| *name == list && self.own.has_people);
+        lists.flat_map(|(_, people)| people).collect()
+    }
+
+    /// Returns the people who stand. A list is none, although it has a candidate's name.
+    pub(crate) fn people(&self) -> Vec<Name> {
+        if self.apportions() {
+            return self.rivals().into_iter().flat_map(|list| self.people_on(list)).collect();
+        }
+        self.options.iter().copied().filter(|name| CANDIDATES.contains(name)).collect()
+    }
+
+    /// Whether these are enough for a condition on the youth or on the other unit: over half for a motion, and otherwise a quarter.
+    pub(crate) fn is_its_share(&self, votes: u64, possible: u64) -> bool {
+        if self.is_motion() { 2 * votes > possible } else { votes > 0 && 4 * votes >= possible }
+    }
+
     /// Writes its own rules down, as its organiser would.
     pub(crate) fn bylaws(&self) -> Bylaws {
         let (own, mut bylaws) = (&self.own, Bylaws::default());
-        bylaws.ballot = if own.is_yes_no { BallotKind::YesNo } else { BallotKind::Usual };
+        bylaws.ballot = match own.open_lists {
+            Some(OpenLists::People) => BallotKind::People,
+            Some(OpenLists::StrikeOuts) => BallotKind::StrikeOuts,
+            None if own.is_yes_no => BallotKind::YesNo,
+            None => BallotKind::Usual,
+        };
+        bylaws.default_option = own.has_default.then(|| DEFAULT.to_owned());
         bylaws.total_points = own.has_total.then_some(POINTS[0] + POINTS[1]);
         (bylaws.conditions, bylaws.method, bylaws.lists) = (self.conditions(), own.method, own.has_people.then(Lists::default));
+        if own.open_lists.is_some() {
+            bylaws.lists.insert(Lists::default()).order = ListOrder::Votes;
+        }
         bylaws.limits.extend(own.has_maximum.then(|| Limit::at_most("employer", 1)));
         if let Some(if_too_few) = own.minimum {
             let mut limit = Limit::at_least("region", 1).only_for(SOUTH);
             limit.if_too_few = if_too_few;
             bylaws.limits.push(limit);
         }
-        bylaws.stv_limits = (own.has_limits() && self.method.transfers_votes()).then_some(StvLimits::MoveUp);
+        let stv_limits = if own.recounts { StvLimits::Recount } else { StvLimits::MoveUp };
+        bylaws.stv_limits = (own.has_limits() && self.method.transfers_votes()).then_some(stv_limits);
         (bylaws.one_office, bylaws.substitutes) = (own.has_one_office, own.substitutes);
         let first = u16::from(own.sitting.is_empty());
         for (name, seats) in [(FIRST_SEAT, first), (OTHER_SEATS, self.seats - first)] {
@@ -150,7 +211,7 @@ impl Question {
         !self.own.are_none()
             || match self.method {
                 CountMethodId::InstantRunoff | CountMethodId::Schulze | CountMethodId::RankedPairs => !has_usual_winner,
-                _ => self.is_ranked() || (self.seats > 1 && self.options.contains(&super::REOPEN)),
+                _ => self.is_ranked() || (self.seats > 1 && self.options.contains(&REOPEN)),
             }
     }
 
@@ -171,16 +232,20 @@ impl Question {
         conditions.extend(own.needs_youth.then_some(of_youth));
         conditions.extend(own.needs_both_units.then_some(in_other_unit));
         conditions.extend(own.is_yes_no.then_some(more_yes));
+        conditions.extend(own.has_default.then(|| Condition::new(Measure::AboveDefault, most)));
         conditions
     }
 
     /// Returns the labels of a candidate, or those of the people on a list.
     fn labels(&self, option: Name) -> Vec<Labelled> {
         let own = &self.own;
+        let region = |person: Name| if is_from_the_south(person) { SOUTH } else { "North" };
+        let listed = |person: Name, list: Name| Labelled::new(person).with("list", list).with("region", region(person));
         if own.has_people {
-            let region = |person: Name| if is_from_the_south(person) { SOUTH } else { "North" };
-            let labelled = |person: Name| Labelled::new(person).with("list", option).with("region", region(person));
-            return own.people_on(option).into_iter().map(labelled).collect();
+            return self.people_on(option).into_iter().map(|person| listed(person, option)).collect();
+        }
+        if own.open_lists.is_some() {
+            return employer_of(option).map(|list| listed(option, list)).into_iter().collect();
         }
         let Some([employer, region, born]) = profile_of(option).filter(|_| own.use_labels()) else { return Vec::new() };
         vec![Labelled::new(option).with("employer", employer).with("region", region).with("born", born)]
@@ -195,11 +260,13 @@ pub(crate) fn make_sensible(story: &mut Story) {
         for (place, question) in story.agenda[item].questions.iter_mut().enumerate() {
             let nominee = (place == 0 && setting.nominated_item() == Some(item)).then(|| question.last_candidate());
             fit_conditions(question, &setting, rules);
+            fit_open_lists(question, nominee);
             fit_ballot(question);
             fit_ties(question, nominee);
-            fit_seats(question, place, nominee);
+            fit_seats(question, item + place > 0, nominee);
             let own = &mut question.own;
             own.sitting.clear();
+            own.recounts &= own.has_limits() && question.method.transfers_votes();
             // Ranked pairs needs its lot once it has any rules.
             let needs_lot = own.ties.is_some() || (question.method == CountMethodId::RankedPairs && !own.are_none());
             question.ties_fail &= question.is_motion() || !needs_lot;
@@ -224,31 +291,55 @@ fn fit_conditions(question: &mut Question, story: &Story, item: &Item) {
     });
 }
 
+fn fit_open_lists(question: &mut Question, nominee: Option<Name>) {
+    let is_possible = |ballot: &OpenLists| match ballot {
+        OpenLists::People => question.takes_marks() || question.is_scored(),
+        OpenLists::StrikeOuts => question.method == CountMethodId::Approval,
+    };
+    question.own.open_lists = question.own.open_lists.filter(|_| !question.is_motion() && nominee.is_none()).filter(is_possible);
+    if question.own.open_lists.is_some() {
+        question.options.retain(|option| *option != REOPEN);
+        question.majority = None;
+        question.ties_fail = false;
+    }
+}
+
 fn fit_ballot(question: &mut Question) {
+    question.own.has_default &= question.is_ranked();
+    question.options.retain(|option| *option != DEFAULT);
+    if question.own.has_default {
+        // A nominee joins at the end, so this stays out of their way.
+        question.options.insert(1, DEFAULT);
+    }
     let (method, own) = (question.method, &mut question.own);
-    own.is_yes_no &= method == CountMethodId::Approval;
+    own.is_yes_no &= method == CountMethodId::Approval && own.open_lists.is_none();
     own.has_total &= method == CountMethodId::Score;
     own.has_people &= method.is_list_method();
-    own.method = own.method.filter(|further| further.carrier() == method);
+    let is_for_open_lists = |further: &FurtherMethod| matches!(further, FurtherMethod::Dhondt | FurtherMethod::SainteLague);
+    own.method = match own.open_lists {
+        Some(_) => own.method.filter(is_for_open_lists).or(Some(FurtherMethod::Dhondt)),
+        None => own.method.filter(|further| further.carrier() == method && !is_for_open_lists(further)),
+    };
 }
 
 fn fit_ties(question: &mut Question, nominee: Option<Name>) {
-    let has_ages = !question.is_motion() && !question.method.is_list_method() && nominee != Some(question.options[0]);
+    let has_ages = !question.is_motion() && !question.apportions() && nominee != Some(question.options[0]);
     // A tied motion has no majority.
     let is_possible = question.method != CountMethodId::RankedPairs && !(question.is_motion() && question.majority.is_some());
     question.own.ties = question.own.ties.filter(|_| is_possible).map(|chain| if has_ages { chain } else { TieChain::Person });
 }
 
-fn fit_seats(question: &mut Question, place: usize, nominee: Option<Name>) {
+fn fit_seats(question: &mut Question, follows_another: bool, nominee: Option<Name>) {
     let (method, options) = (question.method, question.options.len());
+    let has_lists = question.apportions();
     let elects_people = !question.is_motion() && (question.own.has_people || !method.is_list_method());
     let has_labels = elects_people && nominee != Some(question.options[0]);
     let own = &mut question.own;
     own.has_spare_seat &= elects_people && !method.fills_one_seat() && options <= MOST_OPTIONS_WITH_SPARE_SEAT && nominee.is_none();
     question.seats = if own.has_spare_seat { options as u16 + 1 } else { question.seats.min(2) };
-    own.has_maximum &= has_labels && !method.is_list_method();
+    own.has_maximum &= has_labels && !has_lists;
     own.minimum = own.minimum.filter(|_| has_labels);
-    own.has_one_office &= elects_people && place > 0;
-    own.has_named_seats &= question.seats > 1 && !method.is_list_method();
+    own.has_one_office &= elects_people && follows_another;
+    own.has_named_seats &= question.seats > 1 && !has_lists;
     own.substitutes *= u16::from(elects_people);
 }

@@ -1,4 +1,5 @@
-//! Weaves the work of the organiser's desk into a few stories: nominations, a replacement, single members, a practice, corrections.
+//! Weaves the work of the organiser's desk into a few stories: nominations, a replacement, single members, a practice, corrections,
+//! short links.
 //!
 //! It has dice of its own too. What takes long is rare, but not so rare that a long campaign would miss a pair.
 
@@ -6,7 +7,7 @@ use std::ops::Range;
 
 use crate::campaign::Twin;
 use crate::draw::{self, Dice};
-use crate::story::{Desk, Step, Story};
+use crate::story::{Desk, Matter, Step, Story};
 
 pub(super) fn weave(story: Story, seed: u64) -> Story {
     let mut clerk = Clerk { story, dice: Dice::new("voting/test/desk", seed) };
@@ -28,6 +29,7 @@ pub(super) fn weave(story: Story, seed: u64) -> Story {
     if clerk.dice.chance(if Twin::of(seed) == Some(Twin::Undisturbed) { 0.3 } else { 0.12 }) {
         clerk.correct();
     }
+    clerk.story.desk.has_short_links = clerk.dice.chance(0.12);
     clerk.story
 }
 
@@ -72,7 +74,10 @@ impl Clerk {
         let is_motion = story.agenda[item].questions[0].is_motion();
         let has_amendments = story.agenda[item..].iter().take(2).any(|rules| rules.is_amendment);
         // A later ballot inherits a correction, and the model knows only one name for a candidate and one text for a meeting's motion.
-        let takes_back = !is_motion && (is_copied || (is_redone && !story.is_meeting()));
+        let is_declared =
+            story.steps.iter().any(|step| matches!(step, Step::Decide { matter, .. } if *matter == Matter::Item(item)));
+        let may_need_new_vote = is_declared && story.steps.contains(&Step::OpenEarly { item });
+        let takes_back = !is_motion && (is_copied || may_need_new_vote || (is_redone && !story.is_meeting()));
         let is_possible = !(has_amendments || (is_motion && is_copied));
         let corrects_item = self.dice.chance(0.75) && is_possible;
         if corrects_item {

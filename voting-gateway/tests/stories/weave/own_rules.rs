@@ -6,7 +6,7 @@ use voting_core::CountMethodId;
 use voting_core::count::bylaws::{FurtherMethod, IfTooFew};
 
 use crate::draw::{Dice, TITLES, sensible};
-use crate::story::own_rules::{OwnQuorum, OwnRules, TieChain};
+use crate::story::own_rules::{OpenLists, OwnQuorum, OwnRules, TieChain};
 use crate::story::{Item, Question, Step, Story};
 
 pub(super) fn weave(mut story: Story, seed: u64) -> Story {
@@ -19,9 +19,12 @@ pub(super) fn weave(mut story: Story, seed: u64) -> Story {
     for (place, item) in story.agenda.iter_mut().enumerate().filter(|(_, item)| has_rules && !item.is_amendment) {
         give_rules(item, place, &mut dice);
         // A name that two offices share cannot be changed in one of them.
-        if story.steps.iter().any(|step| matches!(step, Step::Correct { item, .. } if *item == place)) {
+        if story.steps.iter().any(|step| matches!(step, Step::Correct { .. })) {
             item.questions.iter_mut().for_each(|question| question.own.has_one_office = false);
         }
+    }
+    if has_rules {
+        give_rarer_rules(&mut story, seed);
     }
     if strikes {
         strike(&mut story, &mut dice);
@@ -85,6 +88,26 @@ fn choose_method(question: &mut Question, dice: &mut Dice) {
         _ => return,
     };
     (question.method, question.own.method) = (further.carrier(), Some(further));
+}
+
+fn give_rarer_rules(story: &mut Story, seed: u64) {
+    let mut dice = Dice::new("voting/test/rarer-rules", seed);
+    for question in story.agenda.iter_mut().filter(|item| !item.is_amendment).flat_map(|item| &mut item.questions) {
+        question.own.has_default = dice.chance(0.25);
+        question.own.recounts = dice.chance(0.6);
+        let has_open_lists = dice.chance(0.35);
+        let ballot = dice.pick(&[OpenLists::People, OpenLists::StrikeOuts]);
+        let method = dice.pick(&[FurtherMethod::Dhondt, FurtherMethod::SainteLague]);
+        // A meeting's further item is there for its tie or for hands, and lists have neither.
+        let is_further = !TITLES.as_flattened().contains(&question.title);
+        if has_open_lists && !is_further && !question.is_motion() && (question.takes_marks() || question.is_scored()) {
+            question.own.open_lists = Some(ballot);
+            question.own.method = Some(method);
+            if ballot == OpenLists::StrikeOuts {
+                question.method = CountMethodId::Approval;
+            }
+        }
+    }
 }
 
 /// Strikes one or two members, usually after they have voted, and sometimes too early or too late.

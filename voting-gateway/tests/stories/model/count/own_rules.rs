@@ -1,6 +1,7 @@
 //! What a question's own rules decide. Conditions, offices, limits, seats and lists are worked out here; only the order of a ranking
 //! comes from the count methods.
 
+mod casting;
 mod lists;
 mod seats;
 
@@ -10,9 +11,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use voting_core::Digest;
 use voting_count::Lot;
 
+pub(crate) use self::casting::Choice;
+pub(crate) use self::seats::can_all_sit;
 use super::{Contest, Decision, Weighed};
 use crate::model::{Model, Vote};
-use crate::story::own_rules::{OwnQuorum, TieChain, birth_of};
+use crate::story::own_rules::{DEFAULT, OpenLists, OwnQuorum, TieChain, birth_of, employer_of};
 use crate::story::{AGAINST, Answer, FOR, Name, Question, REOPEN, SPOILT, TOP_SCORE, Who};
 
 /// What the rules do to people, besides electing some.
@@ -32,7 +35,7 @@ struct Race<'a> {
     contest: &'a Contest<'a>,
     /// The ballots that are not spoilt.
     answers: Vec<Weighed>,
-    /// The options that have missed a condition.
+    /// The options or open lists that have missed a condition.
     failed: Vec<Name>,
     /// Whether "re-open nominations" has met the conditions.
     may_reopen: bool,
@@ -79,33 +82,53 @@ impl Model<'_> {
         contest: &Contest<'_>,
         seed: Digest,
     ) -> Option<(Decision, Option<Effects>)> {
+        let race = self.race(vote, place, contest, seed, &[])?;
+        if contest.question.is_motion() {
+            return Some((Decision::Seats(race.carries().then_some((FOR, 1)).into_iter().collect()), None));
+        }
+        let (mut seats, mut effects) = if contest.question.apportions() { race.apportion()? } else { race.elect()? };
+        if seats.contains_key(DEFAULT) {
+            effects = None;
+            // Beside other winners, the default option only keeps a seat vacant.
+            if seats.len() > 1 {
+                seats.remove(DEFAULT);
+                *seats.entry(REOPEN).or_default() += 1;
+            }
+        }
+        Some((Decision::Seats(seats), effects))
+    }
+
+    /// Measures a question's conditions. The `casting_vote` is one more ballot, which weighs one unit and counts in no group.
+    fn race<'c>(
+        &self,
+        vote: &Vote,
+        place: usize,
+        contest: &'c Contest<'c>,
+        seed: Digest,
+        casting_vote: &[Name],
+    ) -> Option<Race<'c>> {
         let (question, own) = (contest.question, &contest.question.own);
         let mut ballots = Self::answers_by_voter(vote, place);
         ballots.retain(|(_, answer)| *answer != [SPOILT]);
-        let weighed = |weight: &dyn Fn(Who) -> u64| -> Vec<Weighed> {
-            ballots.iter().map(|(who, answer)| (weight(*who), answer.clone())).collect()
+        let weighed = |weight: &dyn Fn(Who) -> u64, chairs_weight: u64| -> Vec<Weighed> {
+            let chairs = (!casting_vote.is_empty()).then(|| (chairs_weight, casting_vote.to_vec()));
+            ballots.iter().map(|(who, answer)| (weight(*who), answer.clone())).chain(chairs).collect()
         };
-        let answers = weighed(&|who| self.weight_in(question, who));
-        let of_youth = weighed(&|who| self.weight_in(question, who) * u64::from(self.story.members[who].is_youth));
-        let in_other_unit = weighed(&|who| if question.is_by_head { self.weight(who) } else { 1 });
-        let (sums, against, needed) = (contest.sums(&answers), contest.against(&answers), contest.needed(&answers));
+        let answers = weighed(&|who| self.weight_in(question, who), 1);
+        let of_youth = weighed(&|who| self.weight_in(question, who) * u64::from(self.story.members[who].is_youth), 0);
+        let in_other_unit = weighed(&|who| if question.is_by_head { self.weight(who) } else { 1 }, 1);
+        let (sums, against, needed) = (contest.votes_of_rivals(&answers), contest.against(&answers), contest.needed(&answers));
         let qualifies = |option: Name| {
             needed.is_none_or(|needed| sums[option] >= needed.max(1))
                 && (!own.is_yes_no || sums[option] > against[option])
                 && (!own.needs_youth || contest.has_its_share(&of_youth, option))
                 && (!own.needs_both_units || contest.has_its_share(&in_other_unit, option))
+                && (!own.has_default || option == DEFAULT || contest.beats_default(&answers, option))
         };
-        if question.is_motion() {
-            let wins_tie = own.ties.is_some() && sums[FOR] == sums[AGAINST] && sums[FOR] > 0;
-            let is_carried = qualifies(FOR) && (needed.is_some() || sums[FOR] > sums[AGAINST] || wins_tie);
-            return Some((Decision::Seats(is_carried.then_some((FOR, 1)).into_iter().collect()), None));
-        }
-        let failed = contest.standing().filter(|option| *option != REOPEN && !qualifies(option)).collect();
-        let may_reopen = contest.standing().any(|option| option == REOPEN && qualifies(option));
-        let barred = if own.has_one_office { self.office_holders(vote, seed)? } else { Vec::new() };
-        let race = Race { contest, answers, failed, may_reopen, barred, lot: Lot { seed, contest: place as u16 } };
-        let (seats, effects) = if question.method.is_list_method() { race.apportion()? } else { race.elect()? };
-        Some((Decision::Seats(seats), effects))
+        let failed = sums.keys().copied().filter(|option| *option != REOPEN && !qualifies(option)).collect();
+        let may_reopen = sums.contains_key(REOPEN) && qualifies(REOPEN);
+        let barred = if own.has_one_office && place > 0 { self.office_holders(vote, seed)? } else { Vec::new() };
+        Some(Race { contest, answers, failed, may_reopen, barred, lot: Lot { seed, contest: place as u16 } })
     }
 
     /// The people who win the first question.
@@ -115,13 +138,9 @@ impl Model<'_> {
             return Some(Vec::new());
         }
         let Decision::Seats(seats) = outcome.decision? else { return Some(Vec::new()) };
-        if !first.method.is_list_method() {
-            return Some(seats.into_keys().filter(|name| *name != REOPEN).collect());
-        }
         let seated = outcome.effects.unwrap_or_default().seated;
-        Some(
-            first.options.iter().flat_map(|list| first.own.people_on(list)).filter(|person| seated.contains_key(*person)).collect(),
-        )
+        let has_won = |person: &Name| if first.own.has_people { seated.contains_key(*person) } else { seats.contains_key(person) };
+        Some(first.people().into_iter().filter(has_won).collect())
     }
 }
 
@@ -140,17 +159,51 @@ impl Contest<'_> {
         if self.question.is_ranked() {
             answers.iter_mut().for_each(|(_, answer)| answer.retain(|name| !self.withdrawn.contains(name)));
         }
+        let votes = self.votes_of_rivals(&answers);
         let top_score = if self.question.is_scored() { u64::from(TOP_SCORE) } else { 1 };
-        let (votes, possible) = (self.sums(&answers)[option], self.valid_weight(&answers) * top_score);
-        if self.question.is_motion() { 2 * votes > possible } else { votes > 0 && 4 * votes >= possible }
+        let possible =
+            if self.question.own.open_lists.is_some() { votes.values().sum() } else { self.valid_weight(&answers) * top_score };
+        self.question.is_its_share(votes[option], possible)
+    }
+
+    /// The votes of each open list that has somebody left on it, or else those of each option that stands.
+    fn votes_of_rivals(&self, answers: &[Weighed]) -> BTreeMap<Name, u64> {
+        let sums = self.sums(answers);
+        let Some(ballot) = self.question.own.open_lists else { return sums };
+        let mut lists = BTreeMap::new();
+        for (name, votes) in sums {
+            let list = employer_of(name).unwrap();
+            let chose_it = |(_, answer): &&Weighed| answer.first().is_some_and(|first| employer_of(first) == Some(list));
+            let total = lists.entry(list).or_insert(0);
+            *total = match ballot {
+                OpenLists::People => *total + votes,
+                OpenLists::StrikeOuts => answers.iter().filter(chose_it).map(|(weight, _)| weight).sum(),
+            };
+        }
+        lists
+    }
+
+    /// Whether more voters rank an option above the default than below it. Whatever is not ranked comes last.
+    fn beats_default(&self, answers: &[Weighed], option: Name) -> bool {
+        let rank = |answer: &Answer, name: Name| answer.iter().position(|other| *other == name).unwrap_or(usize::MAX);
+        let prefer = |one: Name, other: Name| -> u64 {
+            answers.iter().filter(|(_, answer)| rank(answer, one) < rank(answer, other)).map(|(weight, _)| weight).sum()
+        };
+        prefer(option, DEFAULT) > prefer(DEFAULT, option)
     }
 }
 
 impl Race<'_> {
-    /// Returns the options that stand, in the order in which they would win a tie.
+    fn carries(&self) -> bool {
+        let (question, sums) = (self.contest.question, self.contest.sums(&self.answers));
+        let wins_tie = question.own.ties.is_some() && sums[FOR] == sums[AGAINST] && sums[FOR] > 0;
+        !self.failed.contains(&FOR) && (question.majority.is_some() || sums[FOR] > sums[AGAINST] || wins_tie)
+    }
+
+    /// Returns the options that stand, or the open lists, in the order in which they would win a tie.
     fn by_precedence(&self) -> Vec<Name> {
         let (question, own) = (self.contest.question, &self.contest.question.own);
-        let mut order: Vec<(u16, Name)> = (0..).zip(question.options.iter().copied()).collect();
+        let mut order: Vec<(u16, Name)> = (0..).zip(question.rivals()).collect();
         match own.ties {
             None => order.sort_by_key(|(index, _)| self.lot.rank(*index)),
             Some(TieChain::Person) => order.reverse(),

@@ -28,8 +28,7 @@ impl Race<'_> {
     pub(super) fn apportion(&self) -> Option<Filled> {
         let (question, own) = (self.contest.question, &self.contest.question.own);
         let (mut lists, mut passed_over) = (self.lists(), self.failed.clone());
-        let people = question.options.iter().flat_map(|list| own.people_on(list));
-        passed_over.extend(people.filter(|person| self.barred.contains(person)));
+        passed_over.extend(question.people().into_iter().filter(|person| self.barred.contains(person)));
         let (mut seated, mut last) = (Vec::<Name>::new(), None);
         let mut open = usize::from(question.seats);
         while open > 0 {
@@ -44,19 +43,22 @@ impl Race<'_> {
             for winner in winners {
                 let list = &mut lists[winner];
                 list.seats += 1;
-                seated.extend(own.has_people.then(|| list.waiting.remove(0)));
+                seated.extend(self.has_people().then(|| list.waiting.remove(0)));
             }
         }
         let lacks_south = own.minimum.is_some() && !seated.iter().any(|&person| is_from_the_south(person));
         if let Some(last) = last.filter(|_| lacks_south) {
             // The holder of the last seat gives way. The model does not follow a seat to another list.
-            let on_it = own.people_on(lists[last].name);
+            let on_it = question.people_on(lists[last].name);
             let waiting = &mut lists[last].waiting;
             let next = waiting.pop()?;
             let holder = seated.remove(seated.iter().position(|person| on_it.contains(person))?);
             waiting.push(holder);
             passed_over.push(holder);
             seated.push(next);
+        }
+        if own.open_lists.is_some() {
+            return Some((seated.into_iter().map(|person| (person, 1)).collect(), None));
         }
         lists.retain(|list| list.seats > 0);
         lists.sort_by_key(|list| list.place);
@@ -69,15 +71,35 @@ impl Race<'_> {
         Some((lists.iter().map(|list| (list.name, list.seats)).collect::<BTreeMap<_, _>>(), Some(effects)))
     }
 
+    fn has_people(&self) -> bool {
+        let own = &self.contest.question.own;
+        own.has_people || own.open_lists.is_some()
+    }
+
+    /// Returns the people on a list who can have a seat, in the order in which they get one.
+    fn queue(&self, list: Name) -> Vec<Name> {
+        let question = self.contest.question;
+        let mut people = question.people_on(list);
+        people.retain(|person| !self.barred.contains(person) && !self.contest.withdrawn.contains(person));
+        if question.own.open_lists.is_some() {
+            let sums = self.contest.sums(&self.answers);
+            if question.own.ties.is_some() {
+                people.reverse();
+            }
+            people.sort_by_key(|person| Reverse(sums[person]));
+        }
+        people
+    }
+
     /// Returns the lists that stand, in the order in which they would win a tie.
     fn lists(&self) -> Vec<List> {
-        let (question, sums) = (self.contest.question, self.contest.sums(&self.answers));
+        let (question, sums) = (self.contest.question, self.contest.votes_of_rivals(&self.answers));
         let list = |name: Name| List {
             name,
-            place: question.options.iter().position(|option| *option == name).unwrap(),
-            votes: if self.failed.contains(&name) { 0 } else { sums[name] as i64 },
+            place: question.rivals().iter().position(|option| *option == name).unwrap(),
+            votes: if self.failed.contains(&name) { 0 } else { sums.get(name).map_or(0, |votes| *votes as i64) },
             seats: 0,
-            waiting: question.own.people_on(name).into_iter().filter(|person| !self.barred.contains(person)).collect(),
+            waiting: self.queue(name),
         };
         let mut lists: Vec<List> = self.by_precedence().into_iter().map(list).collect();
         if question.own.ties.is_none() {
@@ -93,10 +115,10 @@ impl Race<'_> {
             let seats = i64::from(list.seats);
             let claim = match (question.own.method, question.method) {
                 (Some(FurtherMethod::LargestRemainder), _) => list.votes * i64::from(question.seats) - seats * all,
-                (_, CountMethodId::SainteLague) => list.votes * SCALE / (2 * seats + 1),
+                (Some(FurtherMethod::SainteLague), _) | (_, CountMethodId::SainteLague) => list.votes * SCALE / (2 * seats + 1),
                 _ => list.votes * SCALE / (seats + 1),
             };
-            let has_run_out = question.own.has_people && list.waiting.is_empty();
+            let has_run_out = self.has_people() && list.waiting.is_empty();
             (list.votes > 0 && !has_run_out).then_some(claim)
         };
         let best = lists.iter().filter_map(claim).max();

@@ -8,8 +8,8 @@ use voting_count::findings::{BrokenTie, Findings, Seated};
 use voting_count::{Count, CountMethodId, Rules, TiePurpose};
 
 use super::{Effects, Filled, Race, owned};
-use crate::story::own_rules::{FIRST_SEAT, OTHER_SEATS, OwnRules, is_from_the_south};
-use crate::story::{Name, REOPEN};
+use crate::story::own_rules::{DEFAULT, FIRST_SEAT, OTHER_SEATS, OwnRules, is_from_the_south};
+use crate::story::{Name, Question, REOPEN};
 
 /// What the method alone says.
 #[derive(Default)]
@@ -34,22 +34,31 @@ struct Board<'a> {
 impl Race<'_> {
     pub(super) fn elect(&self) -> Option<Filled> {
         let question = self.contest.question;
-        let out: Vec<Name> =
-            self.contest.standing().filter(|name| self.failed.contains(name) || self.barred.contains(name)).collect();
         if question.is_ranked() {
-            return self.by_ranks(&out);
+            return self.by_ranks(&self.out());
         }
-        let mut filled = self.fill(&self.by_sums(self.by_precedence(), &out), &out);
+        let mut filled = self.fill_by_sums(self.by_precedence());
         if question.ties_fail {
             // Only those have a seat who have one however the ties end.
             for precedence in orders(&self.by_precedence()) {
-                let other = self.fill(&self.by_sums(precedence, &out), &out);
+                let other = self.fill_by_sums(precedence);
                 filled.1 = filled.1.filter(|effects| Some(effects) == other.1.as_ref() && filled.0 == other.0);
                 filled.0.iter_mut().for_each(|(name, seats)| *seats = other.0.get(name).map_or(0, |other| *other.min(seats)));
                 filled.0.retain(|_, seats| *seats > 0);
             }
         }
         Some(filled)
+    }
+
+    /// Those who stand, but cannot win whatever the method says.
+    fn out(&self) -> Vec<Name> {
+        self.contest.standing().filter(|name| self.failed.contains(name) || self.barred.contains(name)).collect()
+    }
+
+    /// `precedence` has the options as they would win a tie.
+    pub(super) fn fill_by_sums(&self, precedence: Vec<Name>) -> Filled {
+        let out = self.out();
+        self.fill(&self.by_sums(precedence, &out), &out)
     }
 
     fn fill(&self, Finish { levels, winners, reopened }: &Finish, out: &[Name]) -> Filled {
@@ -116,20 +125,70 @@ impl Race<'_> {
         Finish { levels, winners, reopened: reopened as u16 }
     }
 
-    /// Takes the order from a count without conditions or limits, in which every loser is a substitute.
     fn by_ranks(&self, out: &[Name]) -> Option<Filled> {
+        let (finish, has_failed) = self.finish_by_ranks(out)?;
+        let (seats, effects) = self.fill(&finish, out);
+        let has_passed_over = effects.as_ref().is_some_and(|effects| effects.passed_over.len() > out.len());
+        if self.contest.question.own.recounts && has_passed_over {
+            return Some((self.fill(&self.recounted(finish)?, out).0, None));
+        }
+        Some((seats, effects.filter(|_| !has_failed)))
+    }
+
+    /// Keeps the winners whom the limits allow, and counts again without all who can no longer win. Returns the order that results,
+    /// unless a tie between winners is in the way.
+    fn recounted(&self, first: Finish) -> Option<Finish> {
+        let question = self.contest.question;
+        let pool = first.levels.concat();
+        let board = Board::new(&question.own, pool.clone(), (question.seats - first.reopened).into(), first.reopened > 0);
+        let (winners, reopened) = (first.winners, first.reopened);
+        let mut seated: Vec<Name> = Vec::new();
+        let mut count = first;
+        loop {
+            if count.levels.iter().any(|level| level.len() > 1) {
+                return None;
+            }
+            let order = count.levels.concat();
+            let mut has_passed_over = false;
+            for name in order.iter().take(count.winners).filter(|name| pool.contains(name)) {
+                if !seated.contains(name) && seated.len() < board.seats.min(winners) {
+                    let fits = board.can_have(&[seated.as_slice(), &[*name]].concat());
+                    seated.extend(fits.then_some(*name));
+                    has_passed_over |= !fits;
+                }
+            }
+            let can_win = |name: &Name| pool.contains(name) && board.can_have(&[seated.as_slice(), &[*name]].concat());
+            let has_hopefuls = pool.iter().any(|name| !seated.contains(name) && can_win(name));
+            if !has_passed_over || seated.len() == board.seats || !has_hopefuls {
+                let mut all = seated.clone();
+                for name in order.iter().filter(|name| pool.contains(name)).chain(&pool) {
+                    if !all.contains(name) {
+                        all.push(name);
+                    }
+                }
+                return Some(Finish { levels: all.into_iter().map(|name| vec![name]).collect(), winners, reopened });
+            }
+            let out: Vec<Name> = self.contest.standing().filter(|name| *name != REOPEN && !can_win(name)).collect();
+            count = self.finish_by_ranks(&out)?.0;
+        }
+    }
+
+    /// Takes the order from a count without conditions or limits, in which every loser is a substitute. Returns it with whether a tie
+    /// has failed.
+    fn finish_by_ranks(&self, out: &[Name]) -> Option<(Finish, bool)> {
         let question = self.contest.question;
         if self.contest.standing().all(|name| out.contains(&name)) {
-            return Some(self.fill(&Finish::default(), out));
+            return Some((Finish::default(), false));
         }
         let (count, has_limits) = (self.count_rankings(out)?, question.own.has_limits());
         let Findings { seated, substitutes, ties, .. } = count.findings.as_ref()?;
         let reopen = question.options.iter().position(|name| *name == REOPEN).map(|place| place as u16);
         let reopened = reopen.map_or(0, |reopen| count.won(reopen));
+        let default = question.options.iter().position(|name| *name == DEFAULT).map(|place| place as u16);
         let is_for_seat = |tie: &&BrokenTie| tie.purpose == TiePurpose::Election;
         // In these cases, the order does not show who was level, or who was behind the place where it ends.
         let hides_a_level = |tie: &BrokenTie| {
-            question.method == CountMethodId::RankedPairs || reopen.is_some_and(|reopen| tie.between.contains(&reopen))
+            question.method == CountMethodId::RankedPairs || [reopen, default].iter().flatten().any(|it| tie.between.contains(it))
         };
         let has_failed = ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
         let has_other_lot = self.contest.lot.is_none() && ties.iter().any(|tie| tie.ended_by == TieStep::Lot);
@@ -137,14 +196,15 @@ impl Race<'_> {
             return None;
         }
         let index = |placed: &Seated| placed.who.option;
-        let order: Vec<u16> = seated.iter().chain(substitutes).filter_map(index).collect();
+        // The default option can win, but it neither moves up nor is a substitute.
+        let losers = substitutes.iter().filter_map(index).filter(|option| Some(*option) != default);
+        let order: Vec<u16> = seated.iter().filter_map(index).chain(losers).collect();
         let were_tied = |one: &u16, next: &u16| {
             has_limits && ties.iter().filter(is_for_seat).any(|tie| tie.between.contains(one) && tie.between.contains(next))
         };
         let names = |level: &[u16]| -> Vec<Name> { level.iter().map(|index| question.options[usize::from(*index)]).collect() };
         let finish = Finish { levels: order.chunk_by(were_tied).map(names).collect(), winners: seated.len(), reopened };
-        let (seats, effects) = self.fill(&finish, out);
-        Some((seats, effects.filter(|_| !has_failed)))
+        Some((finish, has_failed))
     }
 
     /// Returns `None` if a run-off has left too little of the rules for a count.
@@ -153,6 +213,7 @@ impl Race<'_> {
         let mut bylaws = question.bylaws();
         (bylaws.conditions, bylaws.limits, bylaws.stv_limits, bylaws.one_office) = (Vec::new(), Vec::new(), None, false);
         (bylaws.substitutes, bylaws.allows_vacancies) = (question.options.len() as u16, true);
+        bylaws.default_option = None;
         if question.own.has_limits() {
             // With a name for each seat, all who are level are recorded as tied.
             bylaws.named_seats = (0..question.seats).map(|seat| NamedSeats::new(seat.to_string(), 1)).collect();
@@ -194,8 +255,13 @@ impl<'a> Board<'a> {
     }
 }
 
+/// Whether the limits let all of these have a seat, if the others in the `pool` could have one too.
+pub(crate) fn can_all_sit(question: &Question, pool: &[Name], names: &[Name]) -> bool {
+    Board::new(&question.own, pool.to_vec(), question.seats.into(), false).can_have(names)
+}
+
 /// Every order of these names.
-fn orders(names: &[Name]) -> Vec<Vec<Name>> {
+pub(super) fn orders(names: &[Name]) -> Vec<Vec<Name>> {
     let Some((last, others)) = names.split_last() else { return vec![Vec::new()] };
     let mut all = Vec::new();
     for order in orders(others) {

@@ -1,0 +1,91 @@
+//! Early ballots. They count only in an item's first vote, and go on binding the holders of proxies when it is asked again.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use voting_core::election::Precedence;
+
+use super::{Model, Phase, Vote};
+use crate::story::Who;
+
+/// What members have done before an item was first put.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Early {
+    /// Who cast each member's early ballot, unless a later one has replaced it in the same vote.
+    casters: BTreeMap<Who, Who>,
+    /// Whether a decision or an amended wording has taken the place of their vote before it was called.
+    is_overtaken: bool,
+}
+
+impl Model<'_> {
+    pub(super) fn note_ballot(&mut self, item: usize, who: Who, caster: Who) {
+        if self.votes[item].phase == Phase::Early {
+            self.early[item].casters.insert(who, caster);
+        } else if self.is_first_vote(item) {
+            self.early[item].casters.remove(&who);
+        }
+    }
+
+    /// Takes out the early ballots over which a paper ballot wins.
+    pub(super) fn settle_early_ballots(&mut self, item: usize) {
+        let vote = &self.votes[item];
+        if self.is_first_vote(item) && vote.rules.paper == Some(Precedence::PaperWins) {
+            self.early[item].casters.retain(|who, _| !vote.paper.contains_key(who));
+        }
+    }
+
+    /// Ends a vote that was never called, so that another can take its place.
+    pub(super) fn overtake(&mut self, item: usize) {
+        self.votes[item].online.clear();
+        self.early[item].is_overtaken = true;
+    }
+
+    /// Whether an item's latest round is the vote that it was set up with.
+    pub(crate) fn is_first_vote(&self, item: usize) -> bool {
+        self.earlier[item].is_empty() && !self.early[item].is_overtaken
+    }
+
+    /// Returns the number of early ballots that count or still may, and the number of those that are set aside.
+    pub(crate) fn early_ballots(&self, item: usize) -> (u64, u64) {
+        let early = &self.early[item];
+        let is_replaced = self.rounds(item).skip(1).any(|later| later.phase != Phase::Cancelled);
+        let ballots = early.casters.len() as u64;
+        if early.is_overtaken || is_replaced || self.first_round(item).phase == Phase::Cancelled {
+            (0, ballots)
+        } else {
+            (ballots, 0)
+        }
+    }
+
+    /// Whether the chair must confirm that a decision without ballots leaves early voters out. Those whose vote was cancelled after
+    /// its call have been promised another, so the chair is asked once more.
+    pub(super) fn would_leave_out_early_voters(&self, item: usize) -> bool {
+        let (counting, set_aside) = self.early_ballots(item);
+        let was_called = !self.early[item].is_overtaken && self.first_round(item).was_called;
+        counting > 0 || (set_aside > 0 && was_called && !self.was_ever_decided(item))
+    }
+
+    /// Returns the members who have answered this very wording themselves.
+    pub(super) fn instructors(&self, item: usize) -> BTreeSet<Who> {
+        if self.amended_wording(item).is_some() {
+            return BTreeSet::new();
+        }
+        self.early[item].casters.iter().filter(|(who, caster)| who == caster).map(|(who, _)| *who).collect()
+    }
+
+    /// Whether a member's early ballot keeps their holder from voting in a later round. A shorter ballot frees the holder.
+    pub(super) fn is_instructed(&self, item: usize, who: Who) -> bool {
+        let first = self.first_round(item);
+        let vote = &self.votes[item];
+        let has_all_choices = vote.rules.questions.iter().enumerate().all(|(place, question)| {
+            let standing = vote.standing(place);
+            first
+                .place_of(question.title)
+                .is_some_and(|at| first.rules.questions[at].options.iter().all(|name| standing.contains(name)))
+        });
+        has_all_choices && !self.is_first_vote(item) && self.instructors(item).contains(&who)
+    }
+
+    fn first_round(&self, item: usize) -> &Vote {
+        self.earlier[item].first().unwrap_or(&self.votes[item])
+    }
+}
