@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::{ChangeRisk, Ignored, LateVoterGroups, ListFinding, ListPreview, ListProblem, ListReading, MemberDetails, NewVoter, VoterItem};
+use crate::models::{
+    ChangeRisk, Ignored, LateVoterGroups, ListFinding, ListPreview, ListProblem, ListReading, MemberDetails, NewVoter, VoterItem,
+};
 
 /// People as data, for a roll or for the member list. Give either `members` or `voters`.
 #[derive(Debug, Clone, Default, Serialize)]

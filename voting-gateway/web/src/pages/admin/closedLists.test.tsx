@@ -41,7 +41,7 @@ it('offers people and lists apart, and withdraws nobody who was not chosen', asy
   ]);
   fireEvent.input(screen.getByLabelText(/^Reason/), { target: { value: 'Ill' } });
   fireEvent.click(screen.getByText('Request approval'));
-  await screen.findByText('Choose who is to be withdrawn.');
+  await screen.findByText('Choose who is withdrawing.');
   expect(requestWithdrawal).not.toHaveBeenCalled();
 
   fireEvent.change(menu, { target: { value: '0-4' } });
