@@ -1349,6 +1349,9 @@ export interface paths {
          * @description For those who run the election, from its publication until it closes. A second person who runs it must approve. The number
          *     of added voters, the time and the reason then become public. Whoever is on the roll already stays as they are, and is
          *     named in `ignored`.
+         *
+         *     A voter's groups come from the member list, or from their row. If neither tells, or they differ, the request is refused with
+         *     `group_needed`. It is refused with `audience_too_small` if their ballot would cost a question its result.
          */
         post: operations["askToAddVoters"];
         delete?: never;
@@ -1368,7 +1371,7 @@ export interface paths {
         put?: never;
         /**
          * Approve a request to add late voters
-         * @description For those who run the election, except the request's author. Repeat the call to resume after an interruption.
+         * @description For those who run the election, except the request's author. Look at the request's `risks` first. Repeat the call to resume after an interruption.
          */
         post: operations["agreeToAddVoters"];
         delete?: never;
@@ -2479,7 +2482,7 @@ export interface paths {
          * @description For those who run the election, from its announcement until it is counted, and after its cancellation. Returns a draft with
          *     the same questions, corrected and without withdrawn candidates, and the same rules, roll, groups, team, visibility and mail
          *     settings. It gets a key of its own, for which invited trustees must send theirs again. `replaces.notes` lists what needs
-         *     attention.
+         *     attention, and `differences` how the draft differs from the earlier election.
          *
          *     Publishing the draft cancels the earlier election, whose ballots then do not count. Its links and access codes admit the
          *     same voters to the new one. An election has one replacement: repeating the request returns it, until it is deleted.
@@ -2504,8 +2507,8 @@ export interface paths {
          *     none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger order,
          *     starting after the cursor `votes_after`. It lists at most 1,000 counted ballots, each under its voter's pseudonym.
          *
-         *     Read what was decided from `accounts`. A contest's `decision` is `elected` whenever an option has won, even Against. In a
-         *     meeting, the chair's `casting_votes` may have decided a tie since.
+         *     Read what stands from `outcomes`, which include casting votes, run-offs and repeats, and what these ballots gave from
+         *     `accounts`. A contest's `decision` is `elected` whenever an option has won, even Against.
          */
         get: operations["getResults"];
         put?: never;
@@ -2722,7 +2725,8 @@ export interface paths {
          * @description For those who run the election. Once the result is published, a contest is listed if seats stayed unfilled for lack of a
          *     majority, or because a tie failed. Motions, withheld contests, those that missed their quorum and those that a casting vote has
          *     decided have no run-off. Under a contest's own rules, a missed condition on votes counts like a missed majority. Those whom a
-         *     maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off.
+         *     maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off. Every
+         *     choice follows the order of the count, and keeps those whom a limit needs for a seat.
          */
         get: operations["listRunOffs"];
         put?: never;
@@ -2733,7 +2737,8 @@ export interface paths {
          *     again. Voters with a pre-registered key must be
          *     registered again. With fixed times, it is to open now and last as long as the earlier round. `top-two` is accepted even if it
          *     leaves nobody out. A contest has one run-off: repeating the request returns it, and another choice is refused, until it is
-         *     deleted or cancelled.
+         *     deleted or cancelled. Under `one_office`, run-offs that share a candidate are announced one after the other, and a draft is
+         *     refused with `no_run_off` once somebody on it has won another office.
          */
         post: operations["createRunOff"];
         delete?: never;
@@ -2807,7 +2812,7 @@ export interface paths {
         put?: never;
         /**
          * Approve a request to strike voters
-         * @description For those who run the election, except the request's author. It cannot be undone: look at the request's `too_few` first.
+         * @description For those who run the election, except the request's author. It cannot be undone: look at the request's `risks` first.
          *     Repeat the call to resume after an interruption.
          */
         post: operations["agreeToStrike"];
@@ -2831,6 +2836,29 @@ export interface paths {
          * @description For those who run the election. The author can use this to retract the request.
          */
         post: operations["declineToStrike"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/template": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an election as a template
+         * @description For those who run the election, in any phase and after its erasure too. Returns its texts and questions for a new election:
+         *     corrected, and without withdrawn candidates. Each post for which nominations were called has its seats again, and waits for new
+         *     nominees, even if it left the ballot as vacant or unopposed. `differences` lists all of this. A program token gets no
+         *     `audiences`.
+         */
+        get: operations["getTemplate"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3196,7 +3224,7 @@ export interface paths {
         put?: never;
         /**
          * Approve a withdrawal request
-         * @description For those who run the election, except the request's author. Repeat the call to resume after an interruption.
+         * @description For those who run the election, except the request's author. Look at the request's `risks` first. Repeat the call to resume after an interruption.
          */
         post: operations["agreeToLeaveOut"];
         delete?: never;
@@ -4448,6 +4476,26 @@ export interface paths {
          *     nobody voted is cancelled. The result is at `/elections/{vote}/results`.
          */
         post: operations["closeVote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/meetings/{id}/votes/{vote}/differences": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * See how the next vote would differ
+         * @description For those who run the meeting. Compares a vote with the one that a step would call at once, and changes nothing.
+         */
+        get: operations["getVoteDifferences"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5859,7 +5907,7 @@ export interface components {
             decisions: components["schemas"]["DecisionModel"][];
             /**
              * Format: uint64
-             * @description The number of early ballots that will count if it is put to the vote as it was announced.
+             * @description The number of early ballots that will count if it is put to the vote as it was announced, or that count in that vote.
              */
             early_ballots: number;
             /** @description The motion as it reads now. Present while carried amendments make it differ from the original. */
@@ -5871,10 +5919,17 @@ export interface components {
             /** @description What it is. */
             kind: components["schemas"]["AgendaKind"];
             /**
+             * @description What stands now on each of its questions, after all votes and decisions. Show it before those. Omitted for a topic without a
+             *     decision, and by older gateways.
+             */
+            outcomes?: components["schemas"]["QuestionOutcome"][];
+            /**
              * Format: uint64
-             * @description The number of early ballots that were not counted, because it was amended or decided without a ballot.
+             * @description The number of early ballots that were set aside. They are bound to its first vote, and count in no other.
              */
             set_aside: number;
+            /** @description The step that set them aside. Omitted if there are none, and by older gateways. */
+            set_aside_by?: components["schemas"]["SetAsideBy"];
             /** @description How far it has come. */
             status: components["schemas"]["AgendaStatus"];
             /**
@@ -5935,6 +5990,8 @@ export interface components {
              * @description When it was moved.
              */
             moved_at: string;
+            /** @description What stands now on its one question. Omitted by older gateways. */
+            outcomes?: components["schemas"]["QuestionOutcome"][];
             /** @description What has become of it. */
             status: components["schemas"]["AmendmentStatus"];
             /** @description The ids of the vote on it, and of any repeats. */
@@ -6671,6 +6728,30 @@ export interface components {
         Change: {
             /** @description Base64 of the canonical bytes of the approved entry. */
             change: string;
+        };
+        /**
+         * ChangeRisk
+         * @description Something that adding a voter, striking one or withdrawing a candidate would bring about or make worse.
+         */
+        ChangeRisk: {
+            /** @description The names of the groups that the voters concerned are in. Empty if it is about all who may answer, or about those in no group. */
+            groups: string[];
+            /** @description What it is. */
+            kind: components["schemas"]["RiskKind"];
+            /**
+             * Format: uint64
+             * @description The number of voters, ballots, people or candidates that would be left. With `out-of-reach` it is in the condition's unit.
+             */
+            left: number;
+            /** @description The same in English, without a capital or a full stop. */
+            message: string;
+            /**
+             * Format: uint64
+             * @description The number that it takes.
+             */
+            needed: number;
+            /** @description The title of the question, or of the election if it is about all of them. */
+            title: string;
         };
         /**
          * ChangedMember
@@ -7410,6 +7491,10 @@ export interface components {
             subject: string;
             /** @description The title of the matter. */
             title: string;
+            /** @description Why the figures do not show that it meets its rule. Absent if they do, and if it was taken back. */
+            unchecked?: components["schemas"]["UncheckedBecause"];
+            /** @description The same in English, as a clause such as `hands do not show voting weights`. */
+            unchecked_reason?: string;
             /** @description The wording that was decided on. It may be empty. */
             wording: string;
         };
@@ -7667,6 +7752,8 @@ export interface components {
             created_by: string;
             /** @description Description. */
             description: string;
+            /** @description How the draft of a replacement or a run-off differs from the earlier election, as sentences in English. Only for those who run it. */
+            differences?: string[];
             /**
              * @description Present if the result would reveal how individuals voted. Such a result is not published automatically. Only organisers
              *     see this field, between count and publication.
@@ -7921,17 +8008,22 @@ export interface components {
             candidates: components["schemas"]["CandidateResult"][];
             /**
              * @description The chair's casting votes on the ties of a meeting's vote. They are the chair's word, and change neither the figures nor the
-             *     `accounts`, so show each beside the account of its `contest`. Omitted if there are none.
+             *     `accounts`. The `outcomes` include them. Omitted if there are none.
              */
             casting_votes?: components["schemas"]["DecisionModel"][];
             /** @description One result per contest. */
             contests: components["schemas"]["ContestResult"][];
             /** @description The election. */
             election_id: string;
-            /** @description Whether the authorities have certified the count. */
+            /** @description Whether the authorities have certified the count. The result may still be held back: it is public once `phase` is `published`. */
             final: boolean;
             /** @description The seed for breaking ties by lot: the hash of the block that closed the election. */
             lot_seed?: string;
+            /**
+             * @description What stands now on each contest, also after a casting vote, a run-off or a repeat. Show it before the `accounts`, which tell
+             *     only what this election's ballots gave. Omitted until the count is certified, and by older gateways.
+             */
+            outcomes?: components["schemas"]["QuestionOutcome"][];
             /** @description The election's phase. */
             phase: components["schemas"]["Phase"];
             /** @description Digest of the certified report. */
@@ -7976,6 +8068,24 @@ export interface components {
             counting_warning?: components["schemas"]["CountingWarning"];
             /** @description Present if a draft cannot be announced because one person might pass for two under `one_office`. It says why, in English. */
             problem?: string;
+        };
+        /**
+         * ElectionTemplate
+         * @description The texts and the questions that a copy of an election starts with. Its other settings are the election's own.
+         */
+        ElectionTemplate: {
+            /** @description Who is in the audiences and groups that the questions name. One is missing if the server no longer knows. */
+            audiences: components["schemas"]["NewAudience"][];
+            /** @description The questions. Their audiences and groups have a name, and no size. */
+            contests: components["schemas"]["ContestModel"][];
+            /** @description The description, without what the close of nominations added to it. */
+            description: string;
+            /** @description How this differs from the election, as sentences in English. */
+            differences: string[];
+            /** @description The texts in further languages. */
+            languages?: components["schemas"]["LanguagesModel"];
+            /** @description The title, with its typos corrected. */
+            title: string;
         };
         /**
          * ElectionVisibility
@@ -8937,6 +9047,8 @@ export interface components {
             asked_at: string;
             /** @description The person who made the request. */
             asked_by: string;
+            /** @description The groups of each voter. Omitted if the election has none. */
+            groups?: components["schemas"]["LateVoterGroups"][];
             /** @description The rows, columns and sheets of the list that were not used, if there are any. Only the response to the list has them. */
             ignored?: components["schemas"]["Ignored"];
             /** @description Whether the caller can agree: another person made the request, or an earlier agreement was interrupted. */
@@ -8948,6 +9060,8 @@ export interface components {
             number: number;
             /** @description The reason why they were not on the roll. It is public. */
             reason: string;
+            /** @description What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered. */
+            risks?: components["schemas"]["ChangeRisk"][];
             /** @description asked, agreed (but not on the roll yet), added or declined. */
             state: string;
             /** @description The voters. */
@@ -8960,6 +9074,16 @@ export interface components {
         LateRequests: {
             /** @description The requests, oldest first. */
             requests: components["schemas"]["LateRequest"][];
+        };
+        /**
+         * LateVoterGroups
+         * @description The groups of an election that a late voter will be in.
+         */
+        LateVoterGroups: {
+            /** @description The names of the groups. */
+            groups: string[];
+            /** @description Their label on the roll. */
+            label: string;
         };
         /**
          * LettersOut
@@ -10452,6 +10576,12 @@ export interface components {
             waiting_for?: components["schemas"]["VoteObstacle"];
             /** @description Present from the call to the close if the result may show how members voted. Tell them before they cast. */
             warning?: components["schemas"]["SecrecyWarning"];
+            /**
+             * @description The candidates who were withdrawn since it opened, such as those whom the meeting has elected to another office. Omitted if
+             *     there are none.
+             * @default []
+             */
+            withdrawals: components["schemas"]["WithdrawalModel"][];
         };
         /**
          * MemberCard
@@ -11845,6 +11975,11 @@ export interface components {
             tells: components["schemas"]["ElectionNews"];
         };
         /**
+         * @description A step of the chair that makes a new vote from one of the meeting's.
+         * @enum {string}
+         */
+        NextVote: "repeat" | "by-head" | "amendment" | "open";
+        /**
          * Nomination
          * @description A candidate or a motion that somebody has proposed.
          */
@@ -12267,7 +12402,14 @@ export interface components {
             id: string;
             /** @description What it is. */
             kind: components["schemas"]["AgendaKind"];
-            /** @description The questions of a vote, as it was set up. */
+            /**
+             * @description What the meeting has done with it so far, for each language of the server, such as `en`. Present once it is amended or
+             *     dealt with.
+             */
+            progress?: {
+                [key: string]: string;
+            };
+            /** @description The questions of a vote, as they read now: with their corrections, and with the amendments that were carried. */
             questions: components["schemas"]["NoticeQuestion"][];
             /** @description The text of a topic. It may be empty. */
             text: string;
@@ -12368,6 +12510,8 @@ export interface components {
              * @description The index of its question, from 0.
              */
             contest: number;
+            /** @description The names of those seats, if they differ. The chair then names the elected in this order. */
+            seat_names?: string[];
             /**
              * Format: uint16
              * @description How many of them the chair elects. It is 0 if there are none.
@@ -12658,6 +12802,67 @@ export interface components {
             text: string;
             /** @description Address of the recipient. */
             to: string;
+        };
+        /**
+         * OutcomeRound
+         * @description One step towards an outcome: a vote by ballots, or a decision that the chair has declared.
+         */
+        OutcomeRound: {
+            /**
+             * Format: uint16
+             * @description The index of the question in that vote, from 0.
+             */
+            contest: number;
+            /** @description What the count alone gave. Omitted for a decision, and while the figures are held back. */
+            counted?: components["schemas"]["PlainVerdict"];
+            /**
+             * Format: uint32
+             * @description The number of a decision among the meeting's proceedings.
+             */
+            decision?: number;
+            /** @description What it is. */
+            kind: components["schemas"]["RoundKind"];
+            /** @description What has become of it. */
+            status: components["schemas"]["RoundStatus"];
+            /**
+             * @description What to say in place of the count's verdict, for each language of the server. Present if that verdict would mislead: the
+             *     round was superseded, or left a tie to the chair, or left a proposal to a run-off.
+             */
+            summary?: {
+                [key: string]: string;
+            };
+            /** @description The id of the vote. For a casting vote on ballots, it is that of the tied vote. Omitted for any other decision. */
+            vote?: string;
+        };
+        /**
+         * @description What stands on a question, in one word.
+         * @enum {string}
+         */
+        OutcomeVerdict: "undecided" | "carried" | "rejected" | "elected" | "answered" | "nobody";
+        /**
+         * @description What a question is waiting for.
+         * @enum {string}
+         */
+        OutcomeWait: "vote" | "publication" | "casting-vote";
+        /**
+         * OutcomeWinner
+         * @description A person, a list or an answer that has won.
+         */
+        OutcomeWinner: {
+            /** @description The name, with its corrections. */
+            name: string;
+            /**
+             * Format: uint16
+             * @description The index of the round that gave the seat, among the outcome's `rounds`.
+             */
+            round: number;
+            /** @description The name of the seat, if seats have names. */
+            seat?: string;
+            /**
+             * Format: uint16
+             * @description The number of seats won. Only a list can have more than one.
+             */
+            seats: number;
         };
         /**
          * OutdatedData
@@ -13276,6 +13481,8 @@ export interface components {
          * @description A running practice. Its key and links open nothing outside it.
          */
         PracticeModel: {
+            /** @description Each difference in its questions, as a sentence in English. */
+            ballot_differences?: string[];
             /** @description How the copy differs from the original, apart from its title and its voters. */
             differences: components["schemas"]["PracticeDifference"][];
             /** @description The id of the copy. */
@@ -13501,6 +13708,45 @@ export interface components {
          * @enum {string}
          */
         QuestionKind: "candidates" | "lists" | "answers" | "motion";
+        /**
+         * QuestionOutcome
+         * @description What stands now on one question, however it was decided. It tells nothing that is held back from the reader.
+         */
+        QuestionOutcome: {
+            /** @description What it is waiting for. Omitted if nothing is under way. */
+            awaits?: components["schemas"]["OutcomeWait"];
+            /**
+             * Format: uint16
+             * @description The index of the question, from 0: in the election whose result this is, or else in the item's first vote.
+             */
+            contest: number;
+            /** @description Whether there is more to it than the verdict of one count or one decision. If not, that verdict says the same as `summary`. */
+            has_history: boolean;
+            /** @description What its options are. */
+            kind: components["schemas"]["QuestionKind"];
+            /**
+             * Format: uint16
+             * @description The seats that nobody holds.
+             */
+            open_seats: number;
+            /** @description How it came about, the oldest round first. */
+            rounds: components["schemas"]["OutcomeRound"][];
+            /**
+             * Format: uint16
+             * @description The number of seats to fill, over all rounds. A motion has 0.
+             */
+            seats: number;
+            /** @description The outcome in words, for each language of the server, such as `en`. */
+            summary: {
+                [key: string]: string;
+            };
+            /** @description The question, with its corrections. */
+            title: string;
+            /** @description What stands. */
+            verdict: components["schemas"]["OutcomeVerdict"];
+            /** @description The people, lists or answers that have won, over all rounds. A motion has none. */
+            winners: components["schemas"]["OutcomeWinner"][];
+        };
         /**
          * QuorumAccount
          * @description A required turnout, and whether it was reached.
@@ -13975,7 +14221,10 @@ export interface components {
              * @description The seats that went to "re-open nominations", "none of the above", or an answer such as "abstain" among candidates.
              */
             vacant_seats: number;
-            /** @description What was decided. */
+            /**
+             * @description What the ballots decided, as it is certified. A casting vote or a further round does not change it: the result's `outcomes`
+             *     say what stands.
+             */
             verdict: components["schemas"]["PlainVerdict"];
             /**
              * Format: uint64
@@ -14020,6 +14269,11 @@ export interface components {
          * @enum {string}
          */
         Revote: "first-counts" | "last-counts";
+        /**
+         * @description What is at risk, and why.
+         * @enum {string}
+         */
+        RiskKind: "few-ballots" | "few-answers" | "small-group" | "few-in-group" | "no-group" | "out-of-reach" | "revealing" | "revealing-weights" | "open-ballot" | "few-candidates" | "reserved-seats" | "harder-majority";
         /**
          * @description A set of permissions that an account can have.
          * @enum {string}
@@ -14201,6 +14455,11 @@ export interface components {
             weight: number;
         };
         /**
+         * @description What a round is.
+         * @enum {string}
+         */
+        RoundKind: "ballot" | "repeat" | "run-off" | "hands" | "unopposed" | "casting-vote";
+        /**
          * RoundModel
          * @description One step of a count, and the totals after it. Amounts have the count method's decimals.
          */
@@ -14229,6 +14488,11 @@ export interface components {
             /** @description Per option, votes held after the step. */
             votes: string[];
         };
+        /**
+         * @description What has become of a round.
+         * @enum {string}
+         */
+        RoundStatus: "pending" | "held" | "stands" | "superseded" | "cancelled";
         /**
          * RowFilter
          * @description Selects rows by one column. It does not apply to a sheet without that column.
@@ -14355,7 +14619,8 @@ export interface components {
             options: string[];
         };
         /**
-         * @description The candidates who stand again in a run-off. Candidates with equal votes stay or go together.
+         * @description The candidates who stand again in a run-off. They are chosen in the order of the count, and equals stay or go together. Whoever a
+         *     limit needs for a seat always stays.
          * @enum {string}
          */
         RunOffKeep: "all" | "drop-last" | "top-two";
@@ -14784,6 +15049,11 @@ export interface components {
             refreshed_at?: string;
         };
         /**
+         * @description The step that has set an item's early ballots aside.
+         * @enum {string}
+         */
+        SetAsideBy: "amendment" | "decision" | "cancellation" | "repeat";
+        /**
          * SetupLink
          * @description An invitation to set a password.
          */
@@ -14958,6 +15228,11 @@ export interface components {
             /** @description Whether that member cast it in person. A proxy cannot replace it. */
             in_person: boolean;
             /**
+             * @description Present if that member voted early on the same question, in a vote that was then cancelled or repeated. Only they can cast
+             *     this ballot, and their holder cannot.
+             */
+            instructed?: boolean;
+            /**
              * Format: uint32
              * @description The s of the last such ballot, or 0 if there is none.
              */
@@ -15058,6 +15333,8 @@ export interface components {
             number: number;
             /** @description The reason. It is public once they are struck. */
             reason: string;
+            /** @description What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered. */
+            risks?: components["schemas"]["ChangeRisk"][];
             /** @description asked, agreed (but interrupted: agree again to finish it), struck or declined. */
             state: string;
             /** @description Present until it is answered, if striking them now would leave a secret election with too few ballots to be decrypted. */
@@ -15608,6 +15885,11 @@ export interface components {
          */
         TrusteeTurn: "key" | "ceremony" | "mix" | "decrypt";
         /**
+         * @description Why a decision without ballots could not be checked against its rule.
+         * @enum {string}
+         */
+        UncheckedBecause: "attendance" | "figures" | "weights" | "groups" | "abstentions" | "marks" | "choice" | "rule" | "contradicted";
+        /**
          * UnopenedBallots
          * @description The online ballots of one contest that are never decrypted. They count towards its turnout, but for no option.
          */
@@ -15739,6 +16021,14 @@ export interface components {
          * @enum {string}
          */
         Visibility: "voters" | "public" | "after-close";
+        /**
+         * VoteDifferences
+         * @description How a new vote would differ from the one that it is made from.
+         */
+        VoteDifferences: {
+            /** @description A sentence in English for each difference. */
+            differences: string[];
+        };
         /**
          * VoteNames
          * @description How each member voted in a vote by name.
@@ -15923,6 +16213,8 @@ export interface components {
         VoterStanding: {
             /** @description For each contest, whether the voter may answer it. Empty if that is not known. */
             contests: boolean[];
+            /** @description Present if a meeting's vote has been called, and the voter's online ballot was cast before that. */
+            early?: boolean;
             /** @description Whether the voter has no ballot, and a restore of the server may have lost one. Only a receipt can tell whether it has. */
             may_be_lost: boolean;
             /** @description Whether the ledger holds an online ballot that the caller cast for themselves, so that they have a receipt. */
@@ -16327,6 +16619,8 @@ export interface components {
             option: number;
             /** @description The reason. It is public. */
             reason: string;
+            /** @description What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered. */
+            risks?: components["schemas"]["ChangeRisk"][];
             /** @description asked, agreed (but not yet in effect), left-out or declined. */
             state: string;
         };
@@ -18484,7 +18778,10 @@ export interface operations {
     };
     cancelElection: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description For a meeting's vote, confirms that its early ballots are set aside. Without it, one that has any is refused. */
+                set_aside_early_ballots?: boolean;
+            };
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
@@ -22654,6 +22951,42 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    getTemplate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ElectionTemplate"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     getTie: {
         parameters: {
             query?: {
@@ -26171,7 +26504,10 @@ export interface operations {
     };
     countVoteByHead: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Confirms that the vote's early ballots are set aside. Without it, a vote that has any is refused with `early_ballots`. */
+                set_aside_early_ballots?: boolean;
+            };
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
@@ -26211,7 +26547,10 @@ export interface operations {
     };
     cancelVote: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Confirms that the vote's early ballots are set aside. Without it, a vote that has any is refused with `early_ballots`. */
+                set_aside_early_ballots?: boolean;
+            };
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
@@ -26275,6 +26614,50 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["MeetingVote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getVoteDifferences: {
+        parameters: {
+            query?: {
+                /** @description The step. Default: `repeat`. */
+                step?: components["schemas"]["NextVote"];
+                /** @description For `repeat`, the candidates who stand again. Default: `all`. */
+                keep?: components["schemas"]["RunOffKeep"];
+                /** @description For `repeat`, the index of the contest that needs a run-off. */
+                contest?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                vote: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["VoteDifferences"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -26460,7 +26843,10 @@ export interface operations {
     };
     repeatVote: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Confirms that the vote's early ballots are set aside. Without it, a vote that has any is refused with `early_ballots`. */
+                set_aside_early_ballots?: boolean;
+            };
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
