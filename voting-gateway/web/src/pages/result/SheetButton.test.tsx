@@ -28,7 +28,9 @@ it('gives the outcome after a casting vote, and marks whom it has elected', asyn
   );
   const outcomes = [castFor('Rob')];
   const marked = withMarksOf(partOf(outcomes, 'e', 0), tied, { corrections });
-  await show(<SheetButton election={election} accounts={[marked]} counted={[tied]} outcomes={outcomes} contests={[]} />, ['result']);
+  await show(<SheetButton election={election} accounts={[marked]} counted={[tied]} outcomes={outcomes} contests={[]} />, [
+    'result',
+  ]);
   fireEvent.click(await screen.findByRole('button'));
   const [headings = '', ada = '', bob = ''] = ((await downloads.pop()?.text()) ?? '').split('\r\n');
   expect(headings).toContain(',Result,This round,');

@@ -62,8 +62,12 @@ export const countByHead = (id: string, vote: string, early: number) =>
   responseBody(api.POST('/meetings/{id}/votes/{vote}/by-head', settingAside(id, vote, early)));
 export const cancelVote = (id: string, vote: string, reason: string, early: number) =>
   responseBody(api.POST('/meetings/{id}/votes/{vote}/cancel', { ...settingAside(id, vote, early), body: { reason } }));
-export const repeatVote = (id: string, vote: string, body: { keep: Schemas['NewRunOff']['keep']; contest?: number }, early: number) =>
-  responseBody(api.POST('/meetings/{id}/votes/{vote}/repeat', { ...settingAside(id, vote, early), body }));
+export const repeatVote = (
+  id: string,
+  vote: string,
+  body: { keep: Schemas['NewRunOff']['keep']; contest?: number },
+  early: number,
+) => responseBody(api.POST('/meetings/{id}/votes/{vote}/repeat', { ...settingAside(id, vote, early), body }));
 
 /** A step that calls a new vote in the place of another. */
 export interface NextVote {
@@ -76,7 +80,8 @@ export const differencesQuery = (id: string, vote: string, query: NextVote) =>
   queryOptions({
     queryKey: ['differences', vote, query],
     queryFn: async () =>
-      (await responseBody(api.GET('/meetings/{id}/votes/{vote}/differences', { params: { path: { id, vote }, query } }))).differences,
+      (await responseBody(api.GET('/meetings/{id}/votes/{vote}/differences', { params: { path: { id, vote }, query } })))
+        .differences,
     gcTime: 0,
   });
 

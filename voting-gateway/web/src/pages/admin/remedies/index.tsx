@@ -10,5 +10,9 @@ const Notices = lazy(() => withTexts('remedies', () => import('./Notices')));
 /** Says what has been corrected or replaced, and offers to tell the voters. */
 export function RemedyNotices({ election }: { election: Election }) {
   const { phase, corrections, replaces, differences, replacement_draft: draft } = election;
-  return <Suspense>{(isCancelled(phase) || corrections || replaces || differences || draft) && <Notices election={election} />}</Suspense>;
+  return (
+    <Suspense>
+      {(isCancelled(phase) || corrections || replaces || differences || draft) && <Notices election={election} />}
+    </Suspense>
+  );
 }

@@ -188,7 +188,10 @@ describe('a stored election', () => {
 
   it('is copied with the groups of its template, wherever their question has moved', () => {
     const [named] = stored.contests;
-    const contests = [{ ...named, title: 'Vacant post', rules: undefined, groups: [] }, { ...named, groups: [{ name: YOUTH.name }] }];
+    const contests = [
+      { ...named, title: 'Vacant post', rules: undefined, groups: [] },
+      { ...named, groups: [{ name: YOUTH.name }] },
+    ];
     const template = { title: 'Next', description: '', contests, audiences: [YOUTH], differences: [] };
     const copy = withTemplate(stored, template as unknown as Parameters<typeof withTemplate>[1]);
     expect(toApi(draftFromTemplate(asTemplate(copy), 'UTC', NOW)).contests[1]).toMatchObject({ groups: [YOUTH] });

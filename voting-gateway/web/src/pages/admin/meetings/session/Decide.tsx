@@ -65,7 +65,9 @@ export function DecideItem({ meeting, item }: ItemProps) {
 /** Offers the casting vote on a tie of ballots. `title` is that of the tied question. */
 export function DecideTie({ meeting, tie, title }: { meeting: Meeting; tie: OpenTie; title: string }) {
   const { vote, contest, candidates, seats, seat_names: seatNames } = tie;
-  return <Decide meeting={meeting} matter={{ title, about: { subject: vote, contest }, candidates, seats, seatNames, isTied: true }} />;
+  return (
+    <Decide meeting={meeting} matter={{ title, about: { subject: vote, contest }, candidates, seats, seatNames, isTied: true }} />
+  );
 }
 
 export function Decide({ meeting, matter }: { meeting: Meeting; matter: Matter }) {
