@@ -4007,7 +4007,8 @@ export interface paths {
          * Copy a meeting
          * @description For those who run the meeting, in any phase and after its erasure too. Creates a draft with the same description, place,
          *     rules, groups, team, visibility, mail settings and roll. It has the agenda as it stood when the meeting opened, with its
-         *     documents and the candidates who have not withdrawn. It gets a new key, for which invited trustees must send theirs again.
+         *     documents and the candidates who have not withdrawn. Posts that took nominations wait for new ones, the vacant ones too.
+         *     It gets a new key, for which invited trustees must send theirs again.
          *
          *     After an erasure the roll is empty, and a group that left people out by name must be chosen again. `notes` lists whatever
          *     needs attention. With an `Idempotency-Key`, a repetition finishes the same draft.
@@ -13722,8 +13723,12 @@ export interface components {
             contest: number;
             /** @description Whether there is more to it than the verdict of one count or one decision. If not, that verdict says the same as `summary`. */
             has_history: boolean;
+            /** @description Present if paper ballots decided a round that stands, and online ballots that stay sealed might have changed it. */
+            inconclusive?: boolean;
             /** @description What its options are. */
             kind: components["schemas"]["QuestionKind"];
+            /** @description Present if ballots decided a motion that was announced with, say, "No" as its first option, which counts in favour. */
+            misleading_sides?: components["schemas"]["MisleadingSides"];
             /**
              * Format: uint16
              * @description The seats that nobody holds.
