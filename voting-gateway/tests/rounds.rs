@@ -258,7 +258,8 @@ async fn a_held_result_shows_nowhere_and_keeps_the_next_office_waiting() {
     let step = |vote: usize, step: &str| format!("{}/votes/{}/{step}", session.path, session.votes[vote]);
     let roll = synod.office.meeting(session.path.trim_start_matches("/meetings/").parse().unwrap()).roll();
     let mut members = Vec::new();
-    for member in 1..=3 {
+    // So few that the figures are held.
+    for member in 1..=2 {
         let voter = synod.voter(&roll, member).await;
         voter.check_in_full().await.unwrap();
         members.push(voter);

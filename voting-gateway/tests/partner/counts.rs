@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::Value;
 use voting_api::{NewRunOff, PartnerName, RollSource, RunOffKeep};
 use voting_client::minutes::MinutesOptions;
-use voting_client::office::{Mailing, VoterList, WaitsFor};
+use voting_client::office::{Mailing, WaitsFor};
 use voting_client::partner::{Confirmation, GuardedLink};
 use voting_client::{Audience, Choice, Draft, Majority, Question, VoteDraft};
 use voting_core::count::Edition;
@@ -40,7 +40,9 @@ async fn an_election_with_weights_a_group_and_a_late_voter_is_recounted_and_no_o
     home.election(other).open().await.unwrap();
     pair.vote(other, 1..=1, "For").await;
 
-    let asked = election.request_late_voters_full(VoterList::of([member(5)]), "Joined in May").await.unwrap();
+    let (name, email) = MEMBERS[4];
+    let late = format!("Member no;Name;Email;Section\n5;{name};{email};Seniors\n");
+    let asked = election.request_late_voters_full(late, "Joined in May").await.unwrap();
     home.gateway().create_account("olga@example.org", "Olga", "olgapass", &[Role::Admin], PasswordRule::Demo).await.unwrap();
     let olga = home.client();
     drop(olga.sign_in("olga@example.org", "olgapass").await.unwrap());
