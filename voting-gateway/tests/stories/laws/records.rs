@@ -258,7 +258,11 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Op
         other => unreachable!("no story ends as {other:?}"),
     };
     let candidates = account.winners().filter(|_| account.kind == QuestionKind::Candidates);
-    let candidates = candidates.map(|option| with(marked(&option.name, correction), option.seat.as_ref().or(option.list.as_ref())));
+    let candidates = candidates.map(|option| {
+        // A default option that wins is the decision, and sits in no named seat.
+        let seat = option.seat.as_ref().filter(|_| account.verdict != PlainVerdict::Answered);
+        with(marked(&option.name, correction), seat.or(option.list.as_ref()))
+    });
     let winners: Vec<_> =
         candidates.chain(people.iter().map(|person| with(person.who.name.clone(), person.list.as_ref()))).collect();
     let names = match winners.split_last() {
