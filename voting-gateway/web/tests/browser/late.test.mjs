@@ -71,7 +71,7 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   await page.getByRole('button', { name: 'Withdraw a candidate' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Who can no longer be elected?').selectOption('Ada');
-  await dialog.getByText('votes for this candidate are not counted').waitFor();
+  await dialog.getByText('votes for them are not counted').waitFor();
   await dialog.getByRole('button', { name: 'Request approval' }).click();
   await dialog.getByText('Give a reason').waitFor();
   await dialog.getByLabel('Reason').fill('Ada has died & is missed');
