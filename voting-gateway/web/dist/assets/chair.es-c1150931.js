@@ -1,0 +1,1 @@
+export{default}from"./chair.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./count.en-c1150931.js"

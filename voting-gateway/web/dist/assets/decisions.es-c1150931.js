@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-c1150931.js"

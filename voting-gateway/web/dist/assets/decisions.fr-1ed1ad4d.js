@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-1ed1ad4d.js"

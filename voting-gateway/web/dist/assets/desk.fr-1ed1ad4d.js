@@ -1,1 +1,0 @@
-export{default}from"./desk.en-1ed1ad4d.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-c1150931.js"

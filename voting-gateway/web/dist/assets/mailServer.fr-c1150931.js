@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-c1150931.js"

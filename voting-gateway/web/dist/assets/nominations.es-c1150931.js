@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-c1150931.js"

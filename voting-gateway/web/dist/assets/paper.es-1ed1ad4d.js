@@ -1,1 +1,0 @@
-export{default}from"./paper.en-1ed1ad4d.js"

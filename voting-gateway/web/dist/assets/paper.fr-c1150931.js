@@ -1,0 +1,1 @@
+export{default}from"./paper.en-c1150931.js"

@@ -1,1 +1,0 @@
-export{default}from"./partners.en-1ed1ad4d.js"

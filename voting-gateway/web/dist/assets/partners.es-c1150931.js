@@ -1,0 +1,1 @@
+export{default}from"./partners.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-c1150931.js"

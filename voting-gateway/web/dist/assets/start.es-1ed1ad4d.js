@@ -1,1 +1,0 @@
-export{default}from"./start.en-1ed1ad4d.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-c1150931.js"

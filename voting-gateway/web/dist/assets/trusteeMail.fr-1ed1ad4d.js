@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-1ed1ad4d.js"

@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-c1150931.js"
