@@ -36,9 +36,7 @@ pub(crate) use items::{amendment_model, item_model};
 pub use items::{floor, is_outdated, items};
 pub use notice::notice;
 pub(crate) use offices::{check_one_office, office_holders_on};
-#[cfg(feature = "minutes")]
-pub(crate) use origin::is_from_floor;
-pub(crate) use origin::keeping_origin;
+pub(crate) use origin::{is_from_floor, keeping_origin};
 pub(crate) use outline::Outline;
 pub use rules::rules;
 pub(crate) use rules::{procedure, quorum_status};
