@@ -242,7 +242,7 @@ const election = (title, opener, answers) =>
     },
     count: (ballots) => Register.countElection(ballots, [...new Set(answers)]),
     sentenceOf: ({ winner }) =>
-      winner ? `${winner} is elected.` : 'No option reached the required majority, so nobody is elected.',
+      winner ? `Elected: ${winner}.` : 'No option reached the required majority, so nobody is elected.',
   });
 
 test('members grant proxies and arrive, until there is a quorum', async () => {
