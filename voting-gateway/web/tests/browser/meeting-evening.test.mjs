@@ -241,8 +241,7 @@ const election = (title, opener, answers) =>
       if (opener.startsWith('Run-off')) await press(chair.getByRole('dialog'), 'Open the vote');
     },
     count: (ballots) => Register.countElection(ballots, [...new Set(answers)]),
-    sentenceOf: ({ winner }) =>
-      winner ? `Elected: ${winner}.` : 'No option reached the required majority, so nobody is elected.',
+    sentenceOf: ({ winner }) => (winner ? `Elected: ${winner}.` : 'No option reached the required majority, so nobody is elected.'),
   });
 
 test('members grant proxies and arrive, until there is a quorum', async () => {
