@@ -56,6 +56,10 @@ impl Raised {
         Self { in_favour, against, abstaining, has_casting_vote: false }
     }
 
+    pub(super) fn total(self) -> u64 {
+        self.in_favour + self.against + self.abstaining.unwrap_or(0)
+    }
+
     pub(super) const fn with_casting_vote(self) -> Self {
         Self { has_casting_vote: true, ..self }
     }

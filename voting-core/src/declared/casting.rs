@@ -153,6 +153,7 @@ impl<'a> Recount<'a> {
                 seats = theirs;
             }
         }
+        seats.sort_by_key(|holder| self.place_of_seat(holder));
         let mut seat_names: Vec<String> = seats.iter().filter_map(|holder| holder.seat.clone()).collect();
         if seat_names.iter().all(|name| Some(name) == seat_names.first()) {
             seat_names.clear();
@@ -162,17 +163,39 @@ impl<'a> Recount<'a> {
         (!seats.is_empty()).then_some(CastingTie { candidates, seats: seats.len() as u16, seat_names })
     }
 
-    /// Returns what it leads to if the chair elects these, unless one of them is not in the tie or cannot have a seat beside the others.
+    /// Returns what it leads to if the chair elects these, unless one of them is not in the tie, or cannot have a seat beside the
+    /// others and in this order.
     pub(super) fn choose(&self, named: &[u16]) -> Option<Choice> {
         let (contenders, endings) = self.contenders()?;
-        let mut holders = self.ending(named)?.holders;
-        let is_seated = |option: &u16| contenders.contains(option) && holders.iter().any(|holder| holder.option == *option);
-        if self.is_between_sides(&endings) || !named.iter().all(is_seated) {
+        if self.is_between_sides(&endings) || !named.iter().all(|option| contenders.contains(option)) {
             return None;
         }
+        let mut ways: Vec<Ending> = self.ending(named).into_iter().collect();
+        // Where votes are transferred, the winner may depend on who comes last, and the chair has not said that.
+        if self.question.contest.method.transfers_votes() && !named.is_empty() {
+            ways.extend(endings);
+        }
+        let mut holders = ways.into_iter().find(|way| self.seats_in_order(way, named))?.holders;
+        let is_seated = |option: &u16| contenders.contains(option) && holders.iter().any(|holder| holder.option == *option);
         let left_out: Vec<u16> = contenders.iter().copied().filter(|option| is_seated(option) && !named.contains(option)).collect();
         holders.retain(|holder| !left_out.contains(&holder.option) || self.winners.contains(&holder.option));
         Some(Choice { holders, left_out })
+    }
+
+    /// Whether all of these have a seat, and none has a later one than somebody who is named after them.
+    fn seats_in_order(&self, ending: &Ending, named: &[u16]) -> bool {
+        let mut places = Vec::new();
+        for &option in named {
+            let Some(holder) = ending.seat_of(option) else { return false };
+            places.push(self.place_of_seat(holder));
+        }
+        places.is_sorted()
+    }
+
+    /// Seats without a name come last.
+    fn place_of_seat(&self, holder: &SeatHolder) -> usize {
+        let names = &self.question.bylaws.named_seats;
+        names.iter().position(|seats| Some(&seats.name) == holder.seat.as_ref()).unwrap_or(names.len())
     }
 
     /// Returns those of the tied whose seat depends on the chair, and the endings that show it.

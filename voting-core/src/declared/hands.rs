@@ -5,7 +5,7 @@ use voting_count::internal::{Counted, Figures};
 use super::cases::{Case, Cases, Raised, Sides};
 use super::hall::Hall;
 use super::judgement::{Contradiction, Judgement, Untold};
-use super::rules::{Rules, has_seat, standing};
+use super::rules::{Rules, Trial, has_seat, standing};
 use super::unopposed::is_unopposed;
 use crate::count::Role;
 use crate::count::bylaws::Bylaws;
@@ -46,27 +46,26 @@ pub(super) fn judge_hands(claim: &Claim, rules: Rules<'_>, hall: &Hall) -> Judge
 
 impl Hearing<'_> {
     fn check(&self) -> Check {
-        self.check_attendance()?;
-        let quorum = self.check_quorums()?;
-        self.check_limits()?;
         if !self.hall.has_check_in {
-            self.check_majority_without_check_in()?;
+            self.check_without_check_in()?;
             return Ok(Some(Untold::Attendance));
         }
+        self.check_attendance()?;
+        let quorum = self.check_quorums(self.hall)?;
+        self.check_limits()?;
         let majority = self.check_majority(self.hall)?;
-        let marks = self.rules.measures_more_than_marks().then_some(Untold::Marks);
-        Ok(self.missed_choice().or(marks).or(majority).or(quorum))
+        if self.rules.measures_more_than_marks() {
+            return Ok(Some(Untold::Marks));
+        }
+        Ok(self.missed_choice().or(majority).or(quorum))
     }
 
     fn check_attendance(&self) -> Result<(), Contradiction> {
-        if !self.hall.has_check_in {
-            return Ok(());
-        }
         if self.hall.attendees.is_empty() {
             return Err(Contradiction::NobodyPresent);
         }
         let Some(hands) = self.claim.hands else { return Ok(()) };
-        let counted = hands.in_favour + hands.against + hands.abstaining.unwrap_or(0);
+        let counted = hands.total();
         let attending = self.hall.among(&self.hall.voters, self.rules.audience).len() as u64;
         if counted > attending {
             return Err(Contradiction::TooManyHands { counted, attending, group: self.rules.audience.map(str::to_owned) });
@@ -74,12 +73,12 @@ impl Hearing<'_> {
         Ok(())
     }
 
-    fn check_quorums(&self) -> Check {
+    fn check_quorums(&self, hall: &Hall) -> Check {
         let trial = self.rules.quorums();
         if trial.bylaws.conditions.is_empty() {
             return Ok(None);
         }
-        let cases = Cases::new(trial, self.hall, self.rules.audience);
+        let cases = Cases::new(trial, hall, self.rules.audience);
         let all = cases.voters();
         let (least_valid, most_valid) = match self.claim.hands {
             Some(hands) => (hands.in_favour + hands.against, hands.in_favour + hands.against),
@@ -128,10 +127,23 @@ impl Hearing<'_> {
     }
 
     /// The roll says how many there can be, but not what they weigh or which group they are in.
-    fn check_majority_without_check_in(&self) -> Result<(), Contradiction> {
-        let scopes = self.rules.majority().scopes();
-        if scopes.iter().all(|scope| scope.is_everybody && (scope.is_by_head || !self.hall.is_weighted())) {
-            self.check_majority(&self.hall.filled(self.rules.audience))?;
+    fn check_without_check_in(&self) -> Result<(), Contradiction> {
+        let fullest = self.hall.filled(self.rules.audience);
+        let members = fullest.voters.len() as u64;
+        if let Some(hands) = self.claim.hands
+            && hands.total() > members
+        {
+            return Err(Contradiction::MoreHandsThanMembers { counted: hands.total(), members });
+        }
+        let needs_only_heads = |trial: Trial<'_>| {
+            trial.scopes().iter().all(|scope| scope.is_everybody && (scope.is_by_head || !self.hall.is_weighted()))
+        };
+        if needs_only_heads(self.rules.quorums()) {
+            self.check_quorums(&fullest)?;
+        }
+        self.check_limits()?;
+        if needs_only_heads(self.rules.majority()) {
+            self.check_majority(&fullest)?;
         }
         Ok(())
     }
@@ -236,11 +248,20 @@ impl Hearing<'_> {
     }
 
     fn missed_choice(&self) -> Option<Untold> {
-        let Claim { manner, elected, .. } = self.claim;
+        let Claim { manner, elected, eligible, .. } = self.claim;
         if *manner != Manner::Unopposed || elected.is_empty() {
             return None;
         }
-        (!is_unopposed(self.rules.contest, self.rules.bylaws)).then_some(Untold::Choice)
+        // A ballot would have left out those who hold another office.
+        let mut contest = self.rules.contest.clone();
+        for option in standing(self.rules.contest) {
+            let may_be_barred = self.roles[usize::from(option)] == Role::Person && !eligible.contains(&option);
+            if self.rules.bylaws.one_office && may_be_barred && !elected.contains(&option) {
+                contest.withdrawn.push(option);
+            }
+        }
+        contest.withdrawn.sort_unstable();
+        if is_unopposed(&contest, self.rules.bylaws) { None } else { Some(Untold::Choice) }
     }
 
     fn untold(&self, cases: &Cases<'_>) -> Untold {

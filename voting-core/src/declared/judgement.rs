@@ -51,6 +51,13 @@ pub enum Contradiction {
         /// The group that may vote, unless everybody may.
         group: Option<String>,
     },
+    /// The meeting checks nobody in, and there are more hands than members who may vote.
+    MoreHandsThanMembers {
+        /// The hands.
+        counted: u64,
+        /// Those members.
+        members: u64,
+    },
     /// A quorum of the vote is missed, as the count says here.
     NoQuorum(Vec<Sentence>),
     /// It cannot have had its majority.
@@ -100,6 +107,10 @@ impl fmt::Display for Contradiction {
                     Some(group) => write!(f, " from the group `{}`", sanitize(group)),
                     None => Ok(()),
                 }
+            }
+            Self::MoreHandsThanMembers { counted, members } => {
+                let counted = pluralize(*counted, "hand was", "hands were");
+                write!(f, "{counted} counted, but only {} vote on this", pluralize(*members, "member may", "members may"))
             }
             Self::NoQuorum(reasons) => explain(f, "too few members attend or take part for the vote's own quorum", reasons),
             Self::Missed { is_counted: true, reasons } => explain(f, "the hands fall short of the majority", reasons),

@@ -196,6 +196,22 @@ fn a_meeting_without_check_in_has_only_its_roll() {
     let two_thirds = motion(Some(RequiredMajority::TWO_THIRDS));
     assert_eq!(judged(&two_thirds, &json!({}), &empty, &hands(6, 3, CARRIED)), Judgement::Unchecked(Untold::Attendance));
     assert_refused(judged(&two_thirds, &json!({}), &empty, &hands(5, 4, CARRIED)), "it needed 6");
+    assert_refused(judged(&two_thirds, &json!({}), &empty, &hands(500, 10, CARRIED)), "only 12 members may vote");
+    let turnout = json!({"conditions": [{"measure": "turnout", "needs": "1/2"}]});
+    assert_eq!(judged(&motion(None), &turnout, &empty, &hands(5, 1, CARRIED)), Judgement::Unchecked(Untold::Attendance));
+    let all_counted = claim(Manner::Hands, Some(Raised::new(4, 1, Some(0))), CARRIED);
+    assert_refused(judged(&motion(None), &turnout, &empty, &all_counted), "The turnout was 5 of 12");
+}
+
+#[test]
+fn a_rival_who_holds_another_office_is_no_choice() {
+    let contest = board(CountMethodId::Plurality, 1, &["A", "B"]);
+    let judge = |eligible: &[u16]| {
+        let claim = Claim { elected: vec![1], eligible: eligible.to_vec(), ..claim(Manner::Unopposed, None, CARRIED) };
+        judged(&contest, &json!({"one_office": true}), &present(5), &claim)
+    };
+    assert_eq!(judge(&[1]), Judgement::Agrees);
+    assert_eq!(judge(&[0, 1]), Judgement::Unchecked(Untold::Choice));
 }
 
 #[test]
@@ -225,6 +241,10 @@ fn candidates_are_unopposed_only_if_no_ballot_could_stop_them() {
         (pair.clone(), cap(&["Acme", "Bolt"]), true),
         (needing(RequiredMajority::SIMPLE), json!({}), true),
         (needing(RequiredMajority::ABSOLUTE), json!({}), false),
+        (board(CountMethodId::Approval, 2, &["A", "B"]), json!({}), true),
+        (board(CountMethodId::Approval, 2, &["A", "B"]), votes_need("more than 1/2"), false),
+        (board(CountMethodId::Approval, 2, &["A", "B"]), votes_need("at least 1/20"), false),
+        (Contest { method: CountMethodId::Score, max_score: 5, ..needing(RequiredMajority::TWO_THIRDS) }, json!({}), false),
         (board(CountMethodId::Approval, 1, &["A"]), json!({"ballot": "yes-no"}), false),
         (board(CountMethodId::Approval, 2, &["A", "Re-open nominations"]), json!({}), false),
         (board(CountMethodId::Approval, 1, &["A", "B"]), json!({}), false),
@@ -244,8 +264,19 @@ fn recounted<T: PartialEq + std::fmt::Debug>(
     (ballots, sums): (u64, &[u64]),
     ask: impl Fn(&Recount<'_>) -> Option<T>,
 ) -> Option<T> {
-    let bylaws = bylaws(rules);
     let rankings: Vec<Ranking> = (0..sums.len() as u16).map(|option| Ranking::strict([option])).collect();
+    recounted_with(contest, rules, (ballots, sums), &rankings, ask)
+}
+
+/// In a ranked count, each of the `rankings` is cast as often as `sums` says.
+fn recounted_with<T: PartialEq + std::fmt::Debug>(
+    contest: &Contest,
+    rules: &Value,
+    (ballots, sums): (u64, &[u64]),
+    rankings: &[Ranking],
+    ask: impl Fn(&Recount<'_>) -> Option<T>,
+) -> Option<T> {
+    let bylaws = bylaws(rules);
     let weighted: Vec<_> = rankings.iter().zip(sums.iter().copied()).collect();
     let votes = Figures::of_rankings(contest, &bylaws, &weighted).unwrap_or_else(|| Figures::of_sums(contest, sums, ballots));
     let crowd = Crowd { voted: ballots, present: Some(100), entitled: Some(100), ahead: 0 };
@@ -324,6 +355,28 @@ fn a_ranked_count_is_tied_only_if_a_seat_depends_on_it() {
     let contest = board(CountMethodId::InstantRunoff, 1, &["A", "B", "C"]);
     assert_eq!(tie(&contest, &json!({}), &[4, 4, 1]), among(1, "AB"));
     assert_eq!(tie(&contest, &json!({}), &[4, 3, 3]), None);
+}
+
+#[test]
+fn the_chair_can_elect_each_of_those_who_are_tied_before_a_transfer() {
+    let contest = board(CountMethodId::InstantRunoff, 1, &["A", "B", "C"]);
+    let circle = [[0, 2], [1, 0], [2, 1]].map(Ranking::strict);
+    let tie = recounted_with(&contest, &json!({}), (3, &[1, 1, 1]), &circle, |recount| recount.tie()).unwrap();
+    assert_eq!(tie.candidates.concat(), "ABC");
+    for named in 0..3 {
+        let winner = |recount: &Recount<'_>| Some(recount.choose(&[named])?.holders[0].option);
+        assert_eq!(recounted_with(&contest, &json!({}), (3, &[1, 1, 1]), &circle, winner), Some(named));
+    }
+}
+
+#[test]
+fn the_chair_cannot_give_a_seat_to_somebody_who_is_tied_only_for_a_later_one() {
+    let contest = board(CountMethodId::Approval, 3, &["A", "B", "C", "D"]);
+    let seats = ["long", "middle", "short"].map(|name| json!({"name": name, "seats": 1}));
+    let terms = json!({"named_seats": seats});
+    let is_accepted = |named: &[u16]| recounted(&contest, &terms, (2, &[2, 2, 1, 1]), |it| it.choose(named).map(drop)).is_some();
+    assert!(is_accepted(&[1, 0, 3]));
+    assert!(!is_accepted(&[2, 0, 1]));
 }
 
 #[test]

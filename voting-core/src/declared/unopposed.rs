@@ -5,9 +5,12 @@ use crate::count::Role;
 use crate::count::bylaws::{Bylaws, Measure};
 use crate::election::{Contest, Headcount};
 
+/// So many that one vote among them misses any share that rules ask for.
+const VOTERS: u64 = 1_000_000;
+
 /// Whether all of a question's candidates win, each a certain seat, as long as anybody votes for them. It must have its clauses.
 ///
-/// It counts three voters. One is for all the candidates. Two say no in every way that the ballot has, or else do not vote.
+/// Each candidate gets one vote. All other voters say no in every way that the ballot has, or else do not vote.
 #[must_use]
 pub fn is_unopposed(contest: &Contest, bylaws: &Bylaws) -> bool {
     let has_default = bylaws.default_option.is_some() || bylaws.conditions.iter().any(|it| it.measure == Measure::AboveDefault);
@@ -15,9 +18,14 @@ pub fn is_unopposed(contest: &Contest, bylaws: &Bylaws) -> bool {
     if bylaws.ballot.is_yes_no() || has_default || bylaws.apportions(contest) {
         return false;
     }
+    let rules = Rules { contest, bylaws, is_by_head: true, audience: None };
+    // So they can by giving a candidate few points, or no rank.
+    if rules.measures_more_than_marks() {
+        return false;
+    }
     let roles = contest.roles(bylaws);
     let (candidates, answers): (Vec<u16>, Vec<u16>) = standing(contest).partition(|it| roles[usize::from(*it)] == Role::Person);
-    let mut trial = Rules { contest, bylaws, is_by_head: true, audience: None }.majority();
+    let mut trial = rules.majority();
     trial.bylaws.limits.clone_from(&bylaws.limits);
     trial.bylaws.named_seats.clone_from(&bylaws.named_seats);
     let mut sums = trial.no_votes();
@@ -25,13 +33,15 @@ pub fn is_unopposed(contest: &Contest, bylaws: &Bylaws) -> bool {
         sums[usize::from(candidate)] = 1;
     }
     for &answer in &answers {
-        sums[usize::from(answer)] = 2;
+        sums[usize::from(answer)] = VOTERS - 1;
     }
-    let three = Headcount { voters: 3, weight: 3 };
+    let everybody = Headcount { voters: VOTERS, weight: VOTERS };
+    // A vote for one candidate alone counts against the majority of the others.
+    let can_say_no = !answers.is_empty() || candidates.len() > 1;
     let mut all = Vec::new();
     for scope in trial.scopes() {
-        let mut figures = scope.figures(three, three, Headcount::default(), three);
-        figures.valid = if answers.is_empty() { 1 } else { 3 };
+        let mut figures = scope.figures(everybody, everybody, Headcount::default(), everybody);
+        figures.valid = if can_say_no { VOTERS } else { 1 };
         figures.sums.clone_from(&sums);
         all.push(figures);
     }

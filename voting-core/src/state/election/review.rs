@@ -135,7 +135,10 @@ impl ElectionState {
     /// Asks something of a contest as its certified count had it, unless some of its ballots stayed sealed.
     pub(crate) fn ask_certified<T>(&self, contest: u16, ask: impl FnOnce(&Question<'_>) -> T) -> Option<T> {
         let at = usize::from(contest);
-        let seed = self.report.as_ref().filter(|_| !self.has_unopened_ballots(at))?.seed;
+        let seed = self.report.as_ref()?.seed;
+        if self.has_unopened_ballots(at) {
+            return None;
+        }
         let mut office_holders = Vec::new();
         if at > 0 && self.terms.bylaws(at).one_office {
             office_holders = self.count_tally(&self.tally, seed).office_holders.get(..at)?.concat();
