@@ -127,6 +127,7 @@ export default defineConfig({
             { name: 'facts', test: /\/src\/pages\/(elections\/(FrozenRoll|RollExtensions|WithdrawnOptions)|paper\/index|sealed\/(index|sealing\.ts))|\/src\/services\/(results|secrecy)\.ts/ },
             { name: 'files', test: /\/src\/pages\/files\/(index|LinkedText|links)\.tsx?$/ },
             { name: 'mistakes', test: /\/src\/pages\/(cancelled\/index|mistakes\/words)\.tsx?$/ },
+            { name: 'outcome', test: /\/src\/(i18n\/inLanguage|pages\/(result\/outcome|meeting\/(business|Declared|titles|outcome)))\.tsx?$/ },
             { name: 'lists', test: /\/src\/pages\/admin\/(PagedTable|list\/upload)|\/src\/api\/repeatable\.ts/ },
           ],
         },

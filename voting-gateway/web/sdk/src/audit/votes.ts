@@ -5,6 +5,7 @@ import { motionAmendedBy, motionAsAmendedIn } from './amended.js';
 import type { Headcount } from './audiences.js';
 import type { Count, Counter } from './counter.js';
 import type { ElectionReplay } from './election.js';
+import { laterVoteOn } from './following.js';
 import { type History, incidentsOf } from './history.js';
 import { type Certified, type CountSummary, countSummary } from './outcomes.js';
 import type { Ruling } from './proceeding.js';
@@ -40,6 +41,8 @@ export interface ContestOutcome {
   isDecided: boolean;
   /** The chair's word, if a casting vote stands. It does not change the count. */
   castingVote?: Ruling;
+  /** The title of the last vote that has put the question again, as a repeat or a run-off. This count is then not the outcome. */
+  laterVote?: string;
 }
 
 export interface VoteSummary extends Pick<History, 'incidents'> {
@@ -107,6 +110,7 @@ function outcomeOf(vote: VoteReplay, sums: Sums, at: number, count: Count | null
   const hasNoVotes = isYesNo(vote.terms.bylaws?.[at] ?? {});
   // No other decision can stand on a vote that was counted.
   const castingVote = vote.meeting.proceedings.decisionOn(vote.id, at)?.ruling;
+  const laterVote = laterVoteOn(vote, at);
   return {
     contest: at,
     title,
@@ -122,5 +126,6 @@ function outcomeOf(vote: VoteReplay, sums: Sums, at: number, count: Count | null
     blank: Number(sums.blank),
     isDecided: count !== undefined,
     ...(castingVote && { castingVote }),
+    ...(laterVote !== undefined && { laterVote }),
   };
 }

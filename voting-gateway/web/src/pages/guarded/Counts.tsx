@@ -2,18 +2,26 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
-import type { Election, ElectionResult } from 'voting-sdk/api/types';
+import type { Election } from 'voting-sdk/api/types';
 import { Details } from '../../ui/Details';
 import { PhaseChip } from '../elections/PhaseChip';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
 import { allWithdrawals, WithdrawnOptions } from '../elections/WithdrawnOptions';
+import { Declared } from '../meeting/Declared';
 import { refuses } from '../partner/service';
 import { type Account, withTextsOf } from '../result/account';
 import { ContestView } from '../result/ContestView';
+import { reasonIn, useBareReason } from '../result/Decision';
+import { withoutWinners } from '../result/outcome';
 import { Sentences } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
+import { type Besides, besidesOf } from './rounds';
 import type { GuardedCount, GuardedElection } from './service';
+
+/** Whether a run-off may have followed. It would be an election of its own, which a partner cannot tie to this one. */
+const leavesOpen = (account: Account): boolean =>
+  account.kind !== 'motion' && (reasonIn(account) !== undefined || account.unfilled_seats > 0);
 
 export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; rules: Election | undefined }): ReactNode {
   const t = useTranslations('guarded.count');
@@ -26,11 +34,8 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
     <>
       <section className="stack" aria-labelledby="count">
         <h2 id="count">{t('title', { partner: guarded.partner_name })}</h2>
-        {result ? (
-          <Sentences accounts={accounts} castingVotes={result.casting_votes} />
-        ) : (
-          <NoResult count={count} guarded={guarded} />
-        )}
+        {result ? <Sentences accounts={accounts} /> : <NoResult count={count} guarded={guarded} />}
+        {accounts.some(leavesOpen) && <p>{t('runOffElsewhere')}</p>}
         {result && election && <UnitsNote election={election} />}
         {election && allWithdrawals(election).length > 0 && (
           <dl className="facts">
@@ -44,7 +49,7 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
           isOnlineOnly={!result && !!rules?.paper}
         />
       </section>
-      {result && <Figures accounts={accounts} result={result} />}
+      {result && <Figures accounts={accounts} count={count} guarded={guarded} />}
     </>
   );
 }
@@ -71,6 +76,9 @@ function Vote({ count, guarded }: CountProps): ReactNode {
   const t = useTranslations('guarded.count');
   const { title, phase, result } = count;
   const accounts = result?.accounts ?? [];
+  const verdictOf = (account: Account, sentence: string): ReactNode => (
+    <Verdict account={account} besides={besidesOf(account, count, guarded.counts)} sentence={sentence} />
+  );
   return (
     <article className="card stack">
       <div className="spread">
@@ -79,9 +87,9 @@ function Vote({ count, guarded }: CountProps): ReactNode {
       </div>
       {result ? (
         <>
-          <Sentences accounts={accounts} castingVotes={result.casting_votes} />
+          <Sentences accounts={accounts} verdictOf={verdictOf} />
           <Details title={t('figures')}>
-            <Figures accounts={accounts} result={result} />
+            <Figures accounts={accounts} count={count} guarded={guarded} />
           </Details>
         </>
       ) : (
@@ -91,8 +99,39 @@ function Vote({ count, guarded }: CountProps): ReactNode {
   );
 }
 
-const Figures = ({ accounts, result }: { accounts: Account[]; result: ElectionResult }): ReactNode =>
-  accounts.map((account) => <ContestView key={account.contest} account={account} working={result.contests[account.contest]} />);
+/** A casting vote or a later round comes before what these ballots gave, which is then not the outcome. */
+function Verdict({ account, besides, sentence }: { account: Account; besides: Besides; sentence: string }): ReactNode {
+  const t = useTranslations('guarded.count');
+  const reason = useBareReason(account);
+  const { castingVote, later, hasEarlier } = besides;
+  if (!castingVote && !later) return <strong>{hasEarlier ? t('inThisRound', { verdict: sentence }) : sentence}</strong>;
+  const isTied = castingVote && (account.kind === 'motion' || account.options.every(({ mark }) => mark !== 'won'));
+  return (
+    <>
+      {later && (
+        <p>
+          <strong>{t('later', { title: later.title })}</strong>
+        </p>
+      )}
+      {castingVote && <Declared decision={castingVote} />}
+      <p>{isTied ? t('tied') : t('alone', { verdict: reason ?? sentence })}</p>
+    </>
+  );
+}
+
+function Figures({ accounts, count, guarded }: CountProps & { accounts: Account[] }): ReactNode {
+  return accounts.map((account) => {
+    const { castingVote, later } = besidesOf(account, count, guarded.counts);
+    return (
+      <ContestView
+        key={account.contest}
+        account={later ? withoutWinners(account) : account}
+        working={count.result?.contests[account.contest]}
+        isPartial={castingVote !== undefined || later !== undefined}
+      />
+    );
+  });
+}
 
 function NoResult({ count: { id, phase }, guarded: { standing, home_name: home, partner_name: partner } }: CountProps): ReactNode {
   const t = useTranslations('guarded.count');

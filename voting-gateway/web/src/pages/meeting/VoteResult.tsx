@@ -91,7 +91,7 @@ function Question({ vote, account, part, isBelowSummary, isNamed, mostBars }: Qu
     <div className="vote-result stack">
       {isNamed && <p className="vote-result-title">{account.title}</p>}
       {part ? (
-        <Verdict part={part} isBelowSummary={isBelowSummary}>
+        <Verdict part={part} account={account} isBelowSummary={isBelowSummary}>
           {verdict}
         </Verdict>
       ) : (

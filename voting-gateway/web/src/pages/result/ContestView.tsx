@@ -27,12 +27,12 @@ interface ContestViewProps {
   account: Account;
   /** The working of the count. */
   working: Working | undefined;
-  /** Whether the count's verdict is not the last word, as after a casting vote. */
-  isOverruled?: boolean;
+  /** Whether the outcome takes more than this count, such as a casting vote or a run-off. */
+  isPartial?: boolean;
 }
 
 /** One question's rule, and its figures unless they are withheld. */
-export function ContestView({ election, account, working, isOverruled }: ContestViewProps) {
+export function ContestView({ election, account, working, isPartial }: ContestViewProps) {
   const t = useTranslations();
   const { rule, remarks } = useTerms()(account);
   const id = useId();
@@ -64,7 +64,7 @@ export function ContestView({ election, account, working, isOverruled }: Contest
       )}
       {verdict !== 'withheld' && (
         <ScaleContext.Provider value={scaleOf(account)}>
-          {!isOverruled && <DecisionNotice account={account} />}
+          {!isPartial && <DecisionNotice account={account} />}
           <ListsView account={account} />
           <Figures account={account} contest={election?.contests[account.contest]} id={id} />
           <ShareNote account={account} />

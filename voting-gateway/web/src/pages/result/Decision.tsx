@@ -13,15 +13,30 @@ const REASONS = ['no-quorum', 'no-majority', 'tied', 'no-votes', 'nobody-qualifi
 /** The verdict, if it is a reason why nothing has won. */
 export const reasonIn = ({ verdict }: Account) => REASONS.find((reason) => reason === verdict);
 
+const tiedIn = ({ options, ties }: Account): string[] =>
+  options
+    .filter(({ option }) => ties.some(({ between, ended_by: by }) => by === 'nothing' && between.includes(option)))
+    .map(({ name }) => name);
+
+/** Says why a round had no winner, but not what follows from that, because another round may decide. */
+export function useBareReason(account: Account | undefined): string | undefined {
+  const t = useTranslations('result.reasons');
+  const locale = useRegion();
+  if (account === undefined || account.kind === 'motion') return undefined;
+  const reason = reasonIn(account);
+  const tied = tiedIn(account);
+  return reason && t(reason, { count: tied.length, names: formatList(tied, locale) });
+}
+
 /** Explains why a contest has no winner. */
 export function DecisionNotice({ account }: { account: Account }) {
   const t = useTranslations('result.decision');
   const locale = useRegion();
-  const { kind, options, ties } = account;
+  const { kind } = account;
   const reason = reasonIn(account);
   if (reason === undefined) return null;
-  const tied = options.filter(({ option }) => ties.some(({ between, ended_by: by }) => by === 'nothing' && between.includes(option)));
-  const words = { names: formatList(tied.map(({ name }) => name), locale), question: String(kind === 'motion' || kind === 'answers') };
+  const tied = tiedIn(account);
+  const words = { names: formatList(tied, locale), question: String(kind === 'motion' || kind === 'answers') };
   // A tie between lists, or between people on one, need not be between options. The explanations name them.
   const isOfLists = reason === 'tied' && tied.length === 0 && account.rules !== undefined;
   return <Notice title={t(missesOtherQuorum(account) ? 'other-quorum' : isOfLists ? 'tied-on-lists' : reason, words)} />;

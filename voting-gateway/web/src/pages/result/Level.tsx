@@ -9,6 +9,8 @@ export function Level({ election }: { election: Election }) {
   const caveats = useTranslations('election.secrecy');
   const { threshold = 0, trustees = [] } = election.sealing ?? {};
   const name = partnerOf(election.sealing)?.name;
-  const level = name ? t('partner', { name }) : t(secrecyLevel(election), { threshold, count: trustees.length });
+  const secrecy = secrecyLevel(election);
+  if (secrecy === 'open' && election.meeting !== undefined) return t('byName');
+  const level = name ? t('partner', { name }) : t(secrecy, { threshold, count: trustees.length });
   return [level, hasWeakThreshold(election) && caveats('weak'), isMixed(election) && t('mixed')].filter(Boolean).join(' ');
 }

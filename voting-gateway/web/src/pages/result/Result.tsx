@@ -37,8 +37,8 @@ import { type Account, withCorrectedTitles, withTextsOf } from './account';
 import { ContestView } from './ContestView';
 import { Level } from './Level';
 import { MinutesButton } from './MinutesButton';
-import { partOf, withMarksOf } from './outcome';
-import { Sentences } from './Sentences';
+import { isPartial, partOf, withMarksOf } from './outcome';
+import { PostsWithoutVote, Sentences } from './Sentences';
 import { SheetButton } from './SheetButton';
 import { UnitsNote } from './UnitsNote';
 
@@ -124,18 +124,21 @@ function useAnnounceVotes(count: number | undefined): void {
 }
 
 /** A count is only called final if it is public, and the last word on its questions. */
-function stageOf(election: Election, { final, phase, outcomes = [] }: ElectionResult) {
+function stageOf(election: Election, { final, phase, outcomes }: ElectionResult) {
   if (!final) return isOver(phase) ? 'counting' : 'live';
   if (phase === 'tallied' && election.phase !== 'published') return 'unpublished';
-  return outcomes.some((outcome) => outcome.has_history) ? 'round' : 'final';
+  return election.contests.some((_, contest) => isPartial(partOf(outcomes, election.id, contest))) ? 'round' : 'final';
 }
 
-const awaitsChair = (result: ElectionResult | undefined): boolean =>
-  result?.outcomes?.some(({ awaits }) => awaits === 'casting-vote') ?? false;
+/** Whether a published count waits for a casting vote, or for the result of a further round. */
+const isAwaiting = (result: ElectionResult | undefined): boolean =>
+  result?.phase === 'published' && (result.outcomes ?? []).some(({ awaits }) => awaits !== undefined);
 
-/** The live channel ends with the published count, so only a request tells of a casting vote. */
-const newerOf = (live: ElectionResult | undefined, fetched: ElectionResult | undefined): ElectionResult | undefined =>
-  live === undefined || (awaitsChair(live) && fetched?.phase === 'published') ? fetched : live;
+/** The live channel ends with the published count, so only a request tells of what came after it. */
+function newerOf(live: ElectionResult | undefined, fetched: ElectionResult | undefined): ElectionResult | undefined {
+  if (isAwaiting(live) && fetched?.phase === 'published') return fetched;
+  return live ?? fetched;
+}
 
 function Figures({ election }: { election: Election }) {
   const t = useTranslations();
@@ -144,7 +147,7 @@ function Figures({ election }: { election: Election }) {
     ...resultsQuery(election.id),
     refetchInterval: ({ state: { data, error } }) => {
       const isBehind = (live.lost || live.data === undefined) && !isComplete(data);
-      return (isBehind || awaitsChair(newerOf(live.data, data))) && !error ? POLL_MS : false;
+      return (isBehind || isAwaiting(newerOf(live.data, data))) && !error ? POLL_MS : false;
     },
   });
   const fetched = query.data && isAccounted(query.data) ? query.data : undefined;
@@ -218,6 +221,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
   return (
     <>
       {election.awaits && <Ruled part="awaited" decision={election.awaits} />}
+      <PostsWithoutVote posts={result.posts_without_vote} />
       <Sentences election={election.id} accounts={counted} outcomes={outcomes} />
       <UnitsNote election={election} />
       <PartnerNote election={election} parts={['alarms', 'objections']} />
@@ -243,7 +247,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
           election={election}
           account={account}
           working={result.contests[account.contest]}
-          isOverruled={partIn(account)?.round.summary !== undefined}
+          isPartial={isPartial(partIn(account))}
         />
       ))}
       <div className="small muted stack-tight">
@@ -259,7 +263,14 @@ function Body({ election: given, result }: { election: Election; result: Electio
       </div>
       {result.final && (
         <p className="no-print">
-          <SheetButton election={election} accounts={accounts} counted={counted} outcomes={outcomes} contests={result.contests} />
+          <SheetButton
+            election={election}
+            accounts={accounts}
+            counted={counted}
+            outcomes={outcomes}
+            posts={result.posts_without_vote}
+            contests={result.contests}
+          />
         </p>
       )}
       <Details>

@@ -1,8 +1,9 @@
-import { useTranslations } from 'use-intl';
+import type { ReactNode } from 'react';
+import { useLocale, useTranslations } from 'use-intl';
+import type { ElectionResult } from 'voting-sdk/api/types';
+import { inLanguage } from '../../i18n/inLanguage';
 import { formatDecimal, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import type { Decision } from '../meeting/business';
-import { Declared } from '../meeting/Declared';
 import { type Account, scaleOf } from './account';
 import { Explanations } from './Explanations';
 import { MisleadingSides } from './MisleadingSides';
@@ -10,7 +11,7 @@ import { OtherResult } from './OtherResult';
 import { partOf, type QuestionOutcome } from './outcome';
 import { findingsOf, isWithheldForGroup, missesOtherQuorum } from './ownRules';
 import { useSeatedName } from './useNames';
-import { Verdict } from './Verdict';
+import { OtherRounds, Verdict } from './Verdict';
 
 /** Returns a function that puts a verdict into words. A motion's has its figures, unless it `isBrief`. */
 export function useSentence(isBrief = false): (account: Account) => string {
@@ -69,14 +70,34 @@ interface SentencesProps {
   election?: string;
   accounts: Account[];
   outcomes?: QuestionOutcome[];
-  /** Only for a partner's count, which has no outcomes. */
-  castingVotes?: Decision[];
+  /** Words a verdict for a page that has no outcomes. `sentence` is what the count alone gave. */
+  verdictOf?: (account: Account, sentence: string) => ReactNode;
+}
+
+const inBold = (_: Account, sentence: string): ReactNode => <strong>{sentence}</strong>;
+
+function Title({ children: title }: { children: string }): ReactNode {
+  const t = useTranslations('result.sentence');
+  return /[?!.:…]$/.test(title) ? title : t('question', { title });
+}
+
+/** The posts that left the ballot when nominations closed, because they were unopposed or had no nominee. */
+export function PostsWithoutVote({ posts = [] }: { posts: ElectionResult['posts_without_vote'] }): ReactNode {
+  const locale = useLocale();
+  if (posts.length === 0) return null;
+  return (
+    <ul className="stack-tight">
+      {posts.map(({ title, summary }) => (
+        <li key={title}>
+          <Title>{title}</Title> <strong>{inLanguage(summary, locale)}</strong>
+        </li>
+      ))}
+    </ul>
+  );
 }
 
 /** The result in a sentence for each question, before any figure. */
-export function Sentences({ election, accounts, outcomes, castingVotes = [] }: SentencesProps) {
-  const ofDeclared = useTranslations('result.declared');
-  const t = useTranslations('result.sentence');
+export function Sentences({ election, accounts, outcomes, verdictOf = inBold }: SentencesProps) {
   // A motion's figures are in its table.
   const describe = useSentence(true);
   const decided = accounts.filter(({ verdict }) => verdict !== 'pending');
@@ -85,21 +106,20 @@ export function Sentences({ election, accounts, outcomes, castingVotes = [] }: S
     <ul className="stack-tight">
       {decided.map((account) => {
         const part = partOf(outcomes, election, account.contest);
-        const casting = castingVotes.find(({ contest }) => contest === account.contest);
-        // The count calls a tied motion rejected, but with a casting vote that is not the last word.
-        const isUndecided = casting && !account.options.some(({ mark }) => mark === 'won' && account.kind !== 'motion');
         return (
           <li key={account.contest}>
-            {/[?!.:…]$/.test(account.title) ? account.title : t('question', { title: account.title })}{' '}
+            <Title>{account.title}</Title>{' '}
             {part ? (
-              <Verdict part={part}>{describe(account)}</Verdict>
+              <Verdict part={part} account={account}>
+                {describe(account)}
+              </Verdict>
             ) : (
-              <strong>{isUndecided ? ofDeclared('tie') : describe(account)}</strong>
+              verdictOf(account, describe(account))
             )}
-            {casting && <Declared decision={casting} />}
             <MisleadingSides sides={account.misleading_sides} />
             <Explanations election={election} account={account} />
             <OtherResult account={account} />
+            {part && <OtherRounds part={part} />}
           </li>
         );
       })}

@@ -37,3 +37,12 @@ it('gives the outcome after a casting vote, and marks whom it has elected', asyn
   expect(bob).toMatch(/,Elected,.*,Elected on the chair’s casting vote: Rob\.,The ballot was tied\.,/);
   expect(ada).not.toMatch(/,Elected,|Nobody/);
 });
+
+it('lists the posts that were filled without a vote first', async () => {
+  const election = { id: 'e', title: 'Council', contests: [{}] } as never;
+  const posts = [{ title: 'Auditor', verdict: 'elected' as const, summary: { en: 'Elected unopposed: Eve.' } }];
+  await show(<SheetButton election={election} accounts={[accountOf([{ name: 'Ada' }])]} posts={posts} contests={[]} />, ['result']);
+  fireEvent.click(await screen.findByRole('button'));
+  const [headings = '', auditor = ''] = ((await downloads.pop()?.text()) ?? '').split('\r\n');
+  expect(auditor.split(',')[headings.split(',').indexOf('Outcome')]).toBe('Elected unopposed: Eve.');
+});

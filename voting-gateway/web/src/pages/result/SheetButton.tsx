@@ -1,13 +1,14 @@
 import { useLocale, useTranslations } from 'use-intl';
 import { ROUND_STEPS } from 'voting-sdk/api/names';
-import type { ContestResult, Election } from 'voting-sdk/api/types';
+import type { ContestResult, Election, ElectionResult } from 'voting-sdk/api/types';
+import { inLanguage } from '../../i18n/inLanguage';
 import { decimalSign, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { saveFile } from '../../ui/saveFile';
 import { type Account, scaleOf } from './account';
 import { type CountWords, countRows } from './countSheets';
 import { useExplanations } from './Explanations';
-import { inLanguage, partOf, type QuestionOutcome } from './outcome';
+import { isPartial, partOf, type QuestionOutcome } from './outcome';
 import { useSentence } from './Sentences';
 import { type QuestionFacts, sheetOf } from './sheet';
 import { useStanding } from './useStanding';
@@ -20,12 +21,13 @@ interface SheetButtonProps {
   /** The same, as the count has left them. */
   counted?: Account[];
   outcomes?: QuestionOutcome[];
+  posts?: ElectionResult['posts_without_vote'];
   /** The steps of each question's last count. */
   contests: Pick<ContestResult, 'rounds'>[];
 }
 
 /** The figures as a file for spreadsheets. */
-export function SheetButton({ election, accounts, counted = accounts, outcomes, contests }: SheetButtonProps) {
+export function SheetButton({ election, accounts, counted = accounts, outcomes, posts = [], contests }: SheetButtonProps) {
   const locale = useLocale();
   const t = useTranslations('result');
   const aboutElection = useTranslations('election');
@@ -41,10 +43,11 @@ export function SheetButton({ election, accounts, counted = accounts, outcomes, 
     const withdrawn = gone.map(({ name, reason }) => aboutElection('leftOutOf', { name, reason }));
     const part = partOf(outcomes, election.id, account.contest);
     const verdict = describe(counted.find(({ contest }) => contest === account.contest) ?? account);
+    const ofRound = isPartial(part) ? (inLanguage(part?.round.summary, locale) ?? verdict) : undefined;
     return [
       [t('columns.rule'), termsOf(account).ruleInFull],
       [t('columns.result'), inLanguage(part?.outcome.summary, locale) ?? verdict],
-      [t('thisRound'), part && (inLanguage(part.round.summary, locale) ?? verdict)],
+      [t('thisRound'), ofRound],
       [t('columns.explanation'), explain(account).sentences.join(' ') || undefined],
       [aboutElection('leftOut'), withdrawn.join(' · ') || undefined],
       [t('columns.group'), audience],
@@ -105,7 +108,8 @@ export function SheetButton({ election, accounts, counted = accounts, outcomes, 
       vacant: (seats: number) => t('vacant', { count: seats }),
       standing,
     };
-    const text = sheetOf(accounts, words, decimalSign(region), factsOf, countsOf);
+    const unvoted = posts.map(({ title, summary }) => ({ title, outcome: inLanguage(summary, locale) ?? '' }));
+    const text = sheetOf(accounts, { ...words, unvoted }, decimalSign(region), factsOf, countsOf);
     saveFile(new Blob([text], { type: 'text/csv;charset=utf-8' }), `result-${election.id.slice(0, 8)}.csv`);
   };
   return (

@@ -2,14 +2,16 @@ import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { show } from '../ruled/testing';
 import { withCorrectedTitles } from './account';
+import { ContestView } from './ContestView';
+import { Level } from './Level';
 import { partOf, type QuestionOutcome, withMarksOf } from './outcome';
-import { Sentences } from './Sentences';
+import { PostsWithoutVote, Sentences } from './Sentences';
 import { accountOf, castFor } from './testing';
 
 const tied = accountOf([{ name: 'Ada' }, { name: 'Bob' }], { verdict: 'tied' });
 
-async function textOf(outcome: QuestionOutcome): Promise<string | null> {
-  await show(<Sentences election="e" accounts={[tied]} outcomes={[outcome]} />, ['result']);
+async function textOf(outcome: QuestionOutcome, account = tied): Promise<string | null> {
+  await show(<Sentences election="e" accounts={[account]} outcomes={[outcome]} />, ['result']);
   return (await screen.findByRole('listitem')).textContent;
 }
 
@@ -25,9 +27,60 @@ it('leads a first round with the winner of its run-off', async () => {
     { kind: 'run-off', status: 'stands', vote: 'f', contest: 0 },
   ];
   expect(await textOf({ ...castFor('Bob'), rounds, summary: { en: 'Elected: Bob.' } })).toBe(
-    'Chair: Elected: Bob.This round: Nobody is elected.',
+    'Chair: Elected: Bob.This round: A tie could not be broken.See the run-off',
   );
+  expect(screen.getByRole('link').getAttribute('href')).toBe('/app/elections/f/result');
   expect(withMarksOf(partOf([{ ...castFor('Bob'), rounds }], 'e', 0), tied, {})).toEqual(tied);
+});
+
+/** The outcome of a question whose last vote is `e`. */
+const endingIn = (kind: 'run-off' | 'repeat', fields: Partial<QuestionOutcome>): QuestionOutcome => ({
+  ...castFor('Bob'),
+  rounds: [
+    { kind: 'ballot', status: kind === 'repeat' ? 'superseded' : 'stands', vote: 'd', contest: 0 },
+    { kind, status: 'stands', vote: 'e', contest: 0 },
+  ],
+  ...fields,
+});
+const bobWins = accountOf([{ name: 'Bob', mark: 'won', seats: 1 }], { verdict: 'elected' });
+
+it('names the winner of a run-off once', async () => {
+  const outcome = endingIn('run-off', { summary: { en: 'Elected: Bob.' } });
+  expect(await textOf(outcome, bobWins)).toBe('Chair: Elected: Bob.See the previous round');
+});
+
+it('says whom a run-off has added to the winners of the first round', async () => {
+  const winners = [
+    { name: 'Ada', seats: 1, round: 0 },
+    { name: 'Bob', seats: 1, round: 1 },
+  ];
+  const outcome = endingIn('run-off', { winners, summary: { en: 'Elected: Ada and Bob.' } });
+  expect(await textOf(outcome, bobWins)).toContain('Elected: Ada and Bob.This round: Bob is elected.');
+});
+
+it('gives the verdict of a repeated motion once', async () => {
+  const outcome = endingIn('repeat', { winners: [], summary: { en: 'The motion is carried.' } });
+  expect(await textOf(outcome, accountOf([], { kind: 'motion', verdict: 'carried' }))).toBe(
+    'Chair: Carried.See the previous round',
+  );
+});
+
+it('does not say below the winner of a run-off that nobody is elected', async () => {
+  await show(<ContestView account={{ ...tied, verdict: 'no-majority' }} working={undefined} isPartial />, ['result']);
+  await screen.findByRole('table');
+  expect(document.body.textContent).not.toContain('nobody is elected');
+});
+
+it('names the posts that were filled without a vote', async () => {
+  await show(<PostsWithoutVote posts={[{ title: 'Auditor', verdict: 'elected', summary: { en: 'Elected unopposed: Eve.' } }]} />, [
+    'result',
+  ]);
+  expect((await screen.findByRole('listitem')).textContent).toBe('Auditor: Elected unopposed: Eve.');
+});
+
+it('promises no pseudonyms in a vote by name', async () => {
+  await show(<Level election={{ meeting: 'm', contests: [] } as never} />, ['result']);
+  await screen.findByText(/^Vote by name/);
 });
 
 it('marks nobody as elected in a round that was repeated', () => {

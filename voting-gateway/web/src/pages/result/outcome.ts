@@ -13,6 +13,8 @@ export interface Part {
 
 const BALLOTS: Round['kind'][] = ['ballot', 'repeat', 'run-off'];
 
+const isBallot = ({ kind }: Round): boolean => BALLOTS.includes(kind);
+
 /** Returns the part that one question of a vote has in an outcome, unless its count is all that there is to say. */
 export function partOf(
   outcomes: readonly QuestionOutcome[] | undefined,
@@ -20,15 +22,29 @@ export function partOf(
   contest: number,
 ): Part | undefined {
   for (const outcome of outcomes ?? []) {
-    const round = outcome.rounds.find((one) => BALLOTS.includes(one.kind) && one.vote === vote && one.contest === contest);
+    const round = outcome.rounds.find((one) => isBallot(one) && one.vote === vote && one.contest === contest);
     if (round && outcome.has_history) return { outcome, round };
   }
   return undefined;
 }
 
-/** Picks the reader's language from the gateway's sentences, or else English. */
-export const inLanguage = (texts: Record<string, string> | undefined, locale: string): string | undefined =>
-  texts?.[locale] ?? texts?.[locale.split('-')[0] ?? ''] ?? texts?.en;
+/** Whether a round's verdict is the whole outcome: nothing came after it, and no other round has elected anybody. */
+function isWholeOutcome({ outcome, round }: Part): boolean {
+  if (round.status !== 'stands' || round.summary !== undefined || outcome.awaits !== undefined) return false;
+  const at = outcome.rounds.indexOf(round);
+  const isLast = outcome.rounds.slice(at + 1).every(({ status }) => status === 'cancelled');
+  return isLast && outcome.winners.every((winner) => winner.round === at);
+}
+
+/** Whether the outcome takes more than this round's count. */
+export const isPartial = (part: Part | undefined): boolean => part !== undefined && !isWholeOutcome(part);
+
+/** Returns the votes before and after a round, passing over cancelled ones. */
+export function neighboursOf({ outcome, round }: Part): { previous?: Round; next?: Round } {
+  const ballots = outcome.rounds.filter((one) => one === round || (isBallot(one) && one.status !== 'cancelled'));
+  const at = ballots.indexOf(round);
+  return { previous: ballots[at - 1], next: ballots[at + 1] };
+}
 
 /** Returns an account whose marks say whom its vote has elected in the end. It must have the original names, and no translations. */
 export function withMarksOf(
@@ -37,18 +53,24 @@ export function withMarksOf(
   { corrections = [] }: Pick<Election, 'corrections'>,
 ): Account {
   if (part === undefined) return account;
+  if (part.round.status === 'superseded') return withoutWinners(account);
+  if (account.kind === 'lists') return account;
   // A casting vote belongs to the vote that was tied. A run-off has its own table.
   const winners = part.outcome.winners.filter(({ round }) => part.outcome.rounds[round]?.vote === part.round.vote);
   const marked = (one: OptionAccount): OptionAccount => {
-    if (part.round.status === 'superseded') {
-      const { mark, seat: _seat, substitute: _substitute, ...figures } = one;
-      return { ...figures, seats: 0, ...(mark !== 'won' && mark !== 'vacant' && { mark }) };
-    }
-    const corrected = corrections
+    const correction = corrections
       .filter(({ place, question, option }) => place === 'option' && question === account.contest && option === one.option)
       .at(-1);
-    const winner = winners.find(({ name }) => name === (corrected?.corrected ?? one.name));
-    return winner && account.kind !== 'lists' ? { ...one, mark: 'won', seats: winner.seats, seat: winner.seat } : one;
+    const winner = winners.find(({ name }) => name === (correction?.corrected ?? one.name));
+    return winner ? { ...one, mark: 'won', seats: winner.seats, seat: winner.seat } : one;
   };
   return { ...account, options: account.options.map(marked) };
+}
+
+/** Returns an account's figures without saying who has won. */
+export const withoutWinners = (account: Account): Account => ({ ...account, options: account.options.map(withoutSeats) });
+
+function withoutSeats(option: OptionAccount): OptionAccount {
+  const hadSeats = option.mark === 'won' || option.mark === 'vacant';
+  return { ...option, mark: hadSeats ? undefined : option.mark, seats: 0, seat: undefined, substitute: undefined };
 }

@@ -23,6 +23,8 @@ interface SheetWords {
   vacant: (seats: number) => string;
   /** Returns what a question's own rules made of an option. */
   standing: (option: OptionAccount) => string;
+  /** The posts that were filled, or stayed vacant, without a vote. Each gets a row that has only its outcome. */
+  unvoted?: readonly { title: string; outcome: string }[];
 }
 
 /** Further columns, which describe a whole question. Every question has the same headings. */
@@ -89,5 +91,8 @@ export function sheetOf(accounts: readonly Account[], words: SheetWords, decimal
     const values = inUse(facts[place]).map(([, value = '']) => value);
     return rowsOf(account, columns, words, decimal).map((row) => [account.title, ...row, ...values]);
   });
-  return csvOf([headings, ...rows, ...accounts.flatMap(countsOf)], decimal);
+  const noFigures = columns.map(() => '');
+  const noFacts = inUse(facts[0]).map(() => '');
+  const unvoted = words.unvoted?.map(({ title, outcome }) => [title, '', ...noFigures, '', outcome, ...noFacts]) ?? [];
+  return csvOf([headings, ...unvoted, ...rows, ...accounts.flatMap(countsOf)], decimal);
 }

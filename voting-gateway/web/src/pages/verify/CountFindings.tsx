@@ -7,33 +7,47 @@ import { useMethodTitle } from '../../i18n/methods';
 import { formatList } from '../../ui/format';
 import { Notice } from '../../ui/Notice';
 import { OwnRules } from './OwnRules';
+import { Recounted, StatedOutcome, useStatedOutcome } from './StatedOutcome';
 
-/** `translatedFor` is the id under which this server can translate the rules. A partner cannot. */
-export function CountFindings({ count, translatedFor }: { count: CountSummary; translatedFor?: string }) {
-  const t = useTranslations('verify');
-  const winnersText = useWinnersText();
-  const countingRules = useCountingRules()(count);
-  const shown = count.questions.filter(({ rules, recount, unopened }) => rules ?? recount ?? unopened);
+interface CountProps {
+  /** The election's id. */
+  id: string;
+  count: CountSummary;
+  /** The id under which this server can translate the rules. A partner cannot. */
+  translatedFor?: string;
+}
+
+export function CountFindings(props: CountProps) {
+  const countingRules = useCountingRules()(props.count);
+  const shown = props.count.questions.filter(({ rules, recount, unopened }) => rules ?? recount ?? unopened);
   return (
     <>
       {countingRules && <p>{countingRules}</p>}
-      {shown.map((question) => {
-        const { contest, title, rules, isWithheld, recount, unopened } = question;
-        return (
-          <div key={contest} className="stack-tight">
-            <h3>{title}</h3>
-            {isWithheld && !unopened && <p>{t('rules.withheld')}</p>}
-            {count.report && !isWithheld && !recount && <p>{t('votes.notRecounted')}</p>}
-            {recount && (
-              <p>
-                <strong>{winnersText(recount, rules !== undefined)}</strong>
-              </p>
-            )}
-            <QuestionFacts question={question} translatedFor={translatedFor} />
-          </div>
-        );
-      })}
+      {shown.map((question) => (
+        <Question key={question.contest} {...props} question={question} />
+      ))}
     </>
+  );
+}
+
+function Question({ id, count, question, translatedFor }: CountProps & { question: QuestionOutcome }) {
+  const t = useTranslations('verify');
+  const winnersText = useWinnersText();
+  const { contest, title, rules, isWithheld, recount, unopened } = question;
+  const stated = useStatedOutcome(id, contest);
+  return (
+    <div className="stack-tight">
+      <h3>{title}</h3>
+      {stated && <StatedOutcome outcome={stated} />}
+      {isWithheld && !unopened && <p>{t('rules.withheld')}</p>}
+      {count.report && !isWithheld && !recount && <p>{t('votes.notRecounted')}</p>}
+      {recount && (
+        <p>
+          <Recounted isOutcome={!stated}>{winnersText(stated ? { ...recount, vacant: 0 } : recount, rules !== undefined)}</Recounted>
+        </p>
+      )}
+      <QuestionFacts question={question} translatedFor={translatedFor} />
+    </div>
   );
 }
 

@@ -73,7 +73,7 @@ export function Findings({ election, verified, seconds, copy }: FindingsProps) {
       {ledger?.proceedings && <ProceedingFindings proceedings={ledger.proceedings} />}
       {ledger?.vote && <VoteFacts vote={ledger.vote} scale={scale} isAtHome={!copy} />}
       {ledger?.paper && !isCancelled(ledger.phase) && <PaperFindings election={election} paper={ledger.paper} />}
-      {ledger?.count && !isCancelled(ledger.phase) && <CountFindings count={ledger.count} translatedFor={copy ? undefined : election.id} />}
+      {ledger?.count && !isCancelled(ledger.phase) && <CountFindings id={election.id} count={ledger.count} translatedFor={copy ? undefined : election.id} />}
       {ledger?.totals && <Totals election={election} totals={ledger.totals} withheld={withheldIn(ledger)} />}
       {ledger && scale.decimals > 0 && <p className="small muted">{t('units', { one: scale.one })}</p>}
       {ledger && election.weight_decimals_unknown && <p className="small muted">{t('unitsUnknown')}</p>}

@@ -6,7 +6,10 @@ import { Scale } from 'voting-sdk/api/scale';
 import type { Minuted, MinutedDecision } from 'voting-sdk/audit/minuted';
 import type { VoteSummary } from 'voting-sdk/audit/votes';
 import verify from '../../locales/en/verify.json';
+import { castFor } from '../result/testing';
+import { CountFindings } from './CountFindings';
 import { ProceedingFindings } from './ProceedingFindings';
+import { StatedOutcomes } from './StatedOutcome';
 import { VoteFacts } from './VoteFindings';
 
 function render(children: ReactNode): HTMLElement {
@@ -65,6 +68,18 @@ it('says what the browser has not checked', () => {
   expect(text).not.toContain('follow the meeting’s rules');
 });
 
+it('leads a count with the outcome that the server states, and marks that as unchecked', () => {
+  const recount = { missesQuorum: false, elected: [], answers: [], lists: [], drawn: [], awaitsTie: false };
+  const question = { contest: 0, title: 'Chair', method: 'plurality' as const, isWithheld: false, recount };
+  const box = render(
+    <StatedOutcomes value={[castFor('Bob')]}>
+      <CountFindings id="e" count={{ edition: 2, report: 'ab12', isRecounted: true, questions: [question] }} />
+    </StatedOutcomes>,
+  );
+  expect([...box.querySelectorAll('strong')].map(({ textContent }) => textContent)).toEqual([castFor('Bob').summary.en]);
+  expect(box.textContent).toContain('and was not checked here.From these ballots alone: There is no winner');
+});
+
 it('lists amendments and adjournments', () => {
   expect(
     listed(
@@ -98,13 +113,17 @@ it('says beside a vote what the chair has declared', () => {
   expect(textOf({ count, result: [tie] })).toMatch(/Today’s counting rules apply.*Result fingerprintab12.*Not carried/);
   expect(textOf({ result: [tie] })).toContain('Only the totals were checked here');
   expect(textOf({ isPrepared: false, amends: 'Roof' })).toContain('By name, on an amendment to “Roof”');
-  expect(textOf({ isPrepared: false, asAmended: 'Roof' })).toContain('By name, on “Roof”, in the wording of an amendment');
+  expect(textOf({ isPrepared: false, asAmended: 'Roof' })).toContain('By name, on “Roof” as amended');
   expect(textOf({ isDeclared: true })).toContain('Decided without a ballot, on the chair’s word');
   expect(textOf({ count, result: [{ ...tie, castingVote: { kind: 'carried' } }] })).toMatch(
-    /Not carried.*casting vote decided this\. Carried/,
+    /casting vote decided this\. Carried.*From these ballots alone: Not carried/,
   );
   const board = { ...count, questions: [{ ...question, recount: { ...recount, isCarried: undefined, elected: [], vacant: 3 } }] };
-  expect(textOf({ count: board, result: [{ ...tie, castingVote: { kind: 'elected', names: ['Ada'] } }] })).toContain('2 seats');
+  expect(textOf({ count: board, result: [tie] })).toContain('3 seats stay vacant');
+  expect(textOf({ count: board, result: [{ ...tie, castingVote: { kind: 'elected', names: ['Ada'] } }] })).not.toContain('vacant');
+  expect(textOf({ count, result: [{ ...tie, laterVote: 'Paint (round 2)' }] })).toContain(
+    'The question was put again in “Paint (round 2)”.From these ballots alone: Not carried',
+  );
   expect(textOf({ result: [tie] })).not.toContain('chair');
   const reversed = { ...count, questions: [{ ...question, misleadingSides: { first: 'No', second: 'Yes' } }] };
   expect(textOf({ count: reversed, result: [tie] })).toContain('votes for “No” count in favour of the motion');

@@ -9,6 +9,7 @@ import { Button } from '../../ui/Button';
 import { Failure } from './Failure';
 import { Findings } from './Findings';
 import { ProgressBar } from './ProgressBar';
+import { StatedOutcomes, useOutcomesOf } from './StatedOutcome';
 import { type PartnerCopy, Verification } from './verification';
 
 type State =
@@ -23,6 +24,8 @@ export default function VerifyEverything({ election, copy }: { election: Electio
   const [verification] = useState(() => new Verification());
   const outcome = useRef<HTMLDivElement>(null);
   useEffect(() => () => verification.cancel(), [verification]);
+  // A partner's server states no outcomes.
+  const outcomes = useOutcomesOf(election, !copy && state.at === 'running');
   const isOver = state.at === 'verified' || state.at === 'failed';
   useEffect(() => {
     if (isOver) outcome.current?.focus();
@@ -67,7 +70,11 @@ export default function VerifyEverything({ election, copy }: { election: Electio
       )}
       {isOver && (
         <div ref={outcome} tabIndex={-1} className="outcome stack">
-          {state.at === 'verified' && <Findings election={election} verified={state.verified} seconds={state.seconds} copy={copy} />}
+          {state.at === 'verified' && (
+            <StatedOutcomes value={outcomes}>
+              <Findings election={election} verified={state.verified} seconds={state.seconds} copy={copy} />
+            </StatedOutcomes>
+          )}
           {state.at === 'failed' && <Failure error={state.error} />}
         </div>
       )}

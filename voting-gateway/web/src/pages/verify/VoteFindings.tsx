@@ -9,6 +9,7 @@ import { answerIn } from '../elections/useTranslated';
 import { QuestionFacts, useCountingRules, useWinnersText } from './CountFindings';
 import { Incidents } from './History';
 import { useRulingText } from './ProceedingFindings';
+import { Recounted, StatedOutcome, useStatedOutcome } from './StatedOutcome';
 
 /** A partner has no boards to link to, and cannot translate rules. */
 export function MeetingFindings({ votes, scale, hasBoards = true }: { votes: VoteSummary[]; scale: Scale; hasBoards?: boolean }) {
@@ -62,6 +63,7 @@ export function VoteFacts({ vote, scale, isAtHome }: { vote: VoteSummary; scale:
         {result?.map((outcome) => (
           <Outcome
             key={outcome.contest}
+            vote={vote.id}
             outcome={outcome}
             question={count.questions[outcome.contest]}
             scale={scale}
@@ -94,6 +96,7 @@ export function Fingerprint({ term, digest }: { term: string; digest: string }) 
 }
 
 interface OutcomeProps {
+  vote: string;
   outcome: ContestOutcome;
   question: QuestionOutcome | undefined;
   scale: Scale;
@@ -101,19 +104,21 @@ interface OutcomeProps {
   translatedFor: string | undefined;
 }
 
-function Outcome({ outcome, question, scale, hasTitle, translatedFor }: OutcomeProps) {
+function Outcome({ vote, outcome, question, scale, hasTitle, translatedFor }: OutcomeProps) {
   const t = useTranslations('verify');
   const { votes: write } = useVotes(outcome.isByHead ? new Scale() : scale);
-  const { title, isMotion, isWithheld, options, blank, castingVote } = outcome;
+  const { title, isMotion, isWithheld, options, blank, castingVote, laterVote } = outcome;
+  const stated = useStatedOutcome(vote, outcome.contest);
+  // The ledger itself shows a casting vote and a later round, so this does not rest on the server's word.
+  const isOutcome = !stated && !castingVote && laterVote === undefined;
   const rulingText = useRulingText();
   const answers = useTranslations('vote');
   const winnersText = useWinnersText();
   const decision = (): string => {
     if (isWithheld) return t('votes.withheld');
     if (!question?.recount) return t('votes.notRecounted');
-    // A casting vote fills some of the seats that the count has left open.
-    const filled = castingVote?.kind === 'elected' ? castingVote.names.length : 0;
-    return winnersText({ ...question.recount, vacant: Math.max(0, (question.recount.vacant ?? 0) - filled) }, true);
+    // A casting vote or a run-off may fill the seats that this count has left open.
+    return winnersText(isOutcome ? question.recount : { ...question.recount, vacant: 0 }, true);
   };
   const named = isMotion ? options.map((option) => ({ ...option, name: answerIn(answers, option.name) })) : options;
   const figure = ({ votes, against }: { votes: number; against?: number }): string =>
@@ -121,13 +126,16 @@ function Outcome({ outcome, question, scale, hasTitle, translatedFor }: OutcomeP
   const sums = [...named, ...(blank > 0 ? [{ name: t(isMotion ? 'abstentions' : 'blank'), votes: blank }] : [])];
   return (
     <>
+      {hasTitle && !isOutcome && <p>{title}:</p>}
+      {stated && <StatedOutcome outcome={stated} />}
+      {laterVote !== undefined && <p>{t('votes.laterVote', { title: laterVote })}</p>}
+      {castingVote && <p>{t('votes.castingVote', { ruling: rulingText(castingVote) })}</p>}
       <p>
-        {hasTitle && `${title}: `}
-        <strong>{decision()}</strong>
+        {hasTitle && isOutcome && `${title}: `}
+        <Recounted isOutcome={isOutcome}>{decision()}</Recounted>
       </p>
       {!isWithheld && <p>{sums.map((sum) => `${sum.name}: ${figure(sum)}`).join(' · ')}</p>}
       {question && <QuestionFacts question={question} translatedFor={translatedFor} />}
-      {castingVote && <p>{t('votes.castingVote', { ruling: rulingText(castingVote) })}</p>}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { Loaded } from '../../../ui/Loaded';
 import { Ruled } from '../../elections/Extras';
 import { Turnout } from '../../elections/Turnout';
 import { MinutesButton } from '../../result/MinutesButton';
-import { Sentences } from '../../result/Sentences';
+import { PostsWithoutVote, Sentences } from '../../result/Sentences';
 
 /** A counted election's result in one sentence for each question, with its turnout and its minutes. */
 export default function ResultSummary({ election }: { election: Election }): ReactNode {
@@ -14,8 +14,9 @@ export default function ResultSummary({ election }: { election: Election }): Rea
   const query = useQuery({ ...resultsQuery(id), staleTime: 0 });
   return (
     <Loaded query={query} blocks={1}>
-      {({ accounts = [], outcomes, total_votes: voted }) => (
+      {({ accounts = [], outcomes, posts_without_vote: posts, total_votes: voted }) => (
         <div className="stack">
+          <PostsWithoutVote posts={posts} />
           <Sentences election={id} accounts={accounts} outcomes={outcomes} />
           <Suspense>{election.struck && <Ruled part="strikes" election={election} />}</Suspense>
           <Turnout phase={phase} voted={voted} roll={roll} />

@@ -1,6 +1,7 @@
 /** Words a meeting's notice for its page and its letter. The mail says the same: see voting-gateway/mail/src/template/notice.rs. */
 import type { MessageKeys, NestedKeyOf } from 'use-intl';
 import type { Schemas } from 'voting-sdk/api/types';
+import { inLanguage } from '../../../i18n/inLanguage';
 import type { Sections } from '../../../i18n/messages';
 import { formatList, formatNumber } from '../../../ui/format';
 import type { Fraction, Meeting, QuorumRule } from '../api';
@@ -87,7 +88,7 @@ function itemParts(item: Item, number: number, { t, region, medium }: Style): Pa
   return [
     ...part('item', `${number}. ${item.title}`),
     ...part('note', item.early_voting && t(`${medium}.early`)),
-    ...part('note', item.progress?.[language] ?? item.progress?.en),
+    ...part('note', inLanguage(item.progress, language)),
     ...part('text', item.text),
     ...papers(item.attachments),
     ...questions,

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { laterVoteOn } from './following.js';
+import type { VoteReplay } from './vote.js';
+
+type Round = [id: string, follows: string | null, phase: string, questions: string[]];
+
+/** Returns what follows each question of the first vote. */
+function laterVotes(rounds: Round[], declared: string[] = []): (string | undefined)[] {
+  const votes = new Map<string, object>();
+  const meeting = { votes, proceedings: { decisionOn: (id: string) => (declared.includes(id) ? {} : undefined) } };
+  for (const [id, follows, phase, questions] of rounds) {
+    const defined = { title: id, contests: questions.map((title) => ({ title })) };
+    votes.set(id, { id, phase, meeting, defined, terms: { vote: { follows } } });
+  }
+  const first = votes.get('first') as VoteReplay;
+  return first.defined.contests.map((_, contest) => laterVoteOn(first, contest));
+}
+
+const FIRST: Round = ['first', null, 'published', ['Chair', 'Treasurer']];
+const CANCELLED: Round = ['second', 'first', 'cancelled', ['Chair']];
+
+it('finds the last round on each question, past a cancelled one', () => {
+  expect(laterVotes([FIRST, CANCELLED, ['third', 'second', 'open', ['Chair']]])).toEqual(['third', undefined]);
+});
+
+it('passes over a cancelled round, unless the chair has decided in its place', () => {
+  expect(laterVotes([FIRST, CANCELLED])).toEqual([undefined, undefined]);
+  expect(laterVotes([FIRST, CANCELLED], ['second'])).toEqual(['second', undefined]);
+});
