@@ -268,7 +268,7 @@ test('the motion is amended by a show of hands, and carried by the casting vote'
 
   await shows(chair, '4 of 4 have voted');
   await step('Close the vote');
-  await shows(screen, 'The ballot is tied, and awaits the chair’s casting vote.');
+  await shows(screen, 'The vote is tied, so the chair has the casting vote.');
   await expect(chair.locator('.row', { hasText: 'Give your casting vote' }).getByRole('button')).toHaveText([
     'Give your casting vote',
     'Next: Treasurer',

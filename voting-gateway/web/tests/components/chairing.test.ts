@@ -1,6 +1,7 @@
 // What the chair does besides calling votes, and what the projector shows of it.
 import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
+import de from '../../src/locales/de/chair.json';
 import {
   all,
   allByRole,
@@ -18,7 +19,9 @@ import {
   sees,
   shownText,
   signIn,
+  switchLanguage,
   textOf,
+  tick,
   toggle,
   untick,
   visit,
@@ -44,15 +47,16 @@ async function announced(agenda: (string | object)[], rules: object = {}) {
   await post('/announce');
   await signIn('admin');
   const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
+  const link = (member: number): string => links.find(({ label }) => label === MEMBERS[member])?.url ?? '';
   const chair = () => visit(`/app/admin/meetings/${id}`);
   return {
     items,
     post,
+    link,
     chair,
     project: () => visit(`/app/meetings/${id}/screen`),
     stored: () => api<Schemas['Meeting']>('GET', `/meetings/${id}`),
-    cast: (member: number, choice: string) =>
-      voting(['vote', links.find(({ label }) => label === MEMBERS[member])?.url ?? '', '--choice', choice]),
+    cast: (member: number, choice: string) => voting(['vote', link(member), '--choice', choice]),
     /** Opens it with this many present, and shows the chair's page. */
     open: async (present: number) => {
       await post('/open');
@@ -120,7 +124,7 @@ it('says before a vote is cancelled that its early ballots are set aside', async
   await post(`/votes/${items[0]}/open`, {});
   await sees('have voted');
   await press('Cancel the vote: Fees');
-  await sees('This sets 1 early ballot aside', 'dialog');
+  await sees('1 early ballot will be set aside', 'dialog');
   await sees('their proxies cannot vote for them', 'dialog');
   await fill(/^Reason/, 'The network failed');
   await answer('Cancel the vote');
@@ -170,7 +174,8 @@ it('refuses hands that contradict the outcome, and says when it could not check 
   await fill('For', '');
   await fill('Against', '');
   await answer('Carried');
-  await sees('The rule was not checked, because the hands were not counted.');
+  await sees('The hands were not counted, so this was not checked against the rules.');
+  await sees(/^Rule: .*(3\/4|three quarters)/);
 });
 
 it('takes motions from the floor: one to amend, and one that tied hands leave to the casting vote', async () => {
@@ -204,7 +209,7 @@ it('never calls a tied ballot rejected while the chair has a casting vote', asyn
   cast(1, 'Against');
   await post(`/votes/${items[0]}/close`);
   await project();
-  await sees('The ballot is tied, and awaits the chair’s casting vote.');
+  await sees('The vote is tied, so the chair has the casting vote.');
   expect(shownText()).not.toContain('Rejected');
 
   await chair();
@@ -215,6 +220,71 @@ it('never calls a tied ballot rejected while the chair has a casting vote', asyn
   await project();
   await sees('Carried on the chair’s casting vote.');
   await sees('The ballot was tied.');
+});
+
+it('words a refusal of hands in the chair’s language', async () => {
+  const { open } = await announced([{ ...FEE, rules: { conditions: [{ measure: 'votes', needs: 'at least 3/4' }] } }]);
+  await open(4);
+  await switchLanguage('de');
+  await press(de.decide.open);
+  await fill(de.decide.figures.in_favour, '3');
+  await fill(de.decide.figures.against, '1');
+  await answer(de.decide.hands.rejected);
+  await sees(de.decide.faults.refused);
+  await sees(/Mehrheit/, '.notice');
+});
+
+const TERMS = [
+  { name: 'two years', seats: 1 },
+  { name: 'one year', seats: 1 },
+];
+const BOARD = { title: 'Board', method: 'approval', seats: 2, options: options('Ada', 'Bob'), rules: { named_seats: TERMS } };
+
+it('gives named seats in the order in which the chair ticks the tied', async () => {
+  const { items, post, link, open, chair } = await announced([BOARD], { rules: { casting_vote: true } });
+  await open(1);
+  await post(`/votes/${items[0]}/open`, {});
+  voting(['vote', link(0), '--choice', 'Ada', '--choice', 'Bob']);
+  await post(`/votes/${items[0]}/close`);
+  await chair();
+  await press('Give your casting vote');
+  await sees('in the order of their seats: two years, one year');
+  await tick('Bob');
+  await tick('Ada');
+  await sees('Bob (two years)', 'dialog');
+  await answer('Casting vote for those ticked');
+  await dialogCloses();
+  await sees(/Bob \(two years\) and Ada \(one year\)/);
+});
+
+it('asks who gets which seat before it elects the unopposed', async () => {
+  const { open, stored } = await announced([BOARD]);
+  await open(4);
+  await press('Decide without a ballot');
+  await answer('Elected unopposed: Ada and Bob');
+  await sees('Tick the 2 you choose');
+  await tick('Bob');
+  await tick('Ada');
+  await answer('Elected unopposed: Ada and Bob');
+  await dialogCloses();
+  expect((await stored()).agenda?.[0]?.outcomes?.[0]?.winners).toMatchObject([
+    { name: 'Bob', seat: 'two years' },
+    { name: 'Ada', seat: 'one year' },
+  ]);
+});
+
+it('asks before it leaves out somebody who holds another office', async () => {
+  const president = { title: 'President', method: 'plurality', options: options('Ada', 'Bob') };
+  const treasurer = { title: 'Treasurer', method: 'plurality', options: options('Ada', 'Cem', 'Dan'), rules: { one_office: true } };
+  const { open, stored } = await announced([president, treasurer]);
+  await open(4);
+  await decide('Ada is elected');
+  await press('Next: Treasurer');
+  await press('Put to the vote: Treasurer');
+  await sees(/Ada.*President/, 'dialog');
+  expect((await stored()).votes.map(({ phase }) => phase)).not.toContain('open');
+  await answer('Open the vote');
+  await sees(/^Ada: .*President/);
 });
 
 it('offers a sole candidate as unopposed or as For and Against, and changes the agenda', async () => {

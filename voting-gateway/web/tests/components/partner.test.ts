@@ -10,6 +10,7 @@ import {
   closeElection,
   dialogCloses,
   draft,
+  emailOf,
   field,
   fill,
   finalResult,
@@ -25,6 +26,7 @@ import {
   switchLanguage,
   tick,
   toStep,
+  VOTERS,
   visit,
   voting,
 } from './kit';
@@ -250,6 +252,33 @@ it('says what closing with too few ballots does, who was not told, and what eras
   await sees('Niemand hat abgestimmt.');
 });
 
+it('warns in the editor of a group that proxies could leave to one or two people', async () => {
+  const voters = VOTERS.map((person) => ({ email: emailOf(person) }));
+  const audience = { name: 'Rowers', except: [emailOf('carol')] };
+  const id = await draft('Oars', { contests: [{ title: 'New oars', motion: true, audience }] }, voters);
+  const warning = 'With proxies, one or two people might cast all the ballots on this question.';
+  await signIn('admin');
+  await visit(`/app/admin/${id}/edit?step=check`);
+  await sees('Only 2 voters may answer');
+  expect(shownText()).not.toContain(warning);
+
+  alter<Schemas['AudienceList']>(`/elections/${id}/audiences`, (list) => ({ ...list, proxy_risks: ['Rowers'] }));
+  await visit(`/app/admin/${id}/edit?step=check`);
+  await sees(warning);
+});
+
+it('does not offer to close an election whose ballots come from too few people', async () => {
+  const id = await openElection('Few hands', { secrecy: 'secret' });
+  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
+  voting(['vote', links[0]?.url ?? '', '--choice', 'Ada']);
+  guard(id, { lacks_voters: true });
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  await press('Close voting');
+  await sees('Voting cannot be closed yet', 'dialog');
+  expect(allByRole('button', 'Close voting', await find('dialog'))).toEqual([]);
+});
+
 it('warns the chair if too few people are behind the ballots, and offers to repeat a cancelled vote', async () => {
   const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Small meeting' });
   const post = (path: string, body: object = {}) => api<{ id: string }>('POST', `/meetings/${id}${path}`, body);
@@ -269,7 +298,6 @@ it('warns the chair if too few people are behind the ballots, and offers to repe
   await post(`/votes/${vote.id}/cancel`, { reason: 'Too few' });
   await visit(`/app/admin/meetings/${id}`);
   await press('Repeat the vote');
-  await sees(/^The title is “.*\(round 2\)”/, 'dialog');
   await press('Open the vote');
   await sees('0 of 1 have voted');
 });

@@ -227,7 +227,7 @@ it('follows an amendment, asks again for a ballot that it set aside, and shows t
   await press(/^Cast /);
   await sees('You have voted');
   await post(`/votes/${amended.id}/close`, {});
-  await sees('The ballot is tied, and awaits the chair’s casting vote.');
+  await sees('The vote is tied, so the chair has the casting vote.');
   await post('/decisions', { subject: amended.id, by: 'casting-vote', outcome: 'carried' });
   await sees('Carried on the chair’s casting vote.');
   await visit(`/app/elections/${amended.id}/result`);

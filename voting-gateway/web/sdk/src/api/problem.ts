@@ -17,6 +17,7 @@ interface ProblemFields {
   ballotHash?: string;
   field?: string;
   limit?: number;
+  translations?: Record<string, string>;
 }
 
 export class Problem extends Error {
@@ -34,6 +35,8 @@ export class Problem extends Error {
   readonly field: string | undefined;
   /** The most that the field may have: bytes of UTF-8 for a text, items for a list, or else its value. */
   readonly limit: number | undefined;
+  /** The reason in whole sentences, for each language of the server. Only some refusals of a chair's decision have it. */
+  readonly translations: Record<string, string> | undefined;
 
   constructor(fields: ProblemFields) {
     super(fields.detail ?? fields.title ?? fields.code);
@@ -49,6 +52,7 @@ export class Problem extends Error {
     this.ballotHash = fields.ballotHash;
     this.field = fields.field;
     this.limit = fields.limit;
+    this.translations = fields.translations;
   }
 
   /** Whether no response arrived, so the outcome of the request is unknown. */
@@ -87,6 +91,7 @@ export function problemOf(response: Response, body: unknown): Problem {
     ballotHash: text(fields.ballot_hash),
     field: text(fields.field),
     limit: typeof fields.limit === 'number' ? fields.limit : undefined,
+    translations: fields.translations as Record<string, string> | undefined,
   });
 }
 

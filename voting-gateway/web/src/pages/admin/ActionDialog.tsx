@@ -17,11 +17,13 @@ interface ActionDialogProps<T> {
   onLeave: () => void;
   /** Validates the input, shows any errors, and returns whether it is valid. */
   isReady?: () => boolean;
+  /** Whether the server is known to refuse. The children then say why, and only the way back is offered. */
+  isRefused?: boolean;
   children: ReactNode;
 }
 
 /** Asks for confirmation of an irreversible action, and runs it. */
-export function ActionDialog<T = Election>({ title, action, run, onDone, onFailed, onLeave, isReady, children }: ActionDialogProps<T>) {
+export function ActionDialog<T = Election>({ title, action, run, onDone, onFailed, onLeave, isReady, isRefused, children }: ActionDialogProps<T>) {
   const t = useTranslations('admin.overview');
   const [open, setOpen] = useState(true);
   const acting = useMutation({ mutationFn: run, onSuccess: onDone, onError: onFailed });
@@ -38,9 +40,11 @@ export function ActionDialog<T = Election>({ title, action, run, onDone, onFaile
       onDismiss={leave}
       actions={
         <>
-          <Button variant="primary" busy={acting.isPending} onClick={() => (isReady?.() ?? true) && acting.mutate()}>
-            {acting.isPending ? t('working') : action}
-          </Button>
+          {!isRefused && (
+            <Button variant="primary" busy={acting.isPending} onClick={() => (isReady?.() ?? true) && acting.mutate()}>
+              {acting.isPending ? t('working') : action}
+            </Button>
+          )}
           <Button onClick={leave}>{t('back')}</Button>
         </>
       }

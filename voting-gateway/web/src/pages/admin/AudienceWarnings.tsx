@@ -8,17 +8,15 @@ interface AudienceWarningsProps {
   isOpen: boolean;
   /** Names each question, for a page that does not. */
   isNumbered?: boolean;
-  /** The most proxies that one person can hold, if there are any and a partner guards the election. */
-  mostHeld?: number;
 }
 
 /** Warns of audiences that give away how people voted. They do not prevent publication. */
-export function AudienceWarnings({ audiences, isOpen, isNumbered = false, mostHeld }: AudienceWarningsProps) {
+export function AudienceWarnings({ audiences, isOpen, isNumbered = false }: AudienceWarningsProps) {
   const t = useTranslations('admin');
-  const lines = audiences.flatMap(({ contest, size, voters, exposes_others: exposes }) =>
+  const lines = audiences.flatMap(({ contest, size, voters, exposes_others: exposes, hasProxyRisk }) =>
     [
       size === 'small' && t(isOpen ? 'statutes.audience.smallOpen' : 'statutes.audience.small', { count: voters }),
-      mostHeld !== undefined && (size === 'small' || voters <= 2 * (1 + mostHeld)) && t('statutes.audience.partnerProxies'),
+      hasProxyRisk && t('statutes.audience.partnerProxies'),
       exposes && t('statutes.audience.exposes'),
     ]
       .filter((issue) => typeof issue === 'string')

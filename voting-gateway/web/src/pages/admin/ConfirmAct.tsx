@@ -126,9 +126,9 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
   const mayTie = election.contests.some((contest) => rulesOf(contest).ties?.includes('person'));
   const instead = voted < election.roll_size && <p>{t(hasFixedDates(election) ? 'closeExtend' : 'closeWait')}</p>;
   return (
-    <ActionDialog {...dialog} title={t('closeTitle')} run={() => closeVoting(election.id, publishes && hasResult)}>
+    <ActionDialog {...dialog} title={t('closeTitle')} isRefused={shortfall?.outcome === 'refused'} run={() => closeVoting(election.id, publishes && hasResult)}>
       <p>{t(election.paper ? 'closeBodyOnline' : 'closeBody', { voted: formatNumber(voted, region), roll: formatNumber(election.roll_size, region) })}</p>
-      {shortfall && <ShortfallNotice {...shortfall}>{instead}</ShortfallNotice>}
+      {shortfall && <ShortfallNotice {...shortfall}>{shortfall.outcome !== 'refused' && instead}</ShortfallNotice>}
       {!shortfall && election.sealing && areFewBallots(voted) && (
         <Notice tone="warning">
           <p>{t(election.paper ? 'closeFewOnline' : 'closeFew')}</p>

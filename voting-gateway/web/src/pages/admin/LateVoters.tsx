@@ -52,7 +52,9 @@ function PendingRequest({ id, request }: { id: string; request: LateRequest }) {
   });
   const groupsOf = (voter: string): string | undefined => {
     const groups = request.groups?.find(({ label }) => label === voter)?.groups;
-    return groups && ` · ${groups.length > 0 ? t('groups', { groups: formatList(groups, region) }) : t('noGroup')}`;
+    if (groups === undefined) return undefined;
+    const words = groups.length > 0 ? t('groups', { groups: formatList(groups, region) }) : t('noGroup');
+    return ` · ${words}`;
   };
   return (
     <Notice tone="warning" title={t('asked', { who: request.asked_by, count: request.voters.length })}>

@@ -13,8 +13,8 @@ it('says which question a change puts at risk, and in which group', async () => 
   ];
   await show(<Risks risks={risks} />, ['admin']);
   expect((await screen.findAllByText(/Canon 7/)).map(({ textContent }) => textContent)).toEqual([
-    '“Canon 7” would have only 2 ballots from voters in Clergy. With fewer than 3, it gets no result.',
-    '“Canon 7” would have only 2 voters in none of its groups. If any of them votes, it gets no result.',
+    '“Canon 7” would have only 2 ballots from voters in Clergy. It needs at least 3 to get a result.',
+    '“Canon 7” would have only 2 voters outside its groups. That is too few to keep their votes secret, so there will be no result if any of them votes.',
     '“Canon 7” could no longer reach its quorum or its majority.',
   ]);
 });

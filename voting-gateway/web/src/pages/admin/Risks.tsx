@@ -12,7 +12,14 @@ export function Risks({ risks = [] }: { risks: readonly Schemas['ChangeRisk'][] 
   return (
     <Notice tone="danger" title={t('title')}>
       {risks.map(({ kind, title, groups, left, needed, message }) => (
-        <p key={message}>{t(kind, { title, left, needed, named: groups.length, groups: formatList(groups, region) })}</p>
+        <p key={message}>
+          {/* A newer server may know further kinds. */}
+          {t.has(kind) ? (
+            t(kind, { title, left, needed, named: groups.length, groups: formatList(groups, region) })
+          ) : (
+            <span lang="en">{message}</span>
+          )}
+        </p>
       ))}
     </Notice>
   );

@@ -181,7 +181,7 @@ function Editor({ election, template, office, partner }: EditorProps) {
       {template && <LostAudiences template={template} />}
       {step === 'basics' && !!template?.differences?.length && (
         <Notice title={t('wizard.differences')}>
-          <Differences sentences={template.differences} />
+          <Differences differences={template.differences} />
         </Notice>
       )}
       {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}

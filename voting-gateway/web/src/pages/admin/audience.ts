@@ -6,7 +6,10 @@ import type { Contest, Election, NewContest, Schemas } from 'voting-sdk/api/type
 import type { GroupColumn, MemberGroup } from '../../services/members';
 import type { AudienceDraft } from './model';
 
-export type Audience = Schemas['ContestAudience'];
+export type Audience = Schemas['ContestAudience'] & {
+  /** Whether so few people could cast all its ballots, by proxy, that a partner would refuse to decrypt. */
+  hasProxyRisk?: boolean;
+};
 
 /** An election with the rules of its audiences, and of the groups that conditions name. Only such a one may be saved again, or the rules would be lost. */
 export type StoredElection = Election & { audiences?: Audience[]; ruleGroups?: Audience[] };

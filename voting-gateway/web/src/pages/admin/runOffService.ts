@@ -10,9 +10,10 @@ import { openVoting, publishDraft } from './service';
 export type RunOffOffer = Schemas['RunOffOffer'];
 export type NewRunOff = Schemas['NewRunOff'];
 
-export const runOffsQuery = ({ id, phase }: Pick<Election, 'id' | 'phase'>) =>
+/** `castingVotes` are the numbers of those that stand on the vote, because they change the offers. */
+export const runOffsQuery = ({ id, phase }: Pick<Election, 'id' | 'phase'>, castingVotes: number[] = []) =>
   queryOptions({
-    queryKey: ['run-offs', id, phase],
+    queryKey: ['run-offs', id, phase, ...castingVotes],
     queryFn: () => responseBody(api.GET('/elections/{id}/run-off', { params: { path: { id } } })),
     // Until then the result is not public, and a run-off would give it away.
     enabled: phase === 'published',

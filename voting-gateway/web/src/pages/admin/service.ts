@@ -30,8 +30,9 @@ export const replaceElection = (id: string, election: NewElection, context: stri
   responseBody(api.PUT('/elections/{id}', { params: { path: { id }, header: { 'If-Match': `"${context}"` } }, body: election }));
 
 const getAudiences = async (id: string): Promise<{ audiences: Audience[]; ruleGroups?: Audience[] }> => {
-  const { contests, groups } = await responseBody(api.GET('/elections/{id}/audiences', path(id)));
-  return { audiences: contests, ruleGroups: groups };
+  const { contests, groups, proxy_risks: risky = [] } = await responseBody(api.GET('/elections/{id}/audiences', path(id)));
+  const audiences = contests.map((audience) => ({ ...audience, hasProxyRisk: risky.includes(audience.name) }));
+  return { audiences, ruleGroups: groups };
 };
 
 /** Adds the rules of its audiences to an election that has any. */
@@ -42,8 +43,11 @@ export const withAudiences = async (election: Election): Promise<StoredElection>
 export const getStoredElection = async (id: string): Promise<StoredElection> => withAudiences(await getElectionDetails(id));
 
 /** Fetches all that the wizard needs to copy an election. */
-export const getTemplate = async (id: string): Promise<StoredElection> =>
-  withTemplate(...(await Promise.all([getElectionDetails(id), responseBody(api.GET('/elections/{id}/template', path(id)))])));
+export async function getTemplate(id: string): Promise<StoredElection> {
+  const election = await getElectionDetails(id);
+  const template = await responseBody(api.GET('/elections/{id}/template', path(id)));
+  return withTemplate(election, template);
+}
 
 /** The current sizes of a version's audiences. It shares the roll's key prefix, so that every change to the roll asks again. */
 export const audiencesQuery = (election: StoredElection | null) =>

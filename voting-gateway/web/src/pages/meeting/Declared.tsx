@@ -1,6 +1,7 @@
 /** A decision without ballots. Nobody can verify it, so it never appears without the mark that it is the chair's word. */
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import '../../styles/voteResult.css';
+import { inLanguage } from '../../i18n/inLanguage';
 import { Section } from '../../i18n/sections';
 import { formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
@@ -32,8 +33,10 @@ function SetAsideWords({ item }: { item: AgendaItem }) {
 
 function Words({ decision }: { decision: Decision }) {
   const t = useTranslations('result.declared');
+  const locale = useLocale();
   const region = useRegion();
   const { outcome, by, elected, hands, unchecked } = decision;
+  const rules = inLanguage(decision.unchecked_rules, locale);
   const sentence = t(outcome, { by: t(`by.${by}`), count: elected.length, names: formatList(elected, region) });
   if (!stands(decision)) {
     return (
@@ -58,6 +61,7 @@ function Words({ decision }: { decision: Decision }) {
         </p>
       )}
       <p className="muted">{t('mark')}</p>
+      {rules && <p>{rules.join(' ')}</p>}
       {unchecked && <p>{t(`unchecked.${unchecked}`)}</p>}
     </div>
   );

@@ -25,11 +25,11 @@ export function SecrecyNotice({ warning, children }: SecrecyNoticeProps) {
   );
 }
 
-function Reasons({ few, weights, differs_by: difference, groups, children }: SecrecyWarning & { children: ReactNode }) {
+function Reasons({ few, uncountable, weights, differs_by: difference, groups, children }: SecrecyWarning & { children: ReactNode }) {
   const t = useTranslations('result.warning');
   return (
-    <Notice tone="warning" title={t('title')}>
-      {few !== undefined && <p>{t('few', { count: few })}</p>}
+    <Notice tone="warning" title={t(uncountable ? 'uncountableTitle' : 'title')}>
+      {few !== undefined && <p>{t(uncountable ? 'uncountable' : 'few', { count: few })}</p>}
       {weights && <p>{t('weights')}</p>}
       {difference !== undefined && <p>{t('repeat', { count: difference })}</p>}
       <GroupRisks groups={groups} />

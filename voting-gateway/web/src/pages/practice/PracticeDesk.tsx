@@ -13,6 +13,7 @@ import { LoadedPage } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from '../admin/AdminProblem';
+import { Translated } from '../admin/Differences';
 import { QrCode } from '../check/QrCode';
 import { PRACTICE_PAGE, REAL_BASE } from './place';
 import './practice.css';
@@ -160,9 +161,9 @@ function Differences({ practice, isSecond }: PartProps & { isSecond: boolean }):
       <ul className="practice-differences">
         <li>{t('voters')}</li>
         {practice.differences.map((difference) => difference !== 'other' && <li key={difference}>{t(difference)}</li>)}
-        {practice.ballot_differences?.map((sentence) => (
-          <li key={sentence} lang="en">
-            {sentence}
+        {practice.ballot_differences?.map((difference) => (
+          <li key={difference.message}>
+            <Translated {...difference} />
           </li>
         ))}
         <li>{t('changes')}</li>

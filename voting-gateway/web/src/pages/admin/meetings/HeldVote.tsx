@@ -36,10 +36,9 @@ interface VoteProps {
   vote: MeetingVote;
 }
 
-/** A casting vote has settled its question, and so has the meeting an amendment that it has built on. */
+/** An amendment is settled once the meeting has built on it. */
 function canRepeat(meeting: Meeting, vote: MeetingVote): boolean {
   const item = itemOfVote(meeting, vote.id);
-  if (item?.kind !== 'ballot' && castingsOn(meeting, vote).given.length > 0) return false;
   if (item === undefined || item.votes.includes(vote.id)) return true;
   return isOutstanding(item) && lastAmendment(item)?.votes.includes(vote.id) === true;
 }

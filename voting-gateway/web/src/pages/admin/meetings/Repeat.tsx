@@ -6,13 +6,16 @@ import { Button } from '../../../ui/Button';
 import { formatList } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import type { Meeting, MeetingVote } from '../../meeting/api';
+import { itemOfVote } from '../../meeting/business';
+import { AdminProblem } from '../AdminProblem';
 import { type RunOffOffer, runOffsQuery } from '../runOffService';
 import { canCall } from './agenda';
 import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
 import { repeatVote } from './service';
+import { castingsOn } from './session/Casting';
 import { Confirm } from './session/Confirm';
 import { useWarning } from './useWarning';
-import { VoteDifferences } from './VoteDifferences';
+import { useDifferences, VoteDifferences } from './VoteDifferences';
 
 type Request = Parameters<typeof repeatVote>[2];
 
@@ -28,26 +31,45 @@ export function Repeat({ meeting, vote }: { meeting: Meeting; vote: MeetingVote 
   const secrecy = useTranslations('chair.secrecy');
   const difference = useWarning(meeting, vote.secret && vote.id === meeting.current ? { vote: vote.id } : null)?.differs_by;
   const region = useRegion();
-  const offers = useQuery(runOffsQuery(vote)).data?.contests ?? [];
+  const { given } = castingsOn(meeting, vote);
+  const castingVotes = given.map(({ number }) => number);
+  const offered = useQuery(runOffsQuery(vote, castingVotes));
+  const offers = offered.data?.contests ?? [];
+  const asking = useDifferences(meeting.id, vote.id);
   const [asked, setAsked] = useState<{ label: string; request: Request } | null>(null);
   const early = earlyBallotsIn(meeting, vote);
-  const offer = (label: string, request: Request) => ({
-    'aria-disabled': !canCall(meeting),
-    onClick: () => setAsked({ label, request }),
-    children: label,
-  });
+  const ask = (label: string, request: Request): void => {
+    setAsked({ label, request });
+    asking.mutate({ step: 'repeat', ...request });
+  };
+  const offer = (label: string, request: Request, variant: 'secondary' | 'quiet') => (
+    <Button
+      key={`${request.contest} ${request.keep}`}
+      variant={variant}
+      aria-disabled={!canCall(meeting)}
+      busy={asking.isPending}
+      onClick={() => ask(label, request)}
+    >
+      {label}
+    </Button>
+  );
+  // A casting vote has settled its question, except for the seats that are still open.
+  const isSettled = castingVotes.length > 0 && itemOfVote(meeting, vote.id)?.kind !== 'ballot';
+  if (offered.isLoading || (isSettled && offers.length === 0)) return null;
   return (
     <>
       {difference !== undefined && <p className="small">{secrecy('ifRepeated', { count: difference })}</p>}
       <div className="row">
         {offers.flatMap(({ contest, choices }) =>
-          distinct(choices).map(({ keep, options }) => (
-            <Button key={`${contest} ${keep}`} {...offer(t('runOff', { names: formatList(options, region) }), { contest, keep })} />
-          )),
+          distinct(choices).map(({ keep, options }) =>
+            offer(t('runOff', { names: formatList(options, region) }), { contest, keep }, 'secondary'),
+          ),
         )}
-        <Button variant="quiet" {...offer(t('repeat'), { keep: 'all' })} />
+        {/* While a run-off is on offer, the server would take this for one. */}
+        {offers.length === 0 && offer(t('repeat'), { keep: 'all' }, 'quiet')}
       </div>
-      {asked && (
+      {asking.error && <AdminProblem error={asking.error} />}
+      {asked && asking.data && (
         <Confirm
           id={meeting.id}
           title={asked.label}
@@ -56,7 +78,7 @@ export function Repeat({ meeting, vote }: { meeting: Meeting; vote: MeetingVote 
           onLeave={() => setAsked(null)}
         >
           <EarlyBallots count={early} vote={vote} />
-          <VoteDifferences meeting={meeting.id} vote={vote.id} next={{ step: 'repeat', ...asked.request }} />
+          <VoteDifferences differences={asking.data} />
         </Confirm>
       )}
     </>

@@ -1,6 +1,5 @@
 /** What the chair can do about a secret vote that may show how members voted: before it, and once its figures are held back. */
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { partnerOf } from 'voting-sdk/api/partner';
 import { getElectionDetails } from '../../../services/elections';
@@ -18,7 +17,7 @@ import { Fold } from '../fields';
 import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
 import { LeftOut } from './LeftOut';
 import { announceVerdict, countByHead, publishVote, useAct, useRefresh } from './service';
-import { VoteDifferences } from './VoteDifferences';
+import { useDifferences, VoteDifferences } from './VoteDifferences';
 
 interface VoteProps {
   meeting: Meeting;
@@ -31,8 +30,8 @@ export function VoteWarning({ meeting, vote, warning }: VoteProps & { warning: S
   const early = earlyBallotsIn(meeting, vote);
   const t = useTranslations('chair.secrecy');
   const refresh = useRefresh(id);
-  const [isAsking, setIsAsking] = useState(false);
-  const leave = (): void => setIsAsking(false);
+  const asking = useDifferences(id, vote.id);
+  const leave = (): void => asking.reset();
   // Those who voted early are not here to vote again.
   const canChange = warning?.by_head_helps && !vote.ahead && !vote.voted_ahead?.voters;
   return (
@@ -42,11 +41,14 @@ export function VoteWarning({ meeting, vote, warning }: VoteProps & { warning: S
       <SecrecyNotice warning={warning}>
         {canChange && (
           <div>
-            <Button onClick={() => setIsAsking(true)}>{t('byHead')}</Button>
+            <Button busy={asking.isPending} onClick={() => asking.mutate({ step: 'by-head' })}>
+              {t('byHead')}
+            </Button>
           </div>
         )}
       </SecrecyNotice>
-      {isAsking && (
+      {asking.error && <AdminProblem error={asking.error} />}
+      {asking.data && (
         <ActionDialog
           title={t('byHeadAsk')}
           action={t('byHead')}
@@ -57,7 +59,7 @@ export function VoteWarning({ meeting, vote, warning }: VoteProps & { warning: S
         >
           <p>{t('byHeadBody', { count: vote.voted })}</p>
           <EarlyBallots count={early} vote={vote} />
-          <VoteDifferences meeting={id} vote={vote.id} next={{ step: 'by-head' }} />
+          <VoteDifferences differences={asking.data} />
         </ActionDialog>
       )}
     </>

@@ -76,14 +76,11 @@ export interface NextVote {
   contest?: number;
 }
 
-export const differencesQuery = (id: string, vote: string, query: NextVote) =>
-  queryOptions({
-    queryKey: ['differences', vote, query],
-    queryFn: async () =>
-      (await responseBody(api.GET('/meetings/{id}/votes/{vote}/differences', { params: { path: { id, vote }, query } })))
-        .differences,
-    gcTime: 0,
-  });
+export async function getDifferences(id: string, vote: string, query: NextVote): Promise<Schemas['VoteDifference'][]> {
+  const params = { path: { id, vote }, query };
+  const { differences } = await responseBody(api.GET('/meetings/{id}/votes/{vote}/differences', { params }));
+  return differences;
+}
 
 export const namesQuery = (id: string, vote: string) =>
   queryOptions({

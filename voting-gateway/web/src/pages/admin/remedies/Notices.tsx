@@ -46,7 +46,7 @@ export default function Notices({ election }: { election: Election }) {
       {replaces && (isDraft(phase) || isRunning) && <Replacing earlier={replaces} isDraft={isDraft(phase)} />}
       {differences && (
         <Notice tone={replaces ? 'warning' : 'info'} title={t('differences')}>
-          <Differences sentences={differences} />
+          <Differences differences={differences} />
         </Notice>
       )}
       {corrections && !isCancelled(phase) && (

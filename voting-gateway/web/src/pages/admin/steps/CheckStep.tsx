@@ -131,7 +131,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       {id !== null && <AddressWarnings id={id} />}
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
-      <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered mostHeld={draft.secrecy === 'partner' ? draft.proxies?.most_held : undefined} />
+      <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
       <Namesakes state={state} />
       {saved && <CountingWarning id={saved.id} version={saved.context} of="election" />}
       <Vacancies questions={draft.questions} />

@@ -12,6 +12,7 @@ const PLACES: Record<ListedKind, readonly [ofElection: string, ofMeeting?: strin
   'approve-withdrawal': ['/ballot'],
   'approve-strike': ['/voters'],
   'mail-stuck': ['/mail'],
+  'too-few-people': [''],
   'close-voting': [''],
   'final-roll': [''],
   'decide-tie': ['', ''],

@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
@@ -6,6 +6,8 @@ import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { toast } from '../../../ui/toasts';
 import { AdminProblem } from '../../admin/AdminProblem';
+import { Risks } from '../../admin/Risks';
+import { lateRequestsQuery } from '../../admin/service';
 import { addToRoll, type CardElection, refreshMembers } from '../service';
 
 interface MissingProps {
@@ -34,9 +36,12 @@ export function Missing({ election: { id }, missing, member, isMain }: MissingPr
   };
   if (missing.request !== undefined) {
     return (
-      <p>
-        {t('waiting', { who: missing.asked_by ?? '' })} <Link href={`/app/admin/${id}/voters`}>{t('request')}</Link>
-      </p>
+      <>
+        <p>
+          {t('waiting', { who: missing.asked_by ?? '' })} <Link href={`/app/admin/${id}/voters`}>{t('request')}</Link>
+        </p>
+        <RisksOfRequest id={id} number={missing.request} />
+      </>
     );
   }
   if (!missing.can_be_added) return <p>{t('closed')}</p>;
@@ -78,4 +83,10 @@ export function Missing({ election: { id }, missing, member, isMain }: MissingPr
       {adding.error && <AdminProblem error={adding.error} />}
     </>
   );
+}
+
+function RisksOfRequest({ id, number }: { id: string; number: number }): ReactElement {
+  const { data, error } = useQuery({ ...lateRequestsQuery(id), staleTime: 0 });
+  if (error) return <AdminProblem error={error} />;
+  return <Risks risks={data?.requests.find((request) => request.number === number)?.risks} />;
 }

@@ -5,6 +5,7 @@ import type { Schemas } from 'voting-sdk/api/types';
 import { tabStorage } from '../../../../storage';
 import { Button } from '../../../../ui/Button';
 import { Notice } from '../../../../ui/Notice';
+import { Translated } from '../../Differences';
 
 type Note = Schemas['CopyNote'];
 
@@ -37,9 +38,9 @@ export function CopyNotes({ id }: { id: string }) {
   );
 }
 
-function Words({ note: { kind, title, name = '', message } }: { note: Note }) {
+function Words({ note: { kind, title, name = '', message, translations } }: { note: Note }) {
   const t = useTranslations('chair.copy.notes');
-  if (kind === 'other' || !t.has(kind)) return <span lang="en">{message}</span>;
+  if (kind === 'other' || !t.has(kind)) return <Translated message={message} translations={translations} />;
   return (
     <>
       {title && <strong>{title}: </strong>}

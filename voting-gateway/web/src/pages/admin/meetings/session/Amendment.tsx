@@ -12,7 +12,7 @@ import { canCall } from '../agenda';
 import { HeldVote } from '../HeldVote';
 import { useAct } from '../service';
 import { useCreation } from '../useCreation';
-import { VoteDifferences } from '../VoteDifferences';
+import { AmendmentDifferences } from '../VoteDifferences';
 import { Confirm } from './Confirm';
 import { canDebate, type ItemProps, lastCalled } from './course';
 import { Decide } from './Decide';
@@ -98,7 +98,7 @@ export function PendingAmendment({ meeting, item, amendment }: AmendmentProps) {
       )}
       {(vote === undefined || vote.phase === 'cancelled') && (
         <Fold title={t('differences')} isUsed={false}>
-          <VoteDifferences meeting={id} vote={item.id} next={{ step: 'amendment' }} />
+          <AmendmentDifferences meeting={id} motion={item.id} />
         </Fold>
       )}
       {calling.error && <AdminProblem error={calling.error} />}

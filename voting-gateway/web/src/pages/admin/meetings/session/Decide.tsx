@@ -1,10 +1,11 @@
 /** Records what the meeting has decided without ballots. The button that names the outcome also confirms it. */
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import type { Contest } from 'voting-sdk/api/types';
 import { factsOf } from 'voting-sdk/ballot/form';
+import { inLanguage } from '../../../../i18n/inLanguage';
 import { Button } from '../../../../ui/Button';
 import { Dialog } from '../../../../ui/Dialog';
 import { formatList } from '../../../../ui/format';
@@ -56,10 +57,18 @@ export function DecideItem({ meeting, item }: ItemProps) {
   const contest = useQuery({ ...setUpQuery(meeting.id, id), enabled: kind === 'election' }).data?.contests[0];
   const field = kind === 'election' ? contest && fieldOf(contest) : kind === 'ballot' ? null : {};
   if (!field) return null;
-  // Those of a cancelled vote were told that they could vote again.
+  // The early voters of a cancelled vote were told that they could vote again, so the chair is warned of them too.
   const earlyBallots = item.set_aside_by === 'cancellation' ? item.set_aside : item.early_ballots;
-  const rest = { isUnopposed: item.unopposed !== undefined, takesWording: kind === 'topic', earlyBallots };
-  return <Decide meeting={meeting} matter={{ title, about: { subject: id }, ...field, ...rest }} />;
+  const matter: Matter = {
+    ...field,
+    title,
+    about: { subject: id },
+    seatNames: item.seat_names,
+    isUnopposed: item.unopposed !== undefined,
+    takesWording: kind === 'topic',
+    earlyBallots,
+  };
+  return <Decide meeting={meeting} matter={matter} />;
 }
 
 /** Offers the casting vote on a tie of ballots. `title` is that of the tied question. */
@@ -104,7 +113,8 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
   const [wording, setWording] = useState('');
   // The chair names whoever are fewer: the winners, or the losers.
   const losers = Math.max(0, candidates.length - seats);
-  const startsTicked = !isTied && losers < seats;
+  // Seats with names go in the order of the ticks, which must be the chair's own.
+  const startsTicked = !isTied && !seatNames && losers < seats;
   const [ticked, setTicked] = useState(startsTicked ? candidates : []);
   const tickCount = startsTicked ? t('untick', { count: losers }) : t(isTied ? 'tickExactly' : 'tickUpTo', { count: seats });
   const tickRule = seatNames ? t('tickInOrder', { seats: seatNames.join(', ') }) : tickCount;
@@ -112,7 +122,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
     const seat = seatNames?.[ticked.indexOf(name)];
     return seat === undefined ? name : `${name} (${seat})`;
   };
-  const [fault, setFault] = useState<ReturnType<typeof faultIn> | 'tick'>();
+  const [fault, setFault] = useState<ReturnType<typeof faultIn> | 'tickExactly' | 'tickUpTo'>();
   const lead = useRef<HTMLParagraphElement>(null);
   // Focus on a figure would cover the outcomes with a phone's keyboard, and on an outcome it would let Enter record that.
   useEffect(() => lead.current?.focus(), []);
@@ -125,10 +135,13 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
   const recording = useAct(meeting.id, create);
   const leave = (): void => void (recording.isPending || close());
 
+  const fillable = Math.min(seats, candidates.length);
   const record = (ruling: Ruling): void => {
     const count = ruling.elected?.length ?? 0;
-    const isMiscounted = ruling.elected && (isTied ? count !== Math.min(seats, candidates.length) : count < 1 || count > seats);
-    const found = isMiscounted ? 'tick' : faultIn(figures, ruling);
+    const takesAll = isTied || ruling.by === 'unopposed';
+    const isMiscounted = ruling.elected && (takesAll ? count !== fillable : count < 1 || count > seats);
+    const tickFault = takesAll ? 'tickExactly' : 'tickUpTo';
+    const found = isMiscounted ? tickFault : faultIn(figures, ruling);
     setFault(found);
     if (recording.isError) recording.reset();
     if (found) return;
@@ -195,7 +208,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
       )}
       {fault && (
         <Notice tone="danger" urgent>
-          {fault === 'tick' ? t(isTied ? 'tickExactly' : 'tickUpTo', { count: seats }) : t(`faults.${fault}`)}
+          {fault === 'tickExactly' || fault === 'tickUpTo' ? t(fault, { count: fillable }) : t(`faults.${fault}`)}
         </Notice>
       )}
       {recording.error && <Refusal error={recording.error} />}
@@ -204,6 +217,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
           <div>
             {choice(isElection ? t('unopposed.elected', { names: formatList(candidates, region) }) : t('unopposed.carried'), {
               by: 'unopposed',
+              elected: seatNames ? ticked : undefined,
             })}
           </div>
         </Way>
@@ -220,12 +234,12 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
 /** Only the server compares the hands with the attendance and the majority. */
 function Refusal({ error }: { error: unknown }) {
   const t = useTranslations('chair.decide');
-  const { field, detail } = problemFrom(error);
-  if (field !== 'hands') return <AdminProblem error={error} />;
+  const locale = useLocale();
+  const reason = inLanguage(problemFrom(error).translations, locale);
+  if (reason === undefined) return <AdminProblem error={error} />;
   return (
-    <Notice tone="danger" urgent>
-      <p>{t('faults.refused')}</p>
-      <p lang="en">{detail?.replace(/^hands: (.)/, (_, first: string) => first.toUpperCase())}.</p>
+    <Notice tone="danger" title={t('faults.refused')} urgent>
+      <p>{reason}</p>
     </Notice>
   );
 }
