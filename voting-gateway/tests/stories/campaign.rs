@@ -119,6 +119,8 @@ async fn perform_on(site: &mut Site, story: &Story, twin: Option<Twin>, diary: &
             let second = play(&plain, site, diary).await?.year.unwrap();
             desk::check_undisturbed(&year, &second)?;
         }
+        // The law knows only the server's own alarms.
+        Twin::RolledBack if story.has_partner() => return Ok(passed),
         Twin::RolledBack => {
             diary.push("\nThe same once more, with a replica that lags:".to_owned());
             let mut own = Site::start(story).await;

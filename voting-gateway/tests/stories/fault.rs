@@ -24,6 +24,7 @@ pub(crate) enum Law {
     ARunOffIsFair,
     TheGuiseDoesNotMatter,
     AllRecordsAgree,
+    ThePartnerAgrees,
     ADecisionIsTheChairsWord,
     APlainMeetingKeepsItsFormat,
     APlainElectionKeepsItsFormat,

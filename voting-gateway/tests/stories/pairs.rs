@@ -30,7 +30,7 @@ macro_rules! features {
 
 features! {
     Weights, Decimals, Groups, Namesakes, NoAddress,
-    Election, FixedTimes, Replacement, Meeting, MembersOnly, OpenBallots, ServerKey, Trustees,
+    Election, FixedTimes, Replacement, Meeting, MembersOnly, OpenBallots, ServerKey, Trustees, Partner,
     Motion, Majority, Quorum, Seats, Reopen, ByHead, Paper, Proxies, Revoting,
     Leaving, Revoking, EarlyVoting, OtherDevice, Withdrawal, LateVoter, Repeat, RunOff, Restart, Restore, Erasure, NextYear,
     DeclinedProxy, Correction, Nominations, SingleMember, Practice, ShortLinks,
@@ -169,7 +169,9 @@ fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Feature>> {
             (Feature::FixedTimes, story.has_fixed_times()),
             (Feature::MembersOnly, story.is_members_only),
             (Feature::OpenBallots, !is_secret),
-            (if story.has_trustees() { Feature::Trustees } else { Feature::ServerKey }, is_secret),
+            (Feature::ServerKey, is_secret && !story.is_guarded()),
+            (Feature::Trustees, is_secret && story.has_trustees()),
+            (Feature::Partner, is_secret && story.has_partner()),
             (Feature::Motion, question.is_motion()),
             (Feature::Majority, question.majority.is_some()),
             (Feature::Quorum, question.quorum > 0 || has_quorum),
@@ -218,7 +220,7 @@ fn exclude_each_other(one: Feature, other: Feature) -> bool {
         (Election | FixedTimes | Replacement, feature) if (Place..=Copying).contains(&feature) => true,
         // Only a vote on one motion can be amended.
         (Seats | Reopen | Withdrawal | RunOff | Nominations, AmendmentBallot | WithdrawnAmendment | AmendedMotion) => true,
-        (OpenBallots | ServerKey, ServerKey | Trustees)
+        (OpenBallots | ServerKey | Trustees, ServerKey | Trustees | Partner)
         | (Motion, Seats | Reopen | Withdrawal | Nominations)
         | (Method(_), Method(_)) => true,
         (_, rule) if (Striking..=LargestRemainder).contains(&rule) => excludes_own_rule(one, rule),
@@ -253,7 +255,7 @@ fn is_counted_by(feature: Feature, method: CountMethodId) -> bool {
         Feature::VotesForPeople => method.form() != BallotForm::Ranking && !method.is_list_method(),
         Feature::Ers97 => method == CountMethodId::WigmStv,
         Feature::ListPeople => method.is_list_method(),
-        Feature::LargestRemainder => method == CountMethodId::Dhondt,
+        Feature::LargestRemainder => method == CountMethodId::Dhondt || is_counted_by(Feature::VotesForPeople, method),
         _ => true,
     }
 }
@@ -270,12 +272,14 @@ fn excludes_own_rule(one: Feature, rule: Feature) -> bool {
         (Motion, _) => rule > OneOffice,
         (AmendmentBallot | WithdrawnAmendment | AmendedMotion, _) => rule >= OneOffice,
         // What holds for closed lists holds for open ones.
-        (Majority | Reopen | RunOff | InPlaceOfBallot | CastingVote | Maximum | NamedSeats, VotesForPeople | StrikeOuts) => true,
-        (YesNo | VotesForPeople, VotesForPeople | StrikeOuts) | (RunOff, DefaultOption) => true,
-        // These are possible, but a story does not know the list of a nominee, and gives open lists their seats by divisors.
-        (Nominations, VotesForPeople | StrikeOuts) => true,
+        (
+            Majority | Reopen | RunOff | InPlaceOfBallot | CastingVote | Maximum | NamedSeats | YesNo,
+            VotesForPeople | StrikeOuts | LargestRemainder,
+        ) => true,
+        // A question has one kind of ballot, and its default option decides what stays open.
+        (VotesForPeople, StrikeOuts) | (RunOff, DefaultOption) => true,
         // A person's decision leaves no tie, and with a seat for everybody there is none for the last.
-        (CastingVote, TieChain | SpareSeat) | (Nominations, SpareSeat) => true,
+        (CastingVote, TieChain | SpareSeat) => true,
         _ => methods.all(|place| exclude_each_other(one, Method(place))),
     }
 }
@@ -289,12 +293,6 @@ impl Meetings {
         for pair in pairs_in(questions).collect::<BTreeSet<_>>() {
             *self.0.entry(pair).or_default() += 1;
         }
-    }
-
-    /// Whether these questions have a possible pair that has not met yet.
-    pub(crate) fn lack_a_pair_of(&self, questions: &[BTreeSet<Feature>]) -> bool {
-        pairs_in(questions)
-            .any(|(one, other)| one != other && !self.0.contains_key(&(one, other)) && !exclude_each_other(one, other))
     }
 
     /// The possible pairs that have not met, in words.
@@ -353,5 +351,4 @@ fn features_meet_only_in_the_same_question() {
         |pair| meetings.possible().into_iter().find(|(_, one, other)| (*one, *other) == pair).map(|(stories, ..)| stories);
     let pairs = [(Feature::Paper, Feature::Proxies), (Feature::Motion, Feature::Paper), (Feature::Election, Feature::Meeting)];
     assert_eq!(pairs.map(stories), [Some(1), Some(0), None]);
-    assert_eq!(pairs.map(|(one, other)| meetings.lack_a_pair_of(&[[one, other].into()])), [false, true, false]);
 }

@@ -66,7 +66,7 @@ fn simpler(story: &Story) -> Vec<Story> {
         (0..story.agenda.len()).filter(|item| !is_amended(*item)).for_each(|item| change(&|story| remove_item(story, item)));
     }
     change(&|story| story.secrecy = Secrecy::Open);
-    if story.has_trustees() {
+    if story.is_guarded() {
         change(&|story| story.secrecy = Secrecy::Server);
     }
     change(&|story| story.is_members_only = false);

@@ -22,7 +22,10 @@ use voting_core::{ElectionId, Timestamp};
 use voting_gateway::backup::{Location, NetworkStore, Options, Rebuild, socket};
 use voting_gateway::{Backend, Limits, PasswordRule, Role, Server, office};
 
+use crate::fault::Checked;
 use crate::noted_store::{Keys, NotedStore};
+use crate::partner::{Partner, Port};
+use crate::stage::until;
 use crate::story::{Step, Story};
 
 /// The time until an election with fixed times opens, and from then until it closes. It is too short for a session to expire.
@@ -38,6 +41,9 @@ pub(crate) struct Site {
     folder: Option<TempDir>,
     officers: OnceCell<[Office; 2]>,
     pub(crate) keys: Keys,
+    /// Only a server with a partner listens.
+    port: Option<Port>,
+    partner: Option<Partner>,
 }
 
 /// What a practice must leave as it is. Earlier stories share the server, so the height of its ledger would say too much.
@@ -66,7 +72,7 @@ pub(crate) struct HandClock {
 
 impl Site {
     pub(crate) fn needs_disk(story: &Story) -> bool {
-        story.steps.iter().any(|step| matches!(step, Step::Restart | Step::BackUp))
+        story.has_partner() || story.steps.iter().any(|step| matches!(step, Step::Restart | Step::BackUp))
     }
 
     /// Starts a server that suits `story`.
@@ -75,8 +81,21 @@ impl Site {
         // The clock is then right while the first round is open.
         let periods = AtomicU32::new(u32::from(!story.has_fixed_times()));
         let clock = Arc::new(HandClock { system: SystemClock::new(), periods });
-        let mut site = Self { server: None, line: Arc::default(), clock, folder, officers: OnceCell::new(), keys: Keys::default() };
+        let mut site = Self {
+            server: None,
+            line: Arc::default(),
+            clock,
+            folder,
+            officers: OnceCell::new(),
+            keys: Keys::default(),
+            port: story.has_partner().then(Port::any),
+            partner: None,
+        };
         site.switch_on().await;
+        if story.has_partner() {
+            site.partner = Some(Box::pin(Partner::start(&site.path("partner"), site.clock.clone(), site.office().client())).await);
+            site.await_partner().await.unwrap();
+        }
         site
     }
 
@@ -89,6 +108,9 @@ impl Site {
             .public_url("http://localhost")
             .configure(|config| config.limits = limits)
             .configure_network(|network| network.authorities = Some(1));
+        if let Some(port) = &self.port {
+            builder = builder.listen(port.address).public_url(&format!("http://{}", port.address));
+        }
         let inner: Arc<dyn Store> = if self.folder.is_some() {
             builder = builder.data(self.path("data"));
             fs::create_dir_all(self.path("data")).unwrap();
@@ -97,6 +119,9 @@ impl Site {
             Arc::new(MemoryStore::new(self.clock.clone()))
         };
         let server = builder.store(Arc::new(NotedStore { inner, keys: Arc::clone(&self.keys) })).start().await.unwrap();
+        if let Some(port) = &mut self.port {
+            port.release();
+        }
         *self.line.endpoint.lock().unwrap() = Some(Arc::new(server.endpoint()));
         self.server = Some(server);
     }
@@ -112,12 +137,37 @@ impl Site {
     }
 
     pub(crate) async fn switch_off(&mut self) {
+        if let Some(partner) = self.partner.take() {
+            partner.stop().await;
+        }
+        self.stop().await;
+    }
+
+    /// Stops this server, and leaves its partner running.
+    async fn stop(&mut self) {
         *self.line.endpoint.lock().unwrap() = None;
         self.server.take().unwrap().shutdown().await.unwrap();
+        if let Some(port) = &mut self.port {
+            port.reserve().await;
+        }
+    }
+
+    /// Returns the partner's administrator.
+    pub(crate) fn partner(&self) -> &Client {
+        &self.partner.as_ref().unwrap().client
+    }
+
+    /// Waits until the partner, if there is one, is in touch. It may still have to find a server that has just started.
+    pub(crate) async fn await_partner(&self) -> Checked {
+        if self.partner.is_none() {
+            return Ok(());
+        }
+        let office = self.office();
+        until(async || Ok(office.partner().await?.filter(|partner| partner.is_present && partner.has_copy))).await.map(drop)
     }
 
     pub(crate) async fn restart(&mut self) {
-        self.switch_off().await;
+        self.stop().await;
         self.switch_on().await;
     }
 
@@ -128,7 +178,7 @@ impl Site {
 
     /// Loses everything but the server's keys, and restores the backup.
     pub(crate) async fn restore(&mut self) {
-        self.switch_off().await;
+        self.stop().await;
         let (data, keys) = (self.path("data"), self.path("identity.json"));
         fs::rename(data.join("identity.json"), &keys).unwrap();
         fs::remove_dir_all(&data).unwrap();

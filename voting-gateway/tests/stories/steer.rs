@@ -2,17 +2,24 @@
 //!
 //! That takes far less time than playing it. So a campaign can look through many seeds for the pairs that chance has left out.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use voting_core::Digest;
 
 use crate::model::count::Decision;
 use crate::model::standing::Tally;
 use crate::model::{Model, Phase, Ruling};
-use crate::pairs::{Feature, Used};
-use crate::story::{Step, Story};
+use crate::pairs::{Feature, Meetings, Used};
+use crate::story::{Keep, Step, Story};
+
+/// A lot can break a story's promise. A pair that has not met after so many is given up, so that it cannot make a campaign endless.
+const TRIES_PER_PAIR: u32 = 12;
+
+/// The possible pairs that have not met, each with the number of stories that may still be played for it.
+pub(crate) struct Wanted(BTreeMap<(Feature, Feature), u32>);
 
 /// One year of a story, without a server.
+#[derive(Clone)]
 struct Rehearsal<'a> {
     model: Model<'a>,
     used: Used,
@@ -20,18 +27,61 @@ struct Rehearsal<'a> {
     counted: Vec<(Model<'a>, usize)>,
 }
 
-/// Returns the features of each question that the story is likely to decide. Lots, restores and run-offs are only guessed at.
+impl Default for Wanted {
+    fn default() -> Self {
+        Self(Meetings::default().possible().into_iter().map(|(_, one, other)| ((one, other), TRIES_PER_PAIR)).collect())
+    }
+}
+
+impl Wanted {
+    pub(crate) fn pairs(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Takes out the pairs that have met in these questions.
+    pub(crate) fn note(&mut self, questions: &[BTreeSet<Feature>]) {
+        self.0.retain(|pair, _| !have(questions, *pair));
+    }
+
+    /// Whether a story that promises these questions is worth playing. That uses up one try of each pair that it promises.
+    pub(crate) fn try_for(&mut self, questions: &[BTreeSet<Feature>]) -> bool {
+        let mut is_worth_it = false;
+        self.0.retain(|pair, tries| {
+            if have(questions, *pair) {
+                is_worth_it = true;
+                *tries -= 1;
+            }
+            *tries > 0
+        });
+        is_worth_it
+    }
+}
+
+fn have(questions: &[BTreeSet<Feature>], (one, other): (Feature, Feature)) -> bool {
+    questions.iter().any(|features| features.contains(&one) && features.contains(&other))
+}
+
+/// Returns the features of each question that the story is likely to decide. Lots and held figures are only guessed at.
 pub(crate) fn promised_by(story: &Story) -> Vec<BTreeSet<Feature>> {
     let mut year = Rehearsal { model: Model::of(story), used: Used::default(), counted: Vec::new() };
     let mut features = Vec::new();
     if year.model.ruling_on_announcing() != Ruling::Allowed {
         return features;
     }
+    let mut backup = None;
     for step in &story.steps {
         match step {
+            Step::BackUp => backup = Some(year.clone()),
+            Step::Restore => {
+                if let Some(earlier) = backup.take_if(|earlier| year.model.may_go_back_to(&earlier.model)) {
+                    year = earlier;
+                    year.take(step);
+                }
+            }
             Step::Finish => year.finish(),
             Step::NextYear => {
                 year.finish();
+                backup = None;
                 year.used.note_copy(story);
                 features.extend(year.features());
                 year = Rehearsal { model: year.model.next_year(), used: year.used.next_year(), counted: Vec::new() };
@@ -54,7 +104,7 @@ impl Rehearsal<'_> {
         match *step {
             Step::Count { item } => self.count(item),
             Step::Close { item } if !self.model.count_needs_people(item) => self.count(item),
-            Step::Again { item, .. } => self.hold_again(item),
+            Step::Again { item, keep } => self.hold_again(item, keep),
             Step::AnnounceReplacement => {
                 let vote = self.model.votes[0].clone();
                 self.model.replace(vote.rules.questions, vote.withdrawn);
@@ -73,30 +123,25 @@ impl Rehearsal<'_> {
             return;
         }
         let mut tallies = Vec::new();
-        let mut run_off = None;
-        for (place, question) in vote.rules.questions.iter().enumerate() {
+        for place in 0..vote.rules.questions.len() {
             let outcome = self.model.outcome(vote, place, Digest::ZERO);
             let decision = outcome.decision.unwrap_or(Decision::Withheld);
-            let has_open_seat = matches!(&decision, Decision::Seats(seats) if seats.values().sum::<u16>() < question.seats);
-            if has_open_seat && outcome.ballots > 0 && !question.is_motion() && !question.apportions() && !question.own.has_default
-            {
-                run_off = run_off.or(Some((place, true)));
-            }
             tallies.push(Tally { decision, people: Vec::new(), has_ballots: outcome.ballots > 0 });
         }
-        let question = &vote.rules.questions[0];
-        let is_tied = question.ties_fail && run_off.is_some_and(|(place, _)| place == 0);
-        let tie = is_tied.then(|| (vote.people(0), usize::from(question.seats)));
+        let is_held = self.model.must_be_held(vote).unwrap_or(true);
         self.counted.push((self.model.clone(), item));
-        self.model.note_count(item, Digest::ZERO, tallies, false);
-        self.model.votes[item].offers.run_off = run_off;
-        self.model.votes[item].offers.tie = tie;
+        self.model.note_count(item, Digest::ZERO, tallies, is_held);
     }
 
-    fn hold_again(&mut self, item: usize) {
-        let vote = self.model.votes[item].clone();
-        self.used.note(Some(item), if vote.offers.run_off.is_some() { Feature::RunOff } else { Feature::Repeat });
-        self.model.hold_again(item, vote.rules.questions, vote.withdrawn);
+    fn hold_again(&mut self, item: usize, keep: Keep) {
+        if let Some(run_off) = self.model.run_offs(item).first() {
+            self.used.note(Some(item), Feature::RunOff);
+            self.model.hold_again(item, vec![run_off.among(run_off.options(keep).unwrap())], vec![Vec::new()]);
+        } else {
+            let vote = self.model.votes[item].clone();
+            self.used.note(Some(item), Feature::Repeat);
+            self.model.hold_again(item, vote.rules.questions, vote.withdrawn);
+        }
     }
 
     fn finish(&mut self) {
@@ -114,11 +159,28 @@ impl Rehearsal<'_> {
     }
 }
 
+/// `VOTING_STORY_REHEARSALS` gives a number of seeds, to see without a server which pairs are rare.
 #[test]
 fn the_usual_seeds_promise_every_feature() {
-    let mut meetings = crate::pairs::Meetings::default();
-    for seed in crate::USUAL_SEEDS {
+    let seeds = std::env::var("VOTING_STORY_REHEARSALS").map_or(crate::USUAL_SEEDS, |number| 0..number.parse().unwrap());
+    let mut meetings = Meetings::default();
+    for seed in seeds {
         meetings.add_story(&promised_by(&crate::weave::story_of(seed)));
     }
+    for (stories, one, other) in meetings.possible().into_iter().take(50) {
+        println!("{stories} promise {one} with {other}");
+    }
     assert_eq!(meetings.unused(), []);
+}
+
+#[test]
+fn a_pair_is_wanted_until_it_meets_or_its_tries_are_used_up() {
+    let mut wanted = Wanted::default();
+    let met = [[Feature::Paper, Feature::Proxies].into()];
+    wanted.note(&met);
+    assert!(!wanted.try_for(&met));
+    assert!(!wanted.try_for(&[[Feature::Election, Feature::Meeting].into()]));
+    assert!(!wanted.try_for(&[[Feature::Motion].into(), [Feature::Paper].into()]));
+    let promised = [[Feature::Motion, Feature::Paper].into()];
+    assert_eq!((0..100).filter(|_| wanted.try_for(&promised)).count(), TRIES_PER_PAIR as usize);
 }

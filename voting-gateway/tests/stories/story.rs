@@ -105,7 +105,11 @@ pub(crate) struct Quorum {
 pub(crate) enum Secrecy {
     Open,
     Server,
-    Trustees { with_server: bool },
+    Trustees {
+        with_server: bool,
+    },
+    /// Another organisation's server holds half the key.
+    Partner,
 }
 
 /// What one member may hold.
@@ -374,6 +378,15 @@ impl Story {
 
     pub(crate) fn has_trustees(&self) -> bool {
         matches!(self.secrecy, Secrecy::Trustees { .. })
+    }
+
+    pub(crate) fn has_partner(&self) -> bool {
+        self.secrecy == Secrecy::Partner
+    }
+
+    /// Whether the server cannot decrypt alone.
+    pub(crate) fn is_guarded(&self) -> bool {
+        self.has_trustees() || self.has_partner()
     }
 
     pub(crate) fn questions(&self) -> impl Iterator<Item = &Question> {

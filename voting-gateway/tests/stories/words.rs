@@ -31,6 +31,7 @@ pub(crate) fn setting(story: &Story) -> Vec<String> {
         Secrecy::Server => "The server holds the key.",
         Secrecy::Trustees { with_server: true } => "A trustee and the server share the key.",
         Secrecy::Trustees { .. } => "Two trustees share the key.",
+        Secrecy::Partner => "The server and its partner share the key.",
     };
     lines.push(format!("{secrecy}{}", if story.is_members_only { " Only members may look." } else { "" }));
     lines.extend(story.proxies.map(|caps| {

@@ -6,6 +6,7 @@ pub(crate) mod guises;
 pub(crate) mod harmless;
 pub(crate) mod outcome;
 pub(crate) mod own_rules;
+pub(crate) mod partner;
 pub(crate) mod proceedings;
 pub(crate) mod records;
 pub(crate) mod result;

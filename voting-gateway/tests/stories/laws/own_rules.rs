@@ -41,9 +41,13 @@ pub(crate) fn check_account(account: &ResultAccount) -> Checked {
         return Ok(());
     }
     let (effects, announced) = (effects_of(account), account.announced().winners);
-    // The findings seat the default option like a person.
-    for option in account.options.iter().filter(|option| option.name != DEFAULT) {
-        let (name, seat) = (&option.name, effects.seated.get(&option.name));
+    for option in &account.options {
+        let name = &option.name;
+        let mut seat = effects.seated.get(name);
+        // The findings seat the default option like a person. But it is the decision only if it wins alone, and has no named seat.
+        if name == DEFAULT && seat.is_some() {
+            seat = if effects.seated.len() == 1 { Some(&None) } else { None };
+        }
         let mut substitutes = findings.substitutes.iter().filter(|other| other.list == option.list);
         let substitute = substitutes.position(|other| other.who.name == *name).map(|place| place as u16 + 1);
         let expected = (seat.is_some(), seat.is_some(), seat.cloned().flatten(), substitute, effects.passed_over.contains(name));

@@ -2,8 +2,7 @@
 
 use voting_client::api::full::Meeting;
 use voting_client::api::{
-    AgendaItem, AmendmentStatus, DecidedBy, DecisionModel, DecisionOutcome, OpenTie, PlainVerdict, ServerReason, SetAsideBy,
-    TieEnding,
+    AgendaItem, AmendmentStatus, DecidedBy, DecisionModel, DecisionOutcome, OpenTie, ServerReason, SetAsideBy,
 };
 use voting_client::office::NextMeeting;
 use voting_core::entry::{Manner, Proceeding, Ruling};
@@ -12,9 +11,11 @@ use voting_core::{ElectionId, Timestamp};
 
 use super::outcome;
 use crate::fault::{Checked, ensure};
+use crate::model::count::RankedTie;
 use crate::model::proceedings::{Decided, Fate};
 use crate::model::{Model, Phase, Session};
-use crate::stage::{Counted, Stage};
+use crate::stage::Stage;
+use crate::story::own_rules::DEFAULT;
 use crate::story::{Declaration, MISSING_TEXT, Matter, Name};
 
 const CHAIRS_WORD: &str = "Declared by the chair.";
@@ -146,22 +147,25 @@ pub(crate) async fn check_wording(stage: &Stage<'_, '_>, item: usize, id: Electi
 }
 
 /// Checks the casting vote that is offered after a ranking. Returns who is tied, and for how many seats.
-pub(crate) fn check_tie(tie: Option<&OpenTie>, counted: &Counted<'_>, model: &Model<'_>) -> Checked<Option<(Vec<Name>, usize)>> {
-    let (account, vote) = (&counted.accounts[0], &model.votes[counted.item]);
-    let holders = model.offices_against(counted.item, vote.rules.questions[0].title, &[]).holders;
-    let mut people = vote.people(0);
-    people.retain(|name| !holders.contains(name));
-    let Some(tie) = tie else {
-        let is_duel = account.verdict == PlainVerdict::Tied && people.len() == 2 && vote.standing(0).len() == 2;
-        let may_be_cast =
-            model.story.procedure.has_casting_vote && model.session == Session::Open && !model.is_decided(counted.item);
-        ensure!(!(is_duel && may_be_cast), NoDeadEnd, "{people:?} are tied, but the chair is offered no casting vote.");
+pub(crate) fn check_tie(tie: Option<&OpenTie>, model: &Model<'_>, item: usize) -> Checked<Option<(Vec<Name>, usize)>> {
+    if !model.story.procedure.has_casting_vote || model.session != Session::Open || model.is_decided(item) {
         return Ok(None);
+    }
+    let question = &model.votes[item].rules.questions[0];
+    let offered = |tie: &OpenTie| -> Vec<Name> {
+        question.people().into_iter().filter(|name| tie.candidates.contains(&model.spelling(question.title, name))).collect()
     };
-    people.retain(|name| tie.candidates.iter().any(|tied| tied.starts_with(name)));
-    let is_right = people.len() == tie.candidates.len() && account.tied(TieEnding::Nothing).next().is_some();
-    ensure!(is_right, TheResultIsTheModels, "The chair is offered {tie:?}, after {account:?}.");
-    Ok(Some((people, tie.seats.into())))
+    let found = tie.map(|tie| (offered(tie), usize::from(tie.seats)));
+    let expected = model.ranked_tie(item);
+    let is_right = match (&expected, &found) {
+        (RankedTie::Nothing | RankedTie::Tangled(_), None) => true,
+        (RankedTie::Among(tied, seats), Some(found)) => (tied, seats) == (&found.0, &found.1),
+        (RankedTie::Tangled(open), Some((offered, _))) => offered.iter().all(|name| open.contains(name)),
+        _ => false,
+    };
+    let names_others = tie.is_some_and(|tie| tie.candidates.iter().filter(|name| *name != DEFAULT).count() != offered(tie).len());
+    ensure!(is_right && !names_others, TheResultIsTheModels, "The chair is offered {tie:?}, and the model has {expected:?}.");
+    Ok(found)
 }
 
 /// A copy has the agenda that was announced, and the members unless they were erased.

@@ -63,6 +63,9 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
 /// Checks that a record leads with the outcome of each question that took more than one step, and takes those passages out.
 fn without_leads(record: &str, mut text: String, rounds: &[&Counted<'_>], outcomes: &Outcomes) -> Checked<String> {
     let mut seen = BTreeSet::new();
+    // An amendment need not have such a passage, so it must not take that of a motion which has ended in the same way.
+    let mut rounds = rounds.to_vec();
+    rounds.sort_by_key(|counted| counted.model.votes[counted.item].rules.is_amendment);
     for counted in rounds {
         let rules = &counted.model.votes[counted.item].rules;
         for (outcome, question) in outcomes[&counted.id].iter().zip(&rules.questions) {

@@ -15,9 +15,9 @@ const INCIDENTAL: [&str; 9] = ["locked", "height", "next", "votes_next", "cursor
 /// Returns the story in which two members with the same weight, questions and sums have swapped their secret choices.
 pub(crate) fn swap(year: &Year<'_>) -> Option<Story> {
     let story = year.model.story;
-    // The server and a trustee act in either order, and the proxies that a replacement takes over may or may not share an entry.
-    let has_race =
-        story.secrecy == Secrecy::Trustees { with_server: true } || (year.replacement.is_some() && story.proxies.is_some());
+    // The server and a trustee or partner act in either order, and the proxies that a replacement takes over may or may not share an entry.
+    let shares_key = matches!(story.secrecy, Secrecy::Trustees { with_server: true } | Secrecy::Partner);
+    let has_race = shares_key || (year.replacement.is_some() && story.proxies.is_some());
     if story.is_members_only || has_race || !story.is_repeatable() || year.counted.iter().any(|counted| counted.has_lot) {
         return None;
     }

@@ -9,9 +9,10 @@ use voting_client::office::Election;
 use voting_core::ElectionId;
 
 use crate::fault::{Checked, ensure};
+use crate::model::Vote;
 use crate::stage::{Counted, Stage};
-use crate::story::own_rules::OpenLists;
-use crate::story::{Who, label_of};
+use crate::story::own_rules::{OpenLists, employer_of};
+use crate::story::{Name, Who, label_of};
 
 /// A member is offered the ballot exactly if they can cast it.
 pub(crate) async fn check_standing(voter: &Voter, can_vote: bool) -> Checked {
@@ -80,18 +81,28 @@ pub(crate) async fn check_turnout(stage: &Stage<'_, '_>, counted: &Counted<'_>, 
     for (who, ballot) in vote.counted_online() {
         let named = names.iter().find(|named| named.label == label_of(who));
         let has_choices = |choices: &[String]| {
-            // With strike-outs, the record names the list and those who are struck out.
-            let answers = ballot.answers.iter().zip(choices).zip(&vote.rules.questions);
-            let mut answers = answers.filter(|(_, question)| question.own.open_lists != Some(OpenLists::StrikeOuts));
-            choices.len() == ballot.answers.len()
-                && answers.all(|((answer, text), _)| {
-                    answer.iter().flatten().all(|name| text.contains(name) || vote.withdrawn.concat().contains(name))
-                })
+            let is_stated =
+                |place: usize| states(&choices[place], ballot.answers[place].as_deref().unwrap_or_default(), vote, place);
+            choices.len() == ballot.answers.len() && (0..choices.len()).all(is_stated)
         };
         let is_right = named.is_some_and(|named| named.by_proxy == (ballot.caster != who) && has_choices(&named.choices));
         ensure!(is_right, WhatPeopleAreToldIsTrue, "The vote by name has {named:?} for {ballot:?}.");
     }
     Ok(())
+}
+
+/// Whether the record of a vote by name has the options of an answer, and no others. With strike-outs, it begins with the list.
+fn states(text: &str, answer: &[Name], vote: &Vote, place: usize) -> bool {
+    let question = &vote.rules.questions[place];
+    if question.own.open_lists == Some(OpenLists::StrikeOuts) {
+        let Some(list) = answer.first().and_then(|name| employer_of(name)) else { return text.is_empty() };
+        if !text.starts_with(list) {
+            return false;
+        }
+    }
+    // It may list those who have no points.
+    let is_right = |name: &Name| text.contains(name) == answer.contains(name) || (question.is_scored() && text.contains(name));
+    vote.standing(place).iter().all(is_right)
 }
 
 /// After an erasure, the roll names nobody.

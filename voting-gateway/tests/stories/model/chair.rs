@@ -53,7 +53,8 @@ impl Model<'_> {
                 harmless_if(self.standing(matter).is_none())?;
                 refuse_if(self.session == Session::Over, "the meeting is over")?;
                 let is_built_on = matches!(matter, Matter::Item(item) if is_amendment(item) && !self.is_unsettled(item));
-                refuse_if(is_built_on, "the meeting has built on this amendment")
+                refuse_if(is_built_on, "the meeting has built on this amendment")?;
+                refuse_if(self.has_run_off_after_decision(matter), "a run-off rests on this casting vote")
             }
             Step::OpenEarly { item } => {
                 refuse_if(self.is_decided(item), "it has been decided")?;
@@ -117,13 +118,17 @@ impl Model<'_> {
         if declaration.is_carried && !question.is_motion() {
             let named = self.choice(Matter::Item(item), declaration).named;
             refuse_if(named.is_empty(), "nobody stands")?;
-            let rivals = vote.standing(0).into_iter().filter(|name| *name != REOPEN).count();
-            refuse_if(declaration.by == DecidedBy::Unopposed && rivals > named.len(), "the ballot has other choices")?;
+            if declaration.by == DecidedBy::Unopposed {
+                let rivals = vote.standing(0).into_iter().filter(|name| *name != REOPEN && !offices.holders.contains(name));
+                refuse_if(rivals.count() > named.len(), "the ballot has other choices")?;
+                refuse_if(question.own.has_named_seats && named.len() > 1, "the chair has not said who gets which seat")?;
+            }
             self.check_offices_are_known(&offices, &vote.people(0))?;
             refuse_if(named.iter().any(|name| offices.holders.contains(name)), "one of them holds another office")?;
             refuse_if(!can_all_sit(question, &eligible, &named), "the limits do not let them all have a seat")?;
         }
-        Hall::new(self, question, &self.instructors(item)).check(declaration, question.is_motion() || !eligible.is_empty())
+        Hall::new(self, question, &self.instructors(item, self.first_round(item)))
+            .check(declaration, question.is_motion() || !eligible.is_empty())
     }
 
     /// The ballot had its quorum, so this needs none.

@@ -8,7 +8,7 @@ use voting_core::{CountMethodId, Digest};
 use voting_count::{BallotBox, Comparison, MajorityBase, RequiredMajority, Rules, Seed, Thresholds, TieBreak, Ties};
 
 pub(super) use self::own_rules::can_all_sit;
-pub(crate) use self::own_rules::{Choice, Effects};
+pub(crate) use self::own_rules::{Choice, Effects, RankedTie, RunOff};
 use super::{Model, Vote};
 use crate::story::{AGAINST, Answer, Audience, FOR, Name, Question, REOPEN, SPOILT, TOP_SCORE, Who};
 
@@ -55,8 +55,21 @@ struct Contest<'a> {
 impl Model<'_> {
     /// A secret vote has no result if its online ballots are too few to be decrypted, and there is no paper.
     pub(crate) fn has_result(&self, vote: &Vote) -> bool {
+        if self.has_too_few_people(vote) {
+            return false;
+        }
         let has_paper = vote.counted_paper().any(|(_, answers)| answers.iter().any(Option::is_some));
         !self.story.is_secret(&vote.rules) || vote.counted_online().count() >= self.fewest_ballots(&vote.rules) || has_paper
+    }
+
+    /// Whether a partner refuses the count, because one or two people have cast all ballots on a question, with proxies.
+    pub(crate) fn has_too_few_people(&self, vote: &Vote) -> bool {
+        let has_too_few = |place: usize| {
+            let ballots = vote.counted_online().filter(|(_, ballot)| ballot.answers[place].is_some());
+            let people: BTreeSet<Who> = ballots.map(|(_, ballot)| ballot.caster).collect();
+            (1..3).contains(&people.len()) && !self.is_unopened(vote, place)
+        };
+        self.story.has_partner() && self.story.is_secret(&vote.rules) && (0..vote.rules.questions.len()).any(has_too_few)
     }
 
     pub(crate) fn online_answers(&self, vote: &Vote, place: usize) -> Vec<Weighed> {

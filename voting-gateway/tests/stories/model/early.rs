@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use voting_core::election::Precedence;
 
 use super::{Model, Phase, Vote};
-use crate::story::Who;
+use crate::story::{Name, REOPEN, Who};
 
 /// What members have done before an item was first put.
 #[derive(Debug, Clone, Default)]
@@ -64,28 +64,29 @@ impl Model<'_> {
         counting > 0 || (set_aside > 0 && was_called && !self.was_ever_decided(item))
     }
 
-    /// Returns the members who have answered this very wording themselves.
-    pub(super) fn instructors(&self, item: usize) -> BTreeSet<Who> {
-        if self.amended_wording(item).is_some() {
+    /// Returns the members who have answered this very wording themselves, if a vote still offers a question as they saw it.
+    pub(super) fn instructors(&self, item: usize, later: &Vote) -> BTreeSet<Who> {
+        if self.amended_wording(item).is_some() || !offers_the_same(self.first_round(item), later) {
             return BTreeSet::new();
         }
         self.early[item].casters.iter().filter(|(who, caster)| who == caster).map(|(who, _)| *who).collect()
     }
 
-    /// Whether a member's early ballot keeps their holder from voting in a later round. A shorter ballot frees the holder.
+    /// Whether a member's early ballot keeps their holder from voting in a later round.
     pub(super) fn is_instructed(&self, item: usize, who: Who) -> bool {
-        let first = self.first_round(item);
-        let vote = &self.votes[item];
-        let has_all_choices = vote.rules.questions.iter().enumerate().all(|(place, question)| {
-            let standing = vote.standing(place);
-            first
-                .place_of(question.title)
-                .is_some_and(|at| first.rules.questions[at].options.iter().all(|name| standing.contains(name)))
-        });
-        has_all_choices && !self.is_first_vote(item) && self.instructors(item).contains(&who)
+        !self.is_first_vote(item) && self.instructors(item, &self.votes[item]).contains(&who)
     }
 
-    fn first_round(&self, item: usize) -> &Vote {
+    pub(super) fn first_round(&self, item: usize) -> &Vote {
         self.earlier[item].first().unwrap_or(&self.votes[item])
     }
+}
+
+/// Whether a question of the `later` vote has lost no candidate but those who were elected.
+fn offers_the_same(first: &Vote, later: &Vote) -> bool {
+    later.rules.questions.iter().enumerate().any(|(place, question)| {
+        let asked = &first.rules.questions[first.place_of(question.title).unwrap()];
+        let choices = |options: &[Name]| options.iter().filter(|name| **name != REOPEN).count();
+        choices(&later.standing(place)) + usize::from(asked.seats - question.seats) >= choices(&asked.options)
+    })
 }

@@ -43,6 +43,8 @@ pub(crate) struct Model<'a> {
     early: Vec<Early>,
     /// The titles of the questions that have been corrected, each with the name that had the typo. A motion has `For`.
     pub(crate) corrected: BTreeSet<(&'static str, Name)>,
+    /// The same for those who have withdrawn. Unlike somebody who is left out for another office, they never stand again.
+    pub(crate) withdrawals: BTreeSet<(&'static str, Name)>,
     pub(crate) proceedings: Proceedings,
     /// The item that has a nominee this year.
     pub(crate) nominated: Option<usize>,
@@ -95,13 +97,13 @@ pub(crate) struct Vote {
     pub(crate) is_superseded: bool,
 }
 
-/// What the organiser's page offers after a count. That can depend on a lot or on the order of a ranking, so the model is told.
-/// Laws check it against the result, and exactly what is offered must work.
+/// What the organiser's page offers after a ranking whose course the model cannot follow. Laws check it as far as they can, and
+/// exactly what is offered must work.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Offers {
-    /// The place of the first question that has a run-off, and whether that can drop the last.
-    pub(crate) run_off: Option<(usize, bool)>,
-    /// Those among whom the chair may choose after a ranking, and for how many seats.
+    /// Whether the first run-off can drop the last.
+    pub(crate) can_drop_last: bool,
+    /// Those among whom the chair may choose, and for how many seats.
     pub(crate) tie: Option<(Vec<Name>, usize)>,
 }
 
@@ -141,6 +143,7 @@ impl<'a> Model<'a> {
             earlier: vec![Vec::new(); story.agenda.len()],
             early: vec![Early::default(); story.agenda.len()],
             corrected: BTreeSet::new(),
+            withdrawals: BTreeSet::new(),
             proceedings: Proceedings::of(story),
             nominated: story.nominated_item(),
             is_erased: false,
@@ -196,7 +199,10 @@ impl<'a> Model<'a> {
                 self.votes[item].paper.entry(who).or_insert(answers);
             }
             Step::Unmark { item, who } => drop(self.votes[item].paper.remove(&who)),
-            Step::Withdraw { item, option } => self.votes[item].withdrawn[0].push(option),
+            Step::Withdraw { item, option } => {
+                self.votes[item].withdrawn[0].push(option);
+                self.withdrawals.insert((self.votes[item].rules.questions[0].title, option));
+            }
             Step::Correct { item, takes_back: false } => {
                 let question = &self.votes[item].rules.questions[0];
                 self.corrected.insert((question.title, question.options[0]));
@@ -360,7 +366,17 @@ impl<'a> Model<'a> {
 
     /// Fewer online ballots than this are not decrypted.
     pub(crate) fn fewest_ballots(&self, rules: &Item) -> usize {
-        if self.story.has_trustees() && self.story.is_secret(rules) { 3 } else { 1 }
+        if self.story.is_guarded() && self.story.is_secret(rules) { 3 } else { 1 }
+    }
+
+    /// Whether a story goes back to the backup of this `earlier` state. A partner stops for good if home loses a count or a key's
+    /// end, so with one it goes back only over ballots, arrivals and the like.
+    pub(crate) fn may_go_back_to(&self, earlier: &Self) -> bool {
+        let progress = |model: &Self| {
+            let votes: Vec<_> = model.votes.iter().zip(&model.earlier).map(|(vote, before)| (vote.phase, before.len())).collect();
+            (votes, model.session, model.roll.clone(), model.is_erased)
+        };
+        !self.story.has_partner() || progress(self) == progress(earlier)
     }
 }
 

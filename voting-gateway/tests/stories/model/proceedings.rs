@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use voting_client::api::DecidedBy;
+
 use super::count::{Choice, Decision};
 use super::{Model, Phase, Session, Vote};
 use crate::story::{Declaration, FOR, Matter, NEW_PLACE, NEW_TIME, NEXT_SITTING, Name, PLACE, Step, Story};
@@ -156,6 +158,14 @@ impl Model<'_> {
         standing.find(|decided| decided.matter == Matter::Item(item) && decided.title == title && decided.round == round)
     }
 
+    /// Whether the last decision that stands on a matter is a casting vote, and a later round fills the seats that it left open.
+    pub(super) fn has_run_off_after_decision(&self, matter: Matter) -> bool {
+        let (Matter::Item(item), Some(place)) = (matter, self.standing(matter)) else { return false };
+        let decided = &self.proceedings.decisions[place];
+        let Some(round) = decided.round else { return false };
+        self.rounds(item).any(|vote| vote.round > round && vote.phase != Phase::Cancelled && vote.place_of(decided.title).is_some())
+    }
+
     pub(super) fn was_ever_decided(&self, item: usize) -> bool {
         self.proceedings.decisions.iter().any(|decided| decided.matter == Matter::Item(item))
     }
@@ -168,7 +178,13 @@ impl Model<'_> {
         }
         let vote = &self.votes[item];
         let seats = if vote.is_counted() { 1 } else { usize::from(vote.rules.questions[0].seats) };
-        let named: Vec<Name> = vote.candidates().into_iter().take(seats).collect();
+        let mut named = vote.candidates();
+        // The chair names nobody then, and the server leaves out those who hold another office.
+        if declaration.by == DecidedBy::Unopposed {
+            let holders = self.offices_against(item, vote.rules.questions[0].title, &[]).holders;
+            named.retain(|name| !holders.contains(name));
+        }
+        named.truncate(seats);
         self.casting_choice(item).unwrap_or(Choice { seated: named.clone(), named })
     }
 

@@ -33,7 +33,7 @@ impl Model<'_> {
 
     /// Says whether the election or meeting can be announced.
     pub(crate) fn ruling_on_announcing(&self) -> Ruling {
-        // In a meeting with trustees, this holds for the groups of votes by name too.
+        // In a meeting with trustees or a partner, this holds for the groups of votes by name too.
         let as_if_secret = |rules: &Item| self.check_enough_voters(&Item { is_by_name: false, ..rules.clone() }, &self.roll);
         self.story.agenda.iter().try_for_each(as_if_secret).err().unwrap_or(Ruling::Allowed)
     }
@@ -43,7 +43,7 @@ impl Model<'_> {
         let (story, later) = (self.story, Self::new(self.story, &self.roll - &BTreeSet::from([who])));
         let is_named = story.questions().any(|question| question.audience == Audience::AllBut(who))
             || (story.nominated_item().is_some() && NOMINATORS.contains(&who));
-        let needs_classes = story.has_trustees() && story.questions().any(|question| question.own.needs_youth);
+        let needs_classes = story.is_guarded() && story.questions().any(|question| question.own.needs_youth);
         !is_named && !needs_classes && later.decimals == self.decimals && later.ruling_on_announcing() == Ruling::Allowed
     }
 
@@ -115,7 +115,9 @@ impl Model<'_> {
             Step::Withdraw { item, option } => self.check_withdrawal(&self.votes[item], option),
             Step::Close { item } => {
                 harmless_if(matches!(self.votes[item].phase, Phase::Closed | Phase::Held | Phase::Published | Phase::Cancelled))?;
-                refuse_if(self.votes[item].phase != Phase::Open, "the vote has not been opened")
+                refuse_if(self.votes[item].phase != Phase::Open, "the vote has not been opened")?;
+                let is_by_hand = !self.story.is_meeting() && !self.story.has_fixed_times();
+                refuse_if(is_by_hand && self.has_too_few_people(&self.votes[item]), "the partner would refuse the count")
             }
             Step::AnnounceOutcome { item } | Step::Publish { item } => {
                 harmless_if(self.votes[item].phase == Phase::Published)?;
@@ -257,10 +259,12 @@ impl Model<'_> {
     fn check_again(&self, item: usize, keep: Keep) -> Check {
         let vote = &self.votes[item];
         let mut rules = vote.rules.clone();
-        if let Some((place, can_drop_last)) = vote.offers.run_off {
+        if let Some(run_off) = self.run_offs(item).first() {
+            let can_drop_last =
+                if run_off.is_ordered() { run_off.options(Keep::DropLast).is_some() } else { vote.offers.can_drop_last };
             refuse_if(keep == Keep::DropLast && !can_drop_last, "dropping the last is not on offer")?;
             refuse_if(self.is_erased, "the roll is erased")?;
-            rules.questions = vec![rules.questions.remove(place)];
+            rules.questions = vec![run_off.among(run_off.options(keep).unwrap_or_default())];
         } else {
             refuse_if(!self.story.is_meeting() || keep != Keep::All, "no run-off is on offer")?;
             let is_over = vote.is_counted() || vote.phase == Phase::Cancelled;

@@ -48,7 +48,7 @@ pub(crate) struct Offices {
 }
 
 impl Tally {
-    fn winners(&self) -> BTreeMap<Name, u16> {
+    pub(super) fn winners(&self) -> BTreeMap<Name, u16> {
         if !self.people.is_empty() {
             return self.people.iter().map(|person| (*person, 1)).collect();
         }
@@ -145,12 +145,12 @@ impl Model<'_> {
         refuse_if(people.iter().any(|name| offices.hopefuls.contains(name)), "a candidate may have won another office")
     }
 
-    /// Checks that a meeting can call these questions of an item's latest round without giving anybody a second office.
+    /// Checks that a meeting can call these questions of an item without giving anybody a second office.
     pub(super) fn check_offices(&self, item: usize, asked: &[Question]) -> Check {
-        let vote = &self.votes[item];
         for question in asked {
             let offices = self.offices_against(item, question.title, asked);
-            let people = vote.people(vote.place_of(question.title).unwrap());
+            let mut people = question.people();
+            people.retain(|name| !self.withdrawals.contains(&(question.title, name)));
             self.check_offices_are_known(&offices, &people)?;
             let barred = people.iter().filter(|name| offices.holders.contains(name)).count();
             refuse_if(barred > 0 && barred == people.len(), "all candidates hold another office")?;

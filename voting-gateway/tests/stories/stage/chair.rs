@@ -5,6 +5,7 @@ use voting_client::api::{DecidedBy, HandCount, NewAdjournment, NewDecision, NewT
 use super::organiser::REASON;
 use super::{Attempt, Setback, Stage};
 use crate::fault::{Checked, ensure};
+use crate::model::count::RankedTie;
 use crate::model::{Phase, Session};
 use crate::story::{Declaration, Matter, NEW_PLACE, NEW_TIME, NEXT_SITTING, Step};
 use crate::words;
@@ -66,10 +67,11 @@ impl Stage<'_, '_> {
         };
         (new.contest, new.set_aside_early_ballots) = (Some(0), Some(sets_aside));
         new.hands = hands.map(|(in_favour, against)| HandCount::new(in_favour, against, None));
-        // The page shows no tie while the figures are held, and only the page tells the chair who is tied after a ranking.
+        // The page shows no tie while the figures are held, and only the page tells the chair who is in a tangled one.
         if let Matter::Item(item) = matter
             && self.year.model.votes[item].phase == Phase::Held
             && self.year.model.votes[item].rules.questions[0].is_ranked()
+            && matches!(self.year.model.ranked_tie(item), RankedTie::Tangled(_))
         {
             return Err(Setback::Pointless);
         }

@@ -7,6 +7,7 @@ use voting_client::Error;
 use voting_client::api::{CountedRanking, FiguresModel, PaperFilter, PaperStanding, VoteObstacle};
 use voting_client::error::TrusteeError;
 use voting_client::office::{Election, WaitsFor};
+use voting_core::CountMethodId;
 use voting_core::election::Phase as LedgerPhase;
 
 use super::organiser::REASON;
@@ -47,8 +48,7 @@ impl Stage<'_, '_> {
         let (result, is_held) = (self.office.client().reported_result_full(id).await?, phase == LedgerPhase::Tallied);
         let lot = result.lot_seed().unwrap().unwrap();
         let has_lot = result.contests.iter().flat_map(|contest| &contest.ties).any(|tie| tie.by == "lot")
-            // Under its own rules, a ranking records no lot that only orders its table.
-            || vote.rules.questions.iter().any(|question| question.is_ranked() && !question.own.are_none());
+            || vote.rules.questions.iter().any(may_hide_a_lot);
         let counted = Counted {
             id,
             home: self.year.home(),
@@ -68,7 +68,8 @@ impl Stage<'_, '_> {
         }
         self.year.model.note_count(item, lot, tallies, is_held);
         self.year.counted.push(counted);
-        self.read_run_offs(item).await
+        self.read_run_offs(item).await?;
+        self.read_tie(item).await
     }
 
     /// Presses *Close* again, and decides a tie or lets the trustees act. Returns the phase once the vote is counted, or the
@@ -86,6 +87,9 @@ impl Stage<'_, '_> {
             (shown.election.phase, matches!(shown.waits_for(), Some(WaitsFor::TooFewBallots { .. })))
         };
         if phase != LedgerPhase::Closed || is_hopeless {
+            return Ok(Some(phase));
+        }
+        if Box::pin(laws::partner::has_refused(self, item)).await? {
             return Ok(Some(phase));
         }
         if Box::pin(self.decide_tie(item, election)).await? {
@@ -144,6 +148,11 @@ impl Stage<'_, '_> {
         }
         Ok(())
     }
+}
+
+/// Under its own rules, a ranking records no lot that only orders its table. Neither does ranked pairs where ties fail.
+fn may_hide_a_lot(question: &Question) -> bool {
+    question.is_ranked() && (!question.own.are_none() || (question.method == CountMethodId::RankedPairs && question.ties_fail))
 }
 
 /// What honest tellers find in the envelopes.

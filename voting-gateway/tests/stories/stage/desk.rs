@@ -10,7 +10,7 @@ use super::{Attempt, Corrected, Setback, Stage};
 use crate::fault::{Fault, Law};
 use crate::laws;
 use crate::model::{Phase, Ruling};
-use crate::story::{Keep, MISSING_TEXT, Step, Story, Who, address_of, decimal, full_name, label_of};
+use crate::story::{MISSING_TEXT, Step, Story, Who, address_of, decimal, full_name, label_of};
 
 const NEW_ADDRESS: &str = "1 Quay Street";
 /// Few, because each of them casts a ballot.
@@ -93,7 +93,7 @@ impl Stage<'_, '_> {
         // The page of the old link passes its code on like this.
         self.year.links.extend(links.into_iter().map(|link| ((id, link.label), format!("/vote/{id}#{}", link.code))));
         let contests = self.office.election(id).show().await?.election.contests;
-        let next = laws::run_off::check(&self.year.model, 0, None, Keep::All, &contests)?;
+        let next = laws::run_off::check_repeat(&self.year.model, 0, &contests)?;
         self.year.model.replace(next.questions, next.withdrawn);
         self.year.homes.pop();
         self.year.homes.push(id);

@@ -280,6 +280,7 @@ impl<'a> Stage<'a, '_> {
                 Step::ClearTheWay => self.clear_the_way().await?,
                 Step::NextYear => {
                     self.publish_everything().await?;
+                    Box::pin(laws::partner::check_recounts(self)).await?;
                     self.year.used.note_copy(self.story);
                     features.extend(self.year.features());
                     self.begin_next_year().await?;
@@ -288,6 +289,7 @@ impl<'a> Stage<'a, '_> {
             }
         }
         self.publish_everything().await?;
+        Box::pin(laws::partner::check_recounts(self)).await?;
         features.extend(self.year.features());
         laws::stored::check_declared(self.site)?;
         self.check_no_false_alarm().await?;
@@ -409,13 +411,19 @@ impl<'a> Stage<'a, '_> {
                 laws::told::check_erased(&self.office.election(self.year.homes[0])).await?;
                 laws::records::check(self).await
             }
-            Step::Publish { item } => self.read_run_offs(item).await,
+            Step::Publish { item } => {
+                self.read_run_offs(item).await?;
+                self.read_tie(item).await
+            }
             _ => Ok(()),
         }
     }
 
     async fn restore(&mut self) -> Attempt {
         let earlier = self.backup.take().ok_or(Setback::Pointless)?;
+        if !self.year.model.may_go_back_to(&earlier.model) {
+            return Err(Setback::Pointless);
+        }
         self.site.restore().await;
         self.sessions.clear();
         let lost = self.year.confirmed.split_off(earlier.confirmed.len());
@@ -482,7 +490,7 @@ impl<'a> Stage<'a, '_> {
 }
 
 /// Asks again and again for something that the server does by itself.
-async fn until<T>(mut look: impl AsyncFnMut() -> Checked<Option<T>>) -> Checked<T> {
+pub(crate) async fn until<T>(mut look: impl AsyncFnMut() -> Checked<Option<T>>) -> Checked<T> {
     loop {
         if let Some(found) = look().await? {
             return Ok(found);

@@ -27,6 +27,11 @@ impl Stage<'_, '_> {
             let (nominee, mut bylaws) = (question.last_candidate(), question.bylaws());
             bylaws.candidates.retain(|candidate| candidate.name != nominee);
             contest.rules = contest.rules.is_some().then(|| RulesDocument::from(&bylaws));
+            // Everybody must be on a list, and so would the place that is kept for the nominee. These rules come after the close.
+            if question.own.open_lists.is_some() {
+                contest.rules = None;
+                contest.groups = None;
+            }
             contest.options.retain(|option| option.name != nominee);
             (contest.nominated, contest.reopen) = (Some(true), contest.reopen.map(|option| option - 1));
         }
@@ -64,10 +69,11 @@ impl Stage<'_, '_> {
         Ok(())
     }
 
-    /// Edits the question to give the nominee the labels that its rules go by. The draft must keep the hash of the nominations.
+    /// Edits the question to give the nominee the labels that its rules go by, and to restore a spare seat. The draft must keep the hash of the nominations.
     pub(super) async fn label_nominee(&self, item: usize, sealing: Option<NewSealing>) -> Attempt {
         let story = self.story;
-        if !story.agenda[item].questions[0].own.use_labels() {
+        let own = &story.agenda[item].questions[0].own;
+        if !own.use_labels() && own.open_lists.is_none() && !own.has_spare_seat {
             return Ok(());
         }
         let id = self.year.ids[item].unwrap();

@@ -1,4 +1,4 @@
-//! Reads what the organiser's page offers after a count, checks it, and tells the model.
+//! Reads what the organiser's page offers after a count, and compares it with the model's offer.
 
 use super::Stage;
 use crate::fault::Checked;
@@ -20,23 +20,20 @@ impl Stage<'_, '_> {
         if self.year.model.votes[item].phase != Phase::Published {
             return Ok(());
         }
-        let id = self.year.latest(item);
-        let counted = self.year.counted.iter().find(|counted| counted.id == id).unwrap();
-        let offers = self.office.election(id).run_offs().await?;
-        self.year.model.votes[item].offers.run_off = laws::run_off::check_offers(counted, &offers, &self.year)?;
+        let offers = self.office.election(self.year.latest(item)).run_offs().await?;
+        self.year.model.votes[item].offers.can_drop_last = laws::run_off::check_offers(&self.year.model, item, &offers)?;
         Ok(())
     }
 
-    async fn read_tie(&mut self, item: usize) -> Checked {
+    pub(super) async fn read_tie(&mut self, item: usize) -> Checked {
         let vote = &self.year.model.votes[item];
-        if vote.phase != Phase::Published || !vote.rules.questions[0].is_ranked() {
+        if !self.story.is_meeting() || vote.phase != Phase::Published || !vote.rules.questions[0].is_ranked() {
             return Ok(());
         }
         let id = self.year.latest(item);
-        let counted = self.year.counted.iter().find(|counted| counted.id == id).unwrap();
         let agenda = self.office.meeting(self.year.home()).show_full().await?.agenda;
         let tie = agenda.iter().flat_map(|listed| &listed.ties).find(|tie| tie.vote == id.to_string() && tie.contest == 0);
-        self.year.model.votes[item].offers.tie = laws::proceedings::check_tie(tie, counted, &self.year.model)?;
+        self.year.model.votes[item].offers.tie = laws::proceedings::check_tie(tie, &self.year.model, item)?;
         Ok(())
     }
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use voting_client::api::{AmendmentBallot, NewRunOff, PaperVoters, RunOffKeep, VoteTime};
+use voting_client::api::{AmendmentBallot, NewRunOff, PaperVoters, VoteTime};
 use voting_client::office::{Election, Meeting, MeetingVote};
 use voting_core::ElectionId;
 use voting_core::election::Phase as LedgerPhase;
@@ -174,17 +174,13 @@ impl Stage<'_, '_> {
 
     async fn hold_again(&mut self, item: usize, keep: Keep) -> Attempt {
         let earlier = self.round(item)?;
-        let rule = match keep {
-            Keep::All => RunOffKeep::All,
-            Keep::DropLast => RunOffKeep::DropLast,
-            Keep::TopTwo => RunOffKeep::TopTwo,
-        };
-        let offer = self.year.model.votes[item].offers.run_off;
+        let rule = laws::run_off::rule_for(keep);
+        let offer = self.year.model.run_offs(item).into_iter().next();
         let ruling = self.year.model.ruling(&Step::Again { item, keep });
         let id = if self.story.is_meeting() {
             self.after_warning(item, true, async |vote: MeetingVote| vote.repeat(rule).await).await?.id()
         } else {
-            let new = NewRunOff { contest: offer.map_or(0, |(place, _)| place as u16), keep: rule, title: None };
+            let new = NewRunOff { contest: offer.as_ref().map_or(0, |offer| offer.place as u16), keep: rule, title: None };
             let id = earlier.run_off(&new).await?.election.id;
             self.year.homes.push(id);
             let opened = async { self.publish_with_ceremony(id).await.and(self.open_election(id).await) }.await;
@@ -195,8 +191,10 @@ impl Stage<'_, '_> {
             return Ok(());
         }
         let contests = self.office.election(id).show().await?.election.contests;
-        let counted = self.year.counted.iter().find(|counted| counted.id == earlier.id());
-        let next = laws::run_off::check(&self.year.model, item, counted.filter(|_| offer.is_some()), keep, &contests)?;
+        let next = match &offer {
+            Some(offer) => laws::run_off::check(offer, keep, &contests)?,
+            None => laws::run_off::check_repeat(&self.year.model, item, &contests)?,
+        };
         self.year.used.note(Some(item), if offer.is_some() { Feature::RunOff } else { Feature::Repeat });
         self.year.model.hold_again(item, next.questions, next.withdrawn);
         self.year.ids[item] = Some(id);

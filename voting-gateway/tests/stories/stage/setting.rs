@@ -87,6 +87,7 @@ impl Stage<'_, '_> {
 
     /// Announces an election or a meeting. Its trustees, if it has any, make their key.
     pub(super) async fn publish_with_ceremony(&self, id: ElectionId) -> Attempt {
+        self.site.await_partner().await?;
         let announce = async || {
             if self.story.is_meeting() {
                 let announced = self.office.meeting(id).announce_full().await.map(|meeting| meeting.phase != "ready");
@@ -153,6 +154,7 @@ pub(super) fn new_election(story: &Story, sealing: Option<NewSealing>) -> NewEle
     (new.title, new.contests) = (TITLE.to_owned(), Some(item.questions.iter().map(new_contest).collect()));
     (new.paper, new.revote, new.proxies) = (item.paper.map(Into::into), Some(revote(item).into()), proxy_rules(story));
     (new.secrecy, new.sealing) = ((story.secrecy == Secrecy::Open).then_some(SecrecyRule::Open), sealing);
+    new.partner = story.has_partner().then_some(true);
     new.striking = story.desk.allows_striking.then_some(true);
     let timing = if story.has_fixed_times() { Timing::Fixed } else { Timing::Officer };
     new.timing = Some(timing.into());
@@ -170,6 +172,7 @@ fn new_meeting(story: &Story, quorum: Option<Quorum>, trustees: Option<NewSealin
     let mut new = NewMeeting::default();
     (new.title, new.quorum, new.proxies, new.trustees) = (TITLE.to_owned(), quorum, proxy_rules(story), trustees);
     new.secrecy = (story.secrecy == Secrecy::Open).then_some(SecrecyRule::Open);
+    new.partner = story.has_partner().then_some(true);
     // A form sends these even if they are empty, and that must not change the meeting's format.
     new.place = Some((if story.procedure.has_place { PLACE } else { "" }).to_owned());
     new.rules = Some(further_rules(story.procedure));

@@ -205,6 +205,29 @@ impl Question {
         bylaws
     }
 
+    /// The same for a count that leaves out those who miss a condition or hold another office.
+    pub(crate) fn bylaws_of_count(&self) -> Bylaws {
+        let mut bylaws = self.bylaws();
+        bylaws.conditions.clear();
+        bylaws.default_option = None;
+        bylaws.one_office = false;
+        bylaws.allows_vacancies = self.own.has_spare_seat;
+        for limit in &mut bylaws.limits {
+            for [employer, region, _] in self.own.sitting.iter().filter_map(|name| profile_of(name)) {
+                let value = if limit.label == "employer" { employer } else { region };
+                if limit.value.as_deref().is_none_or(|only| only == value) {
+                    *limit.held.entry(value.to_owned()).or_default() += 1;
+                }
+            }
+        }
+        bylaws
+    }
+
+    /// Whether an option needs some share of the votes.
+    pub(crate) fn has_threshold(&self) -> bool {
+        self.majority.is_some() || self.own.is_yes_no || self.own.have_further_sums()
+    }
+
     /// Whether its election may have to name the edition of the count.
     pub(crate) fn depends_on_edition(&self) -> bool {
         let has_usual_winner = !self.ties_fail && self.seats == 1;
@@ -260,7 +283,7 @@ pub(crate) fn make_sensible(story: &mut Story) {
         for (place, question) in story.agenda[item].questions.iter_mut().enumerate() {
             let nominee = (place == 0 && setting.nominated_item() == Some(item)).then(|| question.last_candidate());
             fit_conditions(question, &setting, rules);
-            fit_open_lists(question, nominee);
+            fit_open_lists(question);
             fit_ballot(question);
             fit_ties(question, nominee);
             fit_seats(question, item + place > 0, nominee);
@@ -275,11 +298,11 @@ pub(crate) fn make_sensible(story: &mut Story) {
 }
 
 fn fit_conditions(question: &mut Question, story: &Story, item: &Item) {
-    let fewest = if story.has_trustees() { 3 } else { 1 };
+    let fewest = if story.is_guarded() { 3 } else { 1 };
     let listed = |is_youth: bool| story.members.iter().filter(|member| member.is_youth == is_youth && !member.is_forgotten).count();
     // A meeting's groups are fixed when it is announced.
     let may_name_youth = question.audience == Audience::Everyone && !item.is_from_the_floor && listed(true) >= fewest;
-    let hides_the_others = !story.has_trustees() || listed(false) >= fewest || story.members.iter().all(|member| member.is_youth);
+    let hides_the_others = !story.is_guarded() || listed(false) >= fewest || story.members.iter().all(|member| member.is_youth);
     let has_one_sum = item.paper.is_some() || (question.is_ranked() && story.is_secret(item));
     let own = &mut question.own;
     own.needs_youth &= !has_one_sum && may_name_youth && hides_the_others;
@@ -291,12 +314,14 @@ fn fit_conditions(question: &mut Question, story: &Story, item: &Item) {
     });
 }
 
-fn fit_open_lists(question: &mut Question, nominee: Option<Name>) {
+fn fit_open_lists(question: &mut Question) {
     let is_possible = |ballot: &OpenLists| match ballot {
         OpenLists::People => question.takes_marks() || question.is_scored(),
         OpenLists::StrikeOuts => question.method == CountMethodId::Approval,
     };
-    question.own.open_lists = question.own.open_lists.filter(|_| !question.is_motion() && nominee.is_none()).filter(is_possible);
+    if question.is_motion() || !question.own.open_lists.as_ref().is_some_and(is_possible) {
+        question.own.open_lists = None;
+    }
     if question.own.open_lists.is_some() {
         question.options.retain(|option| *option != REOPEN);
         question.majority = None;
@@ -315,10 +340,10 @@ fn fit_ballot(question: &mut Question) {
     own.is_yes_no &= method == CountMethodId::Approval && own.open_lists.is_none();
     own.has_total &= method == CountMethodId::Score;
     own.has_people &= method.is_list_method();
-    let is_for_open_lists = |further: &FurtherMethod| matches!(further, FurtherMethod::Dhondt | FurtherMethod::SainteLague);
+    let has_divisors = |further: &FurtherMethod| matches!(further, FurtherMethod::Dhondt | FurtherMethod::SainteLague);
     own.method = match own.open_lists {
-        Some(_) => own.method.filter(is_for_open_lists).or(Some(FurtherMethod::Dhondt)),
-        None => own.method.filter(|further| further.carrier() == method && !is_for_open_lists(further)),
+        Some(_) => own.method.filter(|further| further.carrier().is_list_method()).or(Some(FurtherMethod::Dhondt)),
+        None => own.method.filter(|further| further.carrier() == method && !has_divisors(further)),
     };
 }
 
@@ -335,7 +360,7 @@ fn fit_seats(question: &mut Question, follows_another: bool, nominee: Option<Nam
     let elects_people = !question.is_motion() && (question.own.has_people || !method.is_list_method());
     let has_labels = elects_people && nominee != Some(question.options[0]);
     let own = &mut question.own;
-    own.has_spare_seat &= elects_people && !method.fills_one_seat() && options <= MOST_OPTIONS_WITH_SPARE_SEAT && nominee.is_none();
+    own.has_spare_seat &= elects_people && !method.fills_one_seat() && options <= MOST_OPTIONS_WITH_SPARE_SEAT;
     question.seats = if own.has_spare_seat { options as u16 + 1 } else { question.seats.min(2) };
     own.has_maximum &= has_labels && !has_lists;
     own.minimum = own.minimum.filter(|_| has_labels);

@@ -1,5 +1,5 @@
 //! Weaves the work of the organiser's desk into a few stories: nominations, a replacement, single members, a practice, corrections,
-//! short links.
+//! short links, a partner.
 //!
 //! It has dice of its own too. What takes long is rare, but not so rare that a long campaign would miss a pair.
 
@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use crate::campaign::Twin;
 use crate::draw::{self, Dice};
-use crate::story::{Desk, Matter, Step, Story};
+use crate::story::{Desk, Matter, Secrecy, Step, Story};
 
 pub(super) fn weave(story: Story, seed: u64) -> Story {
     let mut clerk = Clerk { story, dice: Dice::new("voting/test/desk", seed) };
@@ -30,6 +30,10 @@ pub(super) fn weave(story: Story, seed: u64) -> Story {
         clerk.correct();
     }
     clerk.story.desk.has_short_links = clerk.dice.chance(0.12);
+    // It takes a second server.
+    if clerk.dice.chance(0.06) && clerk.story.secrecy == Secrecy::Server {
+        clerk.story.secrecy = Secrecy::Partner;
+    }
     clerk.story
 }
 

@@ -97,7 +97,7 @@ fn give_rarer_rules(story: &mut Story, seed: u64) {
         question.own.recounts = dice.chance(0.6);
         let has_open_lists = dice.chance(0.35);
         let ballot = dice.pick(&[OpenLists::People, OpenLists::StrikeOuts]);
-        let method = dice.pick(&[FurtherMethod::Dhondt, FurtherMethod::SainteLague]);
+        let method = dice.pick(&[FurtherMethod::Dhondt, FurtherMethod::SainteLague, FurtherMethod::LargestRemainder]);
         // A meeting's further item is there for its tie or for hands, and lists have neither.
         let is_further = !TITLES.as_flattened().contains(&question.title);
         if has_open_lists && !is_further && !question.is_motion() && (question.takes_marks() || question.is_scored()) {

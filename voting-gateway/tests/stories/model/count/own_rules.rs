@@ -3,6 +3,8 @@
 
 mod casting;
 mod lists;
+mod ranked_tie;
+mod run_off;
 mod seats;
 
 use std::cmp::Reverse;
@@ -12,6 +14,8 @@ use voting_core::Digest;
 use voting_count::Lot;
 
 pub(crate) use self::casting::Choice;
+pub(crate) use self::ranked_tie::RankedTie;
+pub(crate) use self::run_off::RunOff;
 pub(crate) use self::seats::can_all_sit;
 use super::{Contest, Decision, Weighed};
 use crate::model::{Model, Vote};
@@ -133,10 +137,14 @@ impl Model<'_> {
 
     /// The people who win the first question.
     fn office_holders(&self, vote: &Vote, seed: Digest) -> Option<Vec<Name>> {
-        let (first, outcome) = (&vote.rules.questions[0], self.outcome(vote, 0, seed));
+        let first = &vote.rules.questions[0];
         if first.is_motion() {
             return Some(Vec::new());
         }
+        if let Some(tally) = vote.tallies.first() {
+            return Some(first.people().into_iter().filter(|person| tally.winners().contains_key(person)).collect());
+        }
+        let outcome = self.outcome(vote, 0, seed);
         let Decision::Seats(seats) = outcome.decision? else { return Some(Vec::new()) };
         let seated = outcome.effects.unwrap_or_default().seated;
         let has_won = |person: &Name| if first.own.has_people { seated.contains_key(*person) } else { seats.contains_key(person) };

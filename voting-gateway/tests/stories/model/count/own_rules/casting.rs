@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Race;
+use super::ranked_tie::{Ending, RankedTie};
 use super::seats::{can_all_sit, orders};
 use crate::model::count::{Contest, Decision};
 use crate::model::{Model, Vote};
@@ -18,9 +19,6 @@ pub(crate) struct Choice {
     pub(crate) seated: Vec<Name>,
 }
 
-/// The people who win, each with the name of their seat.
-type Ending = BTreeMap<Name, Option<String>>;
-
 /// The first question of a counted vote, with the seats that its ballots have filled.
 struct Tie<'a> {
     model: &'a Model<'a>,
@@ -35,6 +33,20 @@ impl Model<'_> {
     /// Returns what the chair does about the first question of an item's latest round, or `None` if it leaves them no choice. They
     /// favour the first on the ballot.
     pub(crate) fn casting_choice(&self, item: usize) -> Option<Choice> {
+        self.ask_about_tie(item, |tie| match tie.contest.question {
+            question if question.is_motion() => tie.is_level_motion().then(Choice::default),
+            question if question.is_ranked() => tie.choose_by_ranks(),
+            _ => tie.choose_by_sums(),
+        })?
+    }
+
+    /// Returns who is tied in the first question of an item's latest round, which must be a ranking.
+    pub(crate) fn ranked_tie(&self, item: usize) -> RankedTie {
+        self.ask_about_tie(item, |tie| tie.race(&[]).ranked_tie(tie.won, &tie.holders).0).unwrap_or(RankedTie::Nothing)
+    }
+
+    /// Returns `None` if no tie in that question could be the chair's to decide.
+    fn ask_about_tie<T>(&self, item: usize, ask: impl FnOnce(&Tie<'_>) -> T) -> Option<T> {
         let vote = &self.votes[item];
         let question = &vote.rules.questions[0];
         let Decision::Seats(won) = &vote.tallies.first()?.decision else { return None };
@@ -43,11 +55,7 @@ impl Model<'_> {
         }
         let contest = self.contest(vote, 0, vote.lot);
         let holders = self.offices_against(item, question.title, &[]).holders;
-        let tie = Tie { model: self, vote, contest: &contest, won, holders };
-        if question.is_motion() {
-            return tie.is_level_motion().then(Choice::default);
-        }
-        if question.is_ranked() { tie.choose_from_offer() } else { tie.choose_by_sums() }
+        Some(ask(&Tie { model: self, vote, contest: &contest, won, holders }))
     }
 }
 
@@ -62,7 +70,22 @@ impl<'a> Tie<'a> {
         self.won.is_empty() && sums[FOR] > 0 && sums[FOR] == sums[AGAINST] && self.race(&[FOR]).carries()
     }
 
-    /// The model does not follow a ranking beyond a tie, so it takes the tied from the chair's page. A law checks that offer.
+    fn choose_by_ranks(&self) -> Option<Choice> {
+        let (tie, endings) = self.race(&[]).ranked_tie(self.won, &self.holders);
+        let (tied, seats) = match tie {
+            RankedTie::Nothing => return None,
+            RankedTie::Among(tied, seats) => (tied, seats),
+            RankedTie::Tangled(_) => return self.choose_from_offer(),
+        };
+        let choice = |ending: Ending| {
+            let mut named: Vec<Name> = tied.iter().copied().filter(|name| ending.contains_key(name)).collect();
+            named.sort_by_key(|name| ending[name].as_deref() != Some(FIRST_SEAT));
+            Choice { named, seated: ending.into_keys().collect() }
+        };
+        endings.into_iter().map(choice).filter(|choice| choice.named.len() == seats).min_by_key(|choice| choice.named.clone())
+    }
+
+    /// Takes the tied from the chair's page. A law checks that offer.
     fn choose_from_offer(&self) -> Option<Choice> {
         let (tied, seats) = self.vote.offers.tie.as_ref()?;
         let winners: Vec<Name> = self.won.keys().copied().filter(|name| CANDIDATES.contains(name)).collect();

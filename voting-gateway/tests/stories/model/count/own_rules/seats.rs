@@ -51,7 +51,7 @@ impl Race<'_> {
     }
 
     /// Those who stand, but cannot win whatever the method says.
-    fn out(&self) -> Vec<Name> {
+    pub(super) fn out(&self) -> Vec<Name> {
         self.contest.standing().filter(|name| self.failed.contains(name) || self.barred.contains(name)).collect()
     }
 
@@ -90,7 +90,8 @@ impl Race<'_> {
                 passed_over.extend(level.iter().filter(|name| ahead <= *winners && !seated.contains(name)));
             }
         }
-        let substitutes = all.iter().copied().filter(|name| !seated.contains(name)).take(own.substitutes.into());
+        let substitutes =
+            all.iter().copied().filter(|name| !seated.contains(name) && *name != DEFAULT).take(own.substitutes.into());
         let substitutes = owned(substitutes);
         let mut seats: BTreeMap<Name, u16> = seated.iter().map(|name| (*name, 1)).collect();
         match reopened {
@@ -260,8 +261,26 @@ pub(crate) fn can_all_sit(question: &Question, pool: &[Name], names: &[Name]) ->
     Board::new(&question.own, pool.to_vec(), question.seats.into(), false).can_have(names)
 }
 
-/// Every order of these names.
-pub(super) fn orders(names: &[Name]) -> Vec<Vec<Name>> {
+/// Returns those who could get one of so many seats, if these were given out in this order. Nothing chooses within a level.
+pub(super) fn contenders(own: &OwnRules, levels: &[Vec<Name>], seats: u16) -> Vec<Name> {
+    let board = Board::new(own, levels.concat(), seats.into(), false);
+    let fits = |seated: &[Name], name: Name| board.can_have(&[seated, &[name]].concat());
+    let mut seated = Vec::new();
+    let mut contenders = Vec::new();
+    for level in levels {
+        let allowed: Vec<Name> = level.iter().copied().filter(|name| fits(&seated, name)).collect();
+        for name in allowed {
+            if fits(&seated, name) {
+                seated.push(name);
+            }
+            contenders.push(name);
+        }
+    }
+    contenders
+}
+
+/// Every order of these.
+pub(super) fn orders<T: Copy>(names: &[T]) -> Vec<Vec<T>> {
     let Some((last, others)) = names.split_last() else { return vec![Vec::new()] };
     let mut all = Vec::new();
     for order in orders(others) {
