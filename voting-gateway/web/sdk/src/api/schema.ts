@@ -2723,10 +2723,11 @@ export interface paths {
         /**
          * List the run-offs on offer
          * @description For those who run the election. Once the result is published, a contest is listed if seats stayed unfilled for lack of a
-         *     majority, or because a tie failed. Motions, withheld contests, those that missed their quorum and those that a casting vote has
-         *     decided have no run-off. Under a contest's own rules, a missed condition on votes counts like a missed majority. Those whom a
-         *     maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off. Every
-         *     choice follows the order of the count, and keeps those whom a limit needs for a seat.
+         *     majority, or because a tie failed. Motions, withheld contests and those that missed their quorum have no run-off. In a meeting,
+         *     it is for the seats that a casting vote has left, and is listed only until it is over. Under a contest's own rules, a missed
+         *     condition on votes counts like a missed majority. Those whom a maximum or another office bars do not stand again, and lists
+         *     and rankings against a default option have no run-off. Every choice follows the order of the count, and keeps those whom a
+         *     limit needs for a seat.
          */
         get: operations["listRunOffs"];
         put?: never;
@@ -5925,6 +5926,11 @@ export interface components {
              */
             outcomes?: components["schemas"]["QuestionOutcome"][];
             /**
+             * @description The name of each seat. Present while it is an undecided election whose seats have different names. A decision without
+             *     ballots then names the elected in this order.
+             */
+            seat_names?: string[];
+            /**
              * Format: uint64
              * @description The number of early ballots that were set aside. They are bound to its first vote, and count in no other.
              */
@@ -6073,6 +6079,11 @@ export interface components {
             contests: components["schemas"]["ContestAudience"][];
             /** @description One item for each of a contest's `groups`. Omitted if there are none. */
             groups?: components["schemas"]["ContestAudience"][];
+            /**
+             * @description With a partner and proxies, the names of the audiences that are so small that one or two people may well cast all their
+             *     ballots. No question could then be counted. For a meeting, these are about its secret votes. Omitted if there are none.
+             */
+            proxy_risks?: string[];
         };
         /**
          * AudienceModel
@@ -7186,6 +7197,10 @@ export interface components {
             name?: string;
             /** @description That item's title. */
             title?: string;
+            /** @description The note in other languages, such as `de`. Present if it says how a vote differs from the earlier one. */
+            translations?: {
+                [key: string]: string;
+            };
         };
         /**
          * @description What a note on the copy of a meeting is about.
@@ -7496,6 +7511,14 @@ export interface components {
             unchecked?: components["schemas"]["UncheckedBecause"];
             /** @description The same in English, as a clause such as `hands do not show voting weights`. */
             unchecked_reason?: string;
+            /**
+             * @description The rules that it was not checked against, as the minutes print them, for each language of the server, such as `en`. Omitted
+             *     unless it is `unchecked` and there are any to state.
+             * @default {}
+             */
+            unchecked_rules: {
+                [key: string]: string[];
+            };
             /** @description The wording that was decided on. It may be empty. */
             wording: string;
         };
@@ -7753,8 +7776,8 @@ export interface components {
             created_by: string;
             /** @description Description. */
             description: string;
-            /** @description How the draft of a replacement or a run-off differs from the earlier election, as sentences in English. Only for those who run it. */
-            differences?: string[];
+            /** @description How the draft of a replacement or a run-off differs from the earlier election. Only for those who run it. */
+            differences?: components["schemas"]["VoteDifference"][];
             /**
              * @description Present if the result would reveal how individuals voted. Such a result is not published automatically. Only organisers
              *     see this field, between count and publication.
@@ -8027,6 +8050,8 @@ export interface components {
             outcomes?: components["schemas"]["QuestionOutcome"][];
             /** @description The election's phase. */
             phase: components["schemas"]["Phase"];
+            /** @description The posts that were filled, or stayed vacant, when nominations closed. Show them with the `outcomes`. Omitted if there are none. */
+            posts_without_vote?: components["schemas"]["PostWithoutVote"][];
             /** @description Digest of the certified report. */
             report?: string;
             /**
@@ -8081,8 +8106,8 @@ export interface components {
             contests: components["schemas"]["ContestModel"][];
             /** @description The description, without what the close of nominations added to it. */
             description: string;
-            /** @description How this differs from the election, as sentences in English. */
-            differences: string[];
+            /** @description How this differs from the election. */
+            differences: components["schemas"]["VoteDifference"][];
             /** @description The texts in further languages. */
             languages?: components["schemas"]["LanguagesModel"];
             /** @description The title, with its typos corrected. */
@@ -8681,11 +8706,13 @@ export interface components {
          * @description An election or one vote of a meeting, as its partner has counted it.
          */
         GuardedCount: {
+            /** @description The id of the meeting's vote that this one repeats, or whose run-off it is. */
+            follows?: string;
             /** @description Its id. */
             id: string;
             /** @description Its phase. */
             phase: components["schemas"]["Phase"];
-            /** @description The recount, once the result is published. */
+            /** @description The recount, once the result is published. It is about these ballots only, and has no `outcomes`. */
             result?: components["schemas"]["ElectionResult"];
             /** @description Its title. */
             title: string;
@@ -12827,7 +12854,7 @@ export interface components {
             status: components["schemas"]["RoundStatus"];
             /**
              * @description What to say in place of the count's verdict, for each language of the server. Present if that verdict would mislead: the
-             *     round was superseded, or left a tie to the chair, or left a proposal to a run-off.
+             *     round was superseded, or left a tie to the chair, or went to a run-off.
              */
             summary?: {
                 [key: string]: string;
@@ -13473,6 +13500,20 @@ export interface components {
          */
         PostOutcome: "contested" | "uncontested" | "unopposed" | "vacant" | "must-extend";
         /**
+         * PostWithoutVote
+         * @description A post that left the ballot when nominations closed, because its nominees were unopposed or there were none.
+         */
+        PostWithoutVote: {
+            /** @description What the election's description says of it, for readers of each language of the server, such as `en`. */
+            summary: {
+                [key: string]: string;
+            };
+            /** @description The post. */
+            title: string;
+            /** @description Either `elected` or `nobody`. */
+            verdict: components["schemas"]["OutcomeVerdict"];
+        };
+        /**
          * @description A way in which a practice differs from its original.
          * @enum {string}
          */
@@ -13482,8 +13523,8 @@ export interface components {
          * @description A running practice. Its key and links open nothing outside it.
          */
         PracticeModel: {
-            /** @description Each difference in its questions, as a sentence in English. */
-            ballot_differences?: string[];
+            /** @description Each difference in its questions. */
+            ballot_differences?: components["schemas"]["VoteDifference"][];
             /** @description How the copy differs from the original, apart from its title and its voters. */
             differences: components["schemas"]["PracticeDifference"][];
             /** @description The id of the copy. */
@@ -13587,6 +13628,10 @@ export interface components {
             status: number;
             /** @description A short description of the HTTP status. */
             title: string;
+            /** @description The reason and the advice in whole sentences, for each language of the server, such as `en`; with a decision that the count contradicts. */
+            translations?: {
+                [key: string]: string;
+            };
             /** @description Always `about:blank`. Use `code` to tell errors apart. */
             type: string;
         };
@@ -13668,10 +13713,10 @@ export interface components {
             takes_proxies: boolean;
         };
         /**
-         * @description Why nobody may vote under a proxy.
+         * @description What is wrong with a proxy.
          * @enum {string}
          */
-        ProxyLapse: "not-passed-on" | "holder-left" | "only-in-person" | "from-next-vote" | "not-carried-over" | "other";
+        ProxyLapse: "not-passed-on" | "holder-left" | "only-in-person" | "from-next-vote" | "not-carried-over" | "too-few-people" | "other";
         /**
          * ProxyRules
          * @description The limits on the proxies that one member may hold.
@@ -13692,7 +13737,7 @@ export interface components {
         };
         /**
          * ProxyWarning
-         * @description A proxy under which nobody may vote.
+         * @description A proxy under which nobody may vote, or that puts the count at risk.
          */
         ProxyWarning: {
             /** @description The name of its holder. */
@@ -13738,7 +13783,7 @@ export interface components {
             rounds: components["schemas"]["OutcomeRound"][];
             /**
              * Format: uint16
-             * @description The number of seats to fill, over all rounds. A motion has 0.
+             * @description The number of seats to fill, over all rounds. It includes those that nobody was nominated for. A motion has 0.
              */
             seats: number;
             /** @description The outcome in words, for each language of the server, such as `en`. */
@@ -14278,7 +14323,7 @@ export interface components {
          * @description What is at risk, and why.
          * @enum {string}
          */
-        RiskKind: "few-ballots" | "few-answers" | "small-group" | "few-in-group" | "no-group" | "out-of-reach" | "revealing" | "revealing-weights" | "open-ballot" | "few-candidates" | "reserved-seats" | "harder-majority";
+        RiskKind: "few-ballots" | "few-voters" | "few-answers" | "small-group" | "few-in-group" | "no-group" | "out-of-reach" | "revealing" | "revealing-weights" | "open-ballot" | "few-candidates" | "reserved-seats" | "harder-majority";
         /**
          * @description A set of permissions that an account can have.
          * @enum {string}
@@ -14867,6 +14912,8 @@ export interface components {
             few?: number;
             /** @description The same for the groups that a question's rules add up separately. Omitted if none is at risk. */
             groups?: components["schemas"]["GroupDisclosure"][];
+            /** @description Present with `few` if a partner guards the vote. It decrypts nothing that so few people have voted on. */
+            uncountable?: boolean;
             /** @description Whether the totals are likely to add up in only one way. A holder's ballots count as one weight. */
             weights: boolean;
         };
@@ -15651,7 +15698,7 @@ export interface components {
          * @description The kinds of item, the most urgent first.
          * @enum {string}
          */
-        TodayKind: "server-trouble" | "outdated" | "partner-stopped" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "approve-strike" | "mail-stuck" | "close-voting" | "final-roll" | "decide-tie" | "count-paper" | "count-votes" | "partner-awaited" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
+        TodayKind: "server-trouble" | "outdated" | "partner-stopped" | "too-few-people" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "approve-strike" | "mail-stuck" | "close-voting" | "final-roll" | "decide-tie" | "count-paper" | "count-votes" | "partner-awaited" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
         /**
          * TokenExpiringFrame
          * @description Asks for an `auth` frame.
@@ -16027,12 +16074,24 @@ export interface components {
          */
         Visibility: "voters" | "public" | "after-close";
         /**
+         * VoteDifference
+         * @description One way in which a new vote differs from the one that it is made from.
+         */
+        VoteDifference: {
+            /** @description The difference as a sentence in English. */
+            message: string;
+            /** @description The same in each other language of the server, such as `de`. */
+            translations: {
+                [key: string]: string;
+            };
+        };
+        /**
          * VoteDifferences
          * @description How a new vote would differ from the one that it is made from.
          */
         VoteDifferences: {
-            /** @description A sentence in English for each difference. */
-            differences: string[];
+            /** @description Each difference, those in the ballot first. */
+            differences: components["schemas"]["VoteDifference"][];
         };
         /**
          * VoteNames
