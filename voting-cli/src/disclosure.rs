@@ -9,9 +9,11 @@ use crate::output::pluralize;
 
 /// Returns a sentence for each way in which a meeting's vote may show how members voted.
 pub(crate) fn warnings(warning: &SecrecyWarning) -> Vec<String> {
-    let few = warning
-        .few
-        .map(|people| format!("only {} can vote, so the result would show how they voted", pluralize(people, "person", "people")));
+    let consequence = match warning.uncountable {
+        Some(true) => "the partner would not count their ballots: wait for more, or vote by name",
+        _ => "the result would show how they voted",
+    };
+    let few = warning.few.map(|people| format!("only {} can vote, so {consequence}", pluralize(people, "person", "people")));
     let weights = warning.weights.then(|| {
         "weights and proxies are public, and the totals may add up in only one way, which would show how members voted".to_owned()
     });

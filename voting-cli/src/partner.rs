@@ -6,13 +6,18 @@ use std::time::Duration;
 
 use serde::Serialize;
 use voting_client::Client;
-use voting_client::api::{AudienceSize, ElectionPartner, GuardAlarm, GuardLosses, GuardStanding, GuardWait, ParsedElection};
+use voting_client::api::{ElectionPartner, GuardAlarm, GuardLosses, GuardStanding, GuardWait, ParsedElection};
+use voting_client::office::Election;
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
 use voting_gateway::{Remedy, Stop, Stopped};
 
 use crate::local_time::format_relative;
 use crate::output::{Output, join_with_and, pluralize};
+
+/// The warning before closing an election or a vote that `lacks_voters`.
+pub(crate) const TOO_FEW_VOTERS: &str =
+    "the partner does not count the online ballots yet: each question needs three people, and a holder of proxies counts once";
 
 /// A voter's ballot is dealt with, and news of the partner is not worth a longer wait.
 const VOTERS_PATIENCE: Duration = Duration::from_secs(5);
@@ -176,26 +181,25 @@ pub(crate) fn way_out(status: &Status, election: &ParsedElection) -> Option<Stri
     Stop::of(&status.standing, &id).map(|stop| stop.remedy.advice(stopped))
 }
 
-/// Returns a warning if proxies make it likely that fewer than three people answer for a group of this size.
-pub(crate) fn proxy_risk(election: &ParsedElection, group: &str, voters: u64, size: AudienceSize) -> Option<String> {
-    let rules = election.full.proxies.filter(|_| election.partner().is_some())?;
+/// Warns of the groups for which the server fears that proxies leave too few people, or `only` of the one with this name.
+pub(crate) async fn warn_of_proxy_risks(handle: &Election, election: &ParsedElection, only: Option<&str>, out: &Output) {
+    if election.partner().is_none() {
+        return;
+    }
     let (lost, safer) = if election.full.quorum_rule.is_some() {
         ("that vote", "take it by name")
     } else {
         ("the whole election, with all its questions,", "put this question in an election of its own")
     };
-    is_at_risk(voters, size, rules.most_held).then(|| {
-        format!(
-            "`{group}` is a small group, and proxies are allowed. If only one or two people cast all its ballots on a secret question, \
-             the partner decrypts nothing, and {lost} has to be cancelled. To be safe, allow no proxies, or {safer}"
-        )
-    })
-}
-
-/// A group that is too small for any result has a warning of its own.
-fn is_at_risk(voters: u64, size: AudienceSize, most_held: u16) -> bool {
-    let two_can_cast = 2 * (1 + u64::from(most_held));
-    matches!(size, AudienceSize::Small) || (matches!(size, AudienceSize::Fine) && voters <= two_can_cast)
+    // A token may run an election without reading its roll.
+    for group in handle.proxy_risks().await.unwrap_or_default() {
+        if only.is_none_or(|only| only == group) {
+            out.warn(format!(
+                "`{group}` is a small group, and proxies are allowed. If only one or two people cast all its ballots on a secret \
+                 question, the partner decrypts nothing, and {lost} has to be cancelled. To be safe, allow no proxies, or {safer}"
+            ));
+        }
+    }
 }
 
 /// Formats a time of the API for use after "at".
@@ -254,12 +258,6 @@ mod tests {
     fn a_result_says_if_the_members_were_not_told() {
         let text = describe(&status(false, &json!({"awaits_scrutineer": true})), Phase::Published);
         assert!(text.contains("The members have not been told"), "{text}");
-    }
-
-    #[test]
-    fn a_group_is_at_risk_if_it_is_small_or_two_holders_could_vote_for_all_of_it() {
-        assert!(is_at_risk(9, AudienceSize::Small, 1) && is_at_risk(12, AudienceSize::Fine, 5));
-        assert!(!is_at_risk(13, AudienceSize::Fine, 5) && !is_at_risk(2, AudienceSize::TooSmall, 5));
     }
 
     #[test]

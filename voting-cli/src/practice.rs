@@ -55,7 +55,7 @@ fn describe(practice: &PracticeModel) -> String {
         ("ends", format_field(Some(&practice.ends_at))),
     ]);
     let differences = practice.differences.iter().map(|difference| difference.explanation());
-    let differences = differences.chain(practice.ballot_differences.iter().map(String::as_str));
+    let differences = differences.chain(practice.ballot_differences.iter().map(|difference| difference.message.as_str()));
     let notes: Vec<_> = std::iter::once("Nothing in it counts, and no member gets a mail.").chain(differences).collect();
     format!("{rows}\n{}\n", notes.join("\n"))
 }

@@ -34,6 +34,9 @@ fn decisions_are_listed_as_the_chairs_word_beside_amendments_and_adjournments() 
         assert!(text.contains(said), "{said}: {text}");
     }
 
+    let casting_vote = text.find("The chair's word on Motion 3").unwrap();
+    assert!(casting_vote < text.find("Motion 3, recounted here").unwrap(), "the outcome leads: {text}");
+
     let shown = Person::at(&nobody()).json(&["verify", &vector("proceedings")]);
     let part = &shown["proceedings"];
     let decisions = part["decisions"].as_array().unwrap();

@@ -10,15 +10,19 @@ use voting_gateway::Role;
 
 use crate::minutes::pdf_text;
 use crate::organisers::someone;
-use crate::own_rules::{Synod, open_ballots, options};
+use crate::own_rules::{Synod, marks, open_ballots, options};
 use crate::own_rules_mixed::{Session, get, path_of, post};
 
 fn names(contest: &Value) -> Vec<&str> {
     contest["options"].as_array().unwrap().iter().map(|option| option["name"].as_str().unwrap()).collect()
 }
 
+fn messages(list: &Value) -> Vec<&str> {
+    list.as_array().unwrap().iter().map(|one| one["message"].as_str().unwrap()).collect()
+}
+
 fn has(list: &Value, sentence: &str) -> bool {
-    list.as_array().unwrap().iter().any(|one| one == sentence || one["message"] == sentence)
+    messages(list).contains(&sentence)
 }
 
 async fn correct(synod: &Synod, vote: &str, correction: Value) {
@@ -60,7 +64,8 @@ async fn a_meetings_run_off_notice_and_hands_have_the_corrected_name() {
 
     session.hold(&synod, chair, &[1, 1, 2, 2]).await;
     let ahead = get(&synod, &format!("{path}/votes/{chair}/differences?keep=top-two")).await;
-    assert_eq!(ahead["differences"], json!(["“Chair”: Cyd is not on the ballot.", "The title is “Chair (round 2)”."]));
+    assert_eq!(messages(&ahead["differences"]), ["“Chair”: Cyd is not on the ballot."]);
+    assert_eq!(ahead["differences"][0]["translations"]["de"], "„Chair“: Cyd steht nicht auf dem Stimmzettel.");
     assert_eq!(get(&synod, path).await["votes"].as_array().unwrap().len(), 2, "looking calls no vote");
 
     let repeat = async || post(&synod, &format!("{path}/votes/{chair}/repeat"), json!({"keep": "top-two"})).await;
@@ -97,11 +102,16 @@ async fn an_amendment_and_the_amended_motion_start_from_the_corrected_words() {
     assert!(!amendment["changes"].to_string().contains("bote"), "{amendment}");
     let differences =
         async |step: &str| get(&synod, &format!("{path}/votes/{amended}/differences?step={step}")).await["differences"].take();
-    let of_amendment = differences("amendment").await.to_string();
-    assert!(of_amendment.contains("It needs more than half of the votes cast, not at least 2/3"), "{of_amendment}");
+    let of_amendment = differences("amendment").await;
+    let of_amendment = messages(&of_amendment);
+    assert_eq!(of_amendment.len(), 1, "{of_amendment:?}");
+    assert!(
+        of_amendment[0].contains("is “More than half") && of_amendment[0].contains("not “At least two thirds"),
+        "{of_amendment:?}"
+    );
     post(&synod, &format!("{path}/decisions"), json!({"subject": amendment["id"], "by": "unopposed"})).await;
 
-    assert_eq!(differences("open").await, json!(["“Bote”: The wording is different."]));
+    assert_eq!(messages(&differences("open").await), ["“Bote”: The wording is different."]);
     let successor = post(&synod, &format!("{path}/votes/{amended}/open"), json!({})).await;
     assert_eq!(successor["title"], "Boat");
     session.hold(&synod, successor["id"].as_str().unwrap(), &[0, 0]).await;
@@ -202,5 +212,93 @@ async fn next_years_meeting_has_its_vacant_posts_and_its_weights() {
     assert_eq!(asked.pop(), Some(json!(["Organist", 1, true, null])));
     assert_eq!(json!(asked), expected);
     assert!(has(&copy["notes"], "“Sale”: Votes count by weight, not one for each voter."), "{copy}");
+    synod.gateway.stop().await;
+}
+
+/// Withdraws an option of the first question, with a second organiser's agreement.
+async fn withdraw(synod: &Synod, second: &str, vote: &str, option: u16) {
+    let path = format!("/elections/{vote}/withdrawals");
+    let number = post(synod, &path, json!({"contest": 0, "option": option, "reason": "Has left"})).await["number"].take();
+    assert_eq!(synod.gateway.post(&format!("{path}/{number}/agree"), Some(second), json!({})).await.0, 200);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_repeat_says_whose_win_it_undoes_and_keeps_what_a_cancelled_round_has_mended() {
+    let synod = Synod::start().await;
+    let chair = json!({"title": "Chair", "method": "plurality", "options": options(&["Ada", "Bob", "Cid"])});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[chair], &[1, 2]).await;
+    let first = format!("{}/votes/{}", session.path, session.votes[0]);
+    session.hold(&synod, &session.votes[0], &[0, 0]).await;
+    let undone = get(&synod, &format!("{first}/differences")).await["differences"].take();
+    assert_eq!(messages(&undone)[1..], ["Ada has won “Chair”, but that will no longer count."]);
+
+    let second = post(&synod, &format!("{first}/repeat"), json!({"keep": "all"})).await;
+    let second = second["id"].as_str().unwrap();
+    withdraw(&synod, &someone(&synod.gateway, "olga", Role::Admin).await, second, 1).await;
+    correct(&synod, second, json!({"place": "option", "question": 0, "option": 2, "corrected": "Cyd"})).await;
+    post(&synod, &format!("/elections/{second}/cancel"), json!({"reason": "The network failed"})).await;
+
+    let differences = get(&synod, &format!("{first}/differences")).await["differences"].take();
+    assert!(has(&differences, "“Chair”: Bob is marked as withdrawn."), "{differences}");
+    let third = post(&synod, &format!("{first}/repeat"), json!({"keep": "all"})).await;
+    assert_eq!(get(&synod, &path_of(&third)).await["corrections"][0]["corrected"], "Cyd");
+    let state = synod.gateway.network.replica().state();
+    assert_eq!(state.election(third["id"].as_str().unwrap().parse().unwrap()).unwrap().rules().contests[0].withdrawn, [1]);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn somebody_who_has_lost_their_other_office_stands_in_a_repeat() {
+    let synod = Synod::start().await;
+    let chair = json!({"title": "Chair", "method": "plurality", "options": options(&["Ada", "Bob"])});
+    let people = options(&["Ada", "Cyd", "Dan"]);
+    let treasurer = json!({"title": "Treasurer", "method": "plurality", "options": people, "rules": {"one_office": true}});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[chair, treasurer], &[1]).await;
+    let step = |vote: usize, step: &str| format!("{}/votes/{}/{step}", session.path, session.votes[vote]);
+    session.hold(&synod, &session.votes[0], &[0]).await;
+    session.hold(&synod, &session.votes[1], &[1]).await;
+    let differences = async || get(&synod, &step(1, "differences")).await["differences"].take();
+    assert!(has(&differences().await, "Ada has been elected to “Chair”, and is left out of this vote."));
+
+    let chair = post(&synod, &step(0, "repeat"), json!({"keep": "all"})).await;
+    session.hold(&synod, chair["id"].as_str().unwrap(), &[1]).await;
+    assert!(has(&differences().await, "Ada no longer holds another office, and stands again."));
+    let treasurer = post(&synod, &step(1, "repeat"), json!({"keep": "all"})).await;
+    session.hold(&synod, treasurer["id"].as_str().unwrap(), &[0]).await;
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_motions_wording_cannot_be_corrected_once_an_amendment_has_been_moved() {
+    let synod = Synod::start().await;
+    let motion = json!({"title": "Boat", "motion": true, "text": "Spend 100 on a baot."});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[motion], &[1]).await;
+    let vote = &session.votes[0];
+    post(&synod, &format!("{}/amendments", session.path), json!({"motion": vote, "wording": "Spend 50 on a baot."})).await;
+    let correction = json!({"place": "question-text", "question": 0, "corrected": "Spend 100 on a boat."});
+    assert_eq!(
+        synod.ask(Method::POST, &format!("/elections/{vote}/corrections"), correction).await.1["code"],
+        "invalid_correction"
+    );
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_run_off_names_what_was_mended_in_a_cancelled_one() {
+    let synod = Synod::start().await;
+    let chair = json!({"title": "Chair", "method": "plurality", "majority": "simple", "options": options(&["Ada", "Bob", "Cid"])});
+    let election = synod.open(open_ballots(&json!([chair]))).await;
+    synod.vote(&election, (0..3).map(|option| vec![marks(&[option])])).await;
+    synod.close(&election).await;
+    let run_off =
+        async || post(&synod, &format!("/elections/{}/run-off", election.id()), json!({"contest": 0, "keep": "all"})).await;
+    let first = run_off().await;
+    assert_eq!(first.get("differences"), None);
+    post(&synod, &format!("{}/publish", path_of(&first)), json!({})).await;
+    correct(&synod, first["id"].as_str().unwrap(), json!({"place": "option", "question": 0, "option": 2, "corrected": "Cyd"}))
+        .await;
+    post(&synod, &format!("{}/cancel", path_of(&first)), json!({"reason": "A wrong date"})).await;
+    let differences = run_off().await["differences"].take();
+    assert!(messages(&differences).iter().any(|one| one.contains("“Cyd”")), "{differences}");
     synod.gateway.stop().await;
 }

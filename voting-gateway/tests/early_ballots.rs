@@ -10,10 +10,11 @@ use voting_client::office::{Meeting, MeetingVote, VoteDraft};
 use voting_client::{Choice, Client, Question, Voter};
 use voting_core::count::RequiredMajority;
 use voting_core::election::Precedence;
-use voting_gateway::Backend;
 use voting_gateway::mail::Post;
+use voting_gateway::{Backend, Role};
 
 use crate::minutes::{assert_has, pdf_text};
+use crate::organisers::someone;
 use crate::support::mailing::{PUBLIC_URL, until};
 use crate::support::site::text;
 use crate::support::{Gateway, key_of, marks, roomy};
@@ -49,12 +50,16 @@ impl Hall {
     }
 
     async fn with(draft: VoteDraft, early_choice: &str) -> Self {
+        Self::set_up(draft, "open", &[early_choice]).await
+    }
+
+    async fn set_up(draft: VoteDraft, secrecy: &str, early_choices: &[&str]) -> Self {
         let outbox =
             |backend: &Backend| Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
         let gateway = Gateway::with_post_on(roomy(), |_| {}, outbox).await;
         let admin = gateway.login("admin").await;
         let phones = Client::new(gateway.url("")).unwrap();
-        let new = json!({"title": "Spring", "secrecy": "open", "proxies": {"most_held": 2}});
+        let new = json!({"title": "Spring", "secrecy": secrecy, "proxies": {"most_held": 2}});
         let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
         let meeting = office.create_meeting_full(&serde_json::from_value(new).unwrap()).await.unwrap();
         let rows: Vec<_> = (0..NAMES.len()).map(|member| format!("{};{}", NAMES[member], address(member))).collect();
@@ -71,7 +76,7 @@ impl Hall {
         }
         members[DAN].grant_proxy(&members[DAN].find_holders("Ada").await.unwrap()[0]).await.unwrap();
         for member in [DAN, EVE] {
-            members[member].in_vote(vote.id()).cast([Choice::one(early_choice)]).await.unwrap();
+            members[member].in_vote(vote.id()).cast(early_choices.iter().map(|choice| Choice::one(*choice))).await.unwrap();
         }
         meeting.open_full().await.unwrap();
         for member in &members[..DAN] {
@@ -84,6 +89,13 @@ impl Hall {
         for (member, choice) in self.members.iter().zip(choices) {
             member.in_vote(vote.id()).cast([Choice::one(*choice)]).await.unwrap();
         }
+    }
+
+    async fn withdraw(&self, contest: u16, option: u16) {
+        let request = self.vote.election().request_withdrawal_full(contest, option, "Has left").await.unwrap();
+        let second = someone(&self.gateway, "olga", Role::Admin).await;
+        let agree = format!("/elections/{}/withdrawals/{}/agree", self.vote.id(), request.number);
+        assert_eq!(self.gateway.post(&agree, Some(&second), json!({})).await.0, 200);
     }
 
     async fn item(&self) -> AgendaItem {
@@ -254,6 +266,46 @@ async fn a_holder_is_free_in_a_run_off_that_drops_a_candidate() {
     refused(hall.vote.repeat(RunOffKeep::TopTwo).await, "early_ballots", "2 early ballots");
     let run_off = hall.vote.setting_aside_early_ballots().repeat(RunOffKeep::TopTwo).await.unwrap();
     assert!(hall.holder_may_vote(&run_off).await);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_holder_is_free_once_a_candidate_has_withdrawn_and_the_member_is_not_told_otherwise() {
+    let hall = Hall::with(VoteDraft::new(Question::choose_one("Chair", ["Kim", "Lee", "Max"])), "Kim").await;
+    hall.withdraw(0, 0).await;
+    hall.vote.call().await.unwrap();
+    assert!(!hall.holder_may_vote(&hall.vote).await, "his own ballot still counts in this vote");
+
+    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    let mail = hall.mail(DAN, "has been cancelled").await;
+    assert!(!mail.contains("your proxy cannot vote for you"), "{mail}");
+    assert!(hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_instruction_on_a_motion_outlasts_a_withdrawal_from_another_question() {
+    let chair = json!({"title": "Chair", "method": "plurality", "options": [{"name": "Kim"}, {"name": "Lee"}, {"name": "Max"}]});
+    let new: NewVote =
+        serde_json::from_value(json!({"title": "Both", "contests": [{"title": "Boat", "motion": true}, chair]})).unwrap();
+    let hall = Hall::set_up(new.into(), "open", &["Against", "Kim"]).await;
+    hall.withdraw(1, 2).await;
+    hall.vote.call().await.unwrap();
+    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    assert!(!hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_secret_repeat_is_warned_of_if_it_lacks_only_the_early_ballots() {
+    let hall = Hall::set_up(VoteDraft::new(Question::motion("Boat")), "secret", &["Against"]).await;
+    hall.members[EVE].check_in_full().await.unwrap();
+    hall.vote.call().await.unwrap();
+    hall.cast(&hall.vote, &["For", "For", "For"]).await;
+    hall.vote.close_full().await.unwrap();
+    assert_eq!(hall.vote.warning_before_call().await.unwrap().differs_by, Some(1), "Ada cannot vote for Dan");
+    let again = hall.vote.setting_aside_early_ballots().repeat(RunOffKeep::All).await.unwrap();
+    assert_eq!(again.show_full().await.unwrap().warning.unwrap().differs_by, Some(1));
     hall.gateway.stop().await;
 }
 

@@ -2,13 +2,14 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_api::{ChangeRisk, PlainVerdict, RiskKind};
+use voting_api::{ChangeRisk, MemberGroup, PlainVerdict, RiskKind, RollSource};
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client};
 use voting_gateway::Role;
 
 use crate::organisers::someone;
 use crate::own_rules::{HOUSES, Synod, by_houses, open_ballots, options};
+use crate::own_rules_mixed::{Session, post};
 
 const REASON: &str = "A mistake in the list";
 
@@ -135,5 +136,99 @@ async fn a_withdrawal_that_leaves_a_seat_without_a_candidate_is_warned_of() {
     second.agree_to_withdrawal(of_bob.number).await.unwrap();
     let waiting = second.withdrawals_full().await.unwrap().requests;
     assert_eq!(kinds(&waiting[0].risks), [RiskKind::FewCandidates, RiskKind::ReservedSeats]);
+    synod.gateway.stop().await;
+}
+
+/// A secret motion for the three bishops, whose ballots are decrypted if there are at least so many.
+fn for_bishops(min_ballots: u64) -> Value {
+    let bishops = json!({"name": HOUSES[0], "groups": [{"column": "House", "value": HOUSES[0]}]});
+    let mut new = guarded();
+    new["sealing"]["min_ballots"] = min_ballots.into();
+    new["contests"] = json!([{"title": "Mitres", "motion": true, "audience": bishops}]);
+    new
+}
+
+async fn risks_of_striking(election: &Election, member: &str) -> Vec<RiskKind> {
+    kinds(&election.request_strike([member], REASON).await.unwrap().risks)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn striking_a_group_below_its_decryption_is_warned_of_before_and_after_it_has_voted() {
+    let synod = Synod::start().await;
+    let election = synod.open(for_bishops(3)).await;
+    assert_eq!(risks_of_striking(&election, "1").await, [RiskKind::FewVoters]);
+    assert_eq!(risks_of_striking(&election, "4").await, []);
+    for member in 1..=3 {
+        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
+    }
+    synod.ok(Method::POST, &format!("/elections/{}/close", election.id()), json!({})).await;
+    assert_eq!(risks_of_striking(&election, "2").await, [RiskKind::FewBallots, RiskKind::FewAnswers]);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_strike_that_leaves_two_voters_is_warned_of_before_they_have_voted() {
+    let synod = Synod::start().await;
+    let election = synod.open(for_bishops(1)).await;
+    assert_eq!(risks_of_striking(&election, "1").await, [RiskKind::Revealing]);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_late_voter_whose_weight_stands_out_is_warned_of() {
+    let synod = Synod::start().await;
+    let new = json!({"title": "Synod", "timing": "officer", "secrecy": "secret", "contests": [{"title": "Boat", "motion": true}]});
+    let election = synod.office.election(post(&synod, "/elections", new).await["id"].as_str().unwrap().parse().unwrap());
+    let equals = [HOUSES[0], HOUSES[1]].map(|house| MemberGroup::new("House", house));
+    election.fill_roll(&RollSource::members(equals)).await.unwrap();
+    election.open().await.unwrap();
+    let heavy = election.request_late_voters_full("Member no;Name;Votes\n10;Kim;20\n", REASON).await.unwrap();
+    assert_eq!(kinds(&heavy.risks), [RiskKind::RevealingWeights]);
+    assert_eq!(election.request_late_voters_full("Member no;Name;Votes\n11;Lee;1\n", REASON).await.unwrap().risks, []);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_withdrawal_after_the_first_ballot_is_warned_of_if_the_majority_is_one_of_all_members() {
+    let synod = Synod::start().await;
+    let needing = |title: &str, of: &str| {
+        let rules = json!({"conditions": [{"measure": "votes", "needs": "more than 1/2", "of": of}]});
+        json!({"title": title, "method": "plurality", "options": options(&["Ada", "Bob", "Cyd"]), "rules": rules})
+    };
+    let election = synod.open(open_ballots(&json!([needing("Chiar", "entitled"), needing("Clerk", "cast")]))).await;
+    let correction = json!({"place": "question", "question": 0, "corrected": "Chair"});
+    post(&synod, &format!("/elections/{}/corrections", election.id()), correction).await;
+    assert_eq!(election.request_withdrawal_full(0, 0, REASON).await.unwrap().risks, []);
+
+    synod.voter(&election, 1).await.cast([Choice::one("Bob"), Choice::one("Bob")]).await.unwrap();
+    let risks = election.request_withdrawal_full(0, 1, REASON).await.unwrap().risks;
+    assert_eq!((kinds(&risks), risks[0].title.as_str()), (vec![RiskKind::HarderMajority], "Chair"));
+    assert_eq!(election.request_withdrawal_full(1, 1, REASON).await.unwrap().risks, []);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meeting_is_warned_of_what_a_late_voter_does_to_the_votes_that_are_still_to_come() {
+    let synod = Synod::start().await;
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "secret"}), &[by_houses(&HOUSES)], &[1, 4, 7]).await;
+    let roll = synod.office.meeting(session.path.trim_start_matches("/meetings/").parse().unwrap()).roll();
+    let request = roll.request_late_voters_full("Member no;Name;House\n10;Kim;-\n", REASON).await.unwrap();
+    assert_eq!(kinds(&request.risks), [RiskKind::Revealing, RiskKind::NoGroup]);
+    assert_eq!(request.risks[0].title, "Canon 7");
+    post(&synod, &format!("{}/votes/{}/open", session.path, session.votes[0]), json!({})).await;
+    assert_eq!(roll.late_voters_full().await.unwrap().requests[0].risks, [], "they have no part in a vote that has been called");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_late_voter_keeps_the_house_from_their_row_in_a_replacement() {
+    let synod = Synod::start().await;
+    let election = synod.open(guarded()).await;
+    let request = election.request_late_voters_full(format!("Member no;Name;House\n10;Kim;{}\n", HOUSES[1]), REASON).await.unwrap();
+    for_second(&synod, &election).await.agree_to_late_voters(request.number).await.unwrap();
+    let draft = post(&synod, &format!("/elections/{}/replacement", election.id()), json!({"reason": "A wrong date"})).await;
+    assert!(!draft["differences"].to_string().contains("Kim"), "{draft}");
+    let announced = post(&synod, &format!("/elections/{}/publish", draft["id"].as_str().unwrap()), json!({})).await;
+    assert_eq!(announced["contests"][0]["groups"][1]["voters"], 4);
     synod.gateway.stop().await;
 }

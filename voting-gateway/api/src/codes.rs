@@ -542,6 +542,7 @@ codes! {
     PartnerAway = "partner_away", 409, "the partner is not responding; repeat the request when it is back";
     PartnerRefuses = "partner_refuses", 409, "the partner will not guard this election; `detail` says why";
     PartnerOutdated = "partner_outdated", 409, "the partner runs an older version, which could not follow this change";
+    TooFewPeople = "too_few_people", 409, "closing now would lose the result, because one or two people cast all ballots on a question";
     CannotPair = "cannot_pair", 409, "this server cannot pair now; `detail` says why";
     InvalidPartnerLink = "invalid_partner_link", 422, "the link is malformed, used, expired or out of reach; `detail` says which";
     InvalidPairing = "invalid_pairing", 422, "the pairing cannot be changed in this way; `detail` says why";

@@ -9,6 +9,7 @@
 
 pub mod agenda;
 pub mod attendance;
+mod current_charter;
 pub mod decision_words;
 mod edition;
 pub mod elections;

@@ -15,6 +15,7 @@ use super::voters::parse_key;
 use crate::agenda::audience_name;
 use crate::codes::Code;
 use crate::elections::disclosure::MIN_ANONYMOUS_BALLOTS;
+use crate::elections::few_people::is_group_at_risk;
 use crate::ledger::members::roll_id;
 use crate::problem::Problem;
 use crate::roll::{CountedAudience, min_audience};
@@ -49,6 +50,13 @@ impl AudiencesApi {
                 // Everybody answers such a question, so nobody's ballot stands out.
                 ContestAudience { exposes_others: None, size, ..group }
             }));
+        }
+        for counted in &audiences {
+            let name = &counted.audience.name;
+            let limits_a_question = election.is_meeting() || list.contests.iter().any(|limited| limited.name == *name);
+            if limits_a_question && is_group_at_risk(&election, &home, counted.size.voters) {
+                list.proxy_risks.push(name.clone());
+            }
         }
         list.at_risk = self.0.rolls.small_classes(&home, &election, MIN_ANONYMOUS_BALLOTS).await?;
         Ok(Json(list))

@@ -148,6 +148,7 @@ const WITH_LATER_FIELDS: &[&str] = &[
     "AmendmentModel",
     "AudienceList",
     "ContestModel",
+    "CopyNote",
     "DisclosureModel",
     "Election",
     "ElectionResult",

@@ -5,6 +5,7 @@ mod follower;
 mod notices;
 mod pair;
 mod pairing;
+mod proxies;
 mod refusals;
 mod restores;
 mod site;

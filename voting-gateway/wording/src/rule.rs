@@ -119,7 +119,9 @@ impl Language {
         self.labelled("result-rule-label", &parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
     }
 
-    fn majority(self, Majority { fraction, is_inclusive, base }: Majority, rule: Rule<'_>) -> String {
+    /// Writes a majority, such as `More than half of the votes cast, not counting abstentions`.
+    #[must_use]
+    pub fn majority(self, Majority { fraction, is_inclusive, base }: Majority, rule: Rule<'_>) -> String {
         let (of_votes, of_points) = match base {
             // One figure has one name: a motion has abstentions, and any other question has blank ballots.
             Base::Cast if rule.is_motion => ("result-base-cast", "result-point-base-cast"),

@@ -56,7 +56,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
         context.out.warn(note.message());
     }
     for difference in &draft.full.differences {
-        context.out.warn(difference);
+        context.out.warn(&difference.message);
     }
     Ok(())
 }

@@ -76,7 +76,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     let text = describe(&run_off, scale, &context.out)?;
     context.out.result(&run_off.full, || format!("{text}{}", next_steps(&run_off)))?;
     for difference in &run_off.full.differences {
-        context.out.note(difference);
+        context.out.note(&difference.message);
     }
     if run_off.full.proxies.is_some() && run_off.phase == Phase::Draft {
         context.out.note("the proxies of the earlier round carry over when the run-off is announced");

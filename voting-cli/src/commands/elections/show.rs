@@ -64,8 +64,7 @@ pub(super) async fn warn_of_audiences(handle: &Election, election: &ParsedElecti
         }
     }
     // A token may run an election without reading its roll. The gateway still refuses to publish what cannot work.
-    for ContestAudience { contest, name, voters, size, exposes_others, problem, .. } in handle.audiences().await.unwrap_or_default()
-    {
+    for ContestAudience { contest, voters, size, exposes_others, problem, .. } in handle.audiences().await.unwrap_or_default() {
         let title = election.contests.get(usize::from(contest)).map_or("?", |contest| contest.title.as_str());
         let may_answer = format!("only {} may answer `{title}`", pluralize(voters, "voter", "voters"));
         match (problem, size) {
@@ -74,13 +73,11 @@ pub(super) async fn warn_of_audiences(handle: &Election, election: &ParsedElecti
             (None, AudienceSize::Small) => out.warn(format!("{may_answer}, so its result may reveal how they vote")),
             (None, AudienceSize::Fine) => {}
         }
-        if let Some(risk) = partner::proxy_risk(election, &name, voters, size) {
-            out.warn(risk);
-        }
         if exposes_others == Some(true) {
             out.warn(format!("ballots are open, so those of the few who may not answer `{title}` will be easy to recognise"));
         }
     }
+    partner::warn_of_proxy_risks(handle, election, None, out).await;
 }
 
 /// Points out the questions in which a voter has one vote for several seats, because few organisers expect that default.

@@ -187,11 +187,14 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             context.out.warn(if cancels { "Announcing this election cancels the earlier one." } else { note.message() });
         }
         for difference in &draft.election.full.differences {
-            context.out.warn(difference);
+            context.out.warn(&difference.message);
         }
     }
     if matches!(step, Step::Close { .. }) && before.as_ref().is_none_or(|shown| shown.election.phase == Phase::Open) {
         warn_of_unanswered(&handle, &context.out).await;
+        if before.as_ref().is_some_and(|shown| shown.election.full.lacks_voters == Some(true)) {
+            context.out.warn(crate::partner::TOO_FEW_VOTERS);
+        }
     }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {
         let voters = roll_size(&handle, election).await?;

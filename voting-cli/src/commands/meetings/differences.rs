@@ -1,7 +1,7 @@
 //! Says how the vote that a step is about to call differs from the one that it is made from, and lets the chair stop.
 
-use voting_client::api::RunOffKeep;
 use voting_client::api::full::NextVote;
+use voting_client::api::{RunOffKeep, VoteDifference};
 use voting_client::office::MeetingVote;
 
 use crate::consent::Consent;
@@ -23,10 +23,13 @@ pub(super) async fn confirm_repeat(
     ask(vote.differences(NextVote::Repeat, keep, contest).await, consent, out)
 }
 
-fn ask(fetched: voting_client::Result<Vec<String>>, consent: Consent, out: &Output) -> Result<()> {
+fn ask(fetched: voting_client::Result<Vec<VoteDifference>>, consent: Consent, out: &Output) -> Result<()> {
     let text = match fetched {
         Ok(differences) if differences.is_empty() => return Ok(()),
-        Ok(differences) => format!("The new vote differs from the earlier one:\n  {}", differences.join("\n  ")),
+        Ok(differences) => {
+            let lines: Vec<String> = differences.into_iter().map(|difference| difference.message).collect();
+            format!("Before this vote is called:\n  {}", lines.join("\n  "))
+        }
         // An older gateway cannot tell. One that will refuse the step says why in a moment.
         Err(error) if error.problem().is_some_and(|problem| problem.is_unknown_route() || matches!(problem.status, 409 | 422)) => {
             return Ok(());

@@ -8,7 +8,7 @@ use super::MeetingArg;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{Output, pluralize, table};
-use crate::partner::proxy_risk;
+use crate::partner;
 
 const HEADING: &str = "A group that votes can be limited to";
 
@@ -81,14 +81,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
 pub(super) async fn warn_of_proxy_risks(meeting: &Meeting, only: Option<&str>, out: &Output) {
     // A token may run a meeting without reading it.
     let Ok(shown) = meeting.roll().show().await else { return };
-    if shown.election.partner().is_none() {
-        return;
-    }
-    for MeetingAudience { name, voters, size, .. } in meeting.audiences().await.unwrap_or_default() {
-        if let Some(risk) = proxy_risk(&shown.election, &name, voters, size).filter(|_| only.is_none_or(|only| only == name)) {
-            out.warn(risk);
-        }
-    }
+    partner::warn_of_proxy_risks(&meeting.roll(), &shown.election, only, out).await;
 }
 
 fn describe(audiences: &[MeetingAudience]) -> String {

@@ -359,6 +359,11 @@ pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, handle) = args.which.confirmed(&client, args.consent, &context.out).await?;
+    // A token may run a meeting without reading it.
+    if handle.election().show().await.is_ok_and(|shown| shown.election.full.lacks_voters == Some(true)) {
+        context.out.warn(crate::partner::TOO_FEW_VOTERS);
+        args.consent.confirm(&context.out, "Close it anyway?", "the vote stays open")?;
+    }
     let mut vote = handle.close_full().await?;
     if is_being_counted(&vote) {
         if let Ok(counted) = tokio::time::timeout(Duration::from_secs(args.wait), wait_for_count(&client, &meeting, &vote.id)).await

@@ -19,7 +19,7 @@ use super::rules::{all_rules, usual_rules};
 use super::wording::WordingPart;
 use super::{describe_outcome, withheld};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_secrecy, quorum_status};
-use crate::output::{fields, pluralize};
+use crate::output::{fields, join_with_and, pluralize};
 use crate::vote_numbers::order_of_minutes;
 
 /// The arrivals, departures, grants and revocations of a meeting, or of an election with proxies.
@@ -65,6 +65,11 @@ pub(super) struct VotePart<'a> {
     pub(super) counting: CountingPart,
     #[serde(skip)]
     state: &'a ElectionState,
+    #[serde(skip)]
+    later_rounds: Vec<ElectionId>,
+    /// By the title of the question.
+    #[serde(skip)]
+    winners_of_all_rounds: Vec<(&'a str, Vec<&'a str>)>,
 }
 
 /// The motion whose place a vote takes, in the wording of an amendment.
@@ -155,6 +160,8 @@ impl<'a> VotePart<'a> {
             wording: WordingPart::of(vote),
             counting: CountingPart::of(vote),
             state: vote,
+            later_rounds: record.later_rounds(vote),
+            winners_of_all_rounds: record.winners_of_all_rounds(vote),
         }
     }
 
@@ -172,6 +179,24 @@ impl<'a> VotePart<'a> {
             (None, Some(motion)) => format!("{secrecy}, on the motion of vote {motion} as amended"),
             (None, None) => describe_kind(self.secret, self.prepared, self.follows.is_some()),
         }
+    }
+
+    /// Says what else has decided its item, because its own count may not be the last word.
+    fn lead(&self, all: &[Self], proceedings: &Proceedings) -> String {
+        let mut text = String::new();
+        for (title, winners) in &self.winners_of_all_rounds {
+            text.push_str(&format!("After all rounds, {title} goes to {}.\n", join_with_and(winners)));
+        }
+        let mut later = Vec::new();
+        for (at, other) in all.iter().enumerate() {
+            if self.later_rounds.contains(&other.id) {
+                later.push(format!("vote {}", at + 1));
+            }
+        }
+        if !later.is_empty() {
+            text.push_str(&format!("This is not the last round: see {}.\n", join_with_and(&later)));
+        }
+        text + &describe_decisions_on(self.state, proceedings)
     }
 
     fn describe(&self, number: usize, all: &[Self], proceedings: &Proceedings, scale: Scale) -> String {
@@ -210,7 +235,8 @@ impl<'a> VotePart<'a> {
             )
         });
         format!(
-            "\n{heading}\n{}{}{}{}{}",
+            "\n{heading}\n{}{}{}{}{}{}",
+            self.lead(all, proceedings),
             fields(&rows),
             wordings.unwrap_or_default(),
             describe_history(self.state),
@@ -220,12 +246,7 @@ impl<'a> VotePart<'a> {
     }
 }
 
-/// Formats the votes, in the order in which they were set up. Each is followed by what the chair has declared about it.
+/// Formats the votes, in the order in which they were set up.
 pub(super) fn describe_votes(votes: &[VotePart<'_>], proceedings: &Proceedings, scale: Scale) -> String {
-    let numbered = (1..).zip(votes);
-    numbered
-        .flat_map(|(number, vote)| {
-            [vote.describe(number, votes, proceedings, scale), describe_decisions_on(vote.state, proceedings)]
-        })
-        .collect()
+    (1..).zip(votes).map(|(number, vote)| vote.describe(number, votes, proceedings, scale)).collect()
 }

@@ -230,7 +230,7 @@ impl<'a> DecisionPart<'a> {
             decision,
             on_chairs_word: true,
             amends: amendment.map(|amendment| title_of(amendment.motion, record)),
-            original_wording: vote.filter(|_| is_amended).and_then(wording_of),
+            original_wording: if is_amended { vote.and_then(wording_of) } else { None },
             rules,
             not_checked,
             retracted: None,
@@ -261,13 +261,11 @@ fn title_of<'a>(id: ElectionId, record: &MeetingRecord<'a>) -> &'a str {
     record.vote(id).map_or("?", |vote| vote.definition().title.as_str())
 }
 
-/// Formats the decisions that stand on a vote, to go beside its count.
+/// Formats the decisions that stand on a vote, to go before its count.
 pub(super) fn describe_decisions_on(vote: &ElectionState, all: &Proceedings) -> String {
     let contests = (0..).zip(&vote.definition().contests);
     let decided = contests.filter_map(|(at, contest)| Some((contest, all.decision(vote.id().into(), at)?.1)));
-    decided
-        .map(|(contest, decision)| format!("\nThe chair's word on {}: {}.\n", contest.title, describe_ruling(decision)))
-        .collect()
+    decided.map(|(contest, decision)| format!("The chair's word on {}: {}.\n", contest.title, describe_ruling(decision))).collect()
 }
 
 fn describe_ruling(decision: &Decision) -> String {

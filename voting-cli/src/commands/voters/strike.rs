@@ -122,7 +122,9 @@ async fn list(election: &Election, context: &Context) -> Result<()> {
 fn warn(request: &StrikeRequest, out: &Output) {
     warn_of_risks(request.number, &request.risks, out);
     // An older gateway knows only this one.
-    if let Some(too_few) = request.too_few.filter(|_| request.risks.is_empty()) {
+    if let Some(too_few) = request.too_few
+        && request.risks.is_empty()
+    {
         out.warn(describe_too_few(too_few));
     }
 }

@@ -1,5 +1,7 @@
 //! The outcome of copying a meeting: the new draft, and what its organiser should look at.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::fields::invalid_as_default;
@@ -36,6 +38,10 @@ pub struct CopyNote {
     pub name: Option<String>,
     /// The whole note, in English.
     pub message: String,
+    /// The note in other languages, such as `de`. Present if it says how a vote differs from the earlier one.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub translations: BTreeMap<String, String>,
 }
 
 /// What a note on the copy of a meeting is about.

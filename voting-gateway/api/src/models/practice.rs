@@ -4,6 +4,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::differences::VoteDifference;
+
 /// A request for a practice.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
@@ -53,10 +55,10 @@ pub struct PracticeModel {
     pub is_simulating: bool,
     /// How the copy differs from the original, apart from its title and its voters.
     pub differences: Vec<PracticeDifference>,
-    /// Each difference in its questions, as a sentence in English.
+    /// Each difference in its questions.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub ballot_differences: Vec<String>,
+    pub ballot_differences: Vec<VoteDifference>,
 }
 
 /// A way in which a practice differs from its original.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A proxy under which nobody may vote.
+/// A proxy under which nobody may vote, or that puts the count at risk.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[non_exhaustive]
@@ -17,7 +17,7 @@ pub struct ProxyWarning {
     pub message: String,
 }
 
-/// Why nobody may vote under a proxy.
+/// What is wrong with a proxy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
 #[serde(rename_all = "kebab-case")]
@@ -33,6 +33,8 @@ pub enum ProxyLapse {
     FromNextVote,
     /// The proxy of the earlier round does not apply in this run-off.
     NotCarriedOver,
+    /// The proxy works, but with it fewer than three people would answer a question. A partner would then count no question.
+    TooFewPeople,
     /// A reason that this version does not know. Show the message.
     #[serde(other)]
     Other,
@@ -55,6 +57,10 @@ impl ProxyWarning {
             ProxyLapse::NotCarriedOver => {
                 format!("{holder} held the proxy of {member} in the last round, but it could not be carried over to this one.")
             }
+            ProxyLapse::TooFewPeople => format!(
+                "If all proxies are used, fewer than three people will answer one of the questions, and then no question can be \
+                 counted. It helps if {member} votes in person instead of through {holder}."
+            ),
             ProxyLapse::Other => format!("{holder} cannot vote for {member}."),
         };
         Self { kind, member, holder, message }

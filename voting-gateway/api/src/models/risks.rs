@@ -29,7 +29,9 @@ pub struct ChangeRisk {
 pub enum RiskKind {
     /// The election has too few online ballots to be decrypted.
     FewBallots,
-    /// Too few of those who may answer a question have voted, or can vote, for it to be decrypted.
+    /// So few may answer a question that it cannot be decrypted, even if they all vote.
+    FewVoters,
+    /// Too few of those who may answer a question have voted for it to be decrypted.
     FewAnswers,
     /// A question's rules add up groups, and so few voters share one combination of them that it has no result if any of them votes.
     SmallGroup,

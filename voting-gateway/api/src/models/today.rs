@@ -77,6 +77,9 @@ pub enum TodayKind {
     Outdated,
     /// The partner has raised an alarm, and will not help to count.
     PartnerStopped,
+    /// Voting is open, and one or two people have cast all the ballots on a question, with proxies. Unless a third person votes on
+    /// it, the partner will count no question.
+    TooFewPeople,
     /// A meeting is in session.
     MeetingInSession,
     /// Somebody else has asked to add voters.

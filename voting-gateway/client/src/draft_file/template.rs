@@ -30,7 +30,7 @@ pub(super) fn apply(request: &mut NewElection, template: ElectionTemplate) -> Ve
     request.description = template.description;
     request.contests = Some(contests);
     request.languages = template.languages;
-    template.differences
+    template.differences.into_iter().map(|difference| difference.message).collect()
 }
 
 fn audiences_of(contest: &mut NewContest) -> impl Iterator<Item = &mut NewAudience> {

@@ -10,7 +10,9 @@
 
 use http::Method;
 use voting_api::full::{ContestModel, MeetingVote as ShownVote, NewVote, NextVote, VoteDifferences};
-use voting_api::{Cancel, ForAgainst, NamedBallot, OpenVote, RepeatVote, RunOffKeep, SecrecyWarning, VoteNames, VoteTime};
+use voting_api::{
+    Cancel, ForAgainst, NamedBallot, OpenVote, RepeatVote, RunOffKeep, SecrecyWarning, VoteDifference, VoteNames, VoteTime,
+};
 use voting_core::ElectionId;
 use voting_core::election::{Precedence, RevoteRule};
 
@@ -227,7 +229,7 @@ impl MeetingVote {
 
     /// Returns how the vote that a step would call differs from this one, in English. It changes nothing. `keep` and `contest` choose a
     /// run-off, as they do for a repeat.
-    pub async fn differences(&self, step: NextVote, keep: RunOffKeep, contest: Option<u16>) -> Result<Vec<String>> {
+    pub async fn differences(&self, step: NextVote, keep: RunOffKeep, contest: Option<u16>) -> Result<Vec<VoteDifference>> {
         let step = serde_json::json!(step);
         let keep = serde_json::json!(keep);
         let contest = contest.map(|contest| contest.to_string());

@@ -110,6 +110,11 @@ impl Election {
         Ok(self.client().get_private::<full::AudienceList>(self.path("/audiences")).await?.at_risk)
     }
 
+    /// Names the audiences that are so small that, with proxies, a partner may well refuse to count.
+    pub async fn proxy_risks(&self) -> Result<Vec<String>> {
+        Ok(self.client().get_private::<full::AudienceList>(self.path("/audiences")).await?.proxy_risks)
+    }
+
     /// Freezes the roll for good, so that only the voters whose keys are certified can vote.
     pub async fn freeze_roll(&self) -> Result<FrozenRoll> {
         self.client().act(self.path("/roll/freeze")).await

@@ -244,7 +244,7 @@ fn a_motion_is_put_as_amended_only_if_the_amendment_was_carried() {
     after(&AGAINST, &Vote::motion(2)).has(&[]);
     after(&AGAINST, &Vote::as_amended()).has_only(Wording, "as amended, although that amendment had not been carried");
     after(&FOR, &Vote::motion(2)).has_only(Wording, "in its original wording");
-    after(&FOR, &Vote::as_amended().worded("The fee doubles.")).has_only(Wording, "in other words");
+    after(&FOR, &Vote::as_amended().worded("The fee doubles.")).has_only(Wording, "with different wording");
 }
 
 #[test]
@@ -342,6 +342,21 @@ fn a_repeat_supersedes_the_winners_but_a_run_off_adds_to_them() {
     meeting.has(&[]);
     meeting.hold(&repeat.among(5, &["Ada", "Cyd"]), &[1; 4]);
     meeting.has_only(Seats, "Bob and Cyd, but it has only 1 seat");
+}
+
+#[test]
+fn a_round_leads_to_the_later_ones_and_to_the_winners_of_them_all() {
+    let mut meeting = Meeting::new();
+    let mut run_off = board().among(4, &["Cyd", "Dan"]);
+    run_off.bylaws.limits[0].held.insert("Acme".to_owned(), 1);
+    meeting.hold(&board(), &[0; 4]);
+    meeting.hold(&run_off, &[0; 4]);
+    let replay = audit::replay(meeting.0.bundle().as_slice(), Options::default(), |_| ()).unwrap();
+    let record = audit::MeetingRecord::new(replay.election.as_deref().unwrap(), replay.votes.iter().map(|vote| &**vote));
+    let first = record.vote(board().id).unwrap();
+    assert_eq!(record.later_rounds(first), [run_off.id]);
+    assert_eq!(record.winners_of_all_rounds(first), [("Board", vec!["Ada", "Cyd"])]);
+    assert!(record.later_rounds(record.vote(run_off.id).unwrap()).is_empty());
 }
 
 #[test]

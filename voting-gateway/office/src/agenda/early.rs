@@ -28,7 +28,7 @@ impl<'a> Item<'a> {
     /// Returns the step that has set its early ballots aside, if it had any.
     pub(crate) fn set_aside_by(&self) -> Option<SetAsideBy> {
         let step = self.step_past_first_vote()?;
-        (count_early_ballots(self.vote()?) > 0).then_some(step)
+        if count_early_ballots(self.vote()?) > 0 { Some(step) } else { None }
     }
 
     /// Returns the members whose early ballots are set aside.
@@ -72,15 +72,18 @@ impl<'a> Item<'a> {
             Some(SetAsideBy::Amendment)
         } else if is_replaced {
             Some(SetAsideBy::Decision)
+        } else if is_cancelled {
+            Some(SetAsideBy::Cancellation)
         } else {
-            is_cancelled.then_some(SetAsideBy::Cancellation)
+            None
         }
     }
 
     fn instructions(&self, later: Option<&ElectionState>) -> Option<Instructions<'a>> {
         let first = self.vote()?;
-        let is_unchanged = self.wording == self.original && later.is_none_or(|later| offers_the_same(first, later));
-        is_unchanged.then_some(Instructions { first })
+        // Whatever comes next lacks those who have withdrawn from the first vote.
+        let is_unchanged = self.wording == self.original && offers_the_same(first, later.unwrap_or(first));
+        if is_unchanged { Some(Instructions { first }) } else { None }
     }
 }
 
@@ -131,7 +134,7 @@ impl<'a> Instructions<'a> {
 fn early_ballot(vote: &ElectionState, member: &Pseudonym) -> Option<CountedBallot> {
     let ballot = vote.voter(member)?.counted?;
     let call = vote.vote().and_then(VoteState::call);
-    call.is_none_or(|call| ballot.position < call.position).then_some(ballot)
+    if call.is_none_or(|call| ballot.position < call.position) { Some(ballot) } else { None }
 }
 
 fn early_voters(vote: &ElectionState) -> impl Iterator<Item = Pseudonym> {
@@ -150,7 +153,8 @@ fn count_early_ballots(vote: &ElectionState) -> u64 {
     COUNTS.get(key, || early_voters(vote).count() as u64)
 }
 
-/// Whether a later round leaves all the choices that early voters had. Once a candidate is gone, an instruction may mean nothing.
+/// Whether a later round leaves all the choices that early voters had on one of its questions. Once a candidate has dropped out, an
+/// instruction may mean nothing. Those who have won a seat have not dropped out.
 fn offers_the_same(first: &ElectionState, later: &ElectionState) -> bool {
     // Only the rules say which options are answers, and only the definition who stood when early voting began.
     let mut asked = first.rules().contests.clone();
@@ -161,10 +165,11 @@ fn offers_the_same(first: &ElectionState, later: &ElectionState) -> bool {
         (0_u16..).zip(&asked).any(|(question, earlier)| {
             let corrected = first.wording(&Wording::Question { question });
             let is_this_one = asked.len() == 1 || earlier.title == contest.title || corrected == Some(contest.title.as_str());
-            is_this_one && choices(contest) >= choices(earlier)
+            let seated = usize::from(earlier.seats.saturating_sub(contest.seats));
+            is_this_one && choices(contest) + seated >= choices(earlier)
         })
     };
-    later.rules().contests.iter().all(is_asked_again)
+    later.rules().contests.iter().any(is_asked_again)
 }
 
 /// Counts a contest's candidates or, if it has none, its answers.

@@ -3,7 +3,7 @@
 //! The warnings follow from the state, not from the step that caused it. So they are the same in whichever order the steps came,
 //! everyone concerned sees them, and they go away when the matter is put right.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use voting_api::{ProxyLapse, ProxyWarning, VoterStanding};
 use voting_core::election::Phase;
@@ -14,6 +14,7 @@ use voting_core::state::{Attendee, ElectionState};
 use super::history::{has_left, held_by};
 use super::service::Door;
 use crate::codes::Code;
+use crate::elections::few_people::{has_voted_in_person, questions_left_to_few};
 use crate::problem::Problem;
 use crate::roll::{Company, Participant};
 
@@ -71,10 +72,18 @@ impl Door {
         members: Vec<Pseudonym>,
     ) -> Result<Vec<ProxyWarning>, Problem> {
         let (called, mut warnings) = (self.called_vote(election), Vec::new());
+        let left_to_few = LazyLock::new(|| questions_left_to_few(election));
         for member in members {
             let Some(absent) = election.attendance().member(&member).filter(|attendee| !attendee.is_present) else { continue };
             let now = called.as_ref().and_then(|vote| lapse_in_vote(election, vote, &member, absent));
-            for (kind, holder) in [now, lapse_from_now_on(election, &member, absent)].into_iter().flatten() {
+            let mut risk = None;
+            if let Some(proxy) = absent.proxy
+                && left_to_few.iter().any(|contest| election.terms().may_answer(*contest, absent.entitlement))
+                && !has_voted_in_person(election, &member)
+            {
+                risk = Some((ProxyLapse::TooFewPeople, proxy.holder));
+            }
+            for (kind, holder) in [now, lapse_from_now_on(election, &member, absent), risk].into_iter().flatten() {
                 let (member, holder) = (self.name_of(company, &member).await?, self.name_of(company, &holder).await?);
                 warnings.push(ProxyWarning::new(kind, member.to_string(), holder.to_string()));
             }

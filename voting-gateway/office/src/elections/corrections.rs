@@ -6,9 +6,9 @@ use voting_api::motions::misleading_sides;
 use voting_api::{CorrectionModel, TextChange, TextRun};
 use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Contest, Phase};
-use voting_core::entry::{Correction, Wording};
+use voting_core::entry::{Correction, Proceeding, Wording};
 use voting_core::ids::ElectionId;
-use voting_core::state::{ElectionState, LedgerState};
+use voting_core::state::{ElectionState, LedgerState, Minuted};
 
 use super::namesakes::check_correction;
 use super::preconditions::check_nominated;
@@ -49,6 +49,7 @@ impl Elections {
                     return Err(refusal.into());
                 }
                 check_undecided(now.state(), now.election()?)?;
+                check_no_amendment(now.state(), now.election()?, place)?;
                 check_roles(now.election()?, place, correction.corrected())?;
                 check_correction(now.election()?, place, correction.corrected())?;
                 Ok(Plan::submit(entry))
@@ -63,6 +64,22 @@ fn check_undecided(state: &LedgerState, vote: &ElectionState) -> Result<(), Prob
     if meeting.is_some_and(|meeting| meeting.proceedings().decision(vote.id().into(), 0).is_some()) {
         let detail = format!("`{}` has been declared decided: take that decision back to correct it", vote.definition().title);
         return Err(Problem::new(Code::AlreadyDecided, detail));
+    }
+    Ok(())
+}
+
+/// An amendment has a whole wording of its own. It would bring the typo back, and seem to propose that.
+fn check_no_amendment(state: &LedgerState, vote: &ElectionState, place: Wording) -> Result<(), Problem> {
+    let Some(meeting) = vote.meeting_id().and_then(|id| state.election(id)) else { return Ok(()) };
+    let is_wording = match place {
+        Wording::Question { .. } => vote.terms().question(0).text.is_empty(),
+        Wording::QuestionText { .. } => true,
+        _ => false,
+    };
+    let amends_it = |minuted: &Minuted| matches!(&minuted.proceeding, Proceeding::Amendment(moved) if moved.motion == vote.id());
+    if is_wording && meeting.proceedings().iter().any(amends_it) {
+        let detail = "an amendment to this motion has been moved, so its wording can only be changed by another amendment";
+        return Err(Problem::new(Code::InvalidCorrection, detail));
     }
     Ok(())
 }

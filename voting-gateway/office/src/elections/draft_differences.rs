@@ -1,9 +1,10 @@
 //! Tells the organiser of a replacement or a run-off how its draft differs from the earlier election, as both stand now.
 
+use voting_api::{StruckModel, VoteDifference};
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
 
-use super::derive::{Differences, listed, standing};
+use super::derive::{Differences, difference, in_every_language, listed, number_of, standing};
 use super::service::Elections;
 use crate::ledger::visibility::is_listed;
 use crate::problem::Problem;
@@ -13,34 +14,39 @@ const MAX_COMPARED_VOTERS: u64 = 10_000;
 
 impl Elections {
     /// Returns a sentence for each difference. Voters are named only if the caller `may_see_roll`.
-    pub async fn draft_differences(&self, draft: &ElectionState, may_see_roll: bool) -> Vec<String> {
+    pub async fn draft_differences(&self, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
         if draft.phase() > Phase::Ready || !is_listed(draft) {
             return Vec::new();
         }
-        let replaced = self.rolls.lineage().predecessor(draft.id());
-        let earlier_round = || self.run_offs().earlier_round(draft).map(|(earlier, _)| earlier);
-        let Some(earlier) = replaced.clone().or_else(earlier_round) else { return Vec::new() };
-        let mut sentences = Differences::between(&standing(&earlier), &draft.charter()).into_sentences();
-        if replaced.is_some() {
-            // A failure must not hide the draft, which may be where it has to be mended.
-            for found in [self.missing_seats(&earlier, draft).await, self.changed_groups(&earlier, draft, may_see_roll).await] {
-                match found {
-                    Ok(more) => sentences.extend(more),
-                    Err(problem) => sentences.push(format!("Not everything could be compared: {}.", problem.detail())),
-                }
+        if let Some(earlier) = self.rolls.lineage().predecessor(draft.id()) {
+            return self.of_replacement(&earlier, draft, may_see_roll).await;
+        }
+        let Some((earlier, contest)) = self.run_offs().earlier_round(draft) else { return Vec::new() };
+        let mut sentences = Differences::of_run_off(&standing(&earlier), &draft.charter()).into_sentences();
+        for cancelled in self.run_offs().cancelled(earlier.id(), contest) {
+            sentences.extend(left_behind(&cancelled));
+        }
+        sentences
+    }
+
+    async fn of_replacement(&self, earlier: &ElectionState, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
+        let mut sentences = Differences::between(&standing(earlier), &draft.charter()).into_sentences();
+        // A failure must not hide the draft, which may be where it has to be mended.
+        for found in [self.missing_seats(earlier, draft).await, self.changed_groups(earlier, draft, may_see_roll).await] {
+            match found {
+                Ok(more) => sentences.extend(more),
+                Err(problem) => sentences.push(difference("result-change-not-compared", &[("reason", problem.detail())])),
             }
         }
         sentences
     }
 
     /// Names the posts that still lack the seats which too few nominees cost them. Both charters agree on those.
-    async fn missing_seats(&self, earlier: &ElectionState, draft: &ElectionState) -> Result<Vec<String>, Problem> {
+    async fn missing_seats(&self, earlier: &ElectionState, draft: &ElectionState) -> Result<Vec<VoteDifference>, Problem> {
         let mut sentences = Vec::new();
         for (title, called) in self.history(earlier).await?.reduced_posts() {
             if draft.definition().contests.iter().any(|contest| contest.title == title && contest.seats < called) {
-                sentences.push(format!(
-                    "“{title}”: Nominations were called for {called} seats. Raise the number if you add candidates."
-                ));
+                sentences.push(difference("result-change-called-seats", &[("title", &title), ("seats", &called.to_string())]));
             }
         }
         Ok(sentences)
@@ -52,28 +58,43 @@ impl Elections {
         earlier: &ElectionState,
         draft: &ElectionState,
         may_see_roll: bool,
-    ) -> Result<Vec<String>, Problem> {
+    ) -> Result<Vec<VoteDifference>, Problem> {
         if earlier.roll_size() > MAX_COMPARED_VOTERS && !draft.terms().audiences().is_empty() {
-            return Ok(vec![
-                "The groups follow today's member list. Anybody who has left a group loses their vote in it.".to_owned(),
-            ]);
+            return Ok(vec![difference("result-change-groups-follow-list", &[])]);
         }
         let mut sentences = Vec::new();
         for change in self.rolls.group_changes(earlier, draft).await? {
-            let lost =
-                (&change.left, "no longer", "Their vote on its questions is lost, unless you change the group or the member list.");
-            let gained = (&change.joined, "now", "They have a vote on its questions.");
-            for (voters, when, consequence) in [lost, gained] {
-                let who = match voters.len() {
-                    0 => continue,
-                    _ if may_see_roll => listed(voters),
-                    1 => "One voter".to_owned(),
-                    several => format!("{several} voters"),
-                };
-                let verb = if voters.len() == 1 { "is" } else { "are" };
-                sentences.push(format!("{who} {verb} {when} in the group “{}”. {consequence}", change.group));
+            for (id, voters) in [("result-change-left-group", &change.left), ("result-change-joined-group", &change.joined)] {
+                if !voters.is_empty() {
+                    sentences.push(about_voters(id, voters, &change.group, may_see_roll));
+                }
             }
         }
         Ok(sentences)
     }
+}
+
+/// A run-off starts from the round before it, so it lacks what was mended in an earlier attempt. Only withdrawals carry over.
+fn left_behind(cancelled: &ElectionState) -> Vec<VoteDifference> {
+    let mut sentences = Vec::new();
+    if !cancelled.roll_extensions().is_empty() || StruckModel::of(cancelled).is_some_and(|struck| struck.voters > 0) {
+        sentences.push(difference("result-change-cancelled-roll", &[]));
+    }
+    for made in cancelled.corrections() {
+        sentences.push(difference("result-change-cancelled-correction", &[("text", made.correction.corrected())]));
+    }
+    sentences
+}
+
+fn about_voters(id: &str, voters: &[String], group: &str, may_see_roll: bool) -> VoteDifference {
+    let number = number_of(voters.len());
+    in_every_language(|language| {
+        let names = if may_see_roll {
+            listed(voters, language)
+        } else {
+            let count = language.number(voters.len() as u64);
+            language.say("result-change-voters", &[("count", &count), ("number", number)])
+        };
+        language.say(id, &[("names", &names), ("group", group), ("number", number)])
+    })
 }

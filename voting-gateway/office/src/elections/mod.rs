@@ -13,6 +13,7 @@ pub mod derive;
 pub mod disclosure;
 mod draft_differences;
 mod editions;
+pub mod few_people;
 pub mod forget;
 pub mod motions;
 pub mod namesakes;

@@ -5,27 +5,7 @@ use std::collections::BTreeSet;
 use voting_core::count::bylaws::{Bylaws, Condition, Measure, TieStep};
 use voting_core::election::Contest;
 
-/// Returns the rules of `before` for `after`, whose options are the same but may be spelt differently.
-pub(crate) fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Bylaws {
-    let rename = |name: &mut String| {
-        if let Some((_, new)) = before.options.iter().zip(&after.options).find(|(old, _)| old.name == *name) {
-            name.clone_from(&new.name);
-        }
-    };
-    let (mut bylaws, list_label) = (bylaws.clone(), label_of_options(bylaws, before));
-    for candidate in &mut bylaws.candidates {
-        match list_label {
-            Some(label) => candidate.labels.get_mut(label).into_iter().for_each(rename),
-            None => rename(&mut candidate.name),
-        }
-    }
-    bylaws.default_option.iter_mut().for_each(rename);
-    // Where people stand on lists, conditions name the lists.
-    if !bylaws.ballot.is_for_people_on_lists() {
-        bylaws.conditions.iter_mut().flat_map(|condition| condition.only.iter_mut().chain(&mut condition.except)).for_each(rename);
-    }
-    bylaws
-}
+use crate::current_charter::label_of_options;
 
 /// Returns the rules without what they say about options that `contest` no longer has. A condition goes if it was only about those.
 pub(crate) fn narrowed(bylaws: &Bylaws, contest: &Contest) -> Bylaws {
@@ -70,11 +50,6 @@ pub(crate) fn default_option(bylaws: &Bylaws, contest: &Contest) -> Option<u16> 
     bylaws.default_index(contest).filter(|_| compares || bylaws.default_option.is_some())
 }
 
-/// Returns the label that names an option, if the options are lists and the candidates are their people.
-fn label_of_options<'a>(bylaws: &'a Bylaws, contest: &Contest) -> Option<&'a str> {
-    bylaws.lists.as_ref().filter(|_| contest.method.is_list_method()).map(|lists| lists.label.as_str())
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
@@ -82,6 +57,7 @@ mod tests {
     use voting_core::election::CountMethodId;
 
     use super::*;
+    use crate::current_charter::renamed;
 
     fn rules(document: Value) -> Bylaws {
         from_value(document).unwrap()

@@ -12,6 +12,7 @@ use voting_core::election::{ElectionDefinition, Phase, Secrecy, SecrecyLevel, Tr
 use voting_core::sealed::SealedContest;
 use voting_core::state::ElectionState;
 
+use super::few_people::question_with_too_few_people;
 use super::service::Elections;
 use crate::codes::Code;
 use crate::partner::{MAX_HISTORY_BYTES, PairingRecord, refusal};
@@ -177,12 +178,7 @@ pub fn too_few_voters(election: &ElectionState) -> bool {
 pub fn lacks_voters(election: &ElectionState) -> bool {
     let definition = election.definition();
     let Some(trustees) = definition.secrecy.trustees().filter(|_| has_partner(definition)) else { return false };
-    // A group's question with too few ballots is left out at the close, and the others are counted.
-    let is_left_out = |contest: usize| {
-        election.terms().question(contest).audience.is_some() && election.turnout_of(contest).voters < trustees.min_ballots
-    };
-    let has_too_few = |contest: usize| !is_left_out(contest) && is_answered_by_too_few(election, contest);
-    election.phase() == Phase::Open && (election.voted() < trustees.min_ballots || (0..definition.contests.len()).any(has_too_few))
+    election.phase() == Phase::Open && (election.voted() < trustees.min_ballots || question_with_too_few_people(election).is_some())
 }
 
 /// Whether one or two people have answered a question online.

@@ -122,14 +122,14 @@ impl Meetings {
             let (item, moved) = find_amendment(outline, id)?;
             let motion = item.vote().ok_or(Code::NoItem)?;
             match moved.own.ballots().last() {
-                Some(vote) if vote.phase() == Phase::Open => return derive(motion, Start::Corrected, |_| Ok(vote.charter())),
+                Some(vote) if vote.phase() == Phase::Open => return derive(motion, Start::Amendment, |_| Ok(vote.charter())),
                 Some(_) => return Err(out_of_order("members have voted on this amendment: repeat that vote to ask them again")),
                 None => check_open(outline.meeting)?,
             }
             let cancelled = moved.own.votes.last();
             let number = item.amendments.iter().take_while(|earlier| earlier.own.id != moved.own.id).count() + 1;
             let title = cancelled.map_or_else(|| title(item.title(), number), |vote| question_title(vote));
-            derive(motion, Start::Corrected, |of_motion| {
+            derive(motion, Start::Amendment, |of_motion| {
                 let mut charter = amendment_charter(meeting, of_motion, moved.amendment, title, ballot);
                 if let Some(cancelled) = cancelled {
                     charter.definition.id = self.elections.repetition_id(cancelled.id()).ok_or(Code::NoRunOff)?;
@@ -146,7 +146,10 @@ impl Meetings {
             let Some(item) = outline.item(vote.id().into()).filter(|_| !vote.is_called()) else { return Ok(None) };
             check_undecided(&item.own)?;
             let has_successor = item.own.votes.len() > 1 || (item.is_waiting() && item.needs_successor());
-            has_successor.then(|| derive(vote, Start::Corrected, |charter| Ok(successor_charter(charter, item)))).transpose()
+            if !has_successor {
+                return Ok(None);
+            }
+            derive(vote, Start::Corrected, |charter| Ok(successor_charter(charter, item))).map(Some)
         })
     }
 

@@ -27,6 +27,7 @@ mod own_quorum;
 mod repeats;
 mod service;
 mod session;
+mod since;
 mod topics;
 mod view;
 mod votes;

@@ -9,6 +9,7 @@ use voting_core::ids::{Digest, Pseudonym};
 use voting_core::state::{Attendee, ElectionState, LedgerState, Voice};
 use voting_core::time::Timestamp;
 
+use crate::agenda::Outline;
 use crate::elections::disclosure::{Memo, forecast, warn_of_difference};
 use crate::problem::Problem;
 
@@ -23,7 +24,11 @@ pub(super) fn warning_before(
     vote: Option<&ElectionState>,
 ) -> SecrecyWarning {
     let (ahead, earlier) = (vote.filter(|vote| !vote.is_called()), vote.filter(|vote| vote.is_called()));
-    examine(state, meeting, charter, &entitled(meeting, ahead, Timestamp::MAX), earlier)
+    let mut voices = entitled(meeting, ahead, Timestamp::MAX);
+    if let Some(earlier) = earlier {
+        drop_instructed(&mut voices, &Outline::of(state, meeting), earlier, None);
+    }
+    examine(state, meeting, charter, &voices, earlier)
 }
 
 /// Returns what a vote may reveal, from its call to its close.
@@ -31,8 +36,22 @@ pub(super) fn warning(state: &LedgerState, vote: &ElectionState) -> Option<Secre
     let called_at = vote.vote()?.call().filter(|_| vote.phase() == Phase::Open)?.timestamp;
     let meeting = state.election(vote.meeting_id()?)?;
     let key = Digest::of_parts("voting/vote-warning/v1", &[&vote.context().0, &called_at.as_millis().to_be_bytes()]);
-    let examine = || examine(state, meeting, &vote.charter(), &entitled(meeting, Some(vote), called_at), round_before(state, vote));
+    let examine = || {
+        let mut voices = entitled(meeting, Some(vote), called_at);
+        let earlier = round_before(state, vote);
+        if let Some(earlier) = earlier {
+            drop_instructed(&mut voices, &Outline::of(state, meeting), earlier, Some(vote));
+        }
+        examine(state, meeting, &vote.charter(), &voices, earlier)
+    };
     Some(CALLED.get(key, examine)).filter(|warning| !warning.is_empty())
+}
+
+/// Takes out the absent members whose holders may not vote for them in the round that follows `earlier`. Most will not vote again.
+fn drop_instructed(voices: &mut Vec<Voice>, outline: &Outline<'_>, earlier: &ElectionState, later: Option<&ElectionState>) {
+    if let Some((item, None)) = outline.find(earlier.id().into()) {
+        voices.retain(|voice| voice.person == voice.member || !item.is_instructed_by(&voice.member, later));
+    }
 }
 
 /// Returns a charter that is like a motion's in all that the policy looks at.

@@ -5,11 +5,10 @@ use std::collections::{BTreeSet, HashMap};
 use voting_api::full::MemberChanges;
 use voting_api::{ChangedMember, ChangedMembers, FactCorrection};
 
-use super::groups::key_of;
 use super::list::{Member, MemberList};
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::roll::differences;
+use crate::roll::{differences, group_key};
 
 /// People who are named for each kind of change. More would not be read.
 const MAX_NAMED: usize = 1_000;
@@ -31,7 +30,7 @@ pub(super) fn compare(old: &MemberList, new: &MemberList, replaces: String) -> M
         };
         let moved = |&(name, then, now): &(&str, usize, usize)| {
             let (then, now) = (|| old.groups.values(then, &before.groups), || new.groups.values(now, &member.groups));
-            let is_same = then().eq(now()) || then().map(key_of).collect::<BTreeSet<_>>() == now().map(key_of).collect();
+            let is_same = then().eq(now()) || then().map(group_key).collect::<BTreeSet<_>>() == now().map(group_key).collect();
             (!is_same).then(|| FactCorrection { fact: name.to_owned(), old: joined_values(then()), new: joined_values(now()) })
         };
         let (facts, groups) = (changed_facts(before, member), shared.iter().filter_map(moved).collect::<Vec<_>>());

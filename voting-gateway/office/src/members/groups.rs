@@ -10,6 +10,7 @@ use voting_api::{GroupColumn, GroupSize, MemberGroup};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::columns::{folded, one_line};
+use crate::roll::{Selection, group_key};
 
 /// With the next two limits, all groups fit one value of the store.
 const MAX_COLUMNS: usize = 8;
@@ -39,20 +40,11 @@ struct Column {
     values: Vec<(String, u64)>,
 }
 
-/// Chosen groups. Like a spreadsheet's filter, it widens within a column and narrows across columns.
-#[derive(Debug, Clone, Default)]
-pub(super) struct Selection(BTreeMap<usize, BTreeSet<GroupId>>);
-
 /// Collects the groups of a list while it is read.
 pub(super) struct GroupsBuilder {
     groups: Groups,
-    /// Each column's values, by [`key_of`].
+    /// Each column's values, by [`group_key`].
     places: Vec<HashMap<String, usize>>,
-}
-
-/// Returns what two spellings of a heading or a value have in common.
-pub(super) fn key_of(name: &str) -> String {
-    one_line(name).to_lowercase()
 }
 
 impl Groups {
@@ -62,8 +54,8 @@ impl Groups {
 
     /// Returns the place of the column with this heading.
     pub(super) fn column(&self, name: &str) -> Option<usize> {
-        let key = key_of(name);
-        self.column_names().position(|known| key_of(known) == key)
+        let key = group_key(name);
+        self.column_names().position(|known| group_key(known) == key)
     }
 
     /// Returns the values in one column among `ids`.
@@ -78,16 +70,16 @@ impl Groups {
     }
 
     /// Finds groups by name. An unknown one is an error, because a misspelt group would leave its members without a vote.
-    pub(super) fn select(&self, wanted: &[MemberGroup]) -> Result<Selection, Problem> {
-        let mut selection = Selection::default();
+    pub(super) fn select(&self, wanted: &[MemberGroup]) -> Result<Selection<usize, GroupId>, Problem> {
+        let mut selection = Selection::everybody();
         for MemberGroup { column, value } in wanted {
             let found = self.column(column).and_then(|at| Some((at, self.0.get(at)?)));
             let (at, Column { name, values }) =
                 found.ok_or_else(|| unknown("the list", "group column", column, self.column_names()))?;
-            let (key, values) = (key_of(value), values.iter().map(|(value, _)| value.as_str()));
-            let place = values.clone().position(|known| key_of(known) == key);
+            let (key, values) = (group_key(value), values.iter().map(|(value, _)| value.as_str()));
+            let place = values.clone().position(|known| group_key(known) == key);
             let place = place.ok_or_else(|| unknown(&format!("the column `{name}`"), "group", value, values))?;
-            selection.0.entry(at).or_default().insert(GroupId(at, place));
+            selection.choose(at, GroupId(at, place));
         }
         Ok(selection)
     }
@@ -97,7 +89,7 @@ impl Groups {
     pub(super) fn extended(&self, wanted: &[MemberGroup]) -> Result<(Self, Vec<GroupId>, Vec<GroupId>), Problem> {
         let mut headings: Vec<_> = self.column_names().map(str::to_owned).collect();
         for MemberGroup { column, value } in wanted {
-            let is_known = |heading: &String| key_of(heading) == key_of(column);
+            let is_known = |heading: &String| group_key(heading) == group_key(column);
             if headings.len() <= MAX_COLUMNS && !one_line(value).is_empty() && !headings.iter().any(is_known) {
                 headings.push(column.clone());
             }
@@ -108,7 +100,7 @@ impl Groups {
             places.extend(column.values.iter().map(|(value, _)| value.to_lowercase()).zip(0..));
         }
         let cell = |heading: &String| {
-            let own = wanted.iter().filter(|group| key_of(&group.column) == key_of(heading));
+            let own = wanted.iter().filter(|group| group_key(&group.column) == group_key(heading));
             own.map(|group| group.value.as_str()).collect::<Vec<_>>().join(";")
         };
         let cells: Vec<String> = headings.iter().map(cell).collect();
@@ -153,13 +145,6 @@ impl Groups {
             GroupColumn { name: name.clone(), groups }
         };
         self.0.iter().map(column).collect()
-    }
-}
-
-impl Selection {
-    /// Whether a member with these groups is selected. The empty selection has everybody.
-    pub(super) fn has(&self, groups: &[GroupId]) -> bool {
-        self.0.values().all(|chosen| groups.iter().any(|group| chosen.contains(group)))
     }
 }
 

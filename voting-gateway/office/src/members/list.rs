@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 use voting_api::{MemberGroup, MemberItem};
 use voting_core::Timestamp;
 
-use super::groups::{GroupId, Groups, GroupsBuilder, key_of, unknown};
+use super::groups::{GroupId, Groups, GroupsBuilder, unknown};
 use crate::problem::Problem;
 use crate::roll::columns::{ParsedList, Weight, display_address};
 use crate::roll::search::{Search, Searchable, plain_spelling};
-use crate::roll::{List, ListedVoter, Voter};
+use crate::roll::{List, ListedVoter, Voter, group_key};
 
 /// Former labels that are kept for one member. No roll that is still of use has an older one.
 const MAX_FORMER_LABELS: usize = 5;
@@ -81,10 +81,10 @@ impl MemberList {
     /// Makes a list of the voters in a file, with groups from the columns that have these headings.
     pub(super) fn of(parsed: &ParsedList, group_by: &GroupBy) -> Result<Self, Problem> {
         let names = parsed.group_columns();
-        let known: HashMap<String, usize> = names.iter().enumerate().rev().map(|(at, name)| (key_of(name), at)).collect();
+        let known: HashMap<String, usize> = names.iter().enumerate().rev().map(|(at, name)| (group_key(name), at)).collect();
         let mut places = BTreeSet::<usize>::new();
         for heading in group_by.headings() {
-            match (known.get(&key_of(heading)), group_by) {
+            match (known.get(&group_key(heading)), group_by) {
                 (None, GroupBy::Chosen(_)) => return Err(unknown("the file", "column", heading, names.iter().copied())),
                 (place, _) => places.extend(place),
             }

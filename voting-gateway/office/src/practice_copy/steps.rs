@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use voting_api::{NO_END, NO_START, OrganisationProfile, PracticeDifference};
+use voting_api::{NO_END, NO_START, OrganisationProfile, PracticeDifference, VoteDifference};
 use voting_core::election::{Charter, ElectionDefinition, Secrecy, Terms, Timing};
 use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::state::ElectionState;
@@ -47,8 +47,8 @@ pub struct Copied {
     /// The first one is left to the organiser.
     pub voters: Vec<Voter>,
     pub differences: Vec<PracticeDifference>,
-    /// How its ballots differ from the original's, in English.
-    pub ballot_differences: Vec<String>,
+    /// How its ballots differ from the original's.
+    pub ballot_differences: Vec<VoteDifference>,
 }
 
 impl<'a> Services<'a> {

@@ -18,6 +18,7 @@ use voting_core::state::ElectionState;
 use super::audience::{Audience, Record, Strictness, check_size};
 use super::change::{MAX_ATTEMPTS, check_changeable};
 use super::progress::Progress;
+use super::selection::group_key;
 use super::service::Rolls;
 use super::{Change, PATH_PREFIX, Voter, find, len, tag};
 use crate::codes::Code;
@@ -280,7 +281,7 @@ impl Rolls {
     /// Reads the whole roll. `audiences` matters only until the election is published.
     async fn survey(&self, election: &ElectionState, audiences: &[Audience]) -> Result<Survey, Problem> {
         let (id, follows) = (election.id(), follows_members(election));
-        let membership = if follows { self.membership(audiences).await? } else { Membership::default() };
+        let membership = if follows { self.membership_in(election, audiences).await? } else { Membership::default() };
         let secret = if follows && election.certified() > 0 { Some(self.secret(id).await?) } else { None };
         let mut absent: HashSet<&str> = audiences.iter().flat_map(|audience| &audience.except).map(String::as_str).collect();
         let (mut changes, mut sizes) = (Vec::new(), vec![Headcount::default(); election.terms().audiences().len()]);
@@ -307,6 +308,47 @@ impl Rolls {
             Some((index, not_on_roll(audience, &labels)?))
         });
         Ok(Survey { changes, sizes, unknown_people: unknown_people.collect(), unknown_groups: membership.problems })
+    }
+
+    /// Like [`Self::membership`]. In a replacement, late voters keep the groups that only their rows had given them.
+    pub(super) async fn membership_in(&self, draft: &ElectionState, audiences: &[Audience]) -> Result<Membership, Problem> {
+        let mut membership = self.membership(audiences).await?;
+        for earlier in self.lineage().predecessors(draft.id()) {
+            for (label, bits) in Box::pin(self.groups_from_rows(&earlier, audiences)).await? {
+                *membership.in_groups.entry(label).or_default() |= bits;
+            }
+        }
+        Ok(membership)
+    }
+
+    /// Returns the bits in `audiences` of the groups that an election's late voters were in, as far as the member list is silent.
+    async fn groups_from_rows(&self, earlier: &ElectionState, audiences: &[Audience]) -> Result<Vec<(String, u32)>, Problem> {
+        if earlier.roll_extensions().is_empty() || audiences.iter().all(|audience| audience.groups.is_empty()) {
+            return Ok(Vec::new());
+        }
+        let mut voters = Vec::new();
+        for request in self.late_requests(earlier.id()).await? {
+            if request.answer.as_ref().is_some_and(|answer| answer.agrees) {
+                voters.extend(request.proposal.voters);
+            }
+        }
+        let listed = self.groups.groups_of(voters.iter().map(|voter| voter.label.clone()).collect()).await?;
+        let before = self.stored_audiences(earlier).await?;
+        let mut found = Vec::new();
+        for voter in voters {
+            let own = listed.members.get(&voter.label).map(Vec::as_slice).unwrap_or_default();
+            let is_listed = |column: &str| own.iter().any(|it| group_key(&it.column) == group_key(column) && !it.value.is_empty());
+            let mut bits = 0;
+            for (index, audience) in audiences.iter().enumerate() {
+                let earlier_index = before.iter().position(|old| old.as_ref().is_some_and(|old| old.selects_like(audience)));
+                let was_in = earlier_index.is_some_and(|at| voter.audiences & bit(at) != 0);
+                if was_in && !audience.groups.iter().all(|group| is_listed(&group.column)) {
+                    bits |= bit(index);
+                }
+            }
+            found.push((voter.label, bits));
+        }
+        Ok(found)
     }
 
     pub(super) async fn membership(&self, audiences: &[Audience]) -> Result<Membership, Problem> {

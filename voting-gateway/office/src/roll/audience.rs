@@ -14,6 +14,7 @@ use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 
 use super::columns::one_line;
+use super::selection::group_key;
 use super::typed_label;
 use super::voter::is_default;
 use crate::problem::Problem;
@@ -91,8 +92,8 @@ pub(super) enum Strictness {
 impl Audience {
     /// Whether both have the same groups and exceptions, in any order and letter case.
     pub(super) fn selects_like(&self, other: &Self) -> bool {
-        let key = |text: &str| one_line(text).to_lowercase();
-        let groups = |of: &Self| of.groups.iter().map(|group| (key(&group.column), key(&group.value))).collect::<BTreeSet<_>>();
+        let groups =
+            |of: &Self| of.groups.iter().map(|group| (group_key(&group.column), group_key(&group.value))).collect::<BTreeSet<_>>();
         groups(self) == groups(other) && BTreeSet::from_iter(&self.except) == BTreeSet::from_iter(&other.except)
     }
 

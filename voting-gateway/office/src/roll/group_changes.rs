@@ -32,7 +32,7 @@ impl Rolls {
         if shared.is_empty() {
             return Ok(Vec::new());
         }
-        let membership = self.membership(&audiences).await?;
+        let membership = self.membership_in(draft, &audiences).await?;
         each_voter(self.store.as_ref(), earlier.id(), |voter, _| {
             let groups = membership.of(&voter.label);
             let name = if voter.name.is_empty() { &voter.label } else { &voter.name };

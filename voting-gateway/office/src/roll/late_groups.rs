@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use voting_api::MemberGroup;
 use voting_core::state::ElectionState;
 use voting_core::text::join_with_and;
 
@@ -10,6 +9,7 @@ use super::Voter;
 use super::assign::bit;
 use super::audience::{Audience, ListedGroups};
 use super::columns::{ParsedList, one_line};
+use super::selection::{Selection, group_key};
 use super::service::Rolls;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -53,9 +53,9 @@ impl Rolls {
                 let in_row = rows.map(|rows| column.in_row(rows, &voter.label)).transpose()?.flatten();
                 rests_on_list |= in_row.is_none();
                 let values = column.values_of(&voter.label, in_row, &listed)?;
-                own.extend(values.into_iter().map(|value| MemberGroup::new(key(&column.name), value)));
+                own.extend(values.into_iter().map(|value| (group_key(&column.name), value)));
             }
-            let selecting = audiences.iter().enumerate().filter(|(_, audience)| selects(audience, &voter.label, &own));
+            let selecting = audiences.iter().enumerate().filter(|(_, audience)| is_in(audience, &voter.label, &own));
             voter.audiences = selecting.map(|(index, _)| bit(index)).sum();
         }
         if rests_on_list {
@@ -68,7 +68,7 @@ impl Rolls {
 impl Column {
     /// Returns the values in a voter's row, or `None` if it has none in this column. A misspelt one would cost them a question.
     fn in_row(&self, rows: &ParsedList, label: &str) -> Result<Option<BTreeSet<String>>, Problem> {
-        let place = rows.group_columns().iter().position(|name| key(name) == key(&self.name));
+        let place = rows.group_columns().iter().position(|name| group_key(name) == group_key(&self.name));
         let row = rows.list.voters.iter().position(|voter| voter.label == label);
         let Some((place, row)) = place.zip(row) else { return Ok(None) };
         let cell = rows.group_cells(row, &BTreeSet::from([place])).concat();
@@ -77,19 +77,19 @@ impl Column {
         }
         let mut values = BTreeSet::new();
         for value in cell.split([';', '\n']).map(one_line).filter(|value| !value.is_empty()) {
-            if !self.values.iter().any(|known| key(known) == key(&value)) {
+            if !self.values.iter().any(|known| group_key(known) == group_key(&value)) {
                 return Err(self.ask(&format!("`{label}` has `{value:.80}` under `{}`, which is no group", self.name)));
             }
-            values.insert(key(&value));
+            values.insert(group_key(&value));
         }
-        Ok((!values.is_empty()).then_some(values))
+        Ok(if values.is_empty() { None } else { Some(values) })
     }
 
     /// Returns a voter's values, from their row and from the member list.
     fn values_of(&self, label: &str, in_row: Option<BTreeSet<String>>, listed: &ListedGroups) -> Result<BTreeSet<String>, Problem> {
         let groups = listed.members.get(label).into_iter().flatten();
         let on_list: BTreeSet<_> =
-            groups.filter(|group| key(&group.column) == key(&self.name)).map(|group| key(&group.value)).collect();
+            groups.filter(|group| group_key(&group.column) == group_key(&self.name)).map(|group| group_key(&group.value)).collect();
         let name = &self.name;
         match in_row {
             Some(values) if values == on_list || on_list.iter().all(String::is_empty) => Ok(values),
@@ -117,16 +117,16 @@ impl Column {
 fn columns(audiences: &[Audience], listed: &ListedGroups) -> Vec<Column> {
     let mut columns: Vec<Column> = Vec::new();
     for group in audiences.iter().flat_map(|audience| &audience.groups) {
-        if columns.iter().all(|column| key(&column.name) != key(&group.column)) {
+        if columns.iter().all(|column| group_key(&column.name) != group_key(&group.column)) {
             columns.push(Column { name: one_line(&group.column), values: BTreeSet::new() });
         }
     }
     for column in &mut columns {
-        let name = key(&column.name);
-        let on_list = listed.columns.iter().filter(|known| key(&known.name) == name).flat_map(|known| &known.groups);
-        let chosen = audiences.iter().flat_map(|audience| &audience.groups).filter(|group| key(&group.column) == name);
+        let name = group_key(&column.name);
+        let on_list = listed.columns.iter().filter(|known| group_key(&known.name) == name).flat_map(|known| &known.groups);
+        let chosen = audiences.iter().flat_map(|audience| &audience.groups).filter(|group| group_key(&group.column) == name);
         for value in on_list.map(|group| &group.value).chain(chosen.map(|group| &group.value)) {
-            if !key(value).is_empty() && column.values.iter().all(|known| key(known) != key(value)) {
+            if !group_key(value).is_empty() && column.values.iter().all(|known| group_key(known) != group_key(value)) {
                 column.values.insert(one_line(value));
             }
         }
@@ -134,15 +134,13 @@ fn columns(audiences: &[Audience], listed: &ListedGroups) -> Vec<Column> {
     columns
 }
 
-/// Whether somebody with these groups, in the spelling of [`key`], is in an audience. That takes one of its values in each column.
-fn selects(audience: &Audience, label: &str, own: &[MemberGroup]) -> bool {
-    let has = |group: &MemberGroup| own.iter().any(|it| it.column == key(&group.column) && it.value == key(&group.value));
-    let has_one_in = |column: &str| audience.groups.iter().any(|group| key(&group.column) == key(column) && has(group));
+/// Whether somebody is in an audience. `own` has the column and the value of each of their groups, as [`group_key`] spells them.
+fn is_in(audience: &Audience, label: &str, own: &[(String, String)]) -> bool {
+    let mut selection = Selection::everybody();
+    for group in &audience.groups {
+        let column = group_key(&group.column);
+        selection.choose(column.clone(), (column, group_key(&group.value)));
+    }
     let is_excepted = audience.except.iter().any(|excepted| excepted == label);
-    !audience.is_unchosen() && !is_excepted && audience.groups.iter().all(|group| has_one_in(&group.column))
-}
-
-/// Returns what two spellings of a heading or a value have in common.
-fn key(name: &str) -> String {
-    one_line(name).to_lowercase()
+    !audience.is_unchosen() && !is_excepted && selection.has(own)
 }

@@ -9,6 +9,7 @@ use voting_core::time::Timestamp;
 
 use crate::agenda::venue;
 use crate::elections::disclosure::Disclosure;
+use crate::elections::few_people::question_with_too_few_people;
 use crate::elections::partnered::is_guarded_by_people;
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 3_600);
@@ -58,6 +59,7 @@ pub(super) fn step(election: &ElectionState, now: Timestamp) -> Option<TodayItem
         Phase::Ready if is_guarded(election) => TodayKind::Announce,
         _ if election.is_meeting() => return sitting(election, now),
         Phase::Scheduled if is_by_hand && definition.opens_at <= now => TodayKind::OpenVoting,
+        Phase::Open if question_with_too_few_people(election).is_some() => TodayKind::TooFewPeople,
         Phase::Open if is_by_hand && (election.closes_at() <= now || election.voted() >= election.roll().voters) => {
             TodayKind::CloseVoting
         }

@@ -187,6 +187,7 @@ fn count_model(election: &ElectionState) -> GuardedCount {
     count.title.clone_from(&election.definition().title);
     count.phase = election.phase().to_string();
     count.voted = Turnout::of(election).voted;
+    count.follows = election.terms().vote().and_then(|vote| vote.follows).map(|id| id.to_string());
     count
 }
 

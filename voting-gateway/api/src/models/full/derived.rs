@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::contests::ContestModel;
-use crate::models::{LanguagesModel, NewAudience};
+use crate::models::{LanguagesModel, NewAudience, VoteDifference};
 
 /// The texts and the questions that a copy of an election starts with. Its other settings are the election's own.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,8 +21,8 @@ pub struct ElectionTemplate {
     pub languages: Option<LanguagesModel>,
     /// Who is in the audiences and groups that the questions name. One is missing if the server no longer knows.
     pub audiences: Vec<NewAudience>,
-    /// How this differs from the election, as sentences in English.
-    pub differences: Vec<String>,
+    /// How this differs from the election.
+    pub differences: Vec<VoteDifference>,
 }
 
 /// A step of the chair that makes a new vote from one of the meeting's.
@@ -47,6 +47,6 @@ pub enum NextVote {
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[non_exhaustive]
 pub struct VoteDifferences {
-    /// A sentence in English for each difference.
-    pub differences: Vec<String>,
+    /// Each difference, those in the ballot first.
+    pub differences: Vec<VoteDifference>,
 }

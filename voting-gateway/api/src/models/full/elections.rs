@@ -11,7 +11,8 @@ use super::ContestModel;
 use crate::models::fields::{InvalidField, invalid_as_default, parse, valid, valid_option};
 use crate::models::{
     AwaitedDecision, AwaitedPaper, CorrectionModel, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, ReplacedElection,
-    RestoreModel, RollExtensionModel, RollRepair, RollUnits, SealingModel, StruckModel, VoterStanding, WithdrawalModel,
+    RestoreModel, RollExtensionModel, RollRepair, RollUnits, SealingModel, StruckModel, VoteDifference, VoterStanding,
+    WithdrawalModel,
 };
 
 /// An election with all its details.
@@ -211,10 +212,10 @@ pub struct Election {
     /// The id of the draft that is to replace this election. Only for those who run both.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replacement_draft: Option<String>,
-    /// How the draft of a replacement or a run-off differs from the earlier election, as sentences in English. Only for those who run it.
+    /// How the draft of a replacement or a run-off differs from the earlier election. Only for those who run it.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub differences: Vec<String>,
+    pub differences: Vec<VoteDifference>,
     /// What the weights stand for. In JSON, its fields stand beside the others.
     #[cfg_attr(feature = "openapi", oai(flatten))]
     #[serde(flatten)]

@@ -93,7 +93,10 @@ pub struct GuardedCount {
     pub phase: String,
     /// The number of voters whose online ballot counts.
     pub voted: u64,
-    /// The recount, once the result is published.
+    /// The id of the meeting's vote that this one repeats, or whose run-off it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub follows: Option<String>,
+    /// The recount, once the result is published. It is about these ballots only, and has no `outcomes`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub result: Option<ElectionResult>,
 }

@@ -30,7 +30,7 @@ pub enum ContradictionKind {
     CastingVote,
     /// A decision without ballots does not fit the attendance or the rules of its vote.
     Declaration,
-    /// A motion or an amendment was put in other words than the meeting had arrived at.
+    /// A motion or an amendment was put with different wording from the one that the meeting had arrived at.
     Wording,
     /// A repeat, a run-off or an amended motion has other rules than the vote that it comes from.
     ChangedRules,

@@ -14,7 +14,10 @@ use super::wording::wording_of;
 pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Business<'_>>) -> Vec<Contradiction> {
     let mut found = Vec::new();
     for (id, business) in businesses {
-        let Some(first) = record.vote(id.vote()).filter(|_| business.votes.len() > 1) else { continue };
+        if business.votes.len() < 2 {
+            continue;
+        }
+        let Some(first) = record.vote(id.vote()) else { continue };
         let members = own_early_voters(first);
         for &later in business.votes.iter().filter(|vote| vote.id() != first.id() && is_ballot(vote)) {
             let overruled = members.iter().filter(|member| has_proxy_ballot(later, member)).count() as u64;
@@ -48,16 +51,19 @@ fn has_proxy_ballot(vote: &ElectionState, member: &Pseudonym) -> bool {
     vote.voter(member).and_then(|voter| voter.counted).is_some_and(|ballot| vote.proxy_number(ballot.sequence) > 0)
 }
 
-/// Once the motion is amended or a candidate is dropped, an early ballot no longer says what the member wants.
+/// Whether any question is the same. Once the motion is amended or a candidate is dropped, an early ballot no longer says what the member wants.
 fn asks_the_same(record: &MeetingRecord<'_>, first: &ElectionState, later: &ElectionState) -> bool {
     if record.amendments_to(first.id().into()).any(|amendment| Some(amendment.wording.as_str()) == wording_of(later)) {
         return false;
     }
     let has_one_question = first.rules().contests.len() == 1;
-    Round::all(later).all(|again| {
+    Round::all(later).any(|again| {
         let before = if has_one_question { Round::all(first).next() } else { again.asked_in(first) };
         // The definition has those who stood when early voting began.
         let opened = before.and_then(|before| first.definition().contests.get(usize::from(before.index)));
-        opened.is_some_and(|opened| again.standing().count() + opened.withdrawn.len() >= opened.options.len())
+        opened.is_some_and(|opened| {
+            let seated = usize::from(opened.seats.saturating_sub(again.contest.seats));
+            again.standing().count() + seated + opened.withdrawn.len() >= opened.options.len()
+        })
     })
 }

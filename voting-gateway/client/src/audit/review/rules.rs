@@ -58,7 +58,7 @@ fn differences<'a>(before: Round<'a>, again: Round<'a>, proceedings: &'a Proceed
 
 fn quorum(round: Round<'_>) -> Option<(u8, QuorumOf)> {
     let thresholds = round.contest.thresholds;
-    (thresholds.quorum_percent > 0).then(|| (thresholds.quorum_percent, thresholds.quorum_of()))
+    if thresholds.quorum_percent == 0 { None } else { Some((thresholds.quorum_percent, thresholds.quorum_of())) }
 }
 
 fn group(round: Round<'_>) -> Option<&String> {

@@ -9,7 +9,7 @@ use voting_core::count::findings::Reason;
 use voting_core::count::internal::Seating;
 use voting_core::entry::Wording;
 use voting_core::ids::ItemId;
-use voting_core::state::Position;
+use voting_core::state::{ElectionState, Position};
 use voting_core::text::{join_with_and, pluralize};
 
 use super::contradiction::{Contradiction, ContradictionKind};
@@ -26,21 +26,50 @@ struct Office<'a> {
     since: Position,
 }
 
+impl<'a> MeetingRecord<'a> {
+    /// Returns the title and the winners of each question of a vote's item that took several rounds, and has none under way.
+    #[must_use]
+    pub fn winners_of_all_rounds(&self, vote: &ElectionState) -> Vec<(&'a str, Vec<&'a str>)> {
+        let item = self.first_id(vote.id().into());
+        let mut all = Vec::new();
+        for office in standing_offices(self) {
+            let Office { first, last, .. } = office;
+            let is_under_way = is_ballot(last.vote) && last.vote.report().is_none();
+            if office.item == item && first.vote.id() != last.vote.id() && !is_under_way {
+                let title = first.vote.wording(&Wording::Question { question: first.index }).unwrap_or(&first.contest.title);
+                all.push((title, office.holders.iter().map(|holder| office.corrected(holder)).collect()));
+            }
+        }
+        all
+    }
+}
+
+fn all_offices<'a>(record: &MeetingRecord<'a>) -> Vec<Office<'a>> {
+    record.votes.iter().flat_map(|vote| Round::all(vote)).filter_map(|round| Office::after(round, record)).collect()
+}
+
+/// Returns each question that has winners, as it is after its latest round.
+fn standing_offices<'a>(record: &MeetingRecord<'a>) -> Vec<Office<'a>> {
+    let mut latest: BTreeMap<(ItemId, u16), Office<'a>> = BTreeMap::new();
+    for office in all_offices(record) {
+        let question = (office.item, office.first.index);
+        if latest.get(&question).is_none_or(|earlier| earlier.since < office.since) {
+            latest.insert(question, office);
+        }
+    }
+    latest.into_values().filter(|office| !office.holders.is_empty()).collect()
+}
+
 pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Business<'_>>) -> Vec<Contradiction> {
     let mut found = Vec::new();
-    let mut standing: BTreeMap<(ItemId, u16), Office<'_>> = BTreeMap::new();
-    for round in record.votes.iter().flat_map(|vote| Round::all(vote)) {
-        let Some(office) = Office::after(round, record) else { continue };
+    for office in all_offices(record) {
+        let round = office.last;
         // The count keeps to the rules within one round, and so must a decision, which is judged on its own.
         if office.holders.len() > round.winners(record.proceedings).len() {
             found.extend(office.excess().map(|message| Contradiction::in_vote(ContradictionKind::Seats, round.vote, message)));
         }
-        let question = (office.item, office.first.index);
-        if standing.get(&question).is_none_or(|earlier| earlier.since < office.since) {
-            standing.insert(question, office);
-        }
     }
-    let mut offices: Vec<Office<'_>> = standing.into_values().filter(|office| !office.holders.is_empty()).collect();
+    let mut offices = standing_offices(record);
     offices.sort_by_cached_key(|office| (businesses.get(&office.item).and_then(first_put), office.first.index));
     for (place, later) in offices.iter().enumerate().filter(|(_, office)| office.first.bylaws().one_office) {
         // The rule covers other items only if the vote's first question has it too.
@@ -70,7 +99,9 @@ impl<'a> Office<'a> {
         for _ in 0..record.votes.len() {
             let Some(earlier) = record.followed_by(first.vote).and_then(|vote| first.asked_in(vote)) else { break };
             let mut winners = earlier.winners(record.proceedings);
-            if !winners.iter().any(|winner| first.has_option(winner)) {
+            // Seats that go to lists have no run-off, and their people are no options.
+            let is_by_lists = earlier.bylaws().apportions(earlier.contest);
+            if !is_by_lists && !winners.iter().any(|winner| first.has_option(winner)) {
                 winners.append(&mut holders);
                 holders = winners;
             }

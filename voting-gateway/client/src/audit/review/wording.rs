@@ -25,7 +25,8 @@ impl<'a> MeetingRecord<'a> {
     pub fn motion_reworded_in(&self, vote: &ElectionState) -> Option<&'a ElectionState> {
         let motion = self.replaced_by(vote)?;
         let wording = wording_of(vote)?;
-        self.amendments_to(motion.id().into()).any(|amendment| amendment.wording == wording).then_some(motion)
+        let is_amended = self.amendments_to(motion.id().into()).any(|amendment| amendment.wording == wording);
+        if is_amended { Some(motion) } else { None }
     }
 
     /// Returns the amendments that were moved to a motion, the oldest first.
@@ -64,7 +65,10 @@ impl Proposal<'_> {
     fn check_votes(&self) -> Vec<Contradiction> {
         let mut found = Vec::new();
         for &vote in &self.own.votes {
-            let Some(moment) = called_at(vote).filter(|_| is_ballot(vote)) else { continue };
+            if !is_ballot(vote) {
+                continue;
+            }
+            let Some(moment) = called_at(vote) else { continue };
             if let Some(fault) = self.fault_in(wording_of(vote).unwrap_or_default(), moment) {
                 let message = format!("It was put to the vote {fault}.");
                 found.push(Contradiction::in_vote(ContradictionKind::Wording, vote, message));
@@ -104,8 +108,8 @@ impl Proposal<'_> {
         Some(match self.amendments.iter().rfind(|(amendment, _)| amendment.wording == wording) {
             Some((_, Some(business))) if was_carried(business, moment) => "without the last amendment that had been carried",
             Some(_) => "as amended, although that amendment had not been carried",
-            None if due == self.original => "in other words than it was moved in",
-            None => "in other words than its amendments had given it",
+            None if due == self.original => "with different wording from the one that was moved",
+            None => "with different wording from the one that its amendments had given it",
         })
     }
 

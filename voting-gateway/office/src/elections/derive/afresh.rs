@@ -1,8 +1,10 @@
 //! Takes those who have withdrawn off a ballot.
 
+use voting_api::VoteDifference;
 use voting_core::election::Charter;
 
 use super::sheet::{Sheet, with_sheets};
+use super::words::difference;
 use crate::elections::preconditions::check_draft;
 
 /// Puts back the answers that an older program let somebody withdraw. Without them, the other side would always win.
@@ -26,6 +28,17 @@ pub(super) fn without_withdrawn(charter: Charter) -> Charter {
         }
     }
     charter
+}
+
+/// Names those whom [`without_withdrawn`] could not leave out.
+pub(super) fn still_withdrawn(charter: &Charter) -> Vec<VoteDifference> {
+    let mut named = Vec::new();
+    for contest in &charter.definition.contests {
+        for option in contest.withdrawn.iter().filter_map(|option| contest.options.get(usize::from(*option))) {
+            named.push(difference("result-change-still-withdrawn", &[("title", &contest.title), ("name", &option.name)]));
+        }
+    }
+    named
 }
 
 /// Replaces one question, unless the charter could then not be announced. No other question is affected either way.

@@ -1,17 +1,19 @@
-//! Compares two charters, and says in English how the new one differs.
+//! Compares two charters, and says how the new one differs.
 
+use voting_api::VoteDifference;
 use voting_core::election::{Charter, ElectionDefinition, Quorum, Secrecy, Terms};
 
-use super::question_differences::{compare, listed};
-use super::sheet::Sheet;
+use super::question_differences::compare;
+use super::sheet::{Sheet, with_sheets};
+use super::words::{difference, in_every_language, listed, number_of};
 
 /// Every difference between a new charter and the one that it was made from, in sentences.
 #[derive(Debug, Default)]
 pub struct Differences {
     /// Those in its title, dates, secrecy and attendance, which a copy is expected to have.
-    pub(crate) setting: Vec<String>,
+    pub(crate) setting: Vec<VoteDifference>,
     /// Those in what voters are asked, and in how their answers count.
-    pub(crate) ballot: Vec<String>,
+    pub(crate) ballot: Vec<VoteDifference>,
 }
 
 impl Differences {
@@ -23,8 +25,25 @@ impl Differences {
         found
     }
 
+    /// Compares a run-off with the round before it. Its title names its round. One office and the limits hold across both rounds,
+    /// although its own rules put that in another way.
+    pub(crate) fn of_run_off(earlier: &Charter, run_off: &Charter) -> Self {
+        let limits = &run_off.terms.bylaws(0).limits;
+        let mut sheets = Sheet::all(earlier);
+        for sheet in &mut sheets {
+            sheet.bylaws.one_office = run_off.terms.bylaws(0).one_office;
+            let is_carried = |label: &str| sheet.bylaws.limits.iter().any(|limit| limit.label == label);
+            if !limits.is_empty() && limits.iter().all(|limit| is_carried(&limit.label)) {
+                sheet.bylaws.limits.clone_from(limits);
+            }
+        }
+        let mut expected = with_sheets(earlier.clone(), &sheets);
+        expected.definition.title.clone_from(&run_off.definition.title);
+        Self::between(&expected, run_off)
+    }
+
     /// Returns them all, those in the ballot first.
-    pub fn into_sentences(self) -> Vec<String> {
+    pub fn into_sentences(self) -> Vec<VoteDifference> {
         [self.ballot, self.setting].concat()
     }
 
@@ -44,34 +63,37 @@ impl Differences {
             results,
             created_by,
         } = &new.definition;
-        if *title != old.title {
-            self.setting.push(format!("The title is “{title}”."));
+        // A meeting's vote is named after its round, and has no dates of its own.
+        let is_election = new.terms.vote().is_none();
+        if is_election && *title != old.title {
+            self.setting.push(difference("result-change-title", &[("title", title)]));
         }
         if *created_by != old.created_by {
-            self.setting.push(format!("The organiser is {created_by}."));
+            self.setting.push(difference("result-change-organiser", &[("name", created_by)]));
         }
-        // A meeting's vote has no dates of its own.
-        if new.terms.vote().is_none() && (*opens_at, *closes_at, *timing) != (old.opens_at, old.closes_at, old.timing) {
-            self.setting.push("The dates are different.".to_owned());
+        if is_election && (*opens_at, *closes_at, *timing) != (old.opens_at, old.closes_at, old.timing) {
+            self.setting.push(difference("result-change-dates", &[]));
         }
-        self.setting.extend(secrecy_difference(&old.secrecy, secrecy).map(str::to_owned));
-        self.note(*description != old.description, "The description is different.");
-        self.note(*revote != old.revote, "The rule on voting again is different.");
-        self.note(*results != old.results, "The rule on who may see early figures is different.");
+        if let Some(id) = secrecy_difference(&old.secrecy, secrecy) {
+            self.setting.push(difference(id, &[]));
+        }
+        self.note(*description != old.description, "result-change-description");
+        self.note(*revote != old.revote, "result-change-revote");
+        self.note(*results != old.results, "result-change-early-figures");
     }
 
     fn compare_terms(&mut self, old: &Terms, new: &Terms) {
         if old.quorum() != new.quorum() {
-            self.setting.push("The quorum is different.".to_owned());
+            self.setting.push(difference("result-change-quorum", &[]));
         }
         if old.proxies() != new.proxies() {
-            self.setting.push("The rules for proxies are different.".to_owned());
+            self.setting.push(difference("result-change-proxies", &[]));
         }
-        self.note(old.paper() != new.paper(), "The rule for paper ballots is different.");
-        self.note(old.allow_striking() && !new.allow_striking(), "Voters can no longer be struck from the roll.");
-        self.note(!old.allow_striking() && new.allow_striking(), "Voters can now be struck from the roll.");
-        self.note(languages(old) != languages(new), "The languages are different.");
-        self.note(other_terms(old) != other_terms(new), "Some other rules are different.");
+        self.note(old.paper() != new.paper(), "result-change-paper");
+        self.note(old.allow_striking() && !new.allow_striking(), "result-change-no-striking");
+        self.note(!old.allow_striking() && new.allow_striking(), "result-change-striking");
+        self.note(languages(old) != languages(new), "result-change-languages");
+        self.note(other_terms(old) != other_terms(new), "result-change-other-terms");
     }
 
     fn compare_questions(&mut self, old: &[Sheet], new: &[Sheet]) {
@@ -89,34 +111,51 @@ impl Differences {
         for (sheet, source) in new.iter().zip(&sources) {
             let title = &sheet.contest.title;
             let Some(at) = source else {
-                self.ballot.push(format!("“{title}” is added to the ballot."));
+                self.ballot.push(difference("result-change-question-added", &[("title", title)]));
                 continue;
             };
-            self.ballot.extend(compare(&old[*at], sheet).into_iter().map(|sentence| format!("“{title}”: {sentence}")));
+            for found in compare(&old[*at], sheet) {
+                self.ballot.push(in_every_language(|language| {
+                    let sentence = found.message_in(language.tag());
+                    language.say("result-change-in-question", &[("title", title), ("sentence", sentence)])
+                }));
+            }
         }
-        let gone: Vec<String> = unmatched.into_iter().map(|at| format!("“{}”", old[at].contest.title)).collect();
-        let verb = if gone.len() == 1 { "is" } else { "are" };
-        self.note(!gone.is_empty(), &format!("{} {verb} left off the ballot.", listed(&gone)));
-        self.note(!sources.iter().flatten().is_sorted(), "The questions are in a different order.");
+        let gone: Vec<&str> = unmatched.into_iter().map(|at| old[at].contest.title.as_str()).collect();
+        if !gone.is_empty() {
+            self.ballot.push(left_off(&gone));
+        }
+        self.note(!sources.iter().flatten().is_sorted(), "result-change-question-order");
     }
 
-    fn note(&mut self, applies: bool, sentence: &str) {
+    fn note(&mut self, applies: bool, id: &str) {
         if applies {
-            self.ballot.push(sentence.to_owned());
+            self.ballot.push(difference(id, &[]));
         }
     }
 }
 
-/// New keys are no difference: every election gets its own.
+fn left_off(titles: &[&str]) -> VoteDifference {
+    in_every_language(|language| {
+        let mut quoted = Vec::new();
+        for &title in titles {
+            quoted.push(language.say("result-change-quoted", &[("title", title)]));
+        }
+        let names = listed(&quoted, language);
+        language.say("result-change-questions-left-off", &[("names", &names), ("number", number_of(titles.len()))])
+    })
+}
+
+/// Returns the id of a message. New keys are no difference: every election gets its own.
 fn secrecy_difference(old: &Secrecy, new: &Secrecy) -> Option<&'static str> {
     match (old.trustees(), new.trustees()) {
         (None, None) => None,
-        (Some(_), None) => Some("The ballots are no longer secret."),
-        (None, Some(_)) => Some("The ballots are now secret."),
+        (Some(_), None) => Some("result-change-no-longer-secret"),
+        (None, Some(_)) => Some("result-change-now-secret"),
         (Some(old), Some(new)) => {
             let has_same_people = old.trustees.iter().map(|one| &one.name).eq(new.trustees.iter().map(|one| &one.name));
             let has_same_rules = (old.threshold, old.min_ballots) == (new.threshold, new.min_ballots);
-            (!has_same_people || !has_same_rules).then_some("The trustees, or the rules for unlocking the ballots, are different.")
+            if has_same_people && has_same_rules { None } else { Some("result-change-trustees") }
         }
     }
 }

@@ -8,24 +8,26 @@
 //! The differences come from comparing the two charters, so no step can forget to mention what it does.
 
 mod afresh;
+mod corrections;
 mod differences;
 mod history;
 mod posts;
 mod question_differences;
 mod sheet;
-mod standing;
 #[cfg(test)]
 mod tests;
+mod words;
 
 use voting_core::election::Charter;
 use voting_core::state::ElectionState;
 
+pub(crate) use self::corrections::carried_corrections;
 pub use self::differences::Differences;
 pub(crate) use self::history::History;
-pub(crate) use self::question_differences::listed;
-pub(crate) use self::standing::carried_corrections;
-pub use self::standing::standing;
-use self::standing::{in_bound_words, reworded};
+use self::sheet::{Sheet, with_sheets};
+pub(crate) use self::words::{difference, in_every_language, listed, number_of};
+pub use crate::current_charter::standing;
+use crate::current_charter::{in_bound_words, is_withdrawn_for_office, reworded};
 use crate::problem::Problem;
 
 /// What a new charter starts from. In none of them can somebody who has withdrawn be elected.
@@ -33,9 +35,13 @@ use crate::problem::Problem;
 pub(crate) enum Start<'a> {
     /// The same questions and options, in their corrected words.
     Corrected,
+    /// The same, for the vote on an amendment. That has its own words, so only its rules are compared with the motion's.
+    Amendment,
     /// The same in the words that ballots were bound to. The ledger demands those of a meeting's vote that follows another, so the
     /// [corrections](carried_corrections) have to be recorded on the new vote as well.
     BoundWords,
+    /// The same, for a meeting's run-off. It goes on with the earlier round, whose winners count towards its rules.
+    RunOff,
     /// A ballot without those who have withdrawn.
     Afresh,
     /// That ballot, with the seats for which nominations were called.
@@ -56,19 +62,44 @@ pub(crate) fn derive(
     start: Start<'_>,
     change: impl FnOnce(Charter) -> Result<Charter, Problem>,
 ) -> Result<Derived, Problem> {
-    let stands = standing(source);
+    let stands = with_office_holders(standing(source), source);
     let announced = source.charter();
     let first = match start {
-        Start::Corrected => afresh::with_all_answers(stands.clone()),
-        Start::BoundWords => afresh::with_all_answers(in_bound_words(source)),
+        Start::Corrected | Start::Amendment => afresh::with_all_answers(stands.clone()),
+        Start::BoundWords | Start::RunOff => afresh::with_all_answers(with_office_holders(in_bound_words(source), source)),
         Start::Afresh => afresh::without_withdrawn(stands.clone()),
         Start::Replacement(history) => afresh::without_withdrawn(posts::with_called_seats(stands.clone(), &announced, history)),
         Start::NextYear(history) => afresh::without_withdrawn(posts::for_next_year(stands.clone(), &announced, history)),
     };
     let charter = change(first.with_nominations_of(&announced))?;
-    let differences = match start {
-        Start::BoundWords => Differences::between(&stands, &reworded(charter.clone(), &carried_corrections(source, &charter))),
+    let corrected = || reworded(charter.clone(), &carried_corrections(source, &charter));
+    let mut differences = match start {
+        Start::BoundWords => Differences::between(&stands, &corrected()),
+        Start::RunOff => Differences::of_run_off(&stands, &corrected()),
+        Start::Amendment => Differences::between(&stands, &in_words_of(&stands, charter.clone())),
         _ => Differences::between(&stands, &charter),
     };
+    if matches!(start, Start::Afresh | Start::Replacement(_) | Start::NextYear(_)) {
+        differences.ballot.extend(afresh::still_withdrawn(&charter));
+    }
     Ok(Derived { charter, differences })
+}
+
+/// Puts back those whom a meeting withdrew for another office. Calling the new vote withdraws them again if they still hold it.
+fn with_office_holders(mut charter: Charter, source: &ElectionState) -> Charter {
+    for (at, contest) in (0_u16..).zip(&mut charter.definition.contests) {
+        contest.withdrawn.retain(|option| !is_withdrawn_for_office(source, at, *option));
+    }
+    charter
+}
+
+/// Gives an amendment's question the title, the wording and the answers of its motion.
+fn in_words_of(motion: &Charter, amendment: Charter) -> Charter {
+    let mut sheets = Sheet::all(&amendment);
+    for (sheet, of_motion) in sheets.iter_mut().zip(Sheet::all(motion)) {
+        sheet.contest.title = of_motion.contest.title;
+        sheet.contest.options = of_motion.contest.options;
+        sheet.question.text = of_motion.question.text;
+    }
+    with_sheets(amendment, &sheets)
 }

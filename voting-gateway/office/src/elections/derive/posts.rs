@@ -5,7 +5,7 @@ use voting_api::{awaits_nominations, is_kept_place, kept_places, takes_all};
 use voting_core::election::{Charter, ContestOption};
 
 use super::afresh::with_sheet_if_valid;
-use super::history::{Closing, History};
+use super::history::{BETWEEN_PARAGRAPHS, Closing, History};
 use super::sheet::{Sheet, with_sheets};
 
 /// A question for which nominations were called.
@@ -21,7 +21,7 @@ impl Closing {
         let closed = Sheet::all(&self.after).into_iter().find(|sheet| sheet.contest.title == called.contest.title);
         let still_waits = closed.as_ref().is_some_and(|sheet| awaits_nominations(&sheet.contest));
         let is_post = awaits_nominations(&called.contest) && !called.question.is_motion && !still_waits;
-        is_post.then_some(Post { called, closed })
+        if is_post { Some(Post { called, closed }) } else { None }
     }
 
     fn posts(&self) -> Vec<Post> {
@@ -112,7 +112,7 @@ impl Post {
         // Too few nominees may have lowered the limits of a ballot.
         let has_same_limits = |closed: &Sheet| (closed.contest.min, closed.contest.max) == (sheet.contest.min, sheet.contest.max);
         let limits = if self.closed.as_ref().is_none_or(has_same_limits) { &self.called.contest } else { &sheet.contest };
-        let max = (!takes_all(limits)).then_some(limits.max);
+        let max = if takes_all(limits) { None } else { Some(limits.max) };
         let mut answers = sheet.answers();
         answers.retain(|answer| sheet.contest.options.get(usize::from(*answer)).is_some_and(|one| !is_kept_place(&one.name)));
 
@@ -140,8 +140,6 @@ fn without_closing_remarks(Charter { mut definition, terms }: Charter, announced
     }
     Charter { definition, terms: terms.with_languages(languages) }
 }
-
-const BETWEEN_PARAGRAPHS: &str = "\n\n";
 
 fn added_paragraphs<'a>(before: &str, after: &'a str) -> Vec<&'a str> {
     after.split(BETWEEN_PARAGRAPHS).filter(|paragraph| before.split(BETWEEN_PARAGRAPHS).all(|old| old != *paragraph)).collect()

@@ -1,35 +1,31 @@
 //! Says how one question differs from the one that it was made from.
 
-use voting_api::{awaits_nominations, is_kept_place};
-use voting_core::count::Edition;
+use voting_api::{VoteDifference, awaits_nominations, is_kept_place};
 use voting_core::count::bylaws::Bylaws;
-use voting_core::election::{BallotForm, Contest, Question};
+use voting_core::count::{Edition, MajorityBase, RequiredMajority};
+use voting_core::election::{BallotForm, Contest, CountMethodId, Question};
 use voting_core::ids::Digest;
-use voting_core::text::join_with_and;
-use voting_gateway_mail::template::Language;
-use voting_gateway_mail::template::own_rules::read_back;
+use voting_gateway_mail::template::own_rules::{Place, read_back};
+use voting_wording::{Base, Language, Majority, Rule};
 
 use super::sheet::Sheet;
+use super::words::{difference, in_every_language, listed, number_of};
 
-/// The names that one sentence lists.
-const MAX_NAMED: usize = 10;
-
-/// Returns a sentence for each difference.
-pub(super) fn compare(old: &Sheet, new: &Sheet) -> Vec<String> {
-    let mut found = Comparison { old, new, sentences: Vec::new() };
-    found.options();
-    found.closed_lists();
-    found.contest();
-    found.thresholds();
-    found.question();
-    found.own_rules();
-    found.sentences
+pub(super) fn compare(old: &Sheet, new: &Sheet) -> Vec<VoteDifference> {
+    let mut comparison = Comparison { old, new, found: Vec::new() };
+    comparison.options();
+    comparison.closed_lists();
+    comparison.contest();
+    comparison.thresholds();
+    comparison.question();
+    comparison.own_rules();
+    comparison.found
 }
 
 struct Comparison<'a> {
     old: &'a Sheet,
     new: &'a Sheet,
-    sentences: Vec<String>,
+    found: Vec<VoteDifference>,
 }
 
 /// What a ballot shows of one option.
@@ -49,7 +45,6 @@ impl Comparison<'_> {
         let mut back = Vec::new();
         let mut marked = Vec::new();
         let mut presented = Vec::new();
-        let mut labelled = Vec::new();
         for before in &old {
             let name = before.name;
             let after = new.iter().find(|line| line.name == name);
@@ -63,38 +58,39 @@ impl Comparison<'_> {
             if after.is_some_and(|after| (after.description, after.files) != (before.description, before.files)) {
                 presented.push(name);
             }
-            if after.is_some() && self.old.bylaws.labels_of(name) != self.new.bylaws.labels_of(name) {
-                labelled.push(name);
-            }
         }
         let old_names: Vec<&str> = old.iter().map(|line| line.name).collect();
         let new_names: Vec<&str> = new.iter().map(|line| line.name).collect();
-        self.name(&withdrew, "has withdrawn, and is not on the ballot", "have withdrawn, and are not on the ballot");
-        self.name(&left_out, "is not on the ballot", "are not on the ballot");
-        self.name(&back, "had withdrawn, but is on the ballot again", "had withdrawn, but are on the ballot again");
-        self.name(&marked, "is marked as withdrawn", "are marked as withdrawn");
-        self.name(&only_in(&new_names, &old_names), "is new on the ballot", "are new on the ballot");
-        self.name(
-            &presented,
-            "has a different description, photo or statement",
-            "have different descriptions, photos or statements",
-        );
-        self.name(&labelled, "has different labels", "have different labels");
-        self.note(!are_in_same_order(&old_names, &new_names), "The options are in a different order.");
-        self.note(awaits_nominations(&self.new.contest) && !awaits_nominations(&self.old.contest), "It is waiting for candidates.");
+        self.name(&withdrew, "result-change-withdrew");
+        self.name(&left_out, "result-change-left-out");
+        self.name(&back, "result-change-back");
+        self.name(&marked, "result-change-marked");
+        self.name(&only_in(&new_names, &old_names), "result-change-new");
+        self.name(&presented, "result-change-presented");
+        self.labels(&old_names, &new_names);
+        self.note(!are_in_same_order(&old_names, &new_names), "result-change-option-order");
+        let now_waits = awaits_nominations(&self.new.contest) && !awaits_nominations(&self.old.contest);
+        self.note(now_waits, "result-change-awaits-candidates");
     }
 
     fn closed_lists(&mut self) {
-        let [old, new] = [self.old, self.new].map(|sheet| {
-            let people = sheet.bylaws.candidates.iter().filter(|_| sheet.bylaws.has_closed_lists());
-            people.map(|person| person.name.as_str()).collect::<Vec<_>>()
-        });
-        let mut changed = old.clone();
-        changed.retain(|name| new.contains(name) && self.old.bylaws.labels_of(name) != self.new.bylaws.labels_of(name));
-        self.name(&only_in(&old, &new), "is no longer on a list", "are no longer on a list");
-        self.name(&only_in(&new, &old), "has been added to a list", "have been added to a list");
-        self.name(&changed, "has a different list or different labels", "have different lists or labels");
-        self.note(!are_in_same_order(&old, &new), "The people on the lists are in a different order.");
+        let old = people_on_lists(&self.old.bylaws);
+        let new = people_on_lists(&self.new.bylaws);
+        self.name(&only_in(&old, &new), "result-change-off-list");
+        self.name(&only_in(&new, &old), "result-change-on-list");
+        self.labels(&old, &new);
+        self.note(!are_in_same_order(&old, &new), "result-change-list-order");
+    }
+
+    /// Compares the labels of those who stand in both.
+    fn labels(&mut self, old_names: &[&str], new_names: &[&str]) {
+        for &name in old_names {
+            let old = labels_of(name, &self.old.bylaws);
+            let new = labels_of(name, &self.new.bylaws);
+            if old != new && new_names.contains(&name) {
+                self.say("result-change-labels", &[("name", name), ("new", &new), ("old", &old)]);
+            }
+        }
     }
 
     fn contest(&mut self) {
@@ -102,64 +98,81 @@ impl Comparison<'_> {
         // Every field is named, so that a new one cannot be overlooked.
         let Contest { title, method, seats, min, max, allow_blank, max_score, options, withdrawn, thresholds: _ } =
             &self.new.contest;
-        self.note(*title != old.title, &format!("It takes the place of “{}”.", old.title));
-        self.note(*method != old.method, &format!("The counting method is {}, not {}.", method.title(), old.method.title()));
-        self.note(*seats != old.seats, &format!("It fills {}, not {}.", counted(*seats, "seat"), old.seats));
+        if *title != old.title {
+            self.say("result-change-retitled", &[("title", &old.title)]);
+        }
+        if *method != old.method {
+            self.old_and_new("result-change-method", old.method, *method, method_in);
+        }
+        if *seats != old.seats {
+            self.figures("result-change-seats", old.seats, *seats);
+        }
         let takes_all = usize::from(*max) >= options.len();
         let took_all = usize::from(old.max) >= old.options.len();
         if *max != old.max && !(takes_all && took_all) {
-            self.sentences.push(format!("Voters can choose up to {}, not {}.", counted(*max, "option"), old.max));
+            self.figures("result-change-most", old.max, *max);
         } else if *seats > old.seats && max < seats && !takes_all && method.form() == BallotForm::Marks {
-            self.sentences.push(format!("Voters can still choose only {}.", counted(*max, "option")));
+            self.figures("result-change-still-most", old.max, *max);
         }
-        self.note(*min != old.min, &format!("Voters must choose at least {}, not {}.", counted(*min, "option"), old.min));
-        self.note(*allow_blank && !old.allow_blank, "Voters can now leave it blank.");
-        self.note(!*allow_blank && old.allow_blank, "Voters can no longer leave it blank.");
-        self.note(*max_score != old.max_score, &format!("The highest score is {max_score}, not {}.", old.max_score));
+        if *min != old.min {
+            self.figures("result-change-least", old.min, *min);
+        }
+        self.note(*allow_blank && !old.allow_blank, "result-change-blank");
+        self.note(!*allow_blank && old.allow_blank, "result-change-no-blank");
+        if *max_score != old.max_score {
+            self.figures("result-change-score", old.max_score, *max_score);
+        }
         let is_short = options.len().saturating_sub(withdrawn.len()) < usize::from(*seats) && !method.is_list_method();
         let has_changed = *seats != old.seats || options.len() != old.options.len();
-        self.note(is_short && has_changed, "There are fewer candidates than seats.");
+        self.note(is_short && has_changed, "result-change-few-candidates");
     }
 
     fn thresholds(&mut self) {
-        let old = self.old.counted();
-        let new = self.new.counted();
-        let so_far = self.sentences.len();
-        match (old.thresholds.required(), new.thresholds.required()) {
-            (Some(before), Some(after)) if before != after => self.sentences.push(format!("It needs {after}, not {before}.")),
-            (Some(before), None) => self.sentences.push(format!("It no longer needs {before}.")),
-            (None, Some(after)) => self.sentences.push(format!("It now needs {after}.")),
+        let is_motion = self.new.question.is_motion;
+        let word = |majority: RequiredMajority, language: Language| majority_in(majority, is_motion, language);
+        match (majority_of(self.old), majority_of(self.new)) {
+            (Some(old), Some(new)) if old != new => self.old_and_new("result-change-majority", old, new, word),
+            (Some(old), None) => self.old_and_new("result-change-majority-gone", old, old, word),
+            (None, Some(new)) => self.old_and_new("result-change-majority-new", new, new, word),
             _ => {}
         }
-        let quorum = |contest: &Contest| (contest.thresholds.quorum_percent, contest.thresholds.quorum_of());
-        self.note(quorum(&old) != quorum(&new), "The quorum is different.");
-        self.note(old.thresholds.ties() != new.thresholds.ties(), "The rule for ties is different.");
-        self.note(old.order() != new.order(), "Voters see the options in a different order.");
-        let is_unexplained = self.sentences.len() == so_far && self.old.contest.thresholds != self.new.contest.thresholds;
-        self.note(is_unexplained, "The settings of its count are different.");
+        // With the same majority in both, whatever still differs is another setting.
+        let old = self.old.contest.thresholds.with_required(RequiredMajority::SIMPLE);
+        let new = self.new.contest.thresholds.with_required(RequiredMajority::SIMPLE);
+        let so_far = self.found.len();
+        if old.quorum_percent != new.quorum_percent {
+            let word = |percent: u8, language: Language| language.percent(&percent.to_string());
+            self.old_and_new("result-change-quorum-percent", old.quorum_percent, new.quorum_percent, word);
+        }
+        self.note(old.quorum_of() != new.quorum_of(), "result-change-quorum-base");
+        self.note(old.ties() != new.ties(), "result-change-ties");
+        self.note(self.old.counted().order() != self.new.counted().order(), "result-change-shown-order");
+        self.note(self.found.len() == so_far && old != new, "result-change-counting");
     }
 
     fn question(&mut self) {
         let old = &self.old.question;
         let Question { is_motion, text, attachments, reopen, is_by_head, majority: _, audience: _, presentations: _ } =
             &self.new.question;
-        self.note(*is_motion && !old.is_motion, "It is now a motion.");
-        self.note(!*is_motion && old.is_motion, "It is no longer a motion.");
-        self.note(*text != old.text, "The wording is different.");
-        self.note(*attachments != old.attachments, "The documents are different.");
-        self.note(reopen.is_some() && old.reopen.is_none(), "Voters can now choose to re-open nominations.");
-        self.note(reopen.is_none() && old.reopen.is_some(), "Voters can no longer choose to re-open nominations.");
-        self.note(*is_by_head && !old.is_by_head, "Every voter has one vote, whatever their weight.");
-        self.note(!*is_by_head && old.is_by_head, "Votes count by weight, not one for each voter.");
+        self.note(*is_motion && !old.is_motion, "result-change-motion");
+        self.note(!*is_motion && old.is_motion, "result-change-no-motion");
+        self.note(*text != old.text, "result-change-wording");
+        self.note(*attachments != old.attachments, "result-change-documents");
+        self.note(reopen.is_some() && old.reopen.is_none(), "result-change-reopen");
+        self.note(reopen.is_none() && old.reopen.is_some(), "result-change-no-reopen");
+        self.note(*is_by_head && !old.is_by_head, "result-change-by-head");
+        self.note(!*is_by_head && old.is_by_head, "result-change-by-weight");
         if self.old.audience != self.new.audience {
-            let who = self.new.audience.as_ref().map_or_else(|| "Everybody".to_owned(), |name| format!("Only the group “{name}”"));
-            self.sentences.push(format!("{who} may answer it."));
+            match self.new.audience.as_deref() {
+                Some(name) => self.say("result-change-audience", &[("name", name)]),
+                None => self.say("result-change-everybody", &[]),
+            }
         }
         let is_same_original = self.old.contest.title == self.new.contest.title && *text == old.text;
         let has_other_translation = self.new.texts.iter().any(|(language, after)| {
             self.old.texts.get(language).is_some_and(|before| before.title != after.title || before.text != after.text)
         });
-        self.note(is_same_original && has_other_translation, "A translation is different.");
+        self.note(is_same_original && has_other_translation, "result-change-translation");
     }
 
     /// Compares the rules as voters read them. Only if that shows nothing is the sentence a general one.
@@ -167,39 +180,100 @@ impl Comparison<'_> {
         if without_people(&self.old.bylaws) == without_people(&self.new.bylaws) {
             return;
         }
-        let [old, new] = [self.old, self.new].map(|sheet| {
-            let rules = without_people(&sheet.bylaws);
-            if rules.is_empty() {
-                return Vec::new();
+        let old = rules_of(self.old);
+        let new = rules_of(self.new);
+        let so_far = self.found.len();
+        for (id, rules) in [("result-change-rule-gone", only_in(&old, &new)), ("result-change-rule-new", only_in(&new, &old))] {
+            for rule in rules {
+                self.found.push(in_every_language(|language| language.say(id, &[("rule", rule.message_in(language.tag()))])));
             }
-            read_back(Edition::LATEST, &sheet.bylaws, &sheet.counted(), sheet.question.is_by_head, false, *Language::ENGLISH)
-        });
-        let so_far = self.sentences.len();
-        self.sentences.extend(only_in(&old, &new).iter().map(|rule| format!("This rule no longer applies: {rule}")));
-        self.sentences.extend(only_in(&new, &old).iter().map(|rule| format!("This rule is new: {rule}")));
-        self.note(self.sentences.len() == so_far, "Its own rules are different.");
+        }
+        self.note(self.found.len() == so_far, "result-change-own-rules");
     }
 
-    fn note(&mut self, applies: bool, sentence: &str) {
+    fn say(&mut self, id: &str, values: &[(&str, &str)]) {
+        self.found.push(difference(id, values));
+    }
+
+    fn note(&mut self, applies: bool, id: &str) {
         if applies {
-            self.sentences.push(sentence.to_owned());
+            self.say(id, &[]);
         }
     }
 
+    fn figures(&mut self, id: &str, old: u16, new: u16) {
+        self.say(id, &[("old", &old.to_string()), ("new", &new.to_string()), ("number", number_of(new.into()))]);
+    }
+
+    /// Says what a setting was and is, where each language has its own words for its values.
+    fn old_and_new<T: Copy>(&mut self, id: &str, old: T, new: T, word: impl Fn(T, Language) -> String) {
+        let say = |language: Language| language.say(id, &[("old", &word(old, language)), ("new", &word(new, language))]);
+        self.found.push(in_every_language(say));
+    }
+
     /// Says something of these people, if there are any.
-    fn name(&mut self, names: &[&str], of_one: &str, of_several: &str) {
-        let sentence = format!("{} {}.", listed(names), if names.len() == 1 { of_one } else { of_several });
-        self.note(!names.is_empty(), &sentence);
+    fn name(&mut self, names: &[&str], id: &str) {
+        if !names.is_empty() {
+            let number = number_of(names.len());
+            let say = |language: Language| language.say(id, &[("names", &listed(names, language)), ("number", number)]);
+            self.found.push(in_every_language(say));
+        }
     }
 }
 
-/// Joins names for a sentence, and only counts those that would make it too long.
-pub(crate) fn listed(names: &[impl AsRef<str>]) -> String {
-    if names.len() <= MAX_NAMED + 1 {
-        return join_with_and(names);
+fn method_in(method: CountMethodId, language: Language) -> String {
+    language.optional(&format!("result-method-{}", method.as_str())).unwrap_or_else(|| method.title().to_owned())
+}
+
+/// A motion that names no majority needs a simple one.
+fn majority_of(sheet: &Sheet) -> Option<RequiredMajority> {
+    match sheet.counted().thresholds.required() {
+        None if sheet.question.is_motion => Some(RequiredMajority::SIMPLE),
+        required => required,
     }
-    let first: Vec<&str> = names.iter().take(MAX_NAMED).map(AsRef::as_ref).collect();
-    format!("{} and {} others", first.join(", "), names.len() - MAX_NAMED)
+}
+
+fn majority_in(required: RequiredMajority, is_motion: bool, language: Language) -> String {
+    let base = match required.base() {
+        MajorityBase::Cast => Base::Cast,
+        MajorityBase::WithAbstentions => Base::WithAbstentions,
+        MajorityBase::Present => Base::Present,
+        _ => Base::Entitled,
+    };
+    let is_inclusive = required.comparison() == voting_core::count::Comparison::AtLeast;
+    let mut rule = Rule::new("", 1);
+    rule.is_motion = is_motion;
+    language.majority(Majority::new((required.numerator(), required.denominator()), is_inclusive, base), rule)
+}
+
+/// Returns a question's own rules as voters read them.
+fn rules_of(sheet: &Sheet) -> Vec<VoteDifference> {
+    if without_people(&sheet.bylaws).is_empty() {
+        return Vec::new();
+    }
+    let contest = sheet.counted();
+    let read = |language: Language| {
+        read_back(Edition::LATEST, &sheet.bylaws, &contest, sheet.question.is_by_head, Place::Election, language)
+    };
+    let mut rules = Vec::new();
+    for at in 0..read(Language::ENGLISH).len() {
+        rules.push(in_every_language(|language| read(language).into_iter().nth(at).unwrap_or_default()));
+    }
+    rules
+}
+
+fn people_on_lists(bylaws: &Bylaws) -> Vec<&str> {
+    if !bylaws.has_closed_lists() {
+        return Vec::new();
+    }
+    bylaws.candidates.iter().map(|person| person.name.as_str()).collect()
+}
+
+/// Returns somebody's labels as a text such as `gender=woman, list=Red`.
+fn labels_of(name: &str, bylaws: &Bylaws) -> String {
+    let Some(person) = bylaws.labels_of(name).filter(|person| !person.labels.is_empty()) else { return "–".to_owned() };
+    let labels: Vec<String> = person.labels.iter().map(|(label, value)| format!("{label}={value}")).collect();
+    labels.join(", ")
 }
 
 fn lines(sheet: &Sheet) -> Vec<Line<'_>> {
@@ -231,8 +305,4 @@ fn only_in<T: Clone + PartialEq>(these: &[T], others: &[T]) -> Vec<T> {
 /// Whether the names that both have are in the same order.
 fn are_in_same_order(old: &[&str], new: &[&str]) -> bool {
     old.iter().filter(|name| new.contains(name)).eq(new.iter().filter(|name| old.contains(name)))
-}
-
-fn counted(number: u16, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }

@@ -28,7 +28,7 @@ fn called(title: &str, seats: u16, names: &[&str]) -> Contest {
 }
 
 fn sentences(old: &Charter, new: &Charter) -> Vec<String> {
-    Differences::between(old, new).into_sentences()
+    Differences::between(old, new).into_sentences().into_iter().map(|difference| difference.message).collect()
 }
 
 #[test]
@@ -120,14 +120,14 @@ fn every_change_of_a_charter_is_named() {
         (|chair| chair.withdrawn.clear(), "Cyd had withdrawn, but is on the ballot again."),
         (|chair| chair.options.swap(0, 1), "The options are in a different order."),
         (|chair| chair.options[0].description.push('!'), "Ada has a different description, photo or statement."),
-        (|chair| chair.title.push('s'), "It takes the place of “Chair”."),
+        (|chair| chair.title.push('s'), "It was called “Chair”."),
         (|chair| chair.seats = 2, "It fills 2 seats, not 1."),
-        (|chair| chair.max = 1, "Voters can choose up to 1 option, not 3."),
+        (|chair| chair.max = 1, "Voters can choose only one option, not 3."),
         (|chair| chair.allow_blank = false, "Voters can no longer leave it blank."),
-        (|chair| chair.thresholds.quorum_percent = 10, "The quorum is different."),
+        (|chair| chair.thresholds.quorum_percent = 10, "The quorum is 10%, not 0%."),
         (
             |chair| chair.thresholds = chair.thresholds.with_required(RequiredMajority::SIMPLE),
-            "It now needs more than half of the votes cast.",
+            "This majority is now needed: “More than half of the votes cast, not counting blank ballots”.",
         ),
     ];
     for (change, expected) in changes {
@@ -143,4 +143,56 @@ fn every_change_of_a_charter_is_named() {
     );
     let fewer = charter(old.definition.contests[..1].to_vec());
     assert_eq!(sentences(&old, &fewer), ["“Board” is left off the ballot."]);
+}
+
+#[test]
+fn a_post_that_was_renamed_after_its_nominations_gets_its_seats_back() {
+    let before = charter(vec![called("Audit", 3, &["Dan", "Eve"])]);
+    let mut after = charter(vec![post("Audit", 2, &["Dan", "Eve"])]);
+    after.terms = after.terms.with_nominations(Some(Digest::ZERO));
+    let mut renamed = after.clone();
+    renamed.definition.contests[0].title = "Auditors".to_owned();
+    let history = History::of(&[before, after, renamed.clone()]);
+    assert_eq!(history.reduced_posts(), [("Auditors".to_owned(), 3)]);
+    assert_eq!(with_called_seats(renamed.clone(), &renamed, &history).definition.contests[0].seats, 3);
+    assert_eq!(for_next_year(renamed.clone(), &renamed, &history).definition.contests, [called("Auditors", 3, &[])]);
+}
+
+#[test]
+fn a_simple_majority_is_no_difference_for_a_motion() {
+    let motion = Question { is_motion: true, ..Question::default() };
+    let old =
+        charter(vec![Contest::new("Boat", CountMethodId::Plurality, ["For", "Against"])]).with_questions(Vec::new(), vec![motion]);
+    let mut new = old.clone();
+    new.definition.contests[0].thresholds = old.definition.contests[0].thresholds.with_required(RequiredMajority::SIMPLE);
+    assert!(sentences(&old, &new).is_empty());
+}
+
+#[test]
+fn a_difference_is_worded_in_every_language() {
+    let old = charter(vec![Contest { withdrawn: vec![0, 1], ..post("Chair", 1, &["Ada", "Bob", "Cyd"]) }]);
+    let found = Differences::between(&old, &without_withdrawn(old.clone())).into_sentences();
+    assert_eq!(found[0].message_in("de"), "„Chair“: Ada und Bob haben zurückgezogen und stehen nicht auf dem Stimmzettel.");
+    assert_eq!(found[0].message_in("es"), "«Chair»: Ada y Bob se han retirado y no figuran en la papeleta.");
+}
+
+#[test]
+fn next_year_drops_a_remark_of_the_closing_that_was_corrected_before_a_replacement() {
+    let (announced, history) = after_nominations();
+    let mut replacement = announced.clone();
+    replacement.definition.description = announced.definition.description.replace("Adda", "Ada");
+    let history = History::of(&[history.closing.unwrap().before, announced, replacement.clone()]);
+    assert_eq!(for_next_year(replacement.clone(), &replacement, &history).definition.description, "Welcome.");
+}
+
+#[test]
+fn a_run_off_does_not_drop_the_rules_that_hold_across_rounds() {
+    let with = |title: &str, rules| {
+        let mut charter = charter(vec![post("Board", 1, &["Ada", "Bob"])]).with_bylaws(vec![from_value(rules).unwrap()]);
+        title.clone_into(&mut charter.definition.title);
+        charter
+    };
+    let first = with("Board", json!({"one_office": true, "limits": [{"label": "firm", "at_most": 2}]}));
+    let run_off = with("Board (round 2)", json!({"limits": [{"label": "firm", "at_most": 2, "held": {"Acme": 1}}]}));
+    assert_eq!(Differences::of_run_off(&first, &run_off).into_sentences(), []);
 }

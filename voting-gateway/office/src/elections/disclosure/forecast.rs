@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use voting_api::{GroupDisclosure, GroupRisk, SecrecyWarning};
+use voting_api::{GroupDisclosure, GroupRisk, PartnerName, SecrecyWarning};
 use voting_core::election::{Charter, Terms};
 use voting_core::ids::Pseudonym;
 use voting_core::state::Voice;
@@ -21,6 +21,7 @@ pub(crate) fn forecast(charter: &Charter, entitled: &[Voice]) -> SecrecyWarning 
         let (form, people) = (Form::of(contest, terms.bylaws(at)), Blocs::of(entitled.iter().copied(), terms, at).people());
         if (1..MIN_PEOPLE).contains(&people) {
             warning.few = warning.few.into_iter().chain([people]).min();
+            warning.uncountable = PartnerName::of(&charter.definition).map(|_| true);
             continue;
         }
         let small =

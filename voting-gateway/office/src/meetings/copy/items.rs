@@ -81,7 +81,11 @@ impl Meetings {
                 (derived, notes)
             }
         };
-        notes.extend(differences.ballot.into_iter().map(|sentence| CopyNote::new(CopyNoteKind::Other, sentence)));
+        for difference in differences.ballot {
+            let mut note = CopyNote::new(CopyNoteKind::Other, difference.message);
+            note.translations = difference.translations;
+            notes.push(note);
+        }
         let Charter { definition, terms } = charter;
         let title = definition.title.clone();
         let mut questions = Vec::new();

@@ -53,7 +53,9 @@ impl Meetings {
         check_paragraph(place, MAX_REASON_BYTES).map_err(|error| Problem::invalid_field("place", error))?;
 
         let derived = derive(earlier, Start::Afresh, |Charter { definition, terms }| {
-            let (title, registrar, created_by) = (request.title.clone(), self.ledgers.registrar(), office.name.to_owned());
+            let title = request.title.clone();
+            let registrar = self.ledgers.registrar();
+            let created_by = office.name.to_owned();
             let mut definition = ElectionDefinition { id, title, opens_at, closes_at: NO_END, registrar, created_by, ..definition };
             self.elections.invite_again(&mut definition, office.trustees);
             let terms = terms.with_key_terms_of(&Terms::default()).with_nominations(None);
@@ -100,7 +102,7 @@ impl Meetings {
     }
 
     fn announced(&self, earlier: &ElectionState, vacant: &[ElectionId]) -> Announced {
-        let recorded = self.ledgers.erased_at(earlier.id()).is_none().then_some(vacant);
+        let recorded = if self.ledgers.erased_at(earlier.id()).is_some() { None } else { Some(vacant) };
         Announced::with_vacant_posts(earlier, self.ledgers.votes_of(earlier), recorded)
     }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use voting_api::CopyNoteKind;
+use voting_api::{CopyNoteKind, VoteDifference};
 use voting_core::election::Charter;
 use voting_core::entry::Procedure;
 use voting_core::ids::ElectionId;
@@ -23,11 +23,18 @@ impl Meetings {
         id: ElectionId,
         procedure: Procedure,
         adapt: &Adaptation<'_>,
-    ) -> Result<Vec<String>, Problem> {
+    ) -> Result<Vec<VoteDifference>, Problem> {
         let announced = Announced::of(original, votes);
         self.copy_place_and_rules(procedure, id, &announced.place).await?;
         let notes = self.copy_items(&announced.items, id, Purpose::Practice(adapt)).await?;
-        Ok(notes.into_iter().filter(|note| note.kind == CopyNoteKind::Other).map(|note| note.message).collect())
+        let mut differences = Vec::new();
+        for note in notes.into_iter().filter(|note| note.kind == CopyNoteKind::Other) {
+            let mut difference = VoteDifference::default();
+            difference.message = note.message;
+            difference.translations = note.translations;
+            differences.push(difference);
+        }
+        Ok(differences)
     }
 
     /// Removes the files that this gateway does not have from a charter.

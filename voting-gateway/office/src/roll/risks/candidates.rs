@@ -38,10 +38,8 @@ pub(super) fn shortages(contest: &Contest, bylaws: &Bylaws) -> Vec<ChangeRisk> {
             if left < needed {
                 let who = format!("{}={value}", limit.label);
                 let reserved = pluralize(needed, "seat", "seats");
-                let message = format!(
-                    "`{title}` reserves {reserved} for `{who}`, and would have {}",
-                    pluralize(left, "such candidate", "such candidates")
-                );
+                let standing = if left == 0 { "no such candidate".to_owned() } else { format!("only {left}") };
+                let message = format!("`{title}` reserves {reserved} for `{who}`, and would have {standing}");
                 let mut risk = ChangeRisk::new(RiskKind::ReservedSeats, title.clone(), message);
                 risk.groups = vec![who];
                 risk.left = left;
@@ -66,5 +64,5 @@ fn standing<'a>(contest: &'a Contest, bylaws: &'a Bylaws) -> Option<Vec<&'a str>
         let listed = bylaws.candidates.iter().filter(|person| bylaws.list_of(person).is_some_and(|list| options.contains(&list)));
         return Some(listed.map(|person| person.name.as_str()).collect());
     }
-    roles.contains(&Role::Person).then_some(options)
+    if roles.contains(&Role::Person) { Some(options) } else { None }
 }

@@ -1,5 +1,7 @@
 //! Says what a late voter, a strike or a withdrawal would do to an announced election.
 
+use std::collections::BTreeSet;
+
 use voting_api::{ChangeRisk, RiskKind};
 use voting_core::count::bylaws::{Base, Measure};
 use voting_core::election::{Charter, Entitlement, Phase};
@@ -8,6 +10,7 @@ use voting_core::state::ElectionState;
 
 use super::electorate::Electorate;
 use super::examination::examine;
+use crate::current_charter::standing;
 use crate::problem::Problem;
 use crate::roll::Voter;
 use crate::roll::service::Rolls;
@@ -24,9 +27,9 @@ impl Rolls {
         }
         let charters = if election.is_meeting() {
             let votes = self.ledgers.votes_of(election);
-            votes.iter().filter(|vote| !vote.is_called() && vote.phase() <= Phase::Open).map(|vote| as_it_stands(vote)).collect()
+            votes.iter().filter(|vote| !vote.is_called() && vote.phase() <= Phase::Open).map(|vote| standing(vote)).collect()
         } else {
-            vec![as_it_stands(election)]
+            vec![standing(election)]
         };
         compared(charters, before, after).await
     }
@@ -39,13 +42,18 @@ impl Rolls {
     ) -> Result<Vec<ChangeRisk>, Problem> {
         let before = self.electorate(election).await?;
         let mut after = before.clone();
+        let on_paper: BTreeSet<_> = election.paper_voices().map(|voice| voice.member).collect();
         let mut takes_out_ballots = false;
         for voter in voters {
             let has_ballot = election.voter(&voter.pseudonym).is_some_and(|record| record.counted.is_some());
-            after.remove(election.terms().entitlement(voter.entitlement), has_ballot);
+            let entitlement = election.terms().entitlement(voter.entitlement);
+            after.remove(entitlement, has_ballot);
+            if on_paper.contains(&voter.pseudonym) {
+                after.remove_paper(entitlement);
+            }
             takes_out_ballots |= has_ballot;
         }
-        let mut risks = compared(vec![as_it_stands(election)], before, after).await?;
+        let mut risks = compared(vec![standing(election)], before, after).await?;
         if takes_out_ballots && election.definition().secrecy.trustees().is_none() {
             let message = "ballots are open, and the ledger shows which are struck: whoever learns who was struck may be able to read \
                            their vote";
@@ -76,14 +84,18 @@ impl Rolls {
 /// Returns the risks of withdrawing an option or, with `person`, somebody on a closed list.
 pub(crate) fn risks_of_withdrawal(election: &ElectionState, contest: u16, option: u16, person: Option<u16>) -> Vec<ChangeRisk> {
     let at = usize::from(contest);
-    let mut after = without_people(election, person.map(|person| (contest, person)));
-    if let Some(asked) = after.definition.contests.get_mut(at).filter(|_| person.is_none()) {
+    let before = standing(election);
+    let mut after = before.clone();
+    if let Some(person) = person {
+        after = without_person(after, election, contest, person);
+    } else if let Some(asked) = after.definition.contests.get_mut(at) {
         asked.withdrawn.push(option);
     }
     // A withdrawal changes nothing about the voters.
     let nobody = Electorate::default();
-    let mut risks = new_or_worse(&examine(&as_it_stands(election), &nobody), examine(&after, &nobody));
-    let Some(asked) = after.definition.contests.get(at) else { return risks };
+    let mut risks = new_or_worse(&examine(&before, &nobody), examine(&after, &nobody));
+    let rules = after.rules();
+    let Some(asked) = rules.contests.get(at) else { return risks };
     let own = asked.thresholds.conditions(after.terms.question(at).is_by_head);
     let mut conditions = own.iter().chain(&after.terms.bylaws(at).conditions);
     let has_fixed_base = conditions.any(|condition| {
@@ -91,7 +103,7 @@ pub(crate) fn risks_of_withdrawal(election: &ElectionState, contest: u16, option
     });
     if has_fixed_base && person.is_none() && election.turnout_of(at).voters > 0 {
         let message = format!(
-            "ballots already cast for them still count towards the total of which `{}` needs a majority, so the others may miss it",
+            "any votes already cast for them are lost, but `{}` needs as many votes as before, so the others may fall short",
             asked.title
         );
         risks.push(ChangeRisk::new(RiskKind::HarderMajority, asked.title.clone(), message));
@@ -99,23 +111,17 @@ pub(crate) fn risks_of_withdrawal(election: &ElectionState, contest: u16, option
     risks
 }
 
-/// Returns an election's charter without those who have withdrawn.
-fn as_it_stands(election: &ElectionState) -> Charter {
-    without_people(election, None)
-}
-
-/// Like [`as_it_stands`], and also without one more person on the closed lists of a contest.
-fn without_people(election: &ElectionState, leaving: Option<(u16, u16)>) -> Charter {
-    let mut charter = election.charter();
-    charter.definition.contests.clone_from(&election.rules().contests);
-    if !election.terms().have_bylaws() {
-        return charter;
+/// Takes somebody off a closed list of the charter as it stands. `person` is their index as announced.
+fn without_person(charter: Charter, election: &ElectionState, contest: u16, person: u16) -> Charter {
+    let mut index = person;
+    for gone in election.determinations().withdrawn_in(contest) {
+        if gone < person {
+            index = index.saturating_sub(1);
+        }
     }
-    let mut all = Vec::new();
-    for (contest, bylaws) in (0_u16..).zip(election.terms().all_bylaws()) {
-        let mut gone: Vec<u16> = election.determinations().withdrawn_in(contest).collect();
-        gone.extend(leaving.filter(|(from, _)| *from == contest).map(|(_, person)| person));
-        all.push(bylaws.without_people(&gone).into_owned());
+    let mut all = charter.terms.all_bylaws().to_vec();
+    if let Some(bylaws) = all.get_mut(usize::from(contest)) {
+        *bylaws = bylaws.without_people(&[index]).into_owned();
     }
     charter.with_bylaws(all)
 }

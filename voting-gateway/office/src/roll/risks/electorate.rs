@@ -45,6 +45,12 @@ impl Electorate {
         turnout.online = turnout.online.saturating_sub(u64::from(has_ballot));
     }
 
+    /// Takes out the paper ballot of such a voter.
+    pub(super) fn remove_paper(&mut self, voter: Entitlement) {
+        let turnout = self.like(voter);
+        turnout.on_paper = turnout.on_paper.saturating_sub(1);
+    }
+
     /// Takes out those whom an election has struck.
     pub(super) fn remove_struck(&mut self, election: &ElectionState) {
         for determined in election.determinations().iter() {

@@ -22,7 +22,8 @@ pub(crate) fn examine(charter: &Charter, electorate: &Electorate) -> Vec<ChangeR
         risk.needed = least;
         risks.push(risk);
     }
-    for question in questions(charter, electorate) {
+    let rules = charter.rules();
+    for question in questions(charter, &rules.contests, electorate) {
         if let Some(least) = least {
             risks.extend(question.few_answers(least));
             risks.extend(question.small_groups(least));
@@ -45,8 +46,9 @@ struct Question<'a> {
     audience: u32,
 }
 
-fn questions<'a>(charter: &'a Charter, electorate: &'a Electorate) -> impl Iterator<Item = Question<'a>> {
-    charter.definition.contests.iter().enumerate().map(move |(at, contest)| {
+/// `contests` are the charter's, as the count sees them.
+fn questions<'a>(charter: &'a Charter, contests: &'a [Contest], electorate: &'a Electorate) -> impl Iterator<Item = Question<'a>> {
+    contests.iter().enumerate().map(move |(at, contest)| {
         let asked = charter.terms.question(at);
         // A vote on the agenda may number its audiences differently from its meeting.
         let name = asked.audience.and_then(|index| charter.terms.audiences().get(usize::from(index)));
@@ -65,21 +67,27 @@ impl Question<'_> {
         risk
     }
 
-    /// Those who may answer it are too few for a decryption, or too few to hide among each other.
-    fn few_answers(&self, least: u64) -> Option<ChangeRisk> {
+    /// Those who may answer it are too few for a decryption, or too few to hide among each other. How many can vote is judged
+    /// apart from how many have, or a change before the first ballots would seem harmless.
+    fn few_answers(&self, least: u64) -> Vec<ChangeRisk> {
         let turnout = self.electorate.total(self.audience);
+        if !self.electorate.is_closed && turnout.voters < least {
+            let left = pluralize(turnout.voters, "voter", "voters");
+            let what = format!("would have only {left}, and cannot be decrypted with fewer than {least} online ballots");
+            return vec![self.risk(RiskKind::FewVoters, self.audience, (turnout.voters, least), &what)];
+        }
+        let mut risks = Vec::new();
         if self.audience != 0 && turnout.online < least {
             let left = pluralize(turnout.online, "online ballot", "online ballots");
             let what = format!("would have {left} from its group, and cannot be decrypted with fewer than {least}");
-            return Some(self.risk(RiskKind::FewAnswers, self.audience, (turnout.online, least), &what));
+            risks.push(self.risk(RiskKind::FewAnswers, self.audience, (turnout.online, least), &what));
         }
         let most = self.electorate.most_online(turnout);
         if (least.max(1)..MIN_PEOPLE).contains(&most) {
-            let what =
-                format!("would have no more than {}, so its result may show how they voted", pluralize(most, "voter", "voters"));
-            return Some(self.risk(RiskKind::Revealing, self.audience, (most, MIN_PEOPLE), &what));
+            let what = format!("would have only {}, so its result may show how they voted", pluralize(most, "voter", "voters"));
+            risks.push(self.risk(RiskKind::Revealing, self.audience, (most, MIN_PEOPLE), &what));
         }
-        None
+        risks
     }
 
     /// The sums of groups can be subtracted from each other, and from the whole. So the ledger withholds a question unless the
@@ -106,9 +114,10 @@ impl Question<'_> {
                 let ballots = pluralize(turnout.online, "ballot is", "ballots are");
                 let what = format!("{end}: only {ballots} from voters {place}, {why}");
                 risks.push(self.risk(RiskKind::FewInGroup, class, (turnout.online, least), &what));
-            } else if (least.max(1)..MIN_PEOPLE).contains(&most) {
+            }
+            if (least.max(1)..MIN_PEOPLE).contains(&most) {
                 let voters = pluralize(most, "voter", "voters");
-                let what = format!("would have no more than {voters} {place}, so the groups' sums may show how they voted");
+                let what = format!("would have only {voters} {place}, so the groups' sums may show how they voted");
                 risks.push(self.risk(RiskKind::Revealing, class, (most, MIN_PEOPLE), &what));
             }
         }

@@ -1,19 +1,27 @@
-//! An election's charter as it now reads, after its corrections and withdrawals.
+//! An election's charter as it now reads, after its corrections and withdrawals. New votes start from it, and so does the check
+//! of a change.
 
 use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Charter, Contest, ElectionDefinition, Question};
 use voting_core::entry::{Correction, Wording};
 use voting_core::state::ElectionState;
 
-use crate::elections::own_rules::renamed;
-
 /// Returns an election's charter with its typos corrected and its withdrawals marked. Questions and options keep their indexes.
 pub fn standing(election: &ElectionState) -> Charter {
     reworded(in_bound_words(election), election.corrections().iter().map(|made| &made.correction))
 }
 
+/// How the reason begins with which a meeting withdraws somebody who holds another office. It is on the ledger, so it stays as it is.
+pub(crate) const ELECTED_ELSEWHERE: &str = "Already elected to “";
+
+/// Whether an option is out of a meeting's vote only because of another office. That may be over by the next round.
+pub(crate) fn is_withdrawn_for_office(vote: &ElectionState, contest: u16, option: u16) -> bool {
+    let withdrawal = vote.withdrawals().iter().find(|made| made.contest == contest && made.option == option);
+    vote.meeting_id().is_some() && withdrawal.is_some_and(|made| made.reason.starts_with(ELECTED_ELSEWHERE))
+}
+
 /// Like [`standing`], but questions and options keep their typos.
-pub(super) fn in_bound_words(election: &ElectionState) -> Charter {
+pub(crate) fn in_bound_words(election: &ElectionState) -> Charter {
     let Charter { mut definition, terms } = election.charter();
     for (place, text) in [(Wording::Title, &mut definition.title), (Wording::Description, &mut definition.description)] {
         if let Some(words) = election.wording(&place) {
@@ -44,7 +52,7 @@ fn current_bylaws(election: &ElectionState, question: u16) -> Bylaws {
 }
 
 /// Applies the corrections of questions and options, the oldest first. Rules that name an option follow it.
-pub(super) fn reworded<'a>(charter: Charter, corrections: impl IntoIterator<Item = &'a Correction>) -> Charter {
+pub(crate) fn reworded<'a>(charter: Charter, corrections: impl IntoIterator<Item = &'a Correction>) -> Charter {
     let Charter { definition: before, terms } = charter;
     let mut contests = before.contests.clone();
     let mut questions: Vec<Question> = (0..contests.len()).map(|at| terms.question(at).clone()).collect();
@@ -76,47 +84,30 @@ fn text_at<'a>(contests: &'a mut [Contest], questions: &'a mut [Question], place
     })
 }
 
-/// Returns the corrections that a charter needs if it repeats questions of `earlier` in their bound words.
-pub(crate) fn carried_corrections(earlier: &ElectionState, again: &Charter) -> Vec<Correction> {
-    let mut carried: Vec<Correction> = Vec::new();
-    for made in earlier.corrections() {
-        let correction = &made.correction;
-        let Some(place) = place_in(again, earlier.definition(), *correction.place()) else { continue };
-        carried.retain(|older| *older.place() != place);
-        // A second correction may have put the first words back.
-        if place.text_in(&again.definition, &again.terms) != Some(correction.corrected()) {
-            carried.push(Correction::new(place, correction.corrected().to_owned(), correction.note().to_owned()));
+/// Returns the rules of `before` for `after`, whose options are the same but may be spelt differently.
+pub(crate) fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Bylaws {
+    let rename = |name: &mut String| {
+        if let Some((_, new)) = before.options.iter().zip(&after.options).find(|(old, _)| old.name == *name) {
+            name.clone_from(&new.name);
+        }
+    };
+    let list_label = label_of_options(bylaws, before);
+    let mut bylaws = bylaws.clone();
+    for candidate in &mut bylaws.candidates {
+        match list_label {
+            Some(label) => candidate.labels.get_mut(label).into_iter().for_each(rename),
+            None => rename(&mut candidate.name),
         }
     }
-    carried
+    bylaws.default_option.iter_mut().for_each(rename);
+    // Where people stand on lists, conditions name the lists.
+    if !bylaws.ballot.is_for_people_on_lists() {
+        bylaws.conditions.iter_mut().flat_map(|condition| condition.only.iter_mut().chain(&mut condition.except)).for_each(rename);
+    }
+    bylaws
 }
 
-/// Returns where a charter has a question's or an option's text of `earlier`, unless it leaves that out.
-fn place_in(again: &Charter, earlier: &ElectionDefinition, place: Wording) -> Option<Wording> {
-    let contests = &again.definition.contests;
-    let new_question = |question: u16| {
-        if contests.len() == earlier.contests.len() {
-            return Some(question);
-        }
-        let old = earlier.contests.get(usize::from(question))?;
-        let is_it = |new: &Contest| new.title == old.title && new.options.iter().all(|option| old.options.contains(option));
-        u16::try_from(contests.iter().position(is_it)?).ok()
-    };
-    let new_option = |question: u16, option: u16| {
-        let name = earlier.option_name(question, option)?;
-        let question = new_question(question)?;
-        let option = contests.get(usize::from(question))?.options.iter().position(|option| option.name == name)?;
-        Some((question, u16::try_from(option).ok()?))
-    };
-    match place {
-        Wording::Question { question } => new_question(question).map(|question| Wording::Question { question }),
-        Wording::QuestionText { question } => new_question(question).map(|question| Wording::QuestionText { question }),
-        Wording::Option { question, option } => {
-            new_option(question, option).map(|(question, option)| Wording::Option { question, option })
-        }
-        Wording::OptionDescription { question, option } => {
-            new_option(question, option).map(|(question, option)| Wording::OptionDescription { question, option })
-        }
-        _ => None,
-    }
+/// Returns the label that names an option, if the options are lists and the candidates are their people.
+pub(crate) fn label_of_options<'a>(bylaws: &'a Bylaws, contest: &Contest) -> Option<&'a str> {
+    bylaws.lists.as_ref().filter(|_| contest.method.is_list_method()).map(|lists| lists.label.as_str())
 }

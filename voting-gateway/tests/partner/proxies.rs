@@ -1,0 +1,54 @@
+//! One or two people who cast all the ballots on a question would cost every question its result. No step leads there unannounced.
+
+use voting_api::{ProxyLapse, RollSource, TodayKind};
+use voting_client::{Audience, Choice, ProxyRules, Question};
+
+use super::pair::{Pair, assert_refused, board, member, votes};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_small_group_with_a_proxy_is_warned_of_and_the_election_stays_open_until_a_third_person_has_voted() {
+    let pair = Pair::start().await;
+    let office = pair.home.office();
+    let listed = [(1, "Youth"), (2, "Youth"), (3, "Youth"), (4, "Seniors"), (5, "Seniors")];
+    office.members().sync(listed.map(|(number, section)| member(number).in_group("Section", section))).await.unwrap();
+    let youth = Question::choose_one("Youth seat", ["Cyd", "Dan"]).audience(Audience::group("Section", "Youth"));
+    let proxies = ProxyRules { most_held: 1, most_percent: None, is_either: false };
+    let id = office.create(board().question(youth).proxies(proxies)).await.unwrap().id();
+    let election = pair.home.election(id);
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    assert_eq!(election.proxy_risks().await.unwrap(), ["Section: Youth"]);
+    election.open().await.unwrap();
+    pair.page(id, |page| page.roll_pinned_at.is_some()).await;
+
+    let by_outsider = election.record_proxy_full("3", Some("4")).await.unwrap();
+    assert!(by_outsider.warnings.is_empty(), "three people still answer it");
+    let within_group = election.record_proxy_full("3", Some("1")).await.unwrap();
+    assert_eq!(within_group.warnings.iter().map(|warning| warning.kind).collect::<Vec<_>>(), [ProxyLapse::TooFewPeople]);
+
+    let both = || [Choice::one("Ada"), Choice::one("Cyd")];
+    assert_eq!(pair.voter(id, 1).await.cast_for_all(both()).await.unwrap().len(), 2);
+    pair.voter(id, 2).await.cast(both()).await.unwrap();
+    pair.vote(id, 4..=5, "Bob").await;
+    assert!(office.today().await.unwrap().needs.iter().any(|item| item.kind == TodayKind::TooFewPeople));
+    assert_refused(election.close().await, "too_few_people", "`Youth seat`");
+
+    pair.voter(id, 3).await.cast(both()).await.unwrap();
+    assert!(election.proxies_full().await.unwrap().warnings.is_empty());
+    assert_eq!(pair.finish(id).await, votes(3, 2));
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_chair_is_told_that_a_vote_of_two_people_cannot_be_counted() {
+    let pair = Pair::start().await;
+    let hall = pair.convene().await;
+    for member in ["3", "4"] {
+        hall.meeting.check_out_full(member).await.unwrap();
+    }
+    let vote = hall.meeting.ask(Question::motion("Buy a boat")).await.unwrap();
+    let warning = vote.show_full().await.unwrap().warning.unwrap();
+    assert_eq!((warning.few, warning.uncountable), (Some(2), Some(true)));
+    assert_eq!(hall.vote(&vote, &["For", "Against"]).await.len(), 3);
+    assert_eq!(vote.election().show().await.unwrap().election.full.lacks_voters, Some(true));
+    pair.stop().await;
+}

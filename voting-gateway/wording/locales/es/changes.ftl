@@ -1,0 +1,155 @@
+result-change-in-question = «{ $title }»: { $sentence }
+result-change-quoted = «{ $title }»
+result-change-and-others = { $names } y { $count } más
+
+result-change-title = El título es «{ $title }».
+result-change-organiser = La organiza { $name }.
+result-change-dates = Las fechas son distintas.
+result-change-no-longer-secret = Las papeletas ya no son secretas.
+result-change-now-secret = Las papeletas ahora son secretas.
+result-change-trustees = Cambian los custodios o las reglas para descifrar las papeletas.
+result-change-description = La descripción es distinta.
+result-change-revote = La regla sobre cambiar el voto es distinta.
+result-change-early-figures = La regla sobre quién puede ver las cifras provisionales es distinta.
+result-change-quorum = El cuórum es distinto.
+result-change-proxies = Las reglas de delegación del voto son distintas.
+result-change-paper = La regla sobre las papeletas en papel es distinta.
+result-change-no-striking = Ya no se puede excluir a votantes del censo.
+result-change-striking = Ahora se puede excluir a votantes del censo.
+result-change-languages = Los idiomas son distintos.
+result-change-other-terms = Otras reglas son distintas.
+
+result-change-question-added = Se añade «{ $title }» a la papeleta.
+result-change-questions-left-off =
+    { $number ->
+        [one] { $names } ya no figura en la papeleta.
+       *[other] { $names } ya no figuran en la papeleta.
+    }
+result-change-question-order = Las preguntas están en otro orden.
+
+result-change-withdrew =
+    { $number ->
+        [one] { $names } se ha retirado y no figura en la papeleta.
+       *[other] { $names } se han retirado y no figuran en la papeleta.
+    }
+result-change-left-out =
+    { $number ->
+        [one] { $names } no figura en la papeleta.
+       *[other] { $names } no figuran en la papeleta.
+    }
+result-change-back =
+    { $number ->
+        [one] { $names } se había retirado, pero vuelve a figurar en la papeleta.
+       *[other] { $names } se habían retirado, pero vuelven a figurar en la papeleta.
+    }
+result-change-marked =
+    { $number ->
+        [one] La candidatura de { $names } figura como retirada.
+       *[other] Las candidaturas de { $names } figuran como retiradas.
+    }
+result-change-new =
+    { $number ->
+        [one] { $names } se añade a la papeleta.
+       *[other] { $names } se añaden a la papeleta.
+    }
+result-change-presented =
+    { $number ->
+        [one] { $names } tiene otra descripción, foto o declaración.
+       *[other] { $names } tienen otras descripciones, fotos o declaraciones.
+    }
+result-change-labels = Los atributos de { $name } son ahora «{ $new }» en lugar de «{ $old }».
+result-change-option-order = Las opciones están en otro orden.
+result-change-awaits-candidates = Está a la espera de candidaturas.
+result-change-off-list =
+    { $number ->
+        [one] { $names } ya no figura en ninguna lista.
+       *[other] { $names } ya no figuran en ninguna lista.
+    }
+result-change-on-list =
+    { $number ->
+        [one] { $names } se añade a una lista.
+       *[other] { $names } se añaden a una lista.
+    }
+result-change-list-order = Las personas de las listas están en otro orden.
+result-change-office-holder = { $name } ya ha obtenido el cargo «{ $office }» y queda fuera de esta votación.
+
+result-change-retitled = Antes se titulaba «{ $title }».
+result-change-method = El método de recuento es «{ $new }» en lugar de «{ $old }».
+result-change-seats =
+    { $number ->
+        [one] Se cubre { $new } puesto en lugar de { $old }.
+       *[other] Se cubren { $new } puestos en lugar de { $old }.
+    }
+result-change-most =
+    { $number ->
+        [one] Solo se puede elegir una opción en lugar de { $old }.
+       *[other] Se pueden elegir hasta { $new } opciones en lugar de { $old }.
+    }
+result-change-still-most =
+    { $number ->
+        [one] Se sigue pudiendo elegir solo una opción.
+       *[other] Se siguen pudiendo elegir solo { $new } opciones.
+    }
+result-change-least =
+    { $number ->
+        [one] Hay que elegir al menos una opción en lugar de { $old }.
+       *[other] Hay que elegir al menos { $new } opciones en lugar de { $old }.
+    }
+result-change-blank = Ahora se puede dejar en blanco.
+result-change-no-blank = Ya no se puede dejar en blanco.
+result-change-score = La puntuación máxima es { $new } en lugar de { $old }.
+result-change-few-candidates = Hay menos candidaturas que puestos.
+result-change-majority = La mayoría necesaria es «{ $new }» en lugar de «{ $old }».
+result-change-majority-gone = Ya no se necesita esta mayoría: «{ $old }».
+result-change-majority-new = Ahora se necesita esta mayoría: «{ $new }».
+result-change-quorum-percent = El cuórum es del { $new } en lugar del { $old }.
+result-change-quorum-base = El cuórum se calcula de otra manera.
+result-change-ties = Los empates se resuelven de otra manera.
+result-change-shown-order = Las opciones se muestran en otro orden.
+result-change-counting = Ha cambiado otro ajuste del recuento.
+result-change-motion = Ahora es una moción.
+result-change-no-motion = Ya no es una moción.
+result-change-wording = El texto es distinto.
+result-change-documents = Los documentos son distintos.
+result-change-reopen = Ahora se puede votar por reabrir las candidaturas.
+result-change-no-reopen = Ya no se puede votar por reabrir las candidaturas.
+result-change-by-head = Cada persona tiene un voto, sea cual sea su peso.
+result-change-by-weight = Los votos se ponderan, en lugar de contar uno por persona.
+result-change-everybody = Todo el mundo puede votar en esta pregunta.
+result-change-audience = Solo el grupo «{ $name }» puede votar en esta pregunta.
+result-change-translation = Una traducción es distinta.
+result-change-rule-gone = Esta regla ya no se aplica: { $rule }
+result-change-rule-new = Esta regla es nueva: { $rule }
+result-change-own-rules = Ha cambiado un detalle de sus reglas propias.
+result-change-still-withdrawn = «{ $title }»: { $name } sigue en la papeleta, con su retirada indicada, porque de otro modo las reglas no funcionarían.
+
+result-change-superseded = Esta votación sustituye a la anterior, cuyo resultado dejará de contar.
+result-change-lost-win =
+    { $number ->
+        [one] { $names } ha ganado en «{ $title }», pero eso dejará de contar.
+       *[other] { $names } han ganado en «{ $title }», pero eso dejará de contar.
+    }
+result-change-held = Para celebrar en su lugar una segunda vuelta por los puestos vacantes, publique antes las cifras.
+result-change-out-of-office = { $name } ya no ocupa otro cargo y vuelve a presentarse.
+
+result-change-cancelled-roll = En una segunda vuelta anulada se añadieron o excluyeron votantes. Esta parte del censo de la vuelta anterior, así que repita esos cambios.
+result-change-cancelled-correction = En una segunda vuelta anulada se corrigió un texto a «{ $text }». Compruebe que también lo esté en esta.
+
+result-change-called-seats = «{ $title }»: se convocaron candidaturas para { $seats } puestos. Aumente el número si añade candidaturas.
+result-change-groups-follow-list = Los grupos siguen la lista de miembros actual. Quien haya dejado un grupo pierde su voto en él.
+result-change-voters =
+    { $number ->
+        [one] Una persona
+       *[other] { $count } personas
+    }
+result-change-left-group =
+    { $number ->
+        [one] { $names } ya no está en el grupo «{ $group }» y pierde su voto en sus preguntas, salvo que cambie el grupo o la lista de miembros.
+       *[other] { $names } ya no están en el grupo «{ $group }» y pierden su voto en sus preguntas, salvo que cambie el grupo o la lista de miembros.
+    }
+result-change-joined-group =
+    { $number ->
+        [one] { $names } está ahora en el grupo «{ $group }» y puede votar en sus preguntas.
+       *[other] { $names } están ahora en el grupo «{ $group }» y pueden votar en sus preguntas.
+    }
+result-change-not-compared = No se ha podido comparar todo: { $reason }.

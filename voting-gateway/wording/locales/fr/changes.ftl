@@ -1,0 +1,155 @@
+result-change-in-question = « { $title } » : { $sentence }
+result-change-quoted = « { $title } »
+result-change-and-others = { $names } et { $count } autres
+
+result-change-title = Le titre est « { $title } ».
+result-change-organiser = L’organisation revient à { $name }.
+result-change-dates = Les dates sont différentes.
+result-change-no-longer-secret = Les bulletins ne sont plus secrets.
+result-change-now-secret = Les bulletins sont désormais secrets.
+result-change-trustees = Les garants, ou les règles de déchiffrement, sont différents.
+result-change-description = La description est différente.
+result-change-revote = La règle sur la modification d’un vote est différente.
+result-change-early-figures = La règle sur l’accès aux chiffres provisoires est différente.
+result-change-quorum = Le quorum est différent.
+result-change-proxies = Les règles sur les procurations sont différentes.
+result-change-paper = La règle sur les bulletins papier est différente.
+result-change-no-striking = Il n’est plus possible de radier des électeurs.
+result-change-striking = Il est désormais possible de radier des électeurs.
+result-change-languages = Les langues sont différentes.
+result-change-other-terms = D’autres règles sont différentes.
+
+result-change-question-added = « { $title } » est ajouté au bulletin.
+result-change-questions-left-off =
+    { $number ->
+        [one] { $names } ne figure plus sur le bulletin.
+       *[other] { $names } ne figurent plus sur le bulletin.
+    }
+result-change-question-order = Les questions sont dans un autre ordre.
+
+result-change-withdrew =
+    { $number ->
+        [one] { $names } a retiré sa candidature et ne figure pas sur le bulletin.
+       *[other] { $names } ont retiré leur candidature et ne figurent pas sur le bulletin.
+    }
+result-change-left-out =
+    { $number ->
+        [one] { $names } ne figure pas sur le bulletin.
+       *[other] { $names } ne figurent pas sur le bulletin.
+    }
+result-change-back =
+    { $number ->
+        [one] { $names } avait retiré sa candidature, mais figure de nouveau sur le bulletin.
+       *[other] { $names } avaient retiré leur candidature, mais figurent de nouveau sur le bulletin.
+    }
+result-change-marked =
+    { $number ->
+        [one] La candidature de { $names } est indiquée comme retirée.
+       *[other] Les candidatures de { $names } sont indiquées comme retirées.
+    }
+result-change-new =
+    { $number ->
+        [one] { $names } figure désormais sur le bulletin.
+       *[other] { $names } figurent désormais sur le bulletin.
+    }
+result-change-presented =
+    { $number ->
+        [one] { $names } a une autre description, photo ou déclaration.
+       *[other] { $names } ont d’autres descriptions, photos ou déclarations.
+    }
+result-change-labels = Les attributs de { $name } sont désormais « { $new } » au lieu de « { $old } ».
+result-change-option-order = Les options sont dans un autre ordre.
+result-change-awaits-candidates = Elle attend des candidatures.
+result-change-off-list =
+    { $number ->
+        [one] { $names } ne figure plus sur une liste.
+       *[other] { $names } ne figurent plus sur une liste.
+    }
+result-change-on-list =
+    { $number ->
+        [one] { $names } figure désormais sur une liste.
+       *[other] { $names } figurent désormais sur une liste.
+    }
+result-change-list-order = Les personnes des listes sont dans un autre ordre.
+result-change-office-holder = { $name } a déjà obtenu le poste « { $office } » et ne participe pas à ce vote.
+
+result-change-retitled = Elle s’intitulait « { $title } ».
+result-change-method = La méthode de dépouillement est « { $new } » au lieu de « { $old } ».
+result-change-seats =
+    { $number ->
+        [one] { $new } siège est à pourvoir au lieu de { $old }.
+       *[other] { $new } sièges sont à pourvoir au lieu de { $old }.
+    }
+result-change-most =
+    { $number ->
+        [one] On ne peut choisir qu’une option au lieu de { $old }.
+       *[other] On peut choisir jusqu’à { $new } options au lieu de { $old }.
+    }
+result-change-still-most =
+    { $number ->
+        [one] On ne peut toujours choisir qu’une option.
+       *[other] On ne peut toujours choisir que { $new } options.
+    }
+result-change-least =
+    { $number ->
+        [one] Il faut choisir au moins une option au lieu de { $old }.
+       *[other] Il faut choisir au moins { $new } options au lieu de { $old }.
+    }
+result-change-blank = Il est désormais possible de voter blanc.
+result-change-no-blank = Il n’est plus possible de voter blanc.
+result-change-score = La note maximale est { $new } au lieu de { $old }.
+result-change-few-candidates = Il y a moins de candidatures que de sièges.
+result-change-majority = La majorité requise est « { $new } » au lieu de « { $old } ».
+result-change-majority-gone = Cette majorité n’est plus requise : « { $old } ».
+result-change-majority-new = Cette majorité est désormais requise : « { $new } ».
+result-change-quorum-percent = Le quorum est de { $new } au lieu de { $old }.
+result-change-quorum-base = Le quorum est calculé autrement.
+result-change-ties = Les égalités sont départagées autrement.
+result-change-shown-order = Les options sont présentées dans un autre ordre.
+result-change-counting = Un autre paramètre du dépouillement a changé.
+result-change-motion = C’est désormais une motion.
+result-change-no-motion = Ce n’est plus une motion.
+result-change-wording = Le texte est différent.
+result-change-documents = Les documents sont différents.
+result-change-reopen = Il est désormais possible de voter pour rouvrir les candidatures.
+result-change-no-reopen = Il n’est plus possible de voter pour rouvrir les candidatures.
+result-change-by-head = Chaque personne a une voix, quel que soit son poids.
+result-change-by-weight = Les voix sont pondérées, au lieu d’une par personne.
+result-change-everybody = Tout le monde peut voter sur cette question.
+result-change-audience = Seul le groupe « { $name } » peut voter sur cette question.
+result-change-translation = Une traduction est différente.
+result-change-rule-gone = Cette règle ne s’applique plus : { $rule }
+result-change-rule-new = Cette règle est nouvelle : { $rule }
+result-change-own-rules = Un détail de ses règles propres a changé.
+result-change-still-withdrawn = « { $title } » : { $name } reste sur le bulletin, avec la mention du retrait, car les règles ne s’appliqueraient pas sinon.
+
+result-change-superseded = Ce vote remplace le précédent, dont le résultat ne comptera plus.
+result-change-lost-win =
+    { $number ->
+        [one] { $names } a remporté « { $title } », mais cela ne comptera plus.
+       *[other] { $names } ont remporté « { $title } », mais cela ne comptera plus.
+    }
+result-change-held = Pour organiser plutôt un second tour sur les sièges vacants, publiez d’abord les chiffres.
+result-change-out-of-office = { $name } n’occupe plus d’autre poste et se présente de nouveau.
+
+result-change-cancelled-roll = Des électeurs ont été ajoutés ou radiés dans un second tour annulé. Celui-ci part de la liste du tour précédent : refaites ces modifications.
+result-change-cancelled-correction = Dans un second tour annulé, un texte a été corrigé en « { $text } ». Vérifiez qu’il l’est aussi dans celui-ci.
+
+result-change-called-seats = « { $title } » : l’appel à candidatures portait sur { $seats } sièges. Augmentez ce nombre si vous ajoutez des candidatures.
+result-change-groups-follow-list = Les groupes suivent la liste des membres actuelle. Quiconque a quitté un groupe n’y vote plus.
+result-change-voters =
+    { $number ->
+        [one] Une personne
+       *[other] { $count } personnes
+    }
+result-change-left-group =
+    { $number ->
+        [one] { $names } ne fait plus partie du groupe « { $group } » et ne vote plus sur ses questions, sauf si vous modifiez le groupe ou la liste des membres.
+       *[other] { $names } ne font plus partie du groupe « { $group } » et ne votent plus sur ses questions, sauf si vous modifiez le groupe ou la liste des membres.
+    }
+result-change-joined-group =
+    { $number ->
+        [one] { $names } fait désormais partie du groupe « { $group } » et peut voter sur ses questions.
+       *[other] { $names } font désormais partie du groupe « { $group } » et peuvent voter sur ses questions.
+    }
+result-change-not-compared = Tout n’a pas pu être comparé : { $reason }.
