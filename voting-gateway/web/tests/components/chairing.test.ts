@@ -170,7 +170,7 @@ it('refuses hands that contradict the outcome, and says when it could not check 
   await fill('For', '3');
   await fill('Against', '1');
   await answer('Rejected');
-  await sees('The hands reach the majority, so it cannot be rejected.');
+  await sees('The hands reach the majority, so this cannot be rejected.');
   await fill('For', '');
   await fill('Against', '');
   await answer('Carried');
@@ -257,15 +257,15 @@ it('gives named seats in the order in which the chair ticks the tied', async () 
   await sees(/Bob \(two years\) and Ada \(one year\)/);
 });
 
-it('asks who gets which seat before it elects the unopposed', async () => {
+it('asks who gets which seat before it records a show of hands', async () => {
   const { open, stored } = await announced([BOARD]);
   await open(4);
   await press('Decide without a ballot');
-  await answer('Elected unopposed: Ada and Bob');
-  await sees('Tick the 2 you choose');
+  await answer('Those ticked are elected');
+  await sees('Tick who is elected', '.notice');
   await tick('Bob');
   await tick('Ada');
-  await answer('Elected unopposed: Ada and Bob');
+  await answer('Those ticked are elected');
   await dialogCloses();
   expect((await stored()).agenda?.[0]?.outcomes?.[0]?.winners).toMatchObject([
     { name: 'Bob', seat: 'two years' },

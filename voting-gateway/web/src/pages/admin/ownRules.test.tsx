@@ -44,7 +44,7 @@ it('tells the hall that a vote misses its own quorum, although the meeting has o
 it('tells the chair who was left out of a vote, and why', async () => {
   const withdrawals = [{ contest: 0, option: 0, name: 'Ada', reason: 'Already elected to Chair' }];
   await show(<LeftOut vote={{ withdrawals } as never} />, ['admin']);
-  await screen.findByText('Ada: “Already elected to Chair”');
+  await screen.findByText('Ada: Already elected to Chair');
 });
 
 it.each([

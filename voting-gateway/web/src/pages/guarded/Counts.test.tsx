@@ -35,6 +35,7 @@ it('points from a repeated vote to the last round, past a cancelled one', async 
     'Chair: The question was put again in “Round 3”.From these ballots alone: Carried.',
     'Chair: Rejected.',
   ]);
+  expect(screen.getAllByText('Final result')).toHaveLength(1);
 });
 
 it('lets a result stand if its repeat was cancelled', async () => {

@@ -76,6 +76,8 @@ function Vote({ count, guarded }: CountProps): ReactNode {
   const t = useTranslations('guarded.count');
   const { title, phase, result } = count;
   const accounts = result?.accounts ?? [];
+  // The chip would call such a result final.
+  const isFollowed = accounts.some((account) => besidesOf(account, count, guarded.counts).later);
   const verdictOf = (account: Account, sentence: string): ReactNode => (
     <Verdict account={account} besides={besidesOf(account, count, guarded.counts)} sentence={sentence} />
   );
@@ -83,7 +85,7 @@ function Vote({ count, guarded }: CountProps): ReactNode {
     <article className="card stack">
       <div className="spread">
         <h3>{title}</h3>
-        <PhaseChip phase={phase} />
+        {!isFollowed && <PhaseChip phase={phase} />}
       </div>
       {result ? (
         <>

@@ -10,7 +10,9 @@ export function LeftOut({ vote: { withdrawals = [] } }: { vote: MeetingVote }): 
   return (
     <Notice title={t('leftOut')}>
       {withdrawals.map(({ contest, option, name, reason }) => (
-        <p key={`${contest}-${option}`}>{t('leftOutOf', { name, reason })}</p>
+        <p key={`${contest}-${option}`}>
+          {name}: {reason}
+        </p>
       ))}
     </Notice>
   );

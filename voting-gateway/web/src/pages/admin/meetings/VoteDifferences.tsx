@@ -12,7 +12,7 @@ export const useDifferences = (meeting: string, vote: string) =>
 
 export function VoteDifferences({ differences }: { differences: readonly Difference[] }): ReactNode {
   const t = useTranslations('chair.vote');
-  if (differences.length === 0) return null;
+  if (differences.length === 0) return <p>{t('same')}</p>;
   return (
     <>
       <p>{t('differs')}</p>
