@@ -87,6 +87,9 @@ impl Words {
         let (columns, legend): (Vec<_>, _) = if compares_pairs(question) {
             let against = |other: usize| {
                 let (heading, mut cells) = column(question, heading("minutes-table-against", other), |option| {
+                    if question.options[other].preferred_to.is_empty() {
+                        return None;
+                    }
                     Some(self.weight(*option.preferred_to.get(other)?))
                 });
                 cells[other] = NO_FIGURE.to_owned();

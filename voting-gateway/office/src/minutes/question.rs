@@ -28,8 +28,11 @@ pub(super) fn of(
     let words = template::Language::of(language.tag()).unwrap_or_default();
     let choice = |option: &OptionAccount| {
         let at = usize::from(option.option);
-        let preferences =
-            outcome.pairs.as_ref().and_then(|pairs| pairs.preferences.chunks(order.len()).nth(at)).unwrap_or_default();
+        let preferences = match &outcome.pairs {
+            // The count has compared it with nobody, whatever the ballots say.
+            Some(pairs) if option.left_out.is_none() => pairs.preferences.chunks(order.len()).nth(at).unwrap_or_default(),
+            _ => &[],
+        };
         let name = texts.options.get(at).map_or(&option.name, |translated| &translated.name);
         Choice {
             name: template::marked_name(
