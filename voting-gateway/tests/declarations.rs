@@ -95,6 +95,9 @@ async fn a_declaration_that_the_count_contradicts_is_refused_whichever_way_it_er
     sitting.refuses(0, hands("carried", 4, 1), "4 of 9 possible votes were for the motion; it needed 6").await;
     sitting.refuses(0, json!({"by": "unopposed"}), "even if all of them are in favour").await;
     sitting.refuses(1, hands("carried", 3, 2), "it needed 4").await;
+    let translations = sitting.decide(1, hands("carried", 3, 2)).await.1["translations"].take();
+    let german = translations["de"].as_str().unwrap();
+    assert!(german.starts_with("Die Handzeichen reichen") && german.contains('4') && german.ends_with("noch einmal."), "{german}");
     let mut tied = hands("carried", 2, 2);
     tied["by"] = json!("casting-vote");
     sitting.refuses(1, tied, "no tie that one more vote would decide").await;
@@ -118,6 +121,8 @@ async fn what_hands_cannot_tell_is_recorded_as_not_checked_by_the_attendance_of_
         (&recorded["unchecked"], &recorded["unchecked_reason"]),
         (&json!("weights"), &json!("hands do not show voting weights"))
     );
+    assert_eq!(recorded["unchecked_rules"]["en"], json!(["Rule: More votes for than against"]));
+    assert!(recorded["unchecked_rules"]["de"][0].as_str().unwrap().starts_with("Regel"), "{recorded}");
 
     assert_eq!(sitting.post("check-out", json!({"label": "9"})).await.0, 200);
     let mut thanks = hands("rejected", 2, 0);
@@ -129,7 +134,7 @@ async fn what_hands_cannot_tell_is_recorded_as_not_checked_by_the_attendance_of_
     assert!(sitting.post("decisions", json!({"title": "Lights", "by": "unopposed"})).await.0 >= 400, "nobody is left");
 
     let minutes = sitting.close().await;
-    let said = ["Rule: More votes for than against", "The rule was not checked", "voting weights"];
+    let said = ["Rule: More votes for than against", "Hands do not show voting weights, so this was not checked"];
     assert!(said.iter().all(|words| minutes.contains(words)), "{minutes}");
 }
 
@@ -179,5 +184,19 @@ async fn a_casting_vote_gives_nobody_a_second_office() {
     assert_eq!(sitting.item(0).await["ties"][0]["candidates"], json!(["Bob"]));
     assert!(cast(1, "Ada").await.1["detail"].as_str().unwrap().contains("only one office"));
     assert_eq!(cast(1, "Bob").await.0, 201);
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_order_on_the_ballot_gives_nobody_a_named_seat() {
+    let terms = json!({"named_seats": [{"name": "two years", "seats": 1}, {"name": "one year", "seats": 1}]});
+    let mut pair = board("Board", &terms);
+    pair["options"] = options(&["Ada", "Bob"]);
+    let sitting = Sitting::open(&[pair], &[1, 2]).await;
+    assert_eq!(sitting.item(0).await["seat_names"], json!(["two years", "one year"]));
+    sitting.refuses(0, json!({"by": "unopposed"}), "in the order of the seats: two years, one year").await;
+    sitting.records(0, electing("hands", &["Bob", "Ada"])).await;
+    let first = sitting.item(0).await["outcomes"][0]["winners"][0].take();
+    assert_eq!((&first["name"], &first["seat"]), (&json!("Bob"), &json!("two years")));
     sitting.close().await;
 }

@@ -99,6 +99,7 @@ mod today;
 mod together;
 mod trustee_mail;
 mod unlinkable;
+mod unvoted_posts;
 mod viable;
 mod webhooks;
 mod withdrawals;

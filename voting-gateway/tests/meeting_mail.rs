@@ -261,7 +261,7 @@ async fn a_tie_that_is_repeated_is_called_rejected_nowhere() {
     let first = club.hold(&club.motion("Fees", "later").await, &[0, 1]).await;
     let minutes = async |id: &str| pdf_text(&club.gateway, &format!("/elections/{id}/minutes.pdf"), None).await;
     let waiting = minutes(&club.id).await;
-    assert!(waiting.contains("awaits the chair’s casting vote") && !waiting.contains("rejected"), "{waiting}");
+    assert!(waiting.contains("the chair has the casting vote") && !waiting.contains("rejected"), "{waiting}");
 
     let second = text(&club.post(&format!("votes/{first}/repeat"), json!({"keep": "all"})).await["id"]);
     club.cast(&second, &[0, 0]).await;

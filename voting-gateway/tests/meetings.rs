@@ -249,7 +249,11 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
     );
     assert_has(
         &public,
-        &["nobody reached the required majority", "3. Treasurer (round 2) Secret vote · Follows vote 2", "Elected: Ada"],
+        &[
+            "Nobody was elected in this round, so it went to a run-off.",
+            "3. Treasurer (round 2) Secret vote · Follows vote 2",
+            "Elected: Ada",
+        ],
     );
     assert!(!public.contains("bob"), "{public}");
     assert_has(&pdf_text(&hall.gateway, &named, Some(&hall.chair)).await, &["bob bob@example.com Against"]);

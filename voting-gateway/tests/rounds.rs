@@ -3,7 +3,12 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_client::office::Election;
+use voting_core::ballot::Selection;
+use voting_core::ranking::Ranking;
+use voting_gateway::Role;
 
+use crate::minutes::pdf_text;
+use crate::organisers::someone;
 use crate::own_rules::{Synod, marks, open_ballots, options};
 use crate::own_rules_mixed::{Session, get, path_of, post};
 
@@ -234,7 +239,8 @@ async fn one_office_holds_across_the_votes_of_a_meeting() {
     let step = |vote: usize, step: &str| format!("{}/votes/{}/{step}", session.path, session.votes[vote]);
     session.hold(&synod, &session.votes[0], &[0]).await;
     let warned = get(&synod, &step(1, "differences?step=open")).await["differences"].take();
-    assert_eq!(warned, json!(["Ada has been elected to “Chair”, and is left out of this vote."]));
+    assert_eq!(warned.as_array().unwrap().len(), 1);
+    assert_eq!(warned[0]["message"], "Ada has been elected to “Chair”, and is left out of this vote.");
     let by_hands = json!({"subject": session.votes[1], "by": "hands", "elected": ["Ada"]});
     assert!(refusal(&synod, &format!("{}/decisions", session.path), by_hands).await.contains("already elected to `Chair`"));
     let called = post(&synod, &step(1, "open"), json!({})).await;
@@ -277,5 +283,200 @@ async fn a_held_result_shows_nowhere_and_keeps_the_next_office_waiting() {
     assert_eq!(told(&announced), "elected [Ada]: ballot stands");
     assert_eq!(announced["rounds"][0].get("counted"), None);
     assert_eq!(post(&synod, &step(1, "open"), json!({})).await["withdrawals"][0]["name"], "Ada");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_seat_that_the_casting_vote_leaves_open_has_a_run_off() {
+    let synod = Synod::start().await;
+    let terms = json!([{"name": "Long", "seats": 1}, {"name": "Short", "seats": 1}]);
+    let rules = json!({"one_office": true, "named_seats": terms, "ties": ["fail"]});
+    let names = options(&["Ada", "Eve", "Bob", "Cyd", "Dan"]);
+    let board = json!({"title": "Board", "method": "approval", "seats": 2, "options": names, "rules": rules});
+    let session = meeting(&synod, &[office("Chair", &["Ada", "Fay"], false), office("Clerk", &["Eve", "Fay"], false), board]).await;
+    let decisions = format!("{}/decisions", session.path);
+    let board = &session.votes[2];
+    session.hold(&synod, board, &[0, 1, 2]).await;
+    session.hold(&synod, &session.votes[0], &[0]).await;
+    session.hold(&synod, &session.votes[1], &[0]).await;
+    let decided = post(&synod, &decisions, json!({"subject": board, "by": "casting-vote", "elected": ["Bob"]})).await;
+
+    let offer = get(&synod, &format!("/elections/{board}/run-off")).await["contests"][0].take();
+    assert_eq!((&offer["seats"], &offer["choices"][0]["options"]), (&json!(1), &json!(["Cyd", "Dan"])));
+    let tied = repeat(&synod, &session, board).await;
+    session.hold(&synod, &tied, &[0, 1]).await;
+    session.hold(&synod, &repeat(&synod, &session, &tied).await, &[1]).await;
+    let outcome = outcome_of(&synod, &session, 2).await;
+    assert_eq!(told(&outcome), "elected [Bob, Dan]: ballot stands, casting-vote stands, run-off superseded, repeat stands");
+    assert_eq!((&outcome["winners"][0]["seat"], &outcome["winners"][1]["seat"]), (&json!("Long"), &json!("Short")));
+
+    let retract = format!("{decisions}/{}/retract", decided["number"]);
+    assert!(refusal(&synod, &retract, json!({"reason": "Wrong name"})).await.contains("a run-off has been called"));
+    let again = format!("{}/votes/{board}/repeat", session.path);
+    assert!(refusal(&synod, &again, json!({"keep": "all"})).await.contains("the casting vote has decided"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vote_is_asked_again_once_its_run_offs_have_filled_the_seats() {
+    let synod = Synod::start().await;
+    let session = meeting(&synod, &[office("Chair", &["Ada", "Bob", "Cyd"], false)]).await;
+    let first = &session.votes[0];
+    let route = format!("{}/votes/{first}/repeat", session.path);
+    session.hold(&synod, first, &[0, 1]).await;
+    let second = post(&synod, &route, json!({"keep": "top-two"})).await["id"].take();
+    session.hold(&synod, second.as_str().unwrap(), &[0, 1]).await;
+    assert!(refusal(&synod, &route, json!({"keep": "all"})).await.contains("`Chair (round 2)` has left a seat open"));
+    session.hold(&synod, &repeat(&synod, &session, second.as_str().unwrap()).await, &[0]).await;
+
+    assert_eq!(get(&synod, &format!("/elections/{first}/run-off")).await["contests"], json!([]));
+    for late in [json!({"keep": "top-two"}), json!({"keep": "all", "contest": 0})] {
+        assert!(refusal(&synod, &route, late).await.contains("has been put again since"));
+    }
+    session.hold(&synod, &repeat(&synod, &session, first).await, &[2]).await;
+    let rounds = "ballot superseded, run-off superseded, repeat superseded, repeat stands";
+    assert_eq!(told(&outcome_of(&synod, &session, 0).await), format!("elected [Cyd]: {rounds}"));
+    assert!(refusal(&synod, &route, json!({"keep": "all"})).await.contains("has been repeated already"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_motion_on_a_sole_candidate_is_no_way_round_one_office() {
+    let synod = Synod::start().await;
+    let questions =
+        [office("Chair", &["Ada"], false), office("Clerk", &["Bob"], false), office("Treasurer", &["Ada", "Bob", "Cyd"], true)];
+    let session = meeting(&synod, &questions).await;
+    let step = |vote: usize, step: &str| format!("{}/votes/{}/{step}", session.path, session.votes[vote]);
+    for vote in [0, 1] {
+        post(&synod, &step(vote, "for-against"), json!({})).await;
+    }
+    session.hold(&synod, &session.votes[0], &[0]).await;
+    let decisions = format!("{}/decisions", session.path);
+    let treasurer = |name: &str| json!({"subject": session.votes[2], "by": "hands", "elected": [name]});
+    let carried = "`Chair: Ada` was put as a motion";
+    assert!(refusal(&synod, &step(2, "open"), json!({})).await.contains(carried));
+    assert!(refusal(&synod, &decisions, treasurer("Ada")).await.contains(carried));
+
+    post(&synod, &decisions, treasurer("Bob")).await;
+    let second = "giving Bob a second office beside `Treasurer`";
+    assert!(refusal(&synod, &step(1, "open"), json!({})).await.contains(second));
+    assert!(refusal(&synod, &decisions, json!({"subject": session.votes[1], "by": "unopposed"})).await.contains(second));
+
+    let contests = [json!({"title": "Host: Eve", "motion": true}), office("Cook", &["Eve", "Fay"], true)];
+    let both = json!({"title": "Dinner", "contests": contests, "when": "now"});
+    assert!(refusal(&synod, &format!("{}/votes", session.path), both).await.contains("cannot keep Eve from winning `Cook`"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rival_who_holds_another_office_leaves_a_candidate_unopposed() {
+    let synod = Synod::start().await;
+    let session = meeting(&synod, &[office("Chair", &["Ada", "Bob"], false), office("Treasurer", &["Ada", "Cyd"], true)]).await;
+    session.hold(&synod, &session.votes[0], &[0]).await;
+    let rules = get(&synod, &format!("/elections/{}/rules", session.votes[1])).await["contests"][0]["rules"].to_string();
+    assert!(rules.contains("an earlier vote of this meeting") && !rules.contains("on the ballot"), "{rules}");
+    assert_eq!(get(&synod, &session.path).await["agenda"][1]["unopposed"], json!(["Cyd"]));
+    let unopposed = json!({"subject": session.votes[1], "by": "unopposed"});
+    let decided = post(&synod, &format!("{}/decisions", session.path), unopposed).await;
+    assert_eq!((&decided["elected"], decided.get("unchecked")), (&json!(["Cyd"]), None));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_result_mail_has_the_corrected_wording() {
+    let synod = Synod::start().await;
+    let session = meeting(&synod, &[json!({"title": "Boat", "motion": true, "text": "Buy a bote."})]).await;
+    let correction = json!({"place": "question-text", "question": 0, "corrected": "Buy a boat."});
+    post(&synod, &format!("/elections/{}/corrections", session.votes[0]), correction).await;
+    session.hold(&synod, &session.votes[0], &[0]).await;
+    let preview = format!("{}/mailings/preview", session.path.replace("meetings", "elections"));
+    let mail = post(&synod, &preview, json!({"kind": "result"})).await["text"].to_string();
+    assert!(mail.contains("Wording: Buy a boat."), "{mail}");
+    synod.gateway.stop().await;
+}
+
+/// Withdraws the first option of a running vote, and cancels that vote by this route.
+async fn withdraw_and_cancel(synod: &Synod, vote: &str, cancel: &str) {
+    let path = format!("/elections/{vote}/withdrawals");
+    post(synod, &path, json!({"contest": 0, "option": 0, "reason": "Has left"})).await;
+    let second = someone(&synod.gateway, "second", Role::Admin).await;
+    assert_eq!(synod.gateway.post(&format!("{path}/1/agree"), Some(&second), json!({})).await.0, 200);
+    post(synod, cancel, json!({"reason": "The network failed"})).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn whoever_withdrew_from_a_cancelled_run_off_is_not_offered_again() {
+    let synod = Synod::start().await;
+    let first = counted(&synod, &json!([office("Chair", &["Ada", "Bob", "Cyd"], false)]), &[&[&[0]], &[&[1]]]).await;
+    let broken = run_off(&synod, &first, 0).await;
+    broken.open().await.unwrap();
+    withdraw_and_cancel(&synod, &broken.id().to_string(), &format!("/elections/{}/cancel", broken.id())).await;
+    assert_eq!(choices(&synod, &first).await["all"], json!(["Bob", "Cyd"]));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn hands_elect_nobody_who_withdrew_in_a_later_round() {
+    let synod = Synod::start().await;
+    let session = meeting(&synod, &[office("Chair", &["Ada", "Bob", "Cyd"], false)]).await;
+    let first = &session.votes[0];
+    let step = |vote: &str, step: &str| format!("{}/votes/{vote}/{step}", session.path);
+    post(&synod, &step(first, "open"), json!({})).await;
+    post(&synod, &step(first, "cancel"), json!({"reason": "The network failed"})).await;
+    let second = repeat(&synod, &session, first).await;
+    withdraw_and_cancel(&synod, &second, &step(&second, "cancel")).await;
+    let for_ada = json!({"subject": first, "by": "hands", "elected": ["Ada"]});
+    assert!(refusal(&synod, &format!("{}/decisions", session.path), for_ada).await.contains("choose from Bob and Cyd"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_run_off_cannot_pass_for_that_of_a_question_with_the_same_title() {
+    let synod = Synod::start().await;
+    let session = meeting(&synod, &[]).await;
+    let auditor = office("Auditor", &["Gus", "Hal"], false);
+    let new = json!({"title": "Auditors", "contests": [auditor, auditor], "when": "now"});
+    let vote = post(&synod, &format!("{}/votes", session.path), new).await["id"].take();
+    let vote = vote.as_str().unwrap();
+    for (member, option) in [(1, 0), (2, 1)] {
+        synod.cast(vote, member, vec![marks(&[0]), marks(&[option])]).await;
+    }
+    post(&synod, &format!("{}/votes/{vote}/close", session.path), json!({})).await;
+    let route = format!("{}/votes/{vote}/repeat", session.path);
+    assert!(refusal(&synod, &route, json!({"keep": "all", "contest": 1})).await.contains("also called `Auditor`"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_run_off_cannot_drop_a_limit() {
+    let synod = Synod::start().await;
+    let candidates = [("Ada", "Acme"), ("Bob", "Acme"), ("Cyd", "Acme"), ("Dan", "Bolt")];
+    let candidates = candidates.map(|(name, firm)| json!({"name": name, "firm": firm}));
+    let rules = json!({"limits": [{"label": "firm", "at_most": 2}], "candidates": candidates});
+    let names = options(&["Ada", "Bob", "Cyd", "Dan"]);
+    let board = json!({"title": "Board", "method": "approval", "seats": 3, "majority": "simple", "options": names, "rules": rules});
+    let first = counted(&synod, &json!([board]), &[&[&[0, 1]], &[&[0, 2]], &[&[0, 3]]]).await;
+    let second = run_off(&synod, &first, 0).await;
+    let names = options(&["Bob", "Cyd", "Dan"]);
+    let unlimited = json!([{"title": "Board", "method": "approval", "seats": 2, "options": names, "rules": {}}]);
+    synod.ok(Method::PUT, &format!("/elections/{}", second.id()), open_ballots(&unlimited)).await;
+    let refusal = second.open().await.unwrap_err().to_string();
+    assert!(refusal.contains("limits its seats by `firm`"), "{refusal}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_minutes_give_no_pairwise_figures_for_an_option_that_dropped_out() {
+    let synod = Synod::start().await;
+    let condition = json!({"measure": "above-default", "needs": "at least 2/3", "only": ["Ada"]});
+    let rules = json!({"default_option": "Further discussion", "conditions": [condition]});
+    let names = options(&["Ada", "Bob", "Further discussion"]);
+    let leader = json!({"title": "Leader", "method": "schulze", "by_head": true, "options": names, "rules": rules});
+    let election = synod.open(open_ballots(&json!([leader]))).await;
+    let rankings = [[0, 1, 2], [0, 1, 2], [0, 1, 2], [1, 2, 0], [1, 2, 0]];
+    synod.vote(&election, rankings.map(|ranking| vec![Selection::Ranking(Ranking::strict(ranking))])).await;
+    synod.close(&election).await;
+    let minutes = pdf_text(&synod.gateway, &format!("/elections/{}/minutes.pdf", election.id()), Some(&synod.admin)).await;
+    assert!(minutes.contains("Bob 2 1 – 5 – Elected") && minutes.contains("Ada 3 – – – – Passed over"), "{minutes}");
     synod.gateway.stop().await;
 }

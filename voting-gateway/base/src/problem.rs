@@ -5,6 +5,7 @@ mod phases;
 #[cfg(feature = "openapi")]
 mod response;
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 pub use voting_api::{LineError, ProblemBody};
@@ -36,6 +37,9 @@ struct Details {
     body: ProblemBody,
     /// The part of the request that is at fault.
     field: Option<Field>,
+    /// The explanation for each language of the server, if it has been translated.
+    #[cfg_attr(not(feature = "openapi"), allow(dead_code))]
+    translations: BTreeMap<String, String>,
     /// Sent only with 429 and 503.
     retry_after_seconds: u64,
 }
@@ -122,6 +126,12 @@ impl Problem {
         self
     }
 
+    /// Adds the explanation in whole sentences, by language.
+    pub fn with_translations(mut self, translations: BTreeMap<String, String>) -> Self {
+        self.0.translations = translations;
+        self
+    }
+
     /// Replaces the explanation.
     pub fn reworded(mut self, detail: String) -> Self {
         self.0.body.detail = detail;
@@ -174,7 +184,7 @@ impl Problem {
             request_id: REQUEST_ID.try_with(Clone::clone).ok(),
             ..ProblemBody::default()
         };
-        Self(Box::new(Details { body, field: None, retry_after_seconds: 1 }))
+        Self(Box::new(Details { body, field: None, translations: BTreeMap::new(), retry_after_seconds: 1 }))
     }
 }
 

@@ -1,11 +1,18 @@
 //! Words what stands on a question. The API carries these sentences, so no page, mail, minutes or command works them out again.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
-use voting_api::{OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, QuestionOutcome, RoundKind, RoundStatus};
+use voting_api::{OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, PlainVerdict, QuestionOutcome, RoundKind, RoundStatus};
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 use voting_wording::{Language, Verdict};
+
+/// The summary of every question that has not been put. Most of an agenda has it, and a projector asks four times a second.
+static NOT_PUT: LazyLock<BTreeMap<String, String>> =
+    LazyLock::new(|| Language::all().map(|language| (language.tag().to_owned(), language.text(UNDECIDED))).collect());
+
+const UNDECIDED: &str = "result-outcome-undecided";
 
 /// What an outcome does not say about its own question.
 #[derive(Clone, Copy, Default)]
@@ -18,6 +25,10 @@ pub(crate) struct Subject<'a> {
 /// Adds the sentences to outcomes, in every language.
 pub(crate) fn worded(mut outcomes: Vec<QuestionOutcome>, subject: Subject<'_>) -> Vec<QuestionOutcome> {
     for outcome in &mut outcomes {
+        if outcome.rounds.is_empty() {
+            outcome.summary = NOT_PUT.clone();
+            continue;
+        }
         let mut summary = BTreeMap::new();
         let mut of_rounds = vec![BTreeMap::new(); outcome.rounds.len()];
         for language in Language::all() {
@@ -72,7 +83,8 @@ impl Words<'_> {
 
     fn verdict(&self) -> Vec<String> {
         let outcome = self.outcome;
-        let last = outcome.rounds.iter().rfind(|round| round.status == RoundStatus::Stands).map(|round| round.kind);
+        let last_round = outcome.rounds.iter().rfind(|round| round.status == RoundStatus::Stands);
+        let last = last_round.map(|round| round.kind);
         let id = match (outcome.verdict, last) {
             (OutcomeVerdict::Elected, _) => return self.elected(),
             (OutcomeVerdict::Answered, _) => return self.answered(last),
@@ -89,7 +101,11 @@ impl Words<'_> {
             _ if outcome.awaits.is_some() => return Vec::new(),
             (OutcomeVerdict::Nobody, _) if outcome.kind.is_proposal() => "result-outcome-no-answer",
             (OutcomeVerdict::Nobody, _) => "result-nobody",
-            _ => "result-outcome-undecided",
+            _ => match last_round.and_then(|round| round.counted) {
+                Some(PlainVerdict::NoQuorum) => "result-no-quorum",
+                Some(PlainVerdict::NoVotes) => "result-no-votes",
+                _ => UNDECIDED,
+            },
         };
         vec![self.language.text(id)]
     }
@@ -164,11 +180,17 @@ impl Words<'_> {
             }
             return Some(self.language.say("result-round-partly-tied", &[("names", &self.language.list(&won))]));
         }
-        // The count says that a proposal has failed, which a run-off may undo.
-        let is_followed =
-            later.iter().any(|other| matches!(other.status, RoundStatus::Stands | RoundStatus::Held | RoundStatus::Pending));
-        let is_undecided = self.outcome.kind.is_proposal() && won.is_empty() && is_followed;
-        is_undecided.then(|| self.language.text("result-round-undecided"))
+        // The count says that nobody is elected, or that a proposal has failed, which a run-off may undo.
+        let counts = |other: &OutcomeRound| matches!(other.status, RoundStatus::Stands | RoundStatus::Held | RoundStatus::Pending);
+        if !later.iter().any(|other| other.is_ballot() && counts(other)) {
+            return None;
+        }
+        match (self.outcome.kind.is_proposal(), won.is_empty()) {
+            (true, true) => Some(self.language.text("result-round-undecided")),
+            (true, false) => None,
+            (false, true) => Some(self.language.text("result-round-run-off")),
+            (false, false) => Some(self.language.say("result-round-partly-run-off", &[("names", &self.language.list(&won))])),
+        }
     }
 
     /// Returns the name and the seats of those who have won in some of the rounds.
@@ -255,7 +277,7 @@ mod tests {
     fn a_tie_is_never_called_a_rejection() {
         let mut awaiting = outcome(QuestionKind::Motion, OutcomeVerdict::Undecided, &[(Ballot, Stands)]);
         awaiting.awaits = Some(OutcomeWait::CastingVote);
-        assert_eq!(said(awaiting), ["The ballot is tied, and awaits the chair’s casting vote."; 2]);
+        assert_eq!(said(awaiting), ["The vote is tied, so the chair has the casting vote."; 2]);
 
         let decided = outcome(QuestionKind::Motion, OutcomeVerdict::Carried, &[(Ballot, Stands), (CastingVote, Stands)]);
         assert_eq!(said(decided), ["Carried on the chair’s casting vote.", "The ballot was tied.", ""]);
@@ -271,18 +293,34 @@ mod tests {
         board.winners = vec![winner("Ada", 0), winner("Bob", 1), winner("Cyd", 2)];
         board.open_seats = 1;
         let summary = "Elected: Ada and Bob. Elected on the chair’s casting vote: Cyd. 1 seat is not filled.";
-        assert_eq!(said(board), [summary, "", "This round elected Bob. The rest of the ballot ended in a tie.", ""]);
+        let first = "This round elected Ada. The rest went to a run-off.";
+        assert_eq!(said(board), [summary, first, "This round elected Bob. The rest was tied.", ""]);
+    }
+
+    #[test]
+    fn a_round_that_elected_nobody_points_to_its_run_off() {
+        let mut chair = outcome(QuestionKind::Candidates, OutcomeVerdict::Elected, &[(Ballot, Stands), (RunOff, Stands)]);
+        chair.winners = vec![winner("Bob", 1)];
+        assert_eq!(said(chair), ["Elected: Bob.", "Nobody was elected in this round, so it went to a run-off.", ""]);
+    }
+
+    #[test]
+    fn an_undecided_question_says_why_if_it_was_put() {
+        let mut motion = outcome(QuestionKind::Motion, OutcomeVerdict::Undecided, &[(Ballot, Stands)]);
+        motion.rounds[0].counted = Some(PlainVerdict::NoQuorum);
+        assert_eq!(said(motion)[0], "Nothing is decided, because the quorum was not met.");
+        assert_eq!(said(outcome(QuestionKind::Motion, OutcomeVerdict::Undecided, &[])), ["Nothing has been decided."]);
     }
 
     #[test]
     fn a_round_that_is_to_come_or_held_back_is_announced() {
         let mut question = outcome(QuestionKind::Answers, OutcomeVerdict::Nobody, &[(Ballot, Stands), (RunOff, Pending)]);
         question.awaits = Some(OutcomeWait::Vote);
-        assert_eq!(said(question), ["A further round has no result yet.", "This round did not decide the question.", ""]);
+        assert_eq!(said(question), ["The result of the next round is not in yet.", "This round did not decide the question.", ""]);
 
         let mut held = outcome(QuestionKind::Motion, OutcomeVerdict::Undecided, &[(Ballot, Held)]);
         held.awaits = Some(OutcomeWait::Publication);
-        assert_eq!(said(held), ["The latest vote is counted, but its result has not been published.", ""]);
+        assert_eq!(said(held), ["The votes have been counted, but the result has not been published.", ""]);
     }
 
     #[test]

@@ -234,6 +234,7 @@ impl MinutesApi {
             repairs: self.0.rolls.repairs(roll).await?,
             is_roll_outdated: self.0.rolls.is_outdated(roll).await?,
             outcomes: super::results::outcomes_now(&self.0, election),
+            posts_without_vote: self.0.elections.run_offs().posts_without_vote(election),
             now: self.0.clock.now(),
         };
         issuer.minutes(election, Personal { names, text }, reader, if is_editable { Format::Docx } else { Format::Pdf }).await

@@ -71,6 +71,7 @@ impl ResultsApi {
             let describe = move || {
                 let mut result = result_model(&election, &meeting, scale);
                 result.outcomes = outcomes_now(&gateway, &election);
+                result.posts_without_vote = gateway.elections.run_offs().posts_without_vote(&election);
                 result
             };
             // The first account of an old result counts it again.

@@ -24,10 +24,11 @@ impl RunOffApi {
     /// List the run-offs on offer
     ///
     /// For those who run the election. Once the result is published, a contest is listed if seats stayed unfilled for lack of a
-    /// majority, or because a tie failed. Motions, withheld contests, those that missed their quorum and those that a casting vote has
-    /// decided have no run-off. Under a contest's own rules, a missed condition on votes counts like a missed majority. Those whom a
-    /// maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off. Every
-    /// choice follows the order of the count, and keeps those whom a limit needs for a seat.
+    /// majority, or because a tie failed. Motions, withheld contests and those that missed their quorum have no run-off. In a meeting,
+    /// it is for the seats that a casting vote has left, and is listed only until it is over. Under a contest's own rules, a missed
+    /// condition on votes counts like a missed majority. Those whom a maximum or another office bars do not stand again, and lists
+    /// and rankings against a default option have no run-off. Every choice follows the order of the count, and keeps those whom a
+    /// limit needs for a seat.
     #[oai(path = "/elections/:id/run-off", method = "get", operation_id = "listRunOffs")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<RunOffOffers>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;

@@ -108,6 +108,7 @@ pub(super) fn result(state: &Snapshot, elections: Option<&Elections>, election: 
     let mut result = result_model(election, meeting, scale);
     if let Some((chain, elections)) = state.state_of(election.id()).zip(elections) {
         result.outcomes = stated_outcomes(chain, elections.run_offs(), election);
+        result.posts_without_vote = elections.run_offs().posts_without_vote(election);
     }
     json(&result)
 }

@@ -2,7 +2,9 @@
 
 use clap::ValueEnum;
 use voting_client::api::full::Meeting;
-use voting_client::api::{AgendaItem, AgendaKind, AgendaStatus, DecidedBy, DecisionModel, DecisionOutcome, HandCount, NewDecision};
+use voting_client::api::{
+    AgendaItem, AgendaKind, AgendaStatus, DecidedBy, DecisionModel, DecisionOutcome, HandCount, NewDecision, QuestionOutcome,
+};
 use voting_client::naming::is_same_title;
 
 use super::{FloorArg, MeetingArg};
@@ -113,8 +115,9 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     args.confirm_tie(&shown, &context.out)?;
     let decision = meeting.decide(&new).await?;
     if let Some(reason) = &decision.unchecked_reason {
+        let rules: String = decision.unchecked_rules.get("en").into_iter().flatten().map(|rule| format!("\n  {rule}")).collect();
         context.out.warn(format!(
-            "this was recorded, but not checked against its rule: {reason}\n  \
+            "this was recorded, but not checked against its rule: {reason}{rules}\n  \
              the minutes will say so; if the outcome is in doubt, take it back with `voting meetings retract`, and hold a ballot"
         ));
     }
@@ -240,7 +243,10 @@ fn describe(meeting: &Meeting, decision: &DecisionModel) -> String {
     });
     let title = amended.map_or_else(|| decision.title.clone(), |item| format!("Amendment to `{}`", item.title));
     let mut outcomes = meeting.agenda.iter().flat_map(|item| &item.outcomes);
-    let outcome = outcomes.find(|it| it.has_history && it.rounds.iter().any(|round| round.decision == Some(decision.number)));
+    // The decision alone says neither who has which seat, nor that some stay open.
+    let says_more =
+        |it: &QuestionOutcome| it.has_history || it.winners.iter().any(|winner| it.open_seats > 0 || winner.seat.is_some());
+    let outcome = outcomes.find(|it| says_more(it) && it.rounds.iter().any(|round| round.decision == Some(decision.number)));
     let lead = outcome.map(describe_outcome).unwrap_or_default();
     format!("{title}\n{}{lead}{}", quote(&decision.wording), describe_decision(decision))
 }

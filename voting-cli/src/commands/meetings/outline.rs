@@ -88,7 +88,9 @@ pub(super) fn stage_of(meeting: &Meeting, vote: &MeetingVote) -> String {
     let is_decided = decisions.any(|it| it.subject == vote.id && it.contest.is_none() && it.retracted_at.is_none());
     let item = item_of(meeting, &vote.id);
     let has_successor = item.is_some_and(|item| item.id == vote.id && vote.called_at.is_none() && item.votes.len() > 1);
-    let rounds: Vec<_> = item.iter().flat_map(|item| &item.outcomes).filter_map(|outcome| outcome.round_of(&vote.id)).collect();
+    let of_amendments = meeting.agenda.iter().flat_map(|item| &item.amendments).flat_map(|amendment| &amendment.outcomes);
+    let outcomes = item.iter().flat_map(|item| &item.outcomes).chain(of_amendments);
+    let rounds: Vec<_> = outcomes.filter_map(|outcome| outcome.round_of(&vote.id)).collect();
     let stage = if is_decided {
         "decided without a ballot"
     } else if has_successor && item.is_some_and(|item| item.final_wording.is_some()) {

@@ -1,5 +1,7 @@
 //! A meeting's agenda as it stands: its items, amendments, decisions without ballots and adjournments.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::fields::invalid_as_default;
@@ -47,6 +49,10 @@ pub struct AgendaItem {
     /// The candidates. Present while it is an undecided election with no more of them than seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unopposed: Option<Vec<String>>,
+    /// The name of each seat. Present while it is an undecided election whose seats have different names. A decision without
+    /// ballots then names the elected in this order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seat_names: Option<Vec<String>>,
     /// The number of early ballots that will count if it is put to the vote as it was announced, or that count in that vote.
     pub early_ballots: u64,
     /// The number of early ballots that were set aside. They are bound to its first vote, and count in no other.
@@ -238,6 +244,11 @@ pub struct DecisionModel {
     /// The same in English, as a clause such as `hands do not show voting weights`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unchecked_reason: Option<String>,
+    /// The rules that it was not checked against, as the minutes print them, for each language of the server, such as `en`. Omitted
+    /// unless it is `unchecked` and there are any to state.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub unchecked_rules: BTreeMap<String, Vec<String>>,
 }
 
 /// Why a decision without ballots could not be checked against its rule.

@@ -22,7 +22,7 @@ pub struct QuestionOutcome {
     /// What it is waiting for. Omitted if nothing is under way.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub awaits: Option<OutcomeWait>,
-    /// The number of seats to fill, over all rounds. A motion has 0.
+    /// The number of seats to fill, over all rounds. It includes those that nobody was nominated for. A motion has 0.
     pub seats: u16,
     /// The seats that nobody holds.
     pub open_seats: u16,
@@ -73,6 +73,27 @@ impl QuestionOutcome {
     #[must_use]
     pub fn round_of(&self, vote: &str) -> Option<&OutcomeRound> {
         self.rounds.iter().find(|round| round.is_ballot() && round.vote.as_deref() == Some(vote))
+    }
+}
+
+/// A post that left the ballot when nominations closed, because its nominees were unopposed or there were none.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct PostWithoutVote {
+    /// The post.
+    pub title: String,
+    /// Either `elected` or `nobody`.
+    pub verdict: OutcomeVerdict,
+    /// What the election's description says of it, for readers of each language of the server, such as `en`.
+    pub summary: BTreeMap<String, String>,
+}
+
+impl PostWithoutVote {
+    /// Returns the summary for readers of a language such as `de`, or else for those of English.
+    #[must_use]
+    pub fn summary_in(&self, language: &str) -> &str {
+        in_language(&self.summary, language).unwrap_or_default()
     }
 }
 
@@ -148,7 +169,7 @@ pub struct OutcomeRound {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub decision: Option<u32>,
     /// What to say in place of the count's verdict, for each language of the server. Present if that verdict would mislead: the
-    /// round was superseded, or left a tie to the chair, or left a proposal to a run-off.
+    /// round was superseded, or left a tie to the chair, or went to a run-off.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub summary: BTreeMap<String, String>,

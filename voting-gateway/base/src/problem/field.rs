@@ -100,10 +100,13 @@ fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Opti
     })
 }
 
-/// Adds the two fields to the schema of a problem.
+/// Adds the members that stand beside [`ProblemBody`](super::ProblemBody) to the schema of a problem.
 pub fn describe_fields(schema: &mut Value) {
     let field = "The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member`, `invalid_organisation` and `invalid_rules`.";
     let limit = "The most that `field` may have: bytes of UTF-8 for a text, items for a list, or else its value.";
     schema["properties"]["field"] = json!({"type": "string", "description": field});
     schema["properties"]["limit"] = json!({"type": "integer", "format": "uint64", "description": limit});
+    let translations = "The reason and the advice in whole sentences, for each language of the server, such as `en`; with a decision that the count contradicts.";
+    schema["properties"]["translations"] =
+        json!({"type": "object", "additionalProperties": {"type": "string"}, "description": translations});
 }

@@ -31,12 +31,15 @@ impl Problem {
 
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
-        let Details { mut body, field, retry_after_seconds } = *self.0;
+        let Details { mut body, field, translations, retry_after_seconds } = *self.0;
         // A problem that arose on a blocking thread could not know its request.
         body.request_id = body.request_id.or_else(|| super::REQUEST_ID.try_with(Clone::clone).ok());
         let mut json = body.to_json().unwrap_or_default();
         if let Some(field) = field {
             field.add_to(&mut json);
+        }
+        if !translations.is_empty() {
+            json["translations"] = serde_json::json!(translations);
         }
         let status = StatusCode::from_u16(body.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let mut response = Response::builder().status(status).content_type("application/problem+json").body(json.to_string());

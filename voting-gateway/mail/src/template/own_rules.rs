@@ -37,7 +37,8 @@ impl OwnRules<'_> {
     /// Reads the rules back. They are public even while the figures are not.
     pub fn rules(&self) -> Vec<String> {
         let Some(bylaws) = self.account.bylaws() else { return Vec::new() };
-        read_back(self.edition, &bylaws, self.contest, self.account.by_head, self.is_in_meeting, self.language)
+        let place = Place::of(self.is_in_meeting, self.account.contest.into());
+        read_back(self.edition, &bylaws, self.contest, self.account.by_head, place, self.language)
     }
 
     /// Explains the result with its figures and ties, so it is only for readers who may see those.
@@ -175,20 +176,51 @@ pub fn has_deciding_figure(account: &ResultAccount, option: &OptionAccount) -> b
     option.left_out.is_none() && !has_passed_votes_on
 }
 
+/// Where a question is asked. Some rules mean something else in a meeting.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Place {
+    Election,
+    /// First, or alone, in a meeting's vote.
+    FirstInVote,
+    LaterInVote,
+}
+
+impl Place {
+    /// `question` is its index.
+    pub const fn of(is_in_meeting: bool, question: usize) -> Self {
+        match (is_in_meeting, question) {
+            (false, _) => Self::Election,
+            (true, 0) => Self::FirstInVote,
+            (true, _) => Self::LaterInVote,
+        }
+    }
+}
+
 /// Reads the rules of a question back, with what they mean in this edition of the count.
 pub fn read_back(
     edition: Edition,
     bylaws: &Bylaws,
     contest: &Contest,
     is_by_head: bool,
-    is_in_meeting: bool,
+    place: Place,
     language: Language,
 ) -> Vec<String> {
-    let mut rules = in_language(&bylaws.sentences_in(edition, contest, is_by_head), language);
+    let mut sentences = bylaws.sentences_in(edition, contest, is_by_head);
+    // The count speaks of earlier questions on the ballot, and there are none.
+    let covers_other_votes = bylaws.one_office && place == Place::FirstInVote;
+    if covers_other_votes {
+        sentences.retain(|sentence| sentence.id() != "one-office");
+    }
+    let mut rules = in_language(&sentences, language);
+    if covers_other_votes {
+        rules.push(language.text("result-one-office-in-meeting"));
+    }
     // Elsewhere in a meeting's result, only those who take part are "entitled to vote".
     let is_of_all =
         bylaws.conditions.iter().any(|condition| matches!(condition.base(), Some(Base::Entitled | Base::RootOfEntitled)));
-    rules.extend((is_in_meeting && is_of_all).then(|| language.text("result-entitled-with-absent")));
+    if place != Place::Election && is_of_all {
+        rules.push(language.text("result-entitled-with-absent"));
+    }
     rules
 }
 

@@ -4,11 +4,11 @@ use std::sync::LazyLock;
 
 use voting_api::{OpenTie, PlainVerdict, ResultAccount, Scale};
 use voting_core::declared::casting_tie;
-use voting_core::election::Phase;
 use voting_core::entry::Wording;
-use voting_core::state::{ElectionState, LedgerState, Record};
+use voting_core::state::{ElectionState, LedgerState};
 
 use crate::elections::disclosure::Memo;
+use crate::elections::outcome::is_public;
 
 /// The counts that were read, by the digest of their vote's state. A projector asks for the agenda four times a second.
 static READ: LazyLock<Memo<Count>> = LazyLock::new(Memo::new);
@@ -23,14 +23,12 @@ pub(super) struct Count {
 }
 
 impl Count {
-    /// Returns the outcome of a vote once it is public: with its figures, or because the chair has announced it.
+    /// Returns the outcome of a vote once it is public.
     pub(super) fn of(state: &LedgerState, vote: &ElectionState) -> Option<Self> {
-        let is_public = match vote.phase() {
-            Phase::Published => true,
-            Phase::Tallied => state.find_record(vote.id(), &Record::VerdictOnly).is_some(),
-            _ => false,
-        };
-        is_public.then(|| READ.get(vote.digest(), || Self::read(vote)))
+        if !is_public(state, vote) {
+            return None;
+        }
+        Some(READ.get(vote.digest(), || Self::read(vote)))
     }
 
     fn read(vote: &ElectionState) -> Self {

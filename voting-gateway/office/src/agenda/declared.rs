@@ -1,5 +1,6 @@
 //! The decisions that a chair has declared, and what became of each.
 
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use voting_api::{DecidedBy, DecisionModel, DecisionOutcome, HandCount, UncheckedBecause};
@@ -8,7 +9,9 @@ use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling};
 use voting_core::ids::Digest;
 use voting_core::state::{ElectionState, LedgerState, Minuted, VoteState};
 use voting_core::time::Timestamp;
+use voting_wording::Language;
 
+use super::decision_rules::decision_rules;
 use super::rules::quorum_status;
 use crate::elections::disclosure::Memo;
 
@@ -77,7 +80,7 @@ impl<'a> Declared<'a> {
     }
 
     pub(crate) fn model(&self) -> DecisionModel {
-        let (minuted, decision) = (self.minuted, self.decision);
+        let Self { minuted, decision, .. } = *self;
         let mut model = DecisionModel::default();
         model.number = minuted.number;
         model.subject = decision.subject.to_string();
@@ -89,11 +92,14 @@ impl<'a> Declared<'a> {
             Manner::CastingVote => DecidedBy::CastingVote,
             _ => DecidedBy::Hands,
         };
-        (model.outcome, model.elected) = match &decision.ruling {
-            Ruling::Carried => (DecisionOutcome::Carried, Vec::new()),
-            Ruling::Elected(names) => (DecisionOutcome::Elected, names.clone()),
-            _ => (DecisionOutcome::Rejected, Vec::new()),
+        model.outcome = match &decision.ruling {
+            Ruling::Carried => DecisionOutcome::Carried,
+            Ruling::Elected(_) => DecisionOutcome::Elected,
+            _ => DecisionOutcome::Rejected,
         };
+        if let Ruling::Elected(names) = &decision.ruling {
+            model.elected.clone_from(names);
+        }
         model.hands = decision.hands.map(hand_count);
         model.at = minuted.timestamp.to_string();
         model.present = minuted.present.into();
@@ -101,8 +107,26 @@ impl<'a> Declared<'a> {
         model.quorum = quorum_status(minuted.quorum);
         model.retracted_at = self.retraction.map(|(at, _)| at.to_string());
         model.retracted_because = self.retraction.map(|(_, reason)| reason.to_owned());
-        (model.unchecked, model.unchecked_reason) = self.unchecked().unzip();
+        if let Some((because, reason)) = self.unchecked() {
+            model.unchecked = Some(because);
+            model.unchecked_reason = Some(reason);
+            model.unchecked_rules = self.rules_by_language(&model);
+        }
         model
+    }
+
+    fn rules_by_language(&self, model: &DecisionModel) -> BTreeMap<String, Vec<String>> {
+        // An amendment does not need its motion's majority.
+        let is_own =
+            |vote: &&ElectionState| vote.id() == self.decision.subject.vote() && vote.meeting_id() == Some(self.meeting.id());
+        let mut by_language = BTreeMap::new();
+        for language in Language::all() {
+            let rules = decision_rules(model, self.vote.filter(is_own), language);
+            if !rules.is_empty() {
+                by_language.insert(language.tag().to_owned(), rules);
+            }
+        }
+        by_language
     }
 
     /// Says why the record does not bear out a decision that stands in place of a ballot.

@@ -1,9 +1,8 @@
 //! One item of the agenda: its wording, its amendments, and how far it has come.
 
-use voting_api::{AgendaKind, AmendmentStatus, ServerReason, awaits_nominations, is_kept_place};
+use voting_api::{AgendaKind, AmendmentStatus, ServerReason, is_kept_place};
 use voting_core::count::Role;
 use voting_core::count::bylaws::Bylaws;
-use voting_core::declared::is_unopposed;
 use voting_core::election::{Contest, ElectionDefinition, Terms};
 use voting_core::entry::{Amendment, Decision, Ruling, Topic, Wording};
 use voting_core::ids::{ElectionId, ItemId};
@@ -11,7 +10,8 @@ use voting_core::state::{ElectionState, LedgerState, Position};
 use voting_core::time::Timestamp;
 
 use super::business::Business;
-use super::counts::{Count, as_corrected, spellings};
+use super::counts::Count;
+use crate::elections::outcome::{seat_names, withdrawn_in};
 
 /// An item of the agenda.
 pub(crate) struct Item<'a> {
@@ -163,17 +163,24 @@ impl<'a> Item<'a> {
         self.own.moments().map(|(_, at)| at).chain(self.debated_at).min()
     }
 
-    /// Returns the candidates of an election whose ballot could only elect them all.
-    pub(crate) fn unopposed(&self) -> Option<Vec<String>> {
-        let vote = self.own.votes.last()?;
+    /// Returns its question, if it has only one, with the withdrawals of all its rounds.
+    pub(crate) fn question(&self) -> Option<Contest> {
+        let vote = self.vote()?;
         let [rules] = vote.rules().contests.as_slice() else { return None };
-        let names = candidates(rules);
-        // Few elections have seats for all, so few need the count.
-        if names.len() > usize::from(rules.seats) || awaits_nominations(rules) || !is_unopposed(rules, vote.terms().bylaws(0)) {
+        let mut rules = rules.clone();
+        for round in &self.own.votes {
+            rules.withdrawn.extend(withdrawn_in(vote, 0, round, 0));
+        }
+        Some(rules)
+    }
+
+    /// Returns the name of each seat of its only question, unless they are all alike.
+    pub(crate) fn seat_names(&self) -> Option<Vec<String>> {
+        if self.kind() != AgendaKind::Election {
             return None;
         }
-        let spellings = spellings(vote, 0);
-        Some(names.iter().map(|name| as_corrected(&spellings, name)).collect())
+        let names = seat_names(self.vote()?.terms().bylaws(0));
+        if names.iter().all(|name| Some(name) == names.first()) { None } else { Some(names) }
     }
 
     pub(super) fn businesses(&self) -> impl Iterator<Item = &Business<'a>> {

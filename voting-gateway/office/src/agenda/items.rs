@@ -58,9 +58,11 @@ pub(crate) fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
     model.from_floor = item.is_from_floor;
     model.taken_up_at = item.taken_up_at().map(|at| at.to_string());
     model.votes = vote_ids(&item.own);
-    model.unopposed = item.unopposed().filter(|_| matches!(model.status, AgendaStatus::Waiting | AgendaStatus::Debating));
-    if model.unopposed.is_some() && item.vote().is_some_and(|vote| !outline.barred(vote, 0).is_empty()) {
-        model.unopposed = None;
+    if matches!(model.status, AgendaStatus::Waiting | AgendaStatus::Debating) {
+        model.unopposed = outline.unopposed(item);
+    }
+    if model.status != AgendaStatus::Done {
+        model.seat_names = item.seat_names();
     }
     (model.early_ballots, model.set_aside) = item.early_ballots();
     model.set_aside_by = item.set_aside_by();
@@ -68,7 +70,7 @@ pub(crate) fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
     model.amendments = item.amendments.iter().map(|moved| amendment_model(outline, moved)).collect();
     model.decisions = item.own.decisions.iter().map(Declared::model).collect();
     model.ties = outline.offered_ties(item);
-    model.outcomes = outline.stated(item);
+    model.outcomes = outline.stated(item, &model.ties);
     model
 }
 

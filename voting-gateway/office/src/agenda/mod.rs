@@ -12,6 +12,7 @@
 mod barred;
 mod business;
 mod counts;
+mod decision_rules;
 mod declared;
 mod early;
 mod item;
@@ -27,6 +28,8 @@ mod venue;
 
 pub(crate) use business::Business;
 pub(crate) use counts::{as_corrected, spellings};
+#[cfg(feature = "minutes")]
+pub(crate) use decision_rules::decision_rules;
 pub(crate) use declared::Declared;
 pub use declared::casting_votes;
 pub use early::Instructions;

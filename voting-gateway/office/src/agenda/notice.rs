@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason, is_kept_place};
 use voting_core::election::{Charter, Contest, ContestOption, Phase, Terms};
 use voting_core::state::{ElectionState, LedgerState};
-use voting_gateway_mail::template::own_rules::read_back;
+use voting_gateway_mail::template::own_rules::{Place, read_back};
 use voting_gateway_mail::template::{Language, as_shown};
 
 use super::item::{Item, Matter};
@@ -17,7 +17,8 @@ use crate::elections::derive::standing;
 /// Returns a meeting's notice as it stands now.
 pub fn notice(state: &LedgerState, meeting: &ElectionState) -> MeetingNotice {
     let definition = standing(meeting).definition;
-    let (venue, outline) = (venue(meeting), Outline::of(state, meeting));
+    let venue = venue(meeting);
+    let outline = Outline::of(state, meeting);
     let mut notice = MeetingNotice::default();
     notice.title = definition.title;
     notice.description = definition.description;
@@ -103,7 +104,7 @@ fn own_rules(vote: &ElectionState, at: usize, rules: &Contest) -> BTreeMap<Strin
         let contest = as_shown(rules, at as u16, vote, language);
         (
             language.tag().to_owned(),
-            read_back(crate::edition::expected_edition(vote), bylaws, &contest, is_by_head, true, *language),
+            read_back(crate::edition::expected_edition(vote), bylaws, &contest, is_by_head, Place::of(true, at), *language),
         )
     };
     Language::all().filter(|_| !bylaws.is_empty()).map(worded).collect()

@@ -4,6 +4,7 @@
 //! chair cannot declare them elected.
 
 use voting_core::election::{Charter, Contest, Terms};
+use voting_core::entry::{Decision, Ruling};
 use voting_core::state::{ElectionState, LedgerState, Position};
 
 use super::item::{Item, successor_id};
@@ -32,14 +33,18 @@ pub(crate) fn office_holders_on(state: &LedgerState, charter: &Charter) -> Vec<(
 /// Refuses to call a vote that could give somebody a second office, even after [withdrawals](office_holders_on).
 pub(crate) fn check_one_office(state: &LedgerState, charter: &Charter) -> Result<(), Problem> {
     for Asked { rules, candidates, offices, .. } in asked_by(state, charter) {
+        if rules.thresholds.is_motion() {
+            offices.check_motion(&rules.title)?;
+        }
         check_known(&offices, &candidates)?;
+        offices.check_no_motion_names(&candidates)?;
         let barred = offices.barred(&candidates);
         let Some(first) = barred.iter().min_by_key(|barred| barred.candidate.option.is_some()) else { continue };
         let left = rules.options.len().saturating_sub(rules.withdrawn.len() + barred.len());
         let advice = if first.candidate.option.is_none() {
             "take them off their list first"
         } else if barred.len() == candidates.len() || left < usize::from(rules.min) {
-            "too few candidates would be left, so add others or cancel the vote"
+            "too few candidates would be left, so add more candidates, or cancel the vote"
         } else {
             continue;
         };
@@ -105,13 +110,30 @@ impl Outline<'_> {
         self.offices_against(vote, contest).barred(&Candidate::all_in(vote, contest))
     }
 
-    /// Refuses to elect anybody by the chair's word while it is unknown whether a candidate has won such an office.
-    pub(crate) fn check_offices_known(&self, vote: &ElectionState, contest: u16) -> Result<(), Problem> {
-        check_known(&self.offices_against(vote, contest), &Candidate::all_in(vote, contest))
+    /// Refuses a decision on a vote's contest while it is unknown whether it would give somebody a second office.
+    pub(crate) fn check_offices_known(&self, vote: &ElectionState, decision: &Decision) -> Result<(), Problem> {
+        // One on an amendment comes with the motion's vote.
+        if decision.subject.vote() != vote.id() {
+            return Ok(());
+        }
+        let offices = self.offices_against(vote, decision.contest);
+        match &decision.ruling {
+            Ruling::Carried => offices.check_motion(&decision.title),
+            Ruling::Elected(names) => {
+                let mut candidates = Candidate::all_in(vote, decision.contest);
+                check_known(&offices, &candidates)?;
+                candidates.retain(|candidate| names.contains(&candidate.name));
+                offices.check_no_motion_names(&candidates)
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Returns the offices that cannot be held together with that of a vote's contest.
     pub(crate) fn offices_against(&self, vote: &ElectionState, contest: u16) -> Offices {
+        if !self.state.votes_of(self.meeting).any(|any| has_rule(any.terms())) {
+            return Offices::default();
+        }
         let Some((item, None)) = self.find(vote.id().into()) else { return Offices::default() };
         let terms = item.vote().unwrap_or(vote).terms();
         self.offices_beside(Some(item), terms, item.own.question_of(vote, contest), &[])

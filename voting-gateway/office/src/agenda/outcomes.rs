@@ -1,6 +1,6 @@
 //! Gathers the history of each question of an item, and has it [folded](crate::elections::outcome) into one outcome.
 
-use voting_api::QuestionOutcome;
+use voting_api::{OpenTie, QuestionOutcome, RoundStatus};
 use voting_core::election::{ElectionDefinition, Phase};
 use voting_core::entry::Wording;
 use voting_core::ids::ElectionId;
@@ -9,13 +9,13 @@ use voting_core::state::{ElectionState, LedgerState};
 use super::business::Business;
 use super::item::{Item, Moved};
 use super::outline::Outline;
-use crate::elections::outcome::{Ballot, History, Ruled, Settled, is_run_off, same_question};
+use crate::elections::outcome::{Ballot, History, Ruled, Settled, is_run_off, same_question, withdrawn_in};
 
 impl Outline<'_> {
     /// Returns what stands on each question of one of the meeting's votes, whichever round that is.
     pub(super) fn outcomes_of_vote(&self, vote: &ElectionState) -> Vec<QuestionOutcome> {
         let (business, all) = match self.find(vote.id().into()) {
-            Some((item, None)) => (&item.own, self.outcomes(item)),
+            Some((item, None)) => (&item.own, self.outcomes(item, &self.offered_ties(item))),
             Some((_, Some(moved))) => (&moved.own, self.amendment_outcomes(moved)),
             None => return Vec::new(),
         };
@@ -29,10 +29,22 @@ impl Outline<'_> {
         outcomes
     }
 
-    /// Returns what stands on each question of an item. A topic has none until something is decided on it.
-    pub(crate) fn outcomes(&self, item: &Item<'_>) -> Vec<QuestionOutcome> {
-        let ties = self.offered_ties(item);
-        (0..item.questions()).map(|question| self.settle(item, question).awaiting(&ties)).collect()
+    /// Returns what stands on each question of an item, given its offered `ties`. A topic has none until something is decided on it.
+    pub(crate) fn outcomes(&self, item: &Item<'_>, ties: &[OpenTie]) -> Vec<QuestionOutcome> {
+        (0..item.questions()).map(|question| self.settle(item, question).awaiting(ties)).collect()
+    }
+
+    /// Whether a run-off has been called for the seats that the decision with this number left open.
+    pub(crate) fn has_run_off_after(&self, item: &Item<'_>, decision: u32) -> bool {
+        for outcome in self.outcomes(item, &[]) {
+            let mut rounds = outcome.rounds.iter().skip_while(|round| round.decision != Some(decision));
+            // A repeat would have superseded it.
+            let stands = rounds.next().is_some_and(|round| round.status == RoundStatus::Stands);
+            if stands && rounds.any(|round| round.is_ballot() && round.status != RoundStatus::Cancelled) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Returns what stands on an amendment, which has one question.
@@ -85,6 +97,28 @@ impl<'a> Business<'a> {
         later.any(|round| round.vote.phase() != Phase::Cancelled)
     }
 
+    /// Returns the options of a contest that were withdrawn in a round on its question that has been cancelled.
+    pub(crate) fn withdrawn_in_cancelled(&self, vote: &ElectionState, contest: u16) -> Vec<u16> {
+        let mut withdrawn = Vec::new();
+        for round in self.rounds(self.question_of(vote, contest)) {
+            if round.vote.phase() == Phase::Cancelled {
+                withdrawn.extend(withdrawn_in(vote, contest, round.vote, round.contest));
+            }
+        }
+        withdrawn
+    }
+
+    /// Returns the options of a contest that were withdrawn in any round on its question that is over.
+    pub(crate) fn withdrawn_in_past_rounds(&self, vote: &ElectionState, contest: u16) -> Vec<u16> {
+        let mut withdrawn = Vec::new();
+        for round in self.rounds(self.question_of(vote, contest)) {
+            if round.vote.phase() > Phase::Open {
+                withdrawn.extend(withdrawn_in(vote, contest, round.vote, round.contest));
+            }
+        }
+        withdrawn
+    }
+
     /// Returns the votes that were called on one question, the oldest first.
     fn rounds(&self, question: u16) -> Vec<Ballot<'a>> {
         let mut rounds: Vec<Ballot<'a>> = Vec::new();
@@ -111,7 +145,7 @@ impl<'a> Business<'a> {
         for declared in &self.decisions {
             let decision = declared.decision;
             let is_tied = |round: &Ballot<'_>| round.vote.id() == decision.subject.vote() && round.contest == decision.contest;
-            let on = ballots.iter().position(is_tied).filter(|_| declared.is_on_ballot);
+            let on = if declared.is_on_ballot { ballots.iter().position(is_tied) } else { None };
             if on.is_some() || (!declared.is_on_ballot && question == 0) {
                 decisions.push(Ruled { minuted: declared.minuted, decision, on, is_retracted: !declared.stands() });
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use voting_api::{AgendaStatus, QuestionOutcome};
+use voting_api::{AgendaStatus, OpenTie, QuestionOutcome};
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState};
@@ -35,8 +35,8 @@ pub fn stated_outcomes(state: &LedgerState, run_offs: RunOffs<'_>, election: &El
 }
 
 impl Outline<'_> {
-    pub(super) fn stated(&self, item: &Item<'_>) -> Vec<QuestionOutcome> {
-        worded(self.outcomes(item), Subject::default())
+    pub(super) fn stated(&self, item: &Item<'_>, ties: &[OpenTie]) -> Vec<QuestionOutcome> {
+        worded(self.outcomes(item, ties), Subject::default())
     }
 
     pub(super) fn stated_of_amendment(&self, moved: &Moved<'_>) -> Vec<QuestionOutcome> {
@@ -46,7 +46,7 @@ impl Outline<'_> {
     /// Says in each language what the meeting has done with an item, so that a notice does not offer it as it was announced.
     pub(super) fn progress(&self, item: &Item<'_>) -> BTreeMap<String, String> {
         let is_done = self.status(item) == AgendaStatus::Done;
-        let outcomes = if is_done { self.stated(item) } else { Vec::new() };
+        let outcomes = if is_done { self.stated(item, &self.offered_ties(item)) } else { Vec::new() };
         let mut progress = BTreeMap::new();
         for language in Language::all() {
             let mut sentences = Vec::new();

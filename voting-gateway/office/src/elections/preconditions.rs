@@ -10,6 +10,7 @@ use voting_core::time::Timestamp;
 
 use super::motions::check_sides;
 use super::namesakes::check_spellings;
+use super::outcome::check_offices_are_traceable;
 use super::own_rules::{default_option, is_given, needed_labels};
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -23,6 +24,7 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
     // A draft may be older than some of the rules.
     election.charter().check()?;
     check_spellings(&election.charter())?;
+    check_offices_are_traceable(&election.charter())?;
     check_sides(&election.charter())?;
     check_end(election, now)?;
     if roll.voters == 0 {

@@ -186,7 +186,6 @@ async fn with_link(
         let scale = mail.rolls.units(election).await.scale();
         crate::review::prepare(&mail.ledgers, election.id()).await;
         draft.figures = mail.figures(election.id(), scale, language).to_vec();
-        draft.remarks.extend(super::results::settled_posts(election, &definition.description));
         mail.add_partner(&mut draft, election.id()).await?;
     }
     draft.addressee = addressee(mail, election, voter).await?;

@@ -4,13 +4,15 @@ use std::sync::Arc;
 
 use voting_api::{AgendaItem, AgendaKind, AmendmentModel, DecisionModel, QuestionOutcome, Scale};
 use voting_core::election::Phase;
+use voting_core::entry::Wording;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
-use voting_core::state::{ElectionState, LedgerState, Position, Record};
+use voting_core::state::{ElectionState, LedgerState, Position};
 
 use super::service::Mail;
 use super::template::{Caption, Draft, Figures, Language, Results, Statement};
 use crate::elections::RunOffs;
+use crate::elections::outcome::is_public;
 use crate::partner_words::PartnerWords;
 use crate::{agenda, decision_words};
 
@@ -27,8 +29,13 @@ impl Mail {
                 Some(meeting) if meeting.is_meeting() => Report { state: &state, meeting, language }.write(&mut results),
                 Some(election) => {
                     let run_offs = RunOffs::new(&self.ledgers, self.rolls.lineage(), &self.secret);
+                    if election.phase() == Phase::Published {
+                        for post in run_offs.posts_without_vote(election) {
+                            results.add_outcome(&post.title, post.summary_in(language.as_str()));
+                        }
+                    }
                     let outcomes = agenda::stated_outcomes(&state, run_offs, election);
-                    write_election(election, is_announced(&state, election), &outcomes, language, &mut results);
+                    write_election(election, is_public(&state, election), &outcomes, language, &mut results);
                 }
                 None => {}
             }
@@ -51,26 +58,10 @@ impl Mail {
     }
 }
 
-/// Returns the paragraphs on the posts that left the ballot when nominations closed, because they were unopposed or vacant. The
-/// ledger has those only in the description, which ballots are bound to.
-pub(super) fn settled_posts(election: &ElectionState, description: &str) -> Vec<String> {
-    if election.terms().nominations().is_none() {
-        return Vec::new();
-    }
-    description.lines().filter(|line| is_on_settled_post(line)).map(str::to_owned).collect()
-}
-
-fn is_on_settled_post(line: &str) -> bool {
-    let ids = ["result-nominations-elected", "result-nominations-nobody"];
-    let mut templates = Language::all().flat_map(|language| ids.map(|id| language.template(id, &[])));
-    // The words between the placeholders.
-    templates.any(|template| template.split(['{', '}']).step_by(2).all(|words| line.contains(words)))
-}
-
 /// Writes what stands after all rounds, where that is more than this election has decided, and then its own result.
 fn write_election(
     election: &ElectionState,
-    is_announced: bool,
+    is_public: bool,
     outcomes: &[QuestionOutcome],
     language: Language,
     results: &mut Results,
@@ -83,11 +74,7 @@ fn write_election(
             statements.push(Statement { contest: outcome.contest, text: summary.to_owned() });
         }
     }
-    results.add_counted(election, is_announced, &statements, Caption::default());
-}
-
-fn is_announced(state: &LedgerState, vote: &ElectionState) -> bool {
-    state.find_record(vote.id(), &Record::VerdictOnly).is_some()
+    results.add_counted(election, is_public, &statements, Caption::default());
 }
 
 /// An item, or one of its amendments.
@@ -137,7 +124,7 @@ impl Report<'_> {
         let is_repeated = item.set_aside_by == Some(voting_api::SetAsideBy::Repeat);
         let remark = if is_repeated { "mail-figures-first-round-only" } else { "mail-figures-set-aside" };
         let set_aside = (item.set_aside > 0).then(|| language.say(remark, &[("ballots", &language.number(item.set_aside))]));
-        let announced = self.single_question(item).map(|vote| self.text_of(vote)).filter(|text| !text.is_empty());
+        let announced = self.single_question(item).map(|vote| self.text_of(item, vote)).filter(|text| !text.is_empty());
         let amended = item.final_wording.as_deref().map(|wording| ("mail-figures-final-wording", wording));
         let wording = amended.or(announced.map(|text| ("mail-figures-wording", text)));
         let caption = Caption { wording, remark: set_aside.as_deref(), ..Caption::default() };
@@ -162,12 +149,13 @@ impl Report<'_> {
         for (round, (_, step)) in (1..).zip(&steps) {
             let is_written = match *step {
                 Step::Counted(vote) => {
-                    let is_followed = round < steps.len() && vote.definition().contests.len() == 1;
-                    let remark = with_remark(is_followed.then(|| language.text("mail-figures-further-round")), caption.remark);
-                    let caption = Caption { remark: remark.as_deref(), ..caption };
                     let statements: Vec<_> =
                         matter.outcomes.iter().filter_map(|outcome| self.statement(outcome, vote, is_one_step)).collect();
-                    results.add_counted(vote, is_announced(self.state, vote), &statements, caption)
+                    // A statement says what followed.
+                    let is_followed = round < steps.len() && vote.definition().contests.len() == 1 && statements.is_empty();
+                    let remark = with_remark(is_followed.then(|| language.text("mail-figures-further-round")), caption.remark);
+                    let caption = Caption { remark: remark.as_deref(), ..caption };
+                    results.add_counted(vote, is_public(self.state, vote), &statements, caption)
                 }
                 Step::Declared(decision) => {
                     let is_own =
@@ -192,11 +180,15 @@ impl Report<'_> {
         matches!(item.kind, AgendaKind::Motion | AgendaKind::Election).then_some(vote)
     }
 
-    /// Returns the text of a vote's first question, in the reader's language if it has that.
-    fn text_of<'b>(&self, vote: &'b ElectionState) -> &'b str {
-        let translation = vote.terms().languages().and_then(|languages| languages.translation(self.language.as_str()));
+    /// Returns the text of an item's question, in the reader's language if its `first` vote has that, or else with its corrections.
+    fn text_of<'b>(&'b self, item: &AgendaItem, first: &'b ElectionState) -> &'b str {
+        let translation = first.terms().languages().and_then(|languages| languages.translation(self.language.as_str()));
         let translated = translation.and_then(|translation| Some(translation.contests.first()?.text.as_str()));
-        translated.filter(|text| !text.is_empty()).unwrap_or(vote.terms().question(0).text.as_str())
+        if let Some(text) = translated.filter(|text| !text.is_empty()) {
+            return text;
+        }
+        let latest = item.votes.last().and_then(|id| self.state.election(id.parse().ok()?));
+        latest.map_or(first, |vote| &**vote).wording(&Wording::QuestionText { question: 0 }).unwrap_or_default()
     }
 
     /// Returns the id of a label, and an amendment's changes or else its whole wording.
@@ -244,20 +236,9 @@ impl Report<'_> {
     }
 
     fn declaration(&self, decision: &DecisionModel) -> String {
-        format!("{}\n{}", decision_words::sentence(*self.language, decision), decision_words::chairs_word(*self.language, decision))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_post_without_a_vote_is_recognised_in_every_language() {
-        for language in Language::all() {
-            assert!(is_on_settled_post(&language.say("result-nominations-elected", &[("post", "Chair"), ("names", "Ada")])));
-            assert!(is_on_settled_post(&language.say("result-nominations-nobody", &[("post", "Chair")])));
-        }
-        assert!(!is_on_settled_post("Please vote for “Chair”, without delay."));
+        let mut lines = vec![decision_words::sentence(*self.language, decision)];
+        lines.extend(decision.unchecked_rules.get(self.language.as_str()).map(|rules| rules.join(" ")));
+        lines.push(decision_words::chairs_word(*self.language, decision));
+        lines.join("\n")
     }
 }

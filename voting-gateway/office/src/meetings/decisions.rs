@@ -10,7 +10,7 @@ use voting_core::entry::{MAX_REASON_BYTES, Proceeding};
 use voting_core::ids::{ElectionId, ItemId};
 
 use super::declaration::{Declaration, Finding};
-use super::order::{check_open, check_unsettled, line_within};
+use super::order::{check_open, check_unsettled, line_within, out_of_order};
 use super::service::Meetings;
 use crate::agenda::{Declared, Outline};
 use crate::codes::Code;
@@ -59,8 +59,14 @@ impl Meetings {
                 }
                 check_open(now)?;
                 let outline = Outline::of(state, now);
-                if let Some((item, Some(moved))) = outline.find(declared.decision.subject) {
-                    check_unsettled(item, moved)?;
+                match outline.find(declared.decision.subject) {
+                    Some((item, Some(moved))) => check_unsettled(item, moved)?,
+                    Some((item, None)) if outline.has_run_off_after(item, number) => {
+                        return Err(out_of_order(
+                            "a run-off has been called for the seats that this casting vote left open, so it cannot be taken back",
+                        ));
+                    }
+                    _ => {}
                 }
                 Ok(Some(Proceeding::Retraction { decision: number, reason: reason.clone() }))
             })

@@ -6,20 +6,20 @@ use std::collections::BTreeSet;
 
 use voting_api::motions::is_proposal;
 use voting_api::{DecidedBy, DecisionOutcome, NewDecision, OpenTie};
-use voting_core::election::{MAX_TEXT_BYTES, Phase};
+use voting_core::election::{Contest, MAX_TEXT_BYTES};
 use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling, Wording};
 use voting_core::ids::ItemId;
 use voting_core::state::ElectionState;
 use voting_core::text::{is_same_name, join_with_and, pluralize};
 
 use super::hands::{check_in_hall, check_on_tie};
-use super::held::announced_at;
 use super::order::{
     already_decided, check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_unsettled, invalid, item_id,
     line, out_of_order, passage,
 };
 use crate::agenda::{Business, Item, Matter, Moved, Outline, as_corrected, candidates, spellings};
 use crate::codes::Code;
+use crate::elections::outcome::is_public;
 use crate::elections::own_rules::default_option;
 use crate::elections::preconditions::check_nominated;
 use crate::problem::Problem;
@@ -109,7 +109,7 @@ impl Declaration {
             let (decision, tie) = self.on_tie(outline, business, subject)?;
             (decision, Some(tie))
         } else {
-            (self.on_item(item, moved)?, None)
+            (self.on_item(outline, item, moved)?, None)
         };
         match meeting.proceedings().decision(decision.subject, decision.contest) {
             Some((_, standing)) if *standing == decision => return Ok(Finding { decision, is_recorded: true }),
@@ -153,17 +153,20 @@ impl Declaration {
     }
 
     /// Returns the decision that takes the place of a ballot on an item, or on its amendment.
-    fn on_item(&self, item: &Item<'_>, moved: Option<&Moved<'_>>) -> Result<Decision, Problem> {
-        let (id, title) = (item.own.id, item.title().to_owned());
+    fn on_item(&self, outline: &Outline<'_>, item: &Item<'_>, moved: Option<&Moved<'_>>) -> Result<Decision, Problem> {
+        let id = item.own.id;
+        let title = item.title().to_owned();
         let decision = match (moved, item.matter) {
             (Some(moved), _) => self.decision(moved.own.id, title, moved.amendment.wording.clone(), &Asked::Proposal)?,
             (None, Matter::Vote(vote)) => {
                 let wording = if item.wording == title { "" } else { item.wording };
-                let decision = self.decision(id, title, wording.to_owned(), &asked_in(vote)?)?;
-                // A meeting may choose a default option such as "Further discussion", but never as one of all its candidates.
-                let has_default = vote.rules().contests.iter().any(|rules| default_option(vote.terms().bylaws(0), rules).is_some());
-                if has_default && self.elected.is_empty() && matches!(decision.ruling, Ruling::Elected(_)) {
-                    return Err(invalid("elected", "this vote has a default option, so say who is elected"));
+                // Somebody who is named in spite of another office gets a refusal that says so.
+                let question = if self.elected.is_empty() { outline.as_if_called(item) } else { item.question() };
+                let decision = self.decision(id, title, wording.to_owned(), &asked_in(vote, question.as_ref())?)?;
+                if let Ruling::Elected(names) = &decision.ruling
+                    && self.elected.is_empty()
+                {
+                    check_goes_without_saying(item, vote, names)?;
                 }
                 decision
             }
@@ -194,9 +197,7 @@ impl Declaration {
         let mut ties =
             business.ties(outline.state).into_iter().filter(|(vote, _)| subject == business.id || subject.vote() == vote.id());
         let Some((vote, tie)) = ties.find(|(_, tie)| self.contest.is_none_or(|contest| contest == tie.contest)) else {
-            let is_public =
-                |vote: &ElectionState| vote.phase() == Phase::Published || announced_at(outline.state, vote.id()).is_some();
-            return Err(out_of_order(if business.ballots().all(is_public) {
+            return Err(out_of_order(if business.ballots().all(|vote| is_public(outline.state, vote)) {
                 "this vote has no tie that one more vote would decide: its result stands, or members vote again"
             } else if business.ballots().any(ElectionState::may_have_open_tie) {
                 "the rules of this vote leave its ties to a person: if its count has stopped at one, decide that tie instead"
@@ -230,7 +231,8 @@ impl Declaration {
 
     fn ruled(&self, subject: ItemId, title: String, wording: String, asked: &Asked) -> Result<Decision, Problem> {
         let mut decision = Decision::new(subject, title, self.manner, self.ruling(asked)?);
-        (decision.wording, decision.hands) = (wording, self.hands);
+        decision.wording = wording;
+        decision.hands = self.hands;
         Ok(decision)
     }
 
@@ -276,20 +278,38 @@ fn check_can_decide(outline: &Outline<'_>) -> Result<(), Problem> {
     check_nobody_is_voting(outline.state, outline.meeting)
 }
 
-fn asked_in(vote: &ElectionState) -> Result<Asked, Problem> {
+/// Checks that the chair need not name those who are elected, because there are seats for all.
+fn check_goes_without_saying(item: &Item<'_>, vote: &ElectionState, names: &[String]) -> Result<(), Problem> {
+    // A meeting may choose a default option such as "Further discussion", but never as one of all its candidates.
+    if vote.rules().contests.iter().any(|rules| default_option(vote.terms().bylaws(0), rules).is_some()) {
+        return Err(invalid("elected", "this vote has a default option, so say who is elected"));
+    }
+    match item.seat_names() {
+        Some(seats) if names.len() > 1 => {
+            Err(invalid("elected", format!("name {}, in the order of the seats: {}", join_with_and(names), seats.join(", "))))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// `question` is the vote's only one.
+fn asked_in(vote: &ElectionState, question: Option<&Contest>) -> Result<Asked, Problem> {
     check_nominated(vote.definition())?;
     let needs_ballots =
         |why: &str| Err(out_of_order(format!("`{}` {why}, so it needs ballots: call the vote", vote.definition().title)));
-    match vote.rules().contests.as_slice() {
-        [rules] if is_proposal(rules) => Ok(Asked::Proposal),
-        [rules] if vote.terms().bylaws(0).apportions(rules) => needs_ballots("shares its seats out between lists"),
-        [rules] => Ok(Asked::election(vote, 0, &candidates(rules), rules.seats)),
-        _ => needs_ballots("has several questions"),
+    match question {
+        Some(rules) if is_proposal(rules) => Ok(Asked::Proposal),
+        Some(rules) if vote.terms().bylaws(0).apportions(rules) => needs_ballots("shares its seats out between lists"),
+        Some(rules) => Ok(Asked::election(vote, 0, &candidates(rules), rules.seats)),
+        None => needs_ballots("has several questions"),
     }
 }
 
 /// Returns the candidates with these names, as the ballot spells them. Without a name, all are elected if there are seats for all.
 fn chosen(names: &[String], candidates: &[String], seats: u16) -> Result<Vec<String>, Problem> {
+    if candidates.is_empty() {
+        return Err(invalid("elected", "no candidate is left who could be elected"));
+    }
     let standing = join_with_and(candidates);
     if names.is_empty() {
         let is_unopposed = (1..=usize::from(seats)).contains(&candidates.len());

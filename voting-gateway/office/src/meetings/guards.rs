@@ -13,6 +13,7 @@ use crate::agenda::{Business, Item, Outline, check_one_office, successor_id, wor
 use crate::codes::Code;
 use crate::elections::motions::check_sides;
 use crate::elections::namesakes::check_spellings;
+use crate::elections::outcome::{check_offices_are_traceable, is_for_seats_left};
 use crate::elections::preconditions::{check_labelled, check_nominated};
 use crate::problem::Problem;
 
@@ -62,6 +63,7 @@ pub(super) fn check_may_open(state: &LedgerState, charter: &Charter, is_ahead: b
     check_nominated(&charter.definition)?;
     check_labelled(charter)?;
     check_spellings(charter)?;
+    check_offices_are_traceable(charter)?;
     check_sides(charter)?;
     if !is_ahead {
         check_one_office(state, charter)?;
@@ -104,6 +106,9 @@ fn check_may_ask(business: &Business<'_>, charter: &Charter) -> Result<(), Probl
     // A decision has a question's corrected title, and a vote that follows another has the announced one.
     let is_asked = |decision: &Decision| {
         let vote = business.votes.iter().find(|vote| ItemId::from(vote.id()) == decision.subject);
+        if vote.is_some_and(|vote| is_for_seats_left(vote, decision, &charter.definition.contests)) {
+            return false;
+        }
         let decided = vote.and_then(|vote| vote.definition().contests.get(usize::from(decision.contest)));
         let title = decided.map_or(&decision.title, |contest| &contest.title);
         charter.definition.contests.iter().any(|contest| contest.title == *title)

@@ -1,14 +1,19 @@
 //! Refuses a decision that the count contradicts, and says what the chair can do instead.
 
+use std::collections::BTreeMap;
+
 use voting_api::OpenTie;
 use voting_core::declared::{Contradiction, Judgement, Moment, judge, vote_of};
 use voting_core::election::Entitlement;
 use voting_core::entry::{Decision, Ruling};
 use voting_core::state::ElectionState;
 use voting_core::text::join_with_and;
+use voting_wording::Language;
 
 use super::order::{invalid, out_of_order};
 use crate::agenda::Outline;
+use crate::decision_words::why_refused;
+use crate::elections::outcome::Barred;
 use crate::problem::Problem;
 
 /// Checks a decision that takes the place of a ballot. No hand may be raised for the `instructed`.
@@ -18,22 +23,47 @@ pub(super) fn check_in_hall(outline: &Outline<'_>, decision: &Decision, instruct
         return Ok(());
     }
     let Some(contradiction) = contradiction_of(outline, decision, instructed)? else { return Ok(()) };
-    let with = |advice: &str| format!("{contradiction}. {advice}");
+    let advice = |id: &'static str| Refusal { contradiction: &contradiction, advice: id };
     Err(match &contradiction {
-        Contradiction::NobodyPresent => out_of_order(with("Check in those who are here")),
-        Contradiction::TooManyHands { .. } if !instructed.is_empty() => {
-            invalid("hands", with("A proxy cannot raise a hand for a member who has voted early. Count again"))
-        }
-        Contradiction::TooManyHands { .. } => invalid("hands", with("Check the others in, or count again")),
-        Contradiction::NoQuorum(_) => out_of_order(with("Check more members in, or cancel the vote")),
-        Contradiction::Missed { is_counted: true, .. } => invalid("hands", with("Record it as rejected, or count again")),
-        Contradiction::Missed { .. } => out_of_order(with("Check more members in, or record it as rejected")),
-        Contradiction::Reached => invalid("hands", with("Check the outcome, or count again")),
-        Contradiction::NeedsBallot => out_of_order(with("Put it to the vote")),
-        Contradiction::NoTie if decision.hands.is_some() => invalid("hands", with("Record a show of hands, or count again")),
-        Contradiction::NoTie | Contradiction::NotAChoice => out_of_order(with("Record a show of hands")),
-        Contradiction::Limit(_) | Contradiction::NotStanding(_) => invalid("elected", with("Name others, or put it to the vote")),
+        Contradiction::NobodyPresent => advice("result-advice-check-in").out_of_order(),
+        Contradiction::TooManyHands { .. } if !instructed.is_empty() => advice("result-advice-early-voters").about("hands"),
+        Contradiction::TooManyHands { .. } => advice("result-advice-check-in-or-count").about("hands"),
+        Contradiction::MoreHandsThanMembers { .. } => advice("result-advice-count").about("hands"),
+        Contradiction::NoQuorum(_) => advice("result-advice-check-in-or-cancel").out_of_order(),
+        Contradiction::Missed { is_counted: true, .. } => advice("result-advice-reject-or-count").about("hands"),
+        Contradiction::Missed { .. } => advice("result-advice-check-in-or-reject").out_of_order(),
+        Contradiction::Reached => advice("result-advice-outcome-or-count").about("hands"),
+        Contradiction::NeedsBallot => advice("result-advice-ballot").out_of_order(),
+        Contradiction::NoTie if decision.hands.is_some() => advice("result-advice-hands-or-count").about("hands"),
+        Contradiction::NoTie | Contradiction::NotAChoice => advice("result-advice-hands").out_of_order(),
+        Contradiction::Limit(_) | Contradiction::NotStanding(_) => advice("result-advice-others").about("elected"),
     })
+}
+
+/// Why a decision is refused, and what the chair can do instead.
+struct Refusal<'a> {
+    contradiction: &'a Contradiction,
+    /// The id of a message.
+    advice: &'static str,
+}
+
+impl Refusal<'_> {
+    fn out_of_order(&self) -> Problem {
+        out_of_order(self.detail()).with_translations(self.translations())
+    }
+
+    fn about(&self, field: &str) -> Problem {
+        invalid(field, self.detail()).with_translations(self.translations())
+    }
+
+    fn detail(&self) -> String {
+        format!("{}. {}", self.contradiction, Language::ENGLISH.text(self.advice).trim_end_matches('.'))
+    }
+
+    fn translations(&self) -> BTreeMap<String, String> {
+        let in_words = |language: Language| format!("{} {}", why_refused(language, self.contradiction), language.text(self.advice));
+        Language::all().map(|language| (language.tag().to_owned(), in_words(language))).collect()
+    }
 }
 
 /// Checks the casting vote on a tie of ballots.
@@ -47,8 +77,11 @@ pub(super) fn check_on_tie(outline: &Outline<'_>, decision: &Decision, tie: Open
     let choice = format!("choose {} of {}", tie.seats, join_with_and(&tie.candidates));
     let named = if let Ruling::Elected(names) = &decision.ruling { names.len() } else { 0 };
     Err(match tie.seat_names {
-        _ if named == usize::from(tie.seats) => invalid("elected", format!("the rules do not let these win together; {choice}")),
+        Some(names) if named == usize::from(tie.seats) => {
+            invalid("elected", format!("the tie cannot end that way; {choice}, in the order of the seats: {}", names.join(", ")))
+        }
         Some(names) => invalid("elected", format!("{choice}, in the order of the seats: {}", names.join(", "))),
+        None if named == usize::from(tie.seats) => invalid("elected", format!("the tie cannot end that way; {choice}")),
         None => invalid("elected", choice),
     })
 }
@@ -72,16 +105,23 @@ fn contradiction_of(
     }
 }
 
-/// Returns the candidates who hold another office.
+/// Returns the candidates who hold another office, or have withdrawn in another round.
 fn check_offices(outline: &Outline<'_>, vote: &ElectionState, decision: &Decision) -> Result<Vec<String>, Problem> {
-    let barred = outline.barred(vote, decision.contest);
-    if let Ruling::Elected(names) = &decision.ruling {
-        outline.check_offices_known(vote, decision.contest)?;
-        if let Some(holder) = barred.iter().find(|holder| names.contains(&holder.candidate.name)) {
-            let name = &holder.candidate.name;
-            let office = &holder.office;
+    outline.check_offices_known(vote, decision)?;
+    let mut unavailable = Vec::new();
+    for Barred { candidate, office } in outline.barred(vote, decision.contest) {
+        let name = candidate.name;
+        if matches!(&decision.ruling, Ruling::Elected(names) if names.contains(&name)) {
             return Err(invalid("elected", format!("`{name}` is already elected to `{office}`, and may hold only one office")));
         }
+        unavailable.push(name);
     }
-    Ok(barred.into_iter().map(|holder| holder.candidate.name).collect())
+    if let Some(item) = outline.item(vote.id().into())
+        && !item.own.has_ballot()
+        && let Some(question) = item.question()
+    {
+        let withdrawn = question.withdrawn.iter().filter_map(|option| question.options.get(usize::from(*option)));
+        unavailable.extend(withdrawn.map(|option| option.name.clone()));
+    }
+    Ok(unavailable)
 }

@@ -7,7 +7,8 @@ use voting_core::state::ElectionState;
 use super::order::already_decided;
 use super::service::Meetings;
 use crate::codes::Code;
-use crate::elections::run_off::{Offer, RunOff};
+use crate::elections::outcome::seated_options;
+use crate::elections::run_off::{Offer, RunOff, Since};
 use crate::problem::Problem;
 
 impl Meetings {
@@ -20,41 +21,80 @@ impl Meetings {
     /// Returns the offer for a contest of any election, or the reason why it has none.
     fn offer(&self, election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
         let Some(meeting) = election.meeting_id() else { return self.elections.offer(election, contest) };
-        let offices = self.outlined(meeting, |outline| {
+        self.outlined(meeting, |outline| {
             let (item, moved) = outline.find(election.id().into()).ok_or(Code::NoRunOff)?;
             let business = moved.map_or(&item.own, |moved| &moved.own);
-            if let Some(decision) = business.casting_votes(election.id()).find(|decision| decision.contest == contest) {
-                return Err(already_decided(decision));
-            }
-            if business.is_put_again(election, contest) && self.elections.run_off_of(election.id(), contest).is_none() {
+            let is_overtaken = match self.elections.run_off_of(election.id(), contest) {
+                Some(run_off) => run_off.phase().is_finished(),
+                None => business.is_put_again(election, contest),
+            };
+            if is_overtaken {
                 return Err(Problem::new(Code::NoRunOff, "this question has been put again since: go on from its latest round"));
             }
-            Ok(outline.offices_against(election, contest))
-        })?;
-        Offer::after(election, contest, &offices)
+            check_has_own_title(election, contest)?;
+            let mut since = Since {
+                seated: Vec::new(),
+                withdrawn: business.withdrawn_in_cancelled(election, contest),
+                offices: outline.offices_against(election, contest),
+            };
+            let Some(decision) = business.casting_votes(election.id()).find(|decision| decision.contest == contest) else {
+                return Offer::after(election, contest, &since);
+            };
+            since.seated = seated_options(election, decision);
+            Offer::after(election, contest, &since).map_err(|_| already_decided(decision))
+        })
     }
 
-    /// Returns the run-off that a request to repeat a vote asks for, or `None` if it asks for the same again.
+    /// Returns the run-off that a request to repeat a vote asks for, or `None` if it asks for the same again. A request that is sent
+    /// twice finds the run-off that the first has called, until that is over.
     pub(super) fn chosen_run_off(
         &self,
         earlier: &ElectionState,
         keep: RunOffKeep,
         contest: Option<u16>,
     ) -> Result<Option<RunOff>, Problem> {
-        let offered: Vec<u16> = self.offers(earlier).into_iter().map(|(contest, _)| contest).collect();
-        // A request that is sent twice finds the run-off that the first has called.
-        let is_due = |contest: &&u16| {
-            self.elections.run_off_of(earlier.id(), **contest).is_none_or(|run_off| !run_off.phase().is_finished())
+        let first_offered = self.offers(earlier).first().map(|(contest, _)| *contest);
+        // Naming the only question names the whole vote, unless the request may be a late one for its run-off.
+        let names_whole_vote = match contest {
+            None => true,
+            Some(0) => earlier.definition().contests.len() == 1 && self.elections.run_off_of(earlier.id(), 0).is_none(),
+            Some(_) => false,
         };
-        let is_sole_question = earlier.definition().contests.len() == 1 && contest == Some(0);
-        if offered.is_empty() && keep == RunOffKeep::All && (contest.is_none() || is_sole_question) {
+        if first_offered.is_none() && keep == RunOffKeep::All && names_whole_vote {
+            self.check_run_offs_are_done(earlier)?;
             return Ok(None);
         }
-        let Some(contest) = contest.or_else(|| offered.iter().find(is_due).or(offered.first()).copied()) else {
-            // The first question says why it has none.
-            let why = self.offer(earlier, 0).err().filter(|_| earlier.phase() == Phase::Published);
-            return Err(why.unwrap_or_else(|| Code::NoRunOff.into()));
-        };
+        if contest.is_none() && earlier.phase() != Phase::Published {
+            return Err(Code::NoRunOff.into());
+        }
+        // Without an offer, the first question says why it has none.
+        let contest = contest.or(first_offered).unwrap_or(0);
         self.elections.choose_run_off(earlier, contest, &self.offer(earlier, contest)?, keep).map(Some)
     }
+
+    /// Refuses to ask everything again while a run-off has left seats open. The chair more likely means to fill those.
+    fn check_run_offs_are_done(&self, earlier: &ElectionState) -> Result<(), Problem> {
+        for contest in (0..=u16::MAX).take(earlier.definition().contests.len()) {
+            let first = self.elections.run_off_of(earlier.id(), contest);
+            let latest = std::iter::successors(first, |round| self.elections.run_off_of(round.id(), 0)).last();
+            if let Some(latest) = latest.filter(|latest| !self.offers(latest).is_empty()) {
+                let detail = format!("`{}` has left a seat open: go on from that round", latest.definition().title);
+                return Err(Problem::new(Code::NoRunOff, detail));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The ledger ties a run-off to its question only by its words, so it would pass for that of an earlier one that reads alike.
+fn check_has_own_title(vote: &ElectionState, contest: u16) -> Result<(), Problem> {
+    let contests = &vote.definition().contests;
+    let own = contests.get(usize::from(contest)).ok_or(Code::NoRunOff)?;
+    for earlier in contests.iter().take(contest.into()) {
+        if earlier.title == own.title && earlier.options.iter().any(|option| own.options.contains(option)) {
+            let detail = format!("an earlier question is also called `{}`, so this one has no run-off: add a new vote", own.title);
+            return Err(Problem::new(Code::NoRunOff, detail));
+        }
+    }
+    Ok(())
 }

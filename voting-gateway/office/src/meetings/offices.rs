@@ -1,5 +1,6 @@
 //! Withdraws from a vote those whom the meeting has [elected to another office](crate::agenda::office_holders_on).
 
+use voting_api::VoteDifference;
 use voting_core::election::{Charter, Phase};
 use voting_core::entry::Act;
 use voting_core::ids::ElectionId;
@@ -7,16 +8,18 @@ use voting_core::state::ElectionState;
 
 use super::service::Meetings;
 use crate::agenda::office_holders_on;
+use crate::current_charter::ELECTED_ELSEWHERE;
+use crate::elections::derive::difference;
 use crate::elections::outcome::Barred;
 use crate::problem::Problem;
 
 impl Meetings {
-    /// Says who would be withdrawn if a vote with this charter were called now, in English.
-    pub fn describe_office_holders(&self, charter: &Charter) -> Vec<String> {
+    /// Says who would be withdrawn if a vote with this charter were called now.
+    pub fn describe_office_holders(&self, charter: &Charter) -> Vec<VoteDifference> {
         let state = self.ledgers.chains().of(charter.definition.id).replica.state();
         let mut sentences = Vec::new();
         for (_, Barred { candidate, office }) in office_holders_on(&state, charter) {
-            sentences.push(format!("{} has been elected to “{office}”, and is left out of this vote.", candidate.name));
+            sentences.push(difference("result-change-office-holder", &[("name", &candidate.name), ("office", &office)]));
         }
         sentences
     }
@@ -33,7 +36,7 @@ impl Meetings {
             let is_withdrawn = |vote: &ElectionState| {
                 vote.rules().contests.get(usize::from(contest)).is_some_and(|rules| rules.withdrawn.contains(&option))
             };
-            let reason = format!("Already elected to “{}”", barred.office);
+            let reason = format!("{ELECTED_ELSEWHERE}{}”", barred.office);
             self.ledgers.act_unless(id, Act::Withdraw { contest, option, reason }, &is_withdrawn).await?;
         }
         Ok(())

@@ -9,9 +9,10 @@ use voting_core::state::ElectionState;
 
 use super::held::is_held;
 use super::service::Meetings;
+use super::since::{all_corrections, undone_by_repeat, with_all_withdrawals};
 use super::view::is_called;
 use crate::codes::Code;
-use crate::elections::derive::{Derived, Start, carried_corrections, derive, standing};
+use crate::elections::derive::{Derived, Start, derive, standing};
 use crate::problem::Problem;
 
 impl Meetings {
@@ -42,22 +43,38 @@ impl Meetings {
             return Err(Code::FiguresHeld.into());
         }
         let run_off = self.chosen_run_off(earlier, keep, contest)?;
-        derive(earlier, Start::BoundWords, |whole| {
+        let start = if run_off.is_some() { Start::RunOff } else { Start::BoundWords };
+        let mut derived = derive(earlier, start, |whole| {
             let mut charter = match &run_off {
                 Some(run_off) => self.elections.run_off_charter(earlier, whole, run_off, String::new())?,
-                None => self.same_again(earlier, whole)?,
+                None => {
+                    let whole = self.outlined(meeting.id(), |outline| Ok(with_all_withdrawals(outline, earlier, whole)))?;
+                    self.same_again(earlier, whole)?
+                }
             };
             charter.definition.title = title(&self.subject(earlier, &charter));
             charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(earlier.id()) });
             Ok(charter)
-        })
+        })?;
+        // A request that is sent twice finds the vote that the first has called, until that is over.
+        if self.ledgers.chains().election(derived.charter.definition.id).is_some_and(|again| again.phase().is_finished()) {
+            return Err(Problem::new(Code::WrongPhase, "this vote has been repeated already: go on from its latest round"));
+        }
+        if run_off.is_none() {
+            let undone = self.outlined(meeting.id(), |outline| Ok(undone_by_repeat(outline, earlier, &derived.charter)))?;
+            derived.differences.ballot = [undone, derived.differences.ballot].concat();
+        }
+        Ok(derived)
     }
 
     /// Calls a vote, and returns its id. If it follows another, it has that one's typos, so it gets their corrections too.
     pub(super) async fn call_derived(&self, meeting: &ElectionState, charter: Charter) -> Result<ElectionId, Problem> {
         let id = charter.definition.id;
         let corrections = match charter.terms.vote().and_then(|vote| vote.follows) {
-            Some(earlier) => carried_corrections(&*self.current(earlier)?, &charter),
+            Some(earlier) => {
+                let earlier = self.current(earlier)?;
+                self.outlined(meeting.id(), |outline| Ok(all_corrections(outline, &earlier, &charter)))?
+            }
             None => Vec::new(),
         };
         self.create_vote(meeting, charter, VoteTime::Now).await?;

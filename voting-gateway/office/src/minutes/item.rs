@@ -9,8 +9,8 @@ use voting_minutes::proceedings::{Amendment, Ballot, Declaration, Entry, Item, N
 use voting_minutes::{End, Meeting};
 
 use super::course::{Course, Passage, ballot};
-use super::{decision_rules, outcome};
-use crate::agenda::{audience_name, casting_votes, wording_of};
+use super::outcome;
+use crate::agenda::{audience_name, casting_votes, decision_rules, wording_of};
 use crate::decision_words::{chairs_word, changes, sentence};
 
 impl Course<'_> {
@@ -178,7 +178,7 @@ impl Course<'_> {
         let (minuted, words) = (self.meeting.proceedings().get(decision.number)?, self.reader.words());
         let at = self.reader.time(minuted.timestamp);
         let mut declaration = Declaration::new(sentence(words, decision), chairs_word(words, decision), at, self.presence(minuted));
-        declaration.rules = decision_rules::of(decision, self.vote(&decision.subject), words);
+        declaration.rules = decision_rules(decision, self.vote(&decision.subject), words);
         let reason = || decision.retracted_because.clone().unwrap_or_default();
         declaration.retraction = decision.retracted_at.as_deref().map(|at| (self.time(at), reason()));
         Some((minuted.position, declaration))

@@ -2,7 +2,6 @@
 
 mod attendance;
 mod course;
-mod decision_rules;
 mod item;
 mod meeting;
 mod outcome;
@@ -13,7 +12,8 @@ mod sheets;
 use chrono::{Datelike, TimeZone, Timelike};
 use chrono_tz::Tz;
 use voting_api::{
-    ElectionPartner, MinutesText, PASS_FRAGMENT, QuestionOutcome, ReplacedElection, ResultAccount, RollRepair, RollUnits, Scale,
+    ElectionPartner, MinutesText, PASS_FRAGMENT, PostWithoutVote, QuestionOutcome, ReplacedElection, ResultAccount, RollRepair,
+    RollUnits, Scale,
 };
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, SecrecyLevel};
@@ -82,6 +82,8 @@ pub struct Issuer<'a> {
     pub is_roll_outdated: bool,
     /// What stands on each question of an election, or of a meeting's vote. A meeting has none.
     pub outcomes: Vec<QuestionOutcome>,
+    /// The posts of an election that needed no vote.
+    pub posts_without_vote: Vec<PostWithoutVote>,
     pub now: Timestamp,
 }
 
@@ -139,7 +141,8 @@ impl Issuer<'_> {
             };
             entry.own_rules = own_rules::of(election, self.units.scale(), reader.words());
             entry.summaries = outcome::summaries(&self.outcomes, &election.id().to_string(), reader);
-            particulars.proceedings.entries = outcome::entries(&self.outcomes, true, reader);
+            particulars.proceedings.entries = outcome::posts(&self.posts_without_vote, reader);
+            particulars.proceedings.entries.extend(outcome::entries(&self.outcomes, true, reader));
             particulars.proceedings.entries.push(Entry::Ballot(entry));
             particulars.majorities_include_absent = includes_absent(election);
             return Ok((Subject::Election(reader.election(election)?), particulars));

@@ -1,6 +1,6 @@
 //! Copies what stands on each question into the minutes' model.
 
-use voting_api::QuestionOutcome;
+use voting_api::{PostWithoutVote, QuestionOutcome};
 use voting_minutes::proceedings::{Entry, Outcome};
 
 use super::Reader;
@@ -14,6 +14,18 @@ pub(super) fn entries(outcomes: &[QuestionOutcome], are_named: bool, reader: Rea
             entry.title.clone_from(&outcome.title);
         }
         outcome.summary_in(reader.language.tag()).clone_into(&mut entry.summary);
+        entries.push(Entry::Outcome(entry));
+    }
+    entries
+}
+
+/// Returns the outcomes of the posts that needed no vote.
+pub(super) fn posts(posts: &[PostWithoutVote], reader: Reader) -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for post in posts {
+        let mut entry = Outcome::default();
+        entry.title.clone_from(&post.title);
+        post.summary_in(reader.language.tag()).clone_into(&mut entry.summary);
         entries.push(Entry::Outcome(entry));
     }
     entries

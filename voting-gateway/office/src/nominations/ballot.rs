@@ -8,7 +8,7 @@ use voting_core::count::bylaws::{Bylaws, Measure};
 use voting_core::declared::is_unopposed;
 use voting_core::election::{Charter, Contest, ContestOption, ContestTexts, Presentation, Question};
 use voting_core::ids::Digest;
-use voting_core::text::tidied;
+use voting_core::text::{is_same_name, tidied};
 
 use crate::elections::own_rules::{name_seats, narrowed};
 use crate::elections::translations::UNTRANSLATED;
@@ -69,8 +69,15 @@ impl Ballot {
 
     /// Whether a post can leave the ballot: no vote could keep its candidates from their seats, and no question needs to know who won.
     pub(super) fn can_elect_without_vote(&self, title: &str) -> bool {
-        let from_there = self.post(title).and_then(|at| self.sheets.get(at..)).unwrap_or_default();
-        from_there.first().is_some_and(Sheet::is_unopposed) && !from_there.iter().any(|sheet| sheet.bylaws.one_office)
+        let Some(at) = self.post(title) else { return false };
+        let nominees = self.sheets[at].candidates();
+        let is_nominee = |name: &String| nominees.iter().any(|nominee| is_same_name(nominee, name));
+        for (place, sheet) in self.sheets.iter().enumerate() {
+            if sheet.bylaws.one_office && (place >= at || sheet.candidates().iter().any(is_nominee)) {
+                return false;
+            }
+        }
+        self.sheets[at].is_unopposed()
     }
 
     /// Returns the place that is kept for members' motions, and adds one at the end if there is none.

@@ -9,6 +9,7 @@ use super::acts::invalid;
 use super::ballot::{Ballot, Sheet};
 use super::book::{Book, Closing, Nomination, Post, Slate};
 use crate::codes::Code;
+use crate::elections::outcome::unvoted::{describe_unopposed, describe_vacancies, describe_vacant};
 use crate::mail::template::Language;
 use crate::problem::Problem;
 
@@ -88,23 +89,16 @@ impl Book {
         ballot.sheets.retain(|sheet| !sheet.is_place_for_motions());
         for (post, slate) in self.call.posts.iter().zip(&closing.slates).filter(|(post, _)| self.is_on(post, charter)) {
             let Some(at) = ballot.post(&post.title) else { continue };
-            let (title, seats) = (post.title.as_str(), slate.seats.to_string());
-            let has_vacancies = slate.candidates.len() < usize::from(slate.seats);
-            let vacancies = |language: Language| language.say("result-nominations-vacancies", &[("seats", seats.as_str())]);
             if slate.outcome == PostOutcome::Vacant {
                 ballot.sheets.remove(at);
-                ballot.describe(&|language: Language| language.say("result-nominations-nobody", &[("post", title)]));
+                ballot.describe(&|language: Language| describe_vacant(*language, &post.title));
             } else if slate.outcome == PostOutcome::Unopposed && post.vote.is_none() {
                 ballot.sheets.remove(at);
-                ballot.describe(&|language: Language| {
-                    let names = language.list(&slate.candidates);
-                    let elected = language.say("result-nominations-elected", &[("post", title), ("names", names.as_str())]);
-                    if has_vacancies { format!("{elected} {}", vacancies(language)) } else { elected }
-                });
+                ballot.describe(&|language: Language| describe_unopposed(*language, &post.title, &slate.candidates, slate.seats));
             } else {
                 ballot.sheets[at].finish();
-                if has_vacancies {
-                    ballot.annotate(at, &vacancies);
+                if slate.candidates.len() < usize::from(slate.seats) {
+                    ballot.annotate(at, &|language: Language| describe_vacancies(*language, slate.seats));
                 }
             }
         }

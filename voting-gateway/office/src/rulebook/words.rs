@@ -6,7 +6,7 @@ use voting_core::count::working::Working;
 use voting_core::election::Contest;
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template;
-use voting_gateway_mail::template::own_rules::{as_read, read_back};
+use voting_gateway_mail::template::own_rules::{Place, as_read, read_back};
 use voting_wording::Language;
 
 use crate::rule_words::in_language;
@@ -26,7 +26,14 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
         rules.contest = at as u16;
         if !bylaws.is_empty() {
             let edition = crate::edition::expected_edition(election);
-            rules.rules = read_back(edition, bylaws, &contest, terms.question(at).is_by_head, election.vote().is_some(), language);
+            rules.rules = read_back(
+                edition,
+                bylaws,
+                &contest,
+                terms.question(at).is_by_head,
+                Place::of(election.vote().is_some(), at),
+                language,
+            );
         }
         if let Some(((account, working), scale)) = accounts.iter().find(|(account, _)| account.contest == rules.contest).zip(scale)
         {

@@ -13,6 +13,8 @@ result-outcome-awaits-casting-vote = Es besteht Stimmengleichheit. Der Stichents
 result-round-superseded = Dieser Durchgang zählt nicht mehr, weil die Abstimmung wiederholt wurde.
 result-round-tied = Die Abstimmung ergab Stimmengleichheit.
 result-round-partly-tied = In der Abstimmung gewählt: { $names }. Im Übrigen ergab sie Stimmengleichheit.
+result-round-run-off = In diesem Wahlgang wurde niemand gewählt, daher kam es zur Stichwahl.
+result-round-partly-run-off = In diesem Wahlgang gewählt: { $names }. Im Übrigen kam es zur Stichwahl.
 result-round-undecided = Dieser Durchgang hat die Frage nicht entschieden.
 
 result-notice-dealt-with = Bereits behandelt.

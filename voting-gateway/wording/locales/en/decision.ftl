@@ -33,12 +33,42 @@ result-amendment-tied = The ballot is tied. The amendment awaits the chair’s c
 
 ## Follows that, if the figures do not show that the decision meets its rule
 
-result-unchecked-attendance = The rule was not checked, because the record does not show who was present.
-result-unchecked-figures = The rule was not checked, because the hands were not counted.
-result-unchecked-weights = The rule was not checked, because hands do not show voting weights.
-result-unchecked-groups = The rule was not checked, because hands do not show how each group voted.
-result-unchecked-abstentions = The rule was not checked, because the abstentions were not counted.
-result-unchecked-marks = The rule was not checked, because hands do not show rankings or points.
-result-unchecked-choice = The rule was not checked, because a ballot would have given members a choice.
+result-unchecked-attendance = There is no record of who was present, so this was not checked against the rules.
+result-unchecked-figures = The hands were not counted, so this was not checked against the rules.
+result-unchecked-weights = Hands do not show voting weights, so this was not checked against the rules.
+result-unchecked-groups = Hands do not show how each group voted, so this was not checked against the rules.
+result-unchecked-abstentions = Abstentions were not counted, so this was not checked against the rules.
+result-unchecked-marks = Hands do not show rankings or points, so this was not checked against the rules.
+result-unchecked-choice = A ballot would have given members a choice, so this was not checked against the rules.
 result-unchecked-rule = More hands were for it than against it. Whether it needed a larger majority was not checked.
 result-unchecked-contradicted = The recorded figures and attendance do not support this outcome under the rule.
+
+## Why a decision is refused
+
+result-refused-nobody-present = Nobody is checked in.
+result-refused-too-many = There are more hands ({ $hands }) than members who can vote ({ $members }).
+result-refused-too-many-of-group = There are more hands ({ $hands }) than members of “{ $group }” who can vote ({ $members }).
+result-refused-no-quorum = Too few members are taking part for this vote’s quorum.
+result-refused-missed = The hands fall short of the majority.
+result-refused-out-of-reach = Too few members are here for the majority, even if all of them are in favour.
+result-refused-reached = The hands reach the majority, so this cannot be rejected.
+result-refused-needs-ballot = The rules can carry this without more hands for than against, and only a ballot can record that.
+result-refused-limit = The rules do not let all of these people have a seat.
+result-refused-not-standing = { $name } is not a candidate.
+result-refused-no-tie = There is no tie that one more vote would decide.
+result-refused-not-a-choice = The rules do not let the tie end that way.
+
+## What the chair can do instead
+
+result-advice-count = Count again.
+result-advice-check-in = Check in those who are here.
+result-advice-early-voters = A proxy cannot raise a hand for a member who has voted early. Count again.
+result-advice-check-in-or-count = Check the others in, or count again.
+result-advice-check-in-or-cancel = Check more members in, or cancel the vote.
+result-advice-reject-or-count = Record it as rejected, or count again.
+result-advice-check-in-or-reject = Check more members in, or record it as rejected.
+result-advice-outcome-or-count = Check the outcome, or count again.
+result-advice-ballot = Put it to the vote.
+result-advice-hands-or-count = Record a show of hands, or count again.
+result-advice-hands = Record a show of hands.
+result-advice-others = Name others, or put it to the vote.

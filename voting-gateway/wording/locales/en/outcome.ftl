@@ -3,22 +3,24 @@
 result-outcome = Outcome
 result-outcome-of = Outcome of “{ $title }”
 result-outcome-undecided = Nothing has been decided.
-result-outcome-no-answer = No answer has won.
+result-outcome-no-answer = None of the answers won.
 result-outcome-inconclusive = Online ballots that were left sealed might have changed the outcome.
-result-outcome-casting-vote = The chair’s casting vote decided this.
+result-outcome-casting-vote = This was decided by the chair’s casting vote.
 
 ## What it is waiting for
 
 result-outcome-awaits-vote = There is no result yet.
-result-outcome-awaits-round = A further round has no result yet.
-result-outcome-awaits-publication = The latest vote is counted, but its result has not been published.
-result-outcome-awaits-casting-vote = The ballot is tied, and awaits the chair’s casting vote.
+result-outcome-awaits-round = The result of the next round is not in yet.
+result-outcome-awaits-publication = The votes have been counted, but the result has not been published.
+result-outcome-awaits-casting-vote = The vote is tied, so the chair has the casting vote.
 
 ## In place of a round's own verdict
 
 result-round-superseded = This round no longer counts, because the vote was repeated.
 result-round-tied = The ballot was tied.
-result-round-partly-tied = This round elected { $names }. The rest of the ballot ended in a tie.
+result-round-partly-tied = This round elected { $names }. The rest was tied.
+result-round-run-off = Nobody was elected in this round, so it went to a run-off.
+result-round-partly-run-off = This round elected { $names }. The rest went to a run-off.
 result-round-undecided = This round did not decide the question.
 
 ## Beside an item in a meeting's notice

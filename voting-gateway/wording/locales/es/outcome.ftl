@@ -13,6 +13,8 @@ result-outcome-awaits-casting-vote = Hay empate. Está pendiente el voto de cali
 result-round-superseded = Esta ronda ya no cuenta, porque se repitió la votación.
 result-round-tied = La votación terminó en empate.
 result-round-partly-tied = La votación eligió a { $names } y, por lo demás, terminó en empate.
+result-round-run-off = En esta ronda no se eligió a nadie, por lo que se pasó a una nueva vuelta.
+result-round-partly-run-off = Esta ronda eligió a { $names }. El resto pasó a una nueva vuelta.
 result-round-undecided = Esta ronda no decidió la cuestión.
 
 result-notice-dealt-with = Punto ya tratado.

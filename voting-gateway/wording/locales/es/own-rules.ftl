@@ -11,6 +11,7 @@ result-method-yes-no = Sí o no a cada candidatura
 
 result-nobody-qualified = Nadie resulta elegido, debido a las reglas de esta pregunta.
 result-no-answer-qualified = No gana ninguna respuesta, debido a las reglas de esta pregunta.
+result-one-office-in-meeting = Queda fuera quien haya resultado elegido en una votación anterior de esta asamblea.
 result-entitled-with-absent = En estas reglas, el censo incluye a los miembros ausentes.
 result-struck = Personas excluidas del censo: { $voters }. Ninguna cifra las incluye, ni tampoco sus papeletas. Motivos indicados: { $reasons }.
 result-struck-reason = «{ $reason }» ({ $voters })

@@ -13,6 +13,8 @@ result-outcome-awaits-casting-vote = Il y a égalité des voix. La voix prépond
 result-round-superseded = Ce tour ne compte plus, car le vote a été recommencé.
 result-round-tied = Le scrutin s’est soldé par une égalité.
 result-round-partly-tied = Le scrutin a élu { $names }, et s’est soldé pour le reste par une égalité.
+result-round-run-off = Personne n’a été élu à ce tour, d’où un nouveau tour de scrutin.
+result-round-partly-run-off = Ce tour a élu { $names }. Le reste a été soumis à un nouveau tour de scrutin.
 result-round-undecided = Ce tour n’a pas tranché la question.
 
 result-notice-dealt-with = Point déjà traité.

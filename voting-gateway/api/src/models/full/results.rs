@@ -9,8 +9,8 @@ use voting_core::{Digest, ElectionId};
 use crate::live::LiveContestTally;
 use crate::models::fields::{InvalidField, invalid_as_default, is_default, parse, sorted_keys, valid, valid_option};
 use crate::models::{
-    CandidateResult, CountedBy, Decision, DecisionModel, MajorityModel, Method, PairsModel, PaperShare, QuestionOutcome,
-    ResultAccount, RollModel, RollUnits, RoundModel, TieModel, UnopenedBallots, VoteRecord, WithdrawalModel,
+    CandidateResult, CountedBy, Decision, DecisionModel, MajorityModel, Method, PairsModel, PaperShare, PostWithoutVote,
+    QuestionOutcome, ResultAccount, RollModel, RollUnits, RoundModel, TieModel, UnopenedBallots, VoteRecord, WithdrawalModel,
 };
 
 /// Result of an election.
@@ -61,6 +61,10 @@ pub struct ElectionResult {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
     pub outcomes: Vec<QuestionOutcome>,
+    /// The posts that were filled, or stayed vacant, when nominations closed. Show them with the `outcomes`. Omitted if there are none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
+    pub posts_without_vote: Vec<PostWithoutVote>,
     /// What each contest decided, and why. Omitted by older gateways.
     // It is read as empty if it has a word that this version does not know. A client then works the accounts out itself.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]

@@ -7,6 +7,8 @@ use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 use voting_core::text::is_same_name;
 
+use crate::current_charter::is_withdrawn_for_office;
+
 /// A person who stands, or has won.
 #[derive(Debug, Clone)]
 pub(crate) struct Candidate {
@@ -72,10 +74,35 @@ impl Candidate {
         self.identities().iter().any(|one| other.identities().iter().any(|another| is_same_name(one, another)))
     }
 
+    /// Whether a motion's title ends with their name, as that of a sole candidate does: `Chair: Ada`.
+    pub(super) fn is_named_in(&self, title: &str) -> bool {
+        let mut endings = title.match_indices(": ").map(|(at, colon)| &title[at + colon.len()..]);
+        endings.any(|ending| is_same_name(ending, &self.name) || is_same_name(ending, &self.original))
+    }
+
     fn identities(&self) -> [&str; 2] {
         match &self.label {
             Some(label) => [label, label],
             None => [&self.original, &self.name],
         }
     }
+}
+
+/// Returns the options of a contest whose candidates have withdrawn in `round`, which is another round on the same question.
+pub(crate) fn withdrawn_in(election: &ElectionState, contest: u16, round: &ElectionState, round_contest: u16) -> Vec<u16> {
+    let Some(rules) = round.rules().contests.get(usize::from(round_contest)) else { return Vec::new() };
+    let mut withdrawn = Vec::new();
+    for candidate in Candidate::all_in(election, contest) {
+        // A meeting's further round has the names as they were announced, and an election's has the corrected ones.
+        let is_theirs = |option: &u16| {
+            rules
+                .options
+                .get(usize::from(*option))
+                .is_some_and(|gone| gone.name == candidate.original || gone.name == candidate.name)
+        };
+        if rules.withdrawn.iter().any(|option| is_theirs(option) && !is_withdrawn_for_office(round, round_contest, *option)) {
+            withdrawn.extend(candidate.option);
+        }
+    }
+    withdrawn
 }

@@ -1,20 +1,15 @@
-//! What the count of one round gave, alone and after a casting vote.
+//! What the count of one round gave.
 
 use std::sync::{Arc, LazyLock};
 
 use voting_api::{AnnouncedOutcome, MisleadingSides, PlainVerdict, QuestionKind, ResultAccount, Scale};
-use voting_core::declared::seated_after_casting_vote;
-use voting_core::entry::{Decision, Wording};
-use voting_core::ids::Digest;
+use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 
 use crate::elections::disclosure::Memo;
 
 /// The counts that were read, by the digest of their vote's state. A projector asks for the agenda four times a second.
 static READ: LazyLock<Memo<Arc<[Counted]>>> = LazyLock::new(Memo::new);
-
-/// The seats after each casting vote. Finding them takes several counts.
-static AFTER_CASTING_VOTE: LazyLock<Memo<Option<Vec<Seat>>>> = LazyLock::new(Memo::new);
 
 /// The certified result of one contest.
 #[derive(Clone)]
@@ -77,19 +72,6 @@ impl Counted {
 }
 
 impl Seat {
-    /// Returns all seats of a question once the chair has chosen `names`, unless the count does not bear that choice out.
-    pub(super) fn after_casting_vote(vote: &ElectionState, decision: &Decision, names: &[String]) -> Option<Vec<Self>> {
-        let question = decision.contest;
-        let key = Digest::of_parts("casting vote", &[&vote.digest().0, &question.to_be_bytes(), names.join("\n").as_bytes()]);
-        AFTER_CASTING_VOTE.get(key, || {
-            let mut seats = Vec::new();
-            for holder in seated_after_casting_vote(vote, decision)? {
-                seats.push(Self { place: Wording::Option { question, option: holder.option }, seats: 1, name: holder.seat });
-            }
-            Some(seats)
-        })
-    }
-
     /// Returns where the winner is on the ballot, or on the lists.
     pub(super) const fn position(&self) -> u16 {
         match self.place {

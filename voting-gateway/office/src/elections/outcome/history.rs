@@ -93,7 +93,7 @@ impl<'a> History<'a> {
             Step::Ballot(at) => match self.ballots[at].vote.phase() {
                 Phase::Cancelled => RoundStatus::Cancelled,
                 _ if !counting.contains(&at) => RoundStatus::Superseded,
-                _ if self.is_public(&self.ballots[at]) => RoundStatus::Stands,
+                _ if is_public(self.state, self.ballots[at].vote) => RoundStatus::Stands,
                 Phase::Tallied => RoundStatus::Held,
                 _ => RoundStatus::Pending,
             },
@@ -102,14 +102,14 @@ impl<'a> History<'a> {
             Step::Decision(_) => RoundStatus::Stands,
         }
     }
+}
 
-    /// Whether a round's outcome is public: with its figures, or because the chair has announced it.
-    pub(super) fn is_public(&self, ballot: &Ballot<'_>) -> bool {
-        match ballot.vote.phase() {
-            Phase::Published => true,
-            Phase::Tallied => self.state.find_record(ballot.vote.id(), &Record::VerdictOnly).is_some(),
-            _ => false,
-        }
+/// Whether a vote's result is public: with its figures, or because the chair has announced it.
+pub(crate) fn is_public(state: &LedgerState, vote: &ElectionState) -> bool {
+    match vote.phase() {
+        Phase::Published => true,
+        Phase::Tallied => state.find_record(vote.id(), &Record::VerdictOnly).is_some(),
+        _ => false,
     }
 }
 
@@ -136,8 +136,10 @@ impl Ruled<'_> {
 /// Returns the index of the question in a meeting's vote that a contest of the vote that follows it asks again. The ledger sees to it
 /// that both have the same words.
 pub(crate) fn same_question(earlier: &ElectionDefinition, later: &ElectionDefinition, contest: u16) -> u16 {
-    let is_whole = later.contests.len() == earlier.contests.len();
-    let Some(again) = later.contests.get(usize::from(contest)).filter(|_| !is_whole) else { return contest };
+    if later.contests.len() == earlier.contests.len() {
+        return contest;
+    }
+    let Some(again) = later.contests.get(usize::from(contest)) else { return contest };
     for (at, first) in (0..=u16::MAX).zip(&earlier.contests) {
         if first.title == again.title && again.options.iter().all(|option| first.options.contains(option)) {
             return at;

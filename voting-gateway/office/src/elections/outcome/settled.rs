@@ -3,14 +3,16 @@
 use voting_api::{
     AnnouncedOutcome, OpenTie, OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, QuestionKind, QuestionOutcome, RoundStatus,
 };
+use voting_core::count::bylaws::Bylaws;
 use voting_core::election::Phase;
 use voting_core::entry::{Ruling, Wording};
 use voting_core::state::ElectionState;
-use voting_core::text::is_same_name;
 
 use super::candidate::Candidate;
+use super::casting_vote::{place_of, seats_after};
 use super::counted::{Counted, Seat};
-use super::history::{Ballot, History, Step};
+use super::history::{Ballot, History, Step, is_public};
+use super::unvoted::called_seats;
 
 /// What stands on a question.
 pub(crate) struct Settled {
@@ -78,11 +80,10 @@ impl Fold<'_, '_> {
             self.settled.outcome.seats = u16::try_from(names.len()).unwrap_or(u16::MAX);
             return self.rule(&ruled.decision.ruling);
         };
-        let named = &vote.terms().bylaws(question.into()).named_seats;
-        let mut seat_names = named.iter().flat_map(|named| std::iter::repeat_n(&named.name, named.seats.into()));
+        let mut names_of_seats = seat_names(vote.terms().bylaws(question.into())).into_iter();
         let people = Candidate::placed_in(vote, question);
         for name in names {
-            let seat = seat_names.next().cloned();
+            let seat = names_of_seats.next();
             match place_of(vote, question, name) {
                 Some(place) => self.add_seat(vote, &people, Seat { place, seats: 1, name: seat }, step),
                 None => self.add_winner(name, 1, seat, step),
@@ -93,8 +94,8 @@ impl Fold<'_, '_> {
 
     fn add_ballot(&mut self, at: usize) {
         let history = self.history;
-        let ballot @ &Ballot { vote, contest, .. } = &history.ballots[at];
-        let counted = if history.is_public(ballot) { Counted::of(vote, contest) } else { None };
+        let Ballot { vote, contest, .. } = history.ballots[at];
+        let counted = if is_public(history.state, vote) { Counted::of(vote, contest) } else { None };
         let Some(counted) = counted else {
             let is_held = vote.phase() == Phase::Tallied;
             self.settled.outcome.awaits = Some(if is_held { OutcomeWait::Publication } else { OutcomeWait::Vote });
@@ -106,9 +107,9 @@ impl Fold<'_, '_> {
         let casting_vote = history.ruling(Some(at));
         let mut seats = counted.seats.clone();
         if let Some((_, ruled)) = casting_vote
-            && let Ruling::Elected(names) = &ruled.decision.ruling
+            && matches!(ruled.decision.ruling, Ruling::Elected(_))
         {
-            seats = Seat::after_casting_vote(vote, ruled.decision, names).unwrap_or_else(|| with_named(seats, ballot, names));
+            seats = seats_after(vote, ruled.decision);
         } else if counted.announced == AnnouncedOutcome::Answered && !self.settled.outcome.winners.is_empty() {
             // An answer that wins a run-off only leaves its seats open.
             seats.clear();
@@ -183,6 +184,11 @@ impl Fold<'_, '_> {
     }
 }
 
+/// Returns the name of each seat, in the order in which a decision without ballots gives them out.
+pub(crate) fn seat_names(bylaws: &Bylaws) -> Vec<String> {
+    bylaws.named_seats.iter().flat_map(|named| std::iter::repeat_n(named.name.clone(), named.seats.into())).collect()
+}
+
 /// Returns the outcome of the question before any round.
 fn unanswered(history: &History<'_>) -> QuestionOutcome {
     let mut outcome = QuestionOutcome::new(0, history.title.to_owned(), QuestionKind::Motion);
@@ -191,7 +197,9 @@ fn unanswered(history: &History<'_>) -> QuestionOutcome {
     {
         outcome.contest = contest;
         outcome.kind = QuestionKind::of(rules, &rules.roles(vote.terms().bylaws(contest.into())));
-        outcome.seats = if outcome.kind == QuestionKind::Motion { 0 } else { rules.seats };
+        if outcome.kind != QuestionKind::Motion {
+            outcome.seats = rules.seats.max(called_seats(vote, contest).unwrap_or_default());
+        }
     }
     outcome
 }
@@ -218,23 +226,4 @@ fn round(history: &History<'_>, step: Step, counting: &[usize]) -> OutcomeRound 
         }
     }
     round
-}
-
-/// Adds those whom the chair has named to the ballots' winners. The minutes keep the chair's word even where the count would not have
-/// asked for it.
-fn with_named(mut seats: Vec<Seat>, ballot: &Ballot<'_>, names: &[String]) -> Vec<Seat> {
-    for place in names.iter().filter_map(|name| place_of(ballot.vote, ballot.contest, name)) {
-        if seats.iter().all(|seat| seat.place != place) {
-            seats.push(Seat { place, seats: 1, name: None });
-        }
-    }
-    seats
-}
-
-/// Finds the option with this name, as it reads now or as it was announced.
-fn place_of(vote: &ElectionState, question: u16, name: &str) -> Option<Wording> {
-    let options = &vote.definition().contests.get(usize::from(question))?.options;
-    let places = || (0..=u16::MAX).zip(options).map(|(option, entry)| (Wording::Option { question, option }, entry));
-    let corrected = places().find(|(place, _)| vote.wording(place).is_some_and(|shown| is_same_name(shown, name)));
-    corrected.or_else(|| places().find(|(_, entry)| is_same_name(&entry.name, name))).map(|(place, _)| place)
 }

@@ -23,6 +23,7 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 pub use self::offer::Offer;
+pub(crate) use self::offer::Since;
 use self::offer::narrowed;
 pub use self::rounds::RunOffs;
 use super::derive::{Derived, Start, derive};
@@ -41,6 +42,7 @@ pub struct RunOff {
     contest: usize,
     seats: u16,
     options: Vec<u16>,
+    sitting: Vec<u16>,
 }
 
 impl Elections {
@@ -51,7 +53,7 @@ impl Elections {
 
     /// Returns the offer for a contest outside a meeting, or the reason why it has none.
     pub(crate) fn offer(&self, election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
-        Offer::after(election, contest, &self.run_offs().offices_against(election.id(), contest))
+        Offer::after(election, contest, &self.run_offs().since(election, contest))
     }
 
     /// Chooses among the run-offs on offer. Once a contest has one, no other can be chosen until that is deleted or cancelled.
@@ -82,7 +84,7 @@ impl Elections {
             }
         }
         let id = self.run_offs().current_id(earlier.id(), contest).ok_or(Code::NoRunOff)?;
-        Ok(RunOff { id, contest: contest.into(), seats: offer.seats, options })
+        Ok(RunOff { id, contest: contest.into(), seats: offer.seats, options, sitting: offer.sitting.clone() })
     }
 
     /// Like [`Self::choose_run_off`], for an election outside a meeting.
@@ -146,8 +148,7 @@ impl Elections {
             thresholds: earlier.rules().contests.get(run_off.contest).ok_or(Code::NoRunOff)?.thresholds,
             ..contest.clone()
         };
-        let bylaws =
-            own_rules::carried(asked.bylaws(run_off.contest), whole, &own_rules::winners(earlier, run_off.contest), &counted)?;
+        let bylaws = own_rules::carried(asked.bylaws(run_off.contest), whole, &run_off.sitting, &counted)?;
         let audience = asked.question(run_off.contest).audience.and_then(|index| asked.audiences().get(usize::from(index)));
         let audiences = audience.map(String::as_str).into_iter().chain(bylaws.groups()).map(str::to_owned).collect();
         let languages = earlier.terms().languages().map(|all| translations::narrowed(all, (run_off.contest, whole), &contest));

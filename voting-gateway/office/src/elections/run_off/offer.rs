@@ -10,6 +10,19 @@ use voting_core::count::{Outcome, Role, TieBreak};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Presentation, Question};
 use voting_core::tally::{ContestReport, Decision};
 
+use crate::elections::outcome::Offices;
+
+/// What has happened since a contest was counted.
+#[derive(Default)]
+pub(crate) struct Since {
+    /// The options that have a seat after the chair's casting vote, if there was one.
+    pub(crate) seated: Vec<u16>,
+    /// The options that were withdrawn in another round.
+    pub(crate) withdrawn: Vec<u16>,
+    /// Their holders do not stand again.
+    pub(crate) offices: Offices,
+}
+
 /// The seats that a contest has left unfilled, and those who could fill them.
 #[derive(Debug)]
 pub struct Offer {
@@ -17,6 +30,8 @@ pub struct Offer {
     pub seats: u16,
     /// The seats that nobody has, however few could fill them.
     pub(super) unfilled: u16,
+    /// Those who have a seat under the contest's own rules. They count towards its limits.
+    pub(super) sitting: Vec<u16>,
     /// Those who are neither elected, withdrawn nor barred, in the count's order. Equals are together.
     ranks: Vec<Vec<u16>>,
     /// Those whom the limits would seat in that order. No run-off leaves them out.
@@ -37,10 +52,14 @@ impl Offer {
     pub(super) fn for_unfilled(
         rules: &Contest,
         report: &ContestReport,
+        since: &Since,
         order: impl FnOnce() -> Option<Vec<Vec<u16>>>,
     ) -> Option<Self> {
         let has_votes_that_count = !matches!(report.decision(), Decision::NoQuorum | Decision::NoVotes);
-        let unfilled = rules.seats.saturating_sub(report.options.iter().map(|line| line.seats).sum());
+        let is_elected = |option: &u16| report.options.iter().any(|line| line.option == *option && line.elected());
+        let by_ballots: u16 = report.options.iter().map(|line| line.seats).sum();
+        let by_chair = u16::try_from(since.seated.iter().filter(|option| !is_elected(option)).count()).ok()?;
+        let unfilled = rules.seats.saturating_sub(by_ballots).saturating_sub(by_chair);
         if is_proposal(rules) || !has_votes_that_count || unfilled == 0 {
             return None;
         }
@@ -50,12 +69,13 @@ impl Offer {
                 answers.push(option);
             }
         }
-        let is_elected = |option: &u16| report.options.iter().any(|line| line.option == *option && line.elected());
+        let is_out = |option: &u16| is_elected(option) || since.seated.contains(option) || since.withdrawn.contains(option);
         let mut ranks = order()?;
         for equals in &mut ranks {
-            equals.retain(|option| !is_elected(option) && !answers.contains(option));
+            equals.retain(|option| !is_out(option) && !answers.contains(option));
         }
-        Self { seats: unfilled, unfilled, ranks, needed: Vec::new(), answers, barred: Vec::new() }.without(|_| None)
+        Self { seats: unfilled, unfilled, sitting: Vec::new(), ranks, needed: Vec::new(), answers, barred: Vec::new() }
+            .without(|_| None)
     }
 
     /// Leaves out those who may not stand, and the seats for which nobody is left.
@@ -185,7 +205,7 @@ mod tests {
     fn offer_after(rules: &Contest, tally: &ContestTally) -> Option<Offer> {
         let (report, outcome) = counted(rules, tally);
         let order = || Some(asked(rules, tally, |question| question.order(&[])));
-        Offer::for_unfilled(rules, &report, order).filter(|_| Offer::is_due(rules, &outcome))
+        if Offer::is_due(rules, &outcome) { Offer::for_unfilled(rules, &report, &Since::default(), order) } else { None }
     }
 
     /// Returns the seats, and each choice with its candidates.

@@ -3,6 +3,7 @@
 use voting_core::state::ElectionState;
 use voting_core::text::pluralize;
 
+use super::own_rules::lost_limit;
 use super::rounds::RunOffs;
 use crate::codes::Code;
 use crate::elections::outcome::{Barred, Candidate};
@@ -24,6 +25,14 @@ impl RunOffs<'_> {
         if run_off.definition().contests.first().is_some_and(|asked| asked.seats > open) {
             let seats = pluralize(open, "seat", "seats");
             return Err(refused(format!("`{title}` has only {seats} left to fill: give its run-off no more than that")));
+        }
+        if !run_off.was_announced()
+            && let Some(label) = lost_limit(&earlier, contest, run_off)
+        {
+            return Err(refused(format!(
+                "`{title}` limits its seats by `{label}` over all its rounds, and this draft no longer does: delete it, and set the \
+                 run-off up again"
+            )));
         }
         let candidates = Candidate::all_in(run_off, 0);
         let offices = self.offices_against(earlier.id(), contest);

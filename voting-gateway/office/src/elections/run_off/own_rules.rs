@@ -10,10 +10,11 @@ use voting_core::election::{Contest, Phase};
 use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
 
-use super::offer::{Offer, narrowed};
+use super::offer::{Offer, Since, narrowed};
 use crate::codes::Code;
+use crate::elections::derive::standing;
 use crate::elections::disclosure::Memo;
-use crate::elections::outcome::{Candidate, Offices};
+use crate::elections::outcome::Candidate;
 use crate::elections::own_rules::{self, default_option, is_given, name_seats};
 use crate::problem::Problem;
 
@@ -21,13 +22,16 @@ use crate::problem::Problem;
 static ORDERS: LazyLock<Memo<Option<Vec<Vec<u16>>>>> = LazyLock::new(Memo::new);
 
 impl Offer {
-    /// Returns the offer for a contest, or the reason why it has none. The holders of `offices` do not stand again.
-    pub(crate) fn after(election: &ElectionState, contest: u16, offices: &Offices) -> Result<Self, Problem> {
+    /// Returns the offer for a contest, or the reason why it has none.
+    pub(crate) fn after(election: &ElectionState, contest: u16, since: &Since) -> Result<Self, Problem> {
         if election.phase() != Phase::Published {
             return Err(Problem::new(Code::WrongPhase, "a run-off can only follow a published result"));
         }
         let at = usize::from(contest);
-        let rules = election.rules().contests.get(at).filter(|_| !election.is_withheld(at)).ok_or(Code::NoRunOff)?;
+        if election.is_withheld(at) {
+            return Err(Code::NoRunOff.into());
+        }
+        let rules = election.rules().contests.get(at).ok_or(Code::NoRunOff)?;
         let report = election.report().and_then(|report| report.contests.get(at)).ok_or(Code::NoRunOff)?;
         let bylaws = election.terms().bylaws(at);
         let is_due = match election.findings(at) {
@@ -38,19 +42,23 @@ impl Offer {
             return Err(Code::NoRunOff.into());
         }
         let key = Digest::of_parts("order", &[&election.digest().0, &contest.to_be_bytes()]);
-        let offer = Self::for_unfilled(rules, report, || ORDERS.get(key, || election.order_of(contest))).ok_or(Code::NoRunOff)?;
+        let offer =
+            Self::for_unfilled(rules, report, since, || ORDERS.get(key, || election.order_of(contest))).ok_or(Code::NoRunOff)?;
 
-        let winners = winners(election, at);
+        let winners = winners(election, at, &since.seated);
         let open = Contest { seats: offer.unfilled, ..rules.clone() };
         let mut limited = bylaws.clone();
         limited.limits = limits_after(bylaws, rules, &winners, open.seats);
         let seating = Seating::new(&open, &limited, &offer.candidates());
-        let in_office = offices.barred(&Candidate::all_in(election, contest));
+        let in_office = since.offices.barred(&Candidate::all_in(election, contest));
         let bar = |option: u16| {
             if in_office.iter().any(|barred| barred.candidate.option == Some(option)) {
                 return Some(RunOffBar::OtherOffice);
             }
-            matches!(seating.obstacle(option), Some(Reason::Maximum { .. })).then_some(RunOffBar::Maximum)
+            match seating.obstacle(option) {
+                Some(Reason::Maximum { .. }) => Some(RunOffBar::Maximum),
+                _ => None,
+            }
         };
         let mut offer = offer.without(bar).ok_or_else(|| refused("the rules let none of the remaining candidates have a seat"))?;
         let seating = Seating::new(&open, &limited, &offer.candidates());
@@ -63,6 +71,7 @@ impl Offer {
             let (again, _) = narrowed(rules, election.terms().question(at), offer.seats, &offer.everyone());
             carried(bylaws, rules, &winners, &again)?;
         }
+        offer.sitting = winners;
         Ok(offer)
     }
 }
@@ -75,15 +84,26 @@ fn is_due_under(bylaws: &Bylaws, rules: &Contest, findings: &Findings) -> Result
     if default_option(bylaws, rules).is_some() {
         return Err(refused("this question's default option has decided what stays open: put the whole question again"));
     }
+    let has_failed_tie = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
+    if has_failed_tie && !bylaws.named_seats.is_empty() && findings.seated.len() >= usize::from(rules.seats) {
+        return Err(refused("all seats are filled, and a run-off cannot decide who has which: settle that under your own rules"));
+    }
     let is_missed =
         |result: &ConditionResult| result.condition.measure == Measure::Votes && result.checks.iter().any(|check| !check.holds);
-    let is_open = findings.conditions.iter().any(is_missed) || findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
+    let is_open = findings.conditions.iter().any(is_missed) || has_failed_tie;
     Ok(is_open && findings.missed_quorum().is_none())
 }
 
-/// Returns the people who have a seat.
-pub(super) fn winners(election: &ElectionState, at: usize) -> Vec<u16> {
-    election.findings(at).into_iter().flat_map(|findings| &findings.seated).filter_map(|seated| seated.who.option).collect()
+/// Returns the people who have a seat under a contest's own rules, with those whom a casting vote has `seated`.
+fn winners(election: &ElectionState, at: usize, seated: &[u16]) -> Vec<u16> {
+    let Some(findings) = election.findings(at) else { return Vec::new() };
+    let mut winners: Vec<u16> = findings.seated.iter().filter_map(|won| won.who.option).collect();
+    for option in seated {
+        if !winners.contains(option) {
+            winners.push(*option);
+        }
+    }
+    winners
 }
 
 /// Returns the rules for `again`, which follows a round in which these options of `earlier` have won. Those whom `one_office` bars
@@ -92,10 +112,11 @@ pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again
     let mut next = own_rules::narrowed(bylaws, again);
     next.limits = limits_after(bylaws, earlier, winners, again.seats);
     let before = next.clone();
-    next.limits.retain(|limit| is_given(&before, &limit.label) || (limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant));
+    next.limits.retain(|limit| can_bind(limit, &before));
     next.ties.retain(|step| !matches!(step, TieStep::Lowest(label) if !is_given(&before, label)));
     next.stv_limits = next.stv_limits.filter(|_| !next.limits.is_empty());
-    (next.one_office, next.allows_vacancies) = (false, usize::from(again.seats) > again.options.len());
+    next.one_office = false;
+    next.allows_vacancies = usize::from(again.seats) > again.options.len();
     name_seats(&mut next, winners.len() as u16, again.seats);
     if next.is_empty() {
         return Ok(next);
@@ -106,6 +127,30 @@ pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again
     }
     next.check(again).map_err(|flaw| refused(format!("the rules do not fit a run-off: {flaw}")))?;
     Ok(next)
+}
+
+/// Returns the label of a limit that a contest hands on to its run-off, and that this one lacks or has loosened.
+pub(super) fn lost_limit(earlier: &ElectionState, contest: u16, run_off: &ElectionState) -> Option<String> {
+    let at = usize::from(contest);
+    let again = run_off.rules().contests.first()?;
+    let now = standing(earlier);
+    let bylaws = now.terms.bylaws(at);
+    let remaining = own_rules::narrowed(bylaws, again);
+    for needed in limits_after(bylaws, now.definition.contests.get(at)?, &winners(earlier, at, &[]), again.seats) {
+        let keeps_it = |own: &Limit| {
+            let keeps_maximum = needed.at_most.is_none() || (own.at_most == needed.at_most && own.held == needed.held);
+            own.label == needed.label && own.value == needed.value && own.at_least >= needed.at_least && keeps_maximum
+        };
+        if can_bind(&needed, &remaining) && !run_off.terms().bylaws(0).limits.iter().any(keeps_it) {
+            return Some(needed.label);
+        }
+    }
+    None
+}
+
+/// Whether a limit makes a difference among the candidates of these bylaws.
+fn can_bind(limit: &Limit, bylaws: &Bylaws) -> bool {
+    is_given(bylaws, &limit.label) || (limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant)
 }
 
 /// Returns the limits for so many further `seats`, once these options of `earlier` have won.
@@ -128,15 +173,24 @@ fn after_round(limit: &Limit, bylaws: &Bylaws, sitting: &[&Labelled], seats: u16
     };
     values.sort_unstable();
     values.dedup();
-    let minimum = |value: &str| {
-        let (mut own, held) = (limit.clone().only_for(value), limit.held_by(value));
-        (own.at_least, own.at_most) = (limit.at_least.min(held.saturating_add(seats)), None);
-        own.held.retain(|other, _| other == value);
-        (own.at_least > held).then_some(own)
-    };
-    let mut maximum = limit.clone();
-    (maximum.at_least, maximum.if_too_few) = (0, IfTooFew::Lapse);
-    Some(maximum).filter(|maximum| maximum.at_most.is_some()).into_iter().chain(values.into_iter().filter_map(minimum)).collect()
+    let mut limits = Vec::new();
+    if limit.at_most.is_some() {
+        let mut maximum = limit.clone();
+        maximum.at_least = 0;
+        maximum.if_too_few = IfTooFew::Lapse;
+        limits.push(maximum);
+    }
+    for value in values {
+        let held = limit.held_by(value);
+        let mut minimum = limit.clone().only_for(value);
+        minimum.at_least = limit.at_least.min(held.saturating_add(seats));
+        minimum.at_most = None;
+        minimum.held.retain(|other, _| other == value);
+        if minimum.at_least > held {
+            limits.push(minimum);
+        }
+    }
+    limits
 }
 
 fn name_of(contest: &Contest, option: u16) -> Option<&str> {

@@ -4,14 +4,15 @@
 
 use std::sync::{Arc, LazyLock};
 
-use voting_api::QuestionOutcome;
+use voting_api::{PostWithoutVote, QuestionOutcome};
 use voting_core::election::Phase;
 use voting_core::entry::Wording;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::state::{ElectionState, LedgerState, Record};
 
+use super::offer::Since;
 use crate::elections::disclosure::Memo;
-use crate::elections::outcome::{Ballot, History, Offices, Settled, exclude_each_other};
+use crate::elections::outcome::{Ballot, History, Offices, Settled, exclude_each_other, unvoted, withdrawn_in};
 use crate::keyring::ids::marked;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_listed;
@@ -59,6 +60,50 @@ impl<'a> RunOffs<'a> {
             }
         }
         outcomes
+    }
+
+    /// Returns the posts that left an election's ballot when its nominations closed. A run-off only has the same description.
+    pub fn posts_without_vote(&self, election: &ElectionState) -> Vec<PostWithoutVote> {
+        let had_nominations = |version: &ElectionState| version.terms().nominations().is_some();
+        // A replacement loses that term once its options change.
+        let is_nominated =
+            had_nominations(election) || self.lineage.predecessors(election.id()).iter().any(|it| had_nominations(it));
+        if !is_nominated || self.earlier_round(election).is_some() {
+            return Vec::new();
+        }
+        unvoted::posts_without_vote(election)
+    }
+
+    /// Returns what bears on the run-off of a contest outside a meeting.
+    pub(super) fn since(&self, election: &ElectionState, contest: u16) -> Since {
+        let mut since = Since { offices: self.offices_against(election.id(), contest), ..Since::default() };
+        if !has_open_seats(election, contest) {
+            return since;
+        }
+        let attempts = (0..=u16::MAX).map_while(|attempt| self.ledgers.chains().election(self.id(election.id(), contest, attempt)));
+        for attempt in attempts {
+            let latest = self.lineage.successors(&attempt).pop();
+            // The run-off that is under way must go on matching its offer.
+            if latest.as_ref().unwrap_or(&attempt).phase() == Phase::Cancelled {
+                for round in std::iter::once(attempt).chain(latest) {
+                    since.withdrawn.extend(withdrawn_in(election, contest, &round, 0));
+                }
+            }
+        }
+        since
+    }
+
+    /// Returns the cancelled run-offs of a contest, each with those that replaced it.
+    pub(in crate::elections) fn cancelled(&self, election: ElectionId, contest: u16) -> Vec<Arc<ElectionState>> {
+        let mut all = Vec::new();
+        for attempt in (0..=u16::MAX).map_while(|attempt| self.ledgers.chains().election(self.id(election, contest, attempt))) {
+            let successors = self.lineage.successors(&attempt);
+            if successors.last().unwrap_or(&attempt).phase() == Phase::Cancelled {
+                all.push(attempt);
+                all.extend(successors);
+            }
+        }
+        all
     }
 
     /// Returns the offices that cannot be held together with that of a contest, as they stand after all their rounds.
@@ -153,7 +198,8 @@ impl<'a> RunOffs<'a> {
     fn id(&self, earlier: ElectionId, contest: u16, attempt: u16) -> ElectionId {
         let Digest(hash) =
             Digest::of_parts("voting/run-off/v1", &[self.secret, &earlier.0, &attempt.to_be_bytes(), &contest.to_be_bytes()]);
-        let (chain, seed) = (PartitionId::of_election(earlier), std::array::from_fn(|at| hash[at]));
+        let chain = PartitionId::of_election(earlier);
+        let seed = std::array::from_fn(|at| hash[at]);
         // A run-off from before elections had their own secrets keeps its id.
         let older = ElectionId::on_chain(chain, seed);
         if self.ledgers.chains().election(older).is_some() { older } else { marked(self.secret, chain, seed) }

@@ -4,13 +4,13 @@ use voting_api::motions::is_proposal;
 use voting_api::{DecisionModel, UncheckedBecause};
 use voting_core::count::{Edition, RequiredMajority};
 use voting_core::state::ElectionState;
-use voting_gateway_mail::template::own_rules::read_back;
+use voting_gateway_mail::template::own_rules::{Place, read_back};
 use voting_wording::Language;
 
 use crate::elections::derive::standing;
 
 /// `vote` is the decision's subject, if that was set up as a vote. A simple majority goes without saying, unless it is in doubt.
-pub(super) fn of(decision: &DecisionModel, vote: Option<&ElectionState>, words: Language) -> Vec<String> {
+pub(crate) fn decision_rules(decision: &DecisionModel, vote: Option<&ElectionState>, words: Language) -> Vec<String> {
     // A vote can be changed once its decision is taken back.
     if decision.contest.is_some() || decision.retracted_at.is_some() {
         return Vec::new();
@@ -38,5 +38,5 @@ fn special_rules(vote: &ElectionState, words: Language) -> Vec<String> {
         bylaws.conditions = [contest.thresholds.conditions(is_by_head), bylaws.conditions].concat();
     }
     // Early voters count for nothing here, as the latest edition says of the attendance.
-    read_back(Edition::LATEST, &bylaws, contest, is_by_head, true, words)
+    read_back(Edition::LATEST, &bylaws, contest, is_by_head, Place::FirstInVote, words)
 }

@@ -1,0 +1,95 @@
+//! Posts that leave the ballot when nominations close have an outcome too, and count for *one office*.
+
+use reqwest::Method;
+use serde_json::{Value, from_value, json};
+use voting_api::{NewNomination, NominationDecision, RollSource};
+use voting_client::Client;
+use voting_client::office::Election;
+
+use crate::minutes::pdf_text;
+use crate::own_rules::{Synod, marks, open_ballots, options};
+use crate::own_rules_mixed::{get, post};
+
+fn called(title: &str, seats: u16) -> Value {
+    json!({"title": title, "method": "approval", "seats": seats, "options": [], "nominated": true})
+}
+
+/// Lets members 1, 2 and so on stand for these posts, and closes nominations under the rule `too_few`.
+async fn nominated(synod: &Synod, contests: &Value, too_few: &str, posts: &[u16]) -> Election {
+    let draft = post(synod, "/elections", open_ballots(contests)).await;
+    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    let office = election.nominations();
+    office.call(&from_value(json!({"deadline": "2098-01-01T00:00:00Z", "rules": {"too_few": too_few}})).unwrap()).await.unwrap();
+    let invitations = election.invitations().await.unwrap();
+    for (member, post) in (1_u32..).zip(posts) {
+        let link = &invitations.iter().find(|one| one.label == member.to_string()).unwrap().link;
+        let own = Client::new(synod.gateway.url("")).unwrap().nominations_by_link(link).await.unwrap();
+        let number = own.propose(&NewNomination::for_post(*post)).await.unwrap().number;
+        office.decide(number, &NominationDecision::admit()).await.unwrap();
+    }
+    office.close_early().await.unwrap();
+    election
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn result_mail_and_minutes_lead_with_the_posts_that_had_no_vote() {
+    let synod = Synod::start().await;
+    let contests = json!([called("Chair", 1), called("Law", 1), {"title": "Boat", "motion": true}]);
+    let election = nominated(&synod, &contests, "elect", &[1]).await;
+    let path = format!("/elections/{}", election.id());
+    election.open().await.unwrap();
+    let elected = "Elected unopposed for “Chair”, without a vote: Member 11.";
+    let vacant = "There are no candidates for “Law”, so it stays vacant.";
+    post(&synod, &format!("{path}/corrections"), json!({"place": "description", "corrected": format!("{elected}\n\n{vacant}")}))
+        .await;
+    synod.vote(&election, [vec![marks(&[0])]]).await;
+    synod.close(&election).await;
+
+    let posts = get(&synod, &format!("{path}/results")).await["posts_without_vote"].take();
+    let told: Vec<_> =
+        posts.as_array().unwrap().iter().map(|it| json!([it["title"], it["verdict"], it["summary"]["en"]])).collect();
+    assert_eq!(told, [json!(["Chair", "elected", elected]), json!(["Law", "nobody", vacant])]);
+    let mail = post(&synod, &format!("{path}/mailings/preview"), json!({"kind": "result"})).await["text"].take();
+    let minutes = pdf_text(&synod.gateway, &format!("{path}/minutes.pdf"), Some(&synod.admin)).await;
+    for record in [mail.as_str().unwrap(), minutes.as_str()] {
+        let (lead, _) = record.split_once("The motion is carried").unwrap();
+        assert!(lead.contains("Outcome of “Chair”") && lead.contains(elected) && lead.contains(vacant), "{record}");
+    }
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_seats_that_nobody_stood_for_stay_open_in_the_outcome() {
+    let synod = Synod::start().await;
+    let election = nominated(&synod, &json!([called("Auditors", 3)]), "vote", &[1, 1]).await;
+    election.open().await.unwrap();
+    synod.vote(&election, [vec![marks(&[0, 1])]]).await;
+    synod.close(&election).await;
+    let outcome = get(&synod, &format!("/elections/{}/results", election.id())).await["outcomes"][0].take();
+    assert_eq!((&outcome["seats"], &outcome["open_seats"]), (&json!(3), &json!(1)));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn somebody_who_is_elected_unopposed_cannot_stand_under_one_office() {
+    let synod = Synod::start().await;
+    let mut treasurer = json!({"title": "Treasurer", "method": "plurality", "options": options(&["Member 1", "Bob"])});
+    let election = nominated(&synod, &json!([called("Chair", 1), treasurer]), "elect", &[1]).await;
+    let path = format!("/elections/{}", election.id());
+    treasurer["rules"] = json!({"one_office": true});
+    let mut edited = open_ballots(&json!([treasurer]));
+    edited["description"] = get(&synod, &path).await["description"].take();
+    synod.ok(Method::PUT, &path, edited).await;
+    let refusal = election.open().await.unwrap_err().to_string();
+    assert!(refusal.contains("Member 1 was elected unopposed for `Chair`"), "{refusal}");
+
+    let election = nominated(&synod, &json!([treasurer, called("Chair", 1)]), "elect", &[1]).await;
+    assert_eq!(
+        get(&synod, &format!("/elections/{}", election.id())).await["contests"][1]["title"],
+        "Chair",
+        "it stays on the ballot"
+    );
+    election.open().await.unwrap();
+    synod.gateway.stop().await;
+}
