@@ -29,6 +29,11 @@ pub(crate) struct Wording<'a>(pub(crate) &'a ResultAccount);
 impl Wording<'_> {
     /// Returns the lines to print below the table of options.
     pub(crate) fn lines(self) -> String {
+        self.lines_on("motion")
+    }
+
+    /// Like [`Self::lines`]. `proposal` is the word for what is carried or rejected.
+    pub(crate) fn lines_on(self, proposal: &str) -> String {
         let account = self.0;
         let audience = account.audience.as_ref().map(|name| describe_audience(name, account.entitled.voters));
         let mut lines = vec![audience, account.by_head.then(|| BY_HEAD.to_owned())];
@@ -41,10 +46,10 @@ impl Wording<'_> {
             lines.extend([Some(self.turnout()), self.paper(), self.invalid(), self.share_base(), self.majority()]);
             lines.extend(account.explanations.iter().map(|sentence| Some(sanitize(sentence))));
             let vacancies = if self.explains_vacancies() { self.reopening() } else { self.vacancies() };
-            lines.extend([self.outcome().filter(|_| account.verdict != PlainVerdict::NoQuorum), vacancies, unopened]);
+            lines.extend([self.outcome(proposal).filter(|_| account.verdict != PlainVerdict::NoQuorum), vacancies, unopened]);
         } else if account.verdict != PlainVerdict::Withheld {
             lines.extend([Some(self.turnout()), self.paper(), self.invalid(), self.share_base(), self.quorum(), self.majority()]);
-            lines.extend([self.outcome(), self.vacancies(), self.unfilled(), unopened, self.lot()]);
+            lines.extend([self.outcome(proposal), self.vacancies(), self.unfilled(), unopened, self.lot()]);
             lines.extend(self.list_ties().into_iter().map(Some));
             lines.extend(self.own_ties());
             lines.extend(account.explanations.iter().map(|sentence| Some(sanitize(sentence))));
@@ -206,15 +211,15 @@ impl Wording<'_> {
     }
 
     /// States the fate of a motion, or explains why no option has won.
-    fn outcome(self) -> Option<String> {
+    fn outcome(self, proposal: &str) -> Option<String> {
         let (undecided, failed) = if self.0.kind.is_proposal() {
             ("nothing is decided", "the motion has failed")
         } else {
             ("nobody is elected", "nobody is elected")
         };
         Some(match self.0.verdict {
-            PlainVerdict::Carried => "The motion is carried.".to_owned(),
-            PlainVerdict::Rejected => "The motion is rejected.".to_owned(),
+            PlainVerdict::Carried => format!("The {proposal} is carried."),
+            PlainVerdict::Rejected => format!("The {proposal} is rejected."),
             PlainVerdict::NoQuorum => format!("The quorum was not reached: {undecided}."),
             PlainVerdict::NoVotes => format!("No option received any votes: {undecided}."),
             PlainVerdict::NoMajority => format!("No option has the required majority: {failed}."),
@@ -475,6 +480,7 @@ mod tests {
         let (carried, rejected) = (lines(&motion, &[0, 0]), lines(&motion, &[1, 1]));
         assert!(carried.ends_with("(at least 3/4 of the votes cast) reached: 2 votes needed\nThe motion is carried.\n"));
         assert!(rejected.ends_with("(at least 3/4 of the votes cast) missed: 2 votes needed\nThe motion is rejected.\n"));
+        assert!(Wording(&counted(&motion, TEN, &[(Some(1), 1)])).lines_on("amendment").ends_with("The amendment is rejected.\n"));
     }
 
     #[test]

@@ -87,6 +87,7 @@ struct Outlook {
     ties: String,
     /// Whether the meeting's record is hidden, because it would give away the figures of another vote.
     is_record_hidden: bool,
+    is_amendment: bool,
 }
 
 impl Outlook {
@@ -97,8 +98,10 @@ impl Outlook {
         let hides_record = |vote: &MeetingVote| {
             vote.phase().is_ok_and(|phase| !phase.is_finished()) && (vote.held.is_some() || (!vote.secret && vote.voted > 0))
         };
+        let id = election.id.to_string();
         Self {
-            ties: describe_ties_of(&meeting, &election.id.to_string()),
+            ties: describe_ties_of(&meeting, &id),
+            is_amendment: meeting.agenda.iter().flat_map(|item| &item.amendments).any(|amendment| amendment.votes.contains(&id)),
             is_record_hidden: meeting.votes.iter().any(hides_record),
         }
     }
@@ -117,6 +120,9 @@ fn result_text(
         return "The election was cancelled: there is no result.\n".to_owned();
     }
     let mut text = String::new();
+    for post in &result.posts_without_vote {
+        text.push_str(&format!("{}\nOutcome: {}\n\n", sanitize(&post.title), sanitize(post.summary_in("en"))));
+    }
     for (contest, account) in result.contests.iter().zip(accounts) {
         let outcome = result.outcomes.iter().find(|outcome| outcome.contest == account.contest);
         let lead = outcome.filter(|outcome| outcome.has_history).map(describe_outcome).unwrap_or_default();
@@ -129,7 +135,7 @@ fn result_text(
         let round = outcome.and_then(|outcome| outcome.round_of(&result.election_id));
         let casting_votes = result.casting_votes.iter().filter(|decision| decision.contest == Some(account.contest));
         let decided: String = casting_votes.map(describe_decision).collect();
-        let counted = Wording(account).lines();
+        let counted = Wording(account).lines_on(if outlook.is_amendment { "amendment" } else { "motion" });
         match round.and_then(|round| round.summary_in("en")) {
             None if decided.is_empty() => text.push_str(&counted),
             summary => {
