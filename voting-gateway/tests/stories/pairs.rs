@@ -278,8 +278,6 @@ fn excludes_own_rule(one: Feature, rule: Feature) -> bool {
         ) => true,
         // A question has one kind of ballot, and its default option decides what stays open.
         (VotesForPeople, StrikeOuts) | (RunOff, DefaultOption) => true,
-        // A person's decision leaves no tie, and with a seat for everybody there is none for the last.
-        (CastingVote, TieChain | SpareSeat) => true,
         _ => methods.all(|place| exclude_each_other(one, Method(place))),
     }
 }

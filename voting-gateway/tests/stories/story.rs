@@ -36,6 +36,8 @@ pub(crate) const MOTION: &str = "Dues";
 pub(crate) const AMENDMENT: &str = "Amendment";
 /// What a motion's text should have said. It has no word by which the laws find their way through a record.
 pub(crate) const MISSING_TEXT: &str = "It applies from next spring";
+/// What a title should have ended with.
+pub(crate) const MISSING_YEAR: &str = "2099";
 pub(crate) const PLACE: &str = "Boathouse";
 pub(crate) const NEW_PLACE: &str = "Town hall";
 pub(crate) const NEW_TIME: &str = "2099-03-01T18:00:00Z";

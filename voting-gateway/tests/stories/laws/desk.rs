@@ -11,7 +11,7 @@ use voting_core::state::ElectionState;
 use crate::fault::{Checked, ensure};
 use crate::site::Traces;
 use crate::stage::{Corrected, Stage, Year};
-use crate::story::{FOR, MISSING_TEXT, NOMINATORS, Question, REFUSED_NOMINEE, Step, Story, address_of};
+use crate::story::{FOR, MISSING_TEXT, MISSING_YEAR, NOMINATORS, Question, REFUSED_NOMINEE, Step, Story, address_of};
 
 const REPLACES: &str = "This election replaces an earlier one";
 
@@ -69,6 +69,13 @@ pub(crate) fn check_up_to_date(stage: &Stage<'_, '_>, item: usize) -> Checked {
         let expected: Vec<String> = vote.standing(place).into_iter().map(|name| model.spelling(title, name)).collect();
         ensure!(found == expected, ADerivedVoteIsUpToDate, "{found:?} stand for “{title}”, not {expected:?}.");
     }
+    Ok(())
+}
+
+/// A replacement has the corrected title of the `earlier` election.
+pub(crate) fn check_title(title: &str, earlier: ElectionId, year: &Year<'_>) -> Checked {
+    let is_corrected = year.corrections.iter().any(|made| made.id == earlier && made.new.ends_with(MISSING_YEAR));
+    ensure!(title.contains(MISSING_YEAR) == is_corrected, ADerivedVoteIsUpToDate, "The replacement is called “{title}”.");
     Ok(())
 }
 

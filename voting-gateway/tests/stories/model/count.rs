@@ -53,23 +53,28 @@ struct Contest<'a> {
 }
 
 impl Model<'_> {
-    /// A secret vote has no result if its online ballots are too few to be decrypted, and there is no paper.
+    /// A secret vote has no result if its online ballots are too few to be decrypted, and there is no paper, or if a
+    /// partner refuses them.
     pub(crate) fn has_result(&self, vote: &Vote) -> bool {
-        if self.has_too_few_people(vote) {
+        if self.left_to_too_few(vote).into_iter().any(|place| !self.is_unopened(vote, place)) {
             return false;
         }
         let has_paper = vote.counted_paper().any(|(_, answers)| answers.iter().any(Option::is_some));
         !self.story.is_secret(&vote.rules) || vote.counted_online().count() >= self.fewest_ballots(&vote.rules) || has_paper
     }
 
-    /// Whether a partner refuses the count, because one or two people have cast all ballots on a question, with proxies.
-    pub(crate) fn has_too_few_people(&self, vote: &Vote) -> bool {
-        let has_too_few = |place: usize| {
-            let ballots = vote.counted_online().filter(|(_, ballot)| ballot.answers[place].is_some());
-            let people: BTreeSet<Who> = ballots.map(|(_, ballot)| ballot.caster).collect();
-            (1..3).contains(&people.len()) && !self.is_unopened(vote, place)
+    /// Returns the questions on which only one or two people have cast three or more ballots, with proxies. A partner decrypts none
+    /// of those.
+    pub(super) fn left_to_too_few(&self, vote: &Vote) -> Vec<usize> {
+        if !self.story.has_partner() || !self.story.is_secret(&vote.rules) {
+            return Vec::new();
+        }
+        let has_too_few = |place: &usize| {
+            let ballots = vote.counted_online().filter(|(_, ballot)| ballot.answers[*place].is_some());
+            let casters: Vec<Who> = ballots.map(|(_, ballot)| ballot.caster).collect();
+            casters.len() >= 3 && BTreeSet::from_iter(casters).len() < 3
         };
-        self.story.has_partner() && self.story.is_secret(&vote.rules) && (0..vote.rules.questions.len()).any(has_too_few)
+        (0..vote.rules.questions.len()).filter(has_too_few).collect()
     }
 
     pub(crate) fn online_answers(&self, vote: &Vote, place: usize) -> Vec<Weighed> {

@@ -10,7 +10,7 @@ use super::{Attempt, Corrected, Setback, Stage};
 use crate::fault::{Fault, Law};
 use crate::laws;
 use crate::model::{Phase, Ruling};
-use crate::story::{MISSING_TEXT, Step, Story, Who, address_of, decimal, full_name, label_of};
+use crate::story::{MISSING_TEXT, MISSING_YEAR, Step, Story, Who, address_of, decimal, full_name, label_of};
 
 const NEW_ADDRESS: &str = "1 Quay Street";
 /// Few, because each of them casts a ballot.
@@ -22,10 +22,12 @@ impl Stage<'_, '_> {
         // During a count, the server writes to the real ledger by itself. That would pass for a trace of a practice.
         let is_counting = self.year.model.votes.iter().any(|vote| vote.phase == Phase::Closed);
         match *step {
+            // The model knows one wording, so it cannot follow a replacement that was drafted before the correction.
+            Step::CorrectTitle | Step::Correct { .. } if is_allowed && self.year.draft.is_some() => Err(Setback::Pointless),
             Step::CorrectTitle => {
                 let home = self.year.home();
                 let title = self.office.election(home).show().await?.election.full.title.clone();
-                self.correct(home, Wording::Title, &title, &format!("{title} 2099")).await
+                self.correct(home, Wording::Title, &title, &format!("{title} {MISSING_YEAR}")).await
             }
             Step::Correct { item, takes_back } => self.correct_item(item, takes_back).await,
             Step::PrepareReplacement { stops } => {
@@ -92,8 +94,9 @@ impl Stage<'_, '_> {
         laws::desk::check_old_link(&self.site.device(), &links[0].link, id).await?;
         // The page of the old link passes its code on like this.
         self.year.links.extend(links.into_iter().map(|link| ((id, link.label), format!("/vote/{id}#{}", link.code))));
-        let contests = self.office.election(id).show().await?.election.contests;
-        let next = laws::run_off::check_repeat(&self.year.model, 0, &contests)?;
+        let shown = self.office.election(id).show().await?.election;
+        laws::desk::check_title(&shown.full.title, earlier, &self.year)?;
+        let next = laws::run_off::check_repeat(&self.year.model, 0, &shown.contests)?;
         self.year.model.replace(next.questions, next.withdrawn);
         self.year.homes.pop();
         self.year.homes.push(id);

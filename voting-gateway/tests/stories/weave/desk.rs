@@ -14,8 +14,10 @@ pub(super) fn weave(story: Story, seed: u64) -> Story {
     let has_late_voter = clerk.story.steps.iter().any(|step| matches!(step, Step::AddLate { .. }));
     let (has_nominations, adds_singly) = (clerk.dice.chance(0.12), clerk.dice.chance(0.3) && has_late_voter);
     clerk.story.desk = Desk { has_nominations, adds_singly, ..Desk::default() };
+    let mut is_corrected = false;
     if clerk.dice.chance(0.1) && !clerk.story.is_meeting() {
-        clerk.replace();
+        is_corrected = clerk.dice.chance(0.4);
+        clerk.replace(is_corrected);
     }
     if clerk.dice.chance(0.08) {
         let (who, time) = (clerk.dice.draw(0..clerk.story.members.len()), clerk.some_time(0));
@@ -26,7 +28,7 @@ pub(super) fn weave(story: Story, seed: u64) -> Story {
         let time = clerk.some_time(0);
         clerk.story.steps.insert(time.end, Step::Practise);
     }
-    if clerk.dice.chance(if Twin::of(seed) == Some(Twin::Undisturbed) { 0.3 } else { 0.12 }) {
+    if clerk.dice.chance(if Twin::of(seed) == Some(Twin::Undisturbed) { 0.3 } else { 0.12 }) && !is_corrected {
         clerk.correct();
     }
     clerk.story.desk.has_short_links = clerk.dice.chance(0.12);
@@ -54,10 +56,14 @@ impl Clerk {
     }
 
     /// One member votes while the replacement is a draft. Most of those who have voted then do so again, with a new mind.
-    fn replace(&mut self) {
+    fn replace(&mut self, follows_correction: bool) {
         let (time, stops, mind) = (self.some_time(0), self.dice.chance(0.5), self.dice.draw(draw::mind()));
         let mut steps =
             vec![Step::PrepareReplacement { stops }, Step::Cast { item: 0, who: 0, caster: 0, mind }, Step::AnnounceReplacement];
+        if follows_correction {
+            let is_motion = self.story.agenda[0].questions[0].is_motion();
+            steps.insert(0, if is_motion { Step::Correct { item: 0, takes_back: false } } else { Step::CorrectTitle });
+        }
         for step in &self.story.steps[time.clone()] {
             if let Step::Cast { item, who, caster, .. } = *step
                 && self.dice.chance(0.75)

@@ -2,18 +2,20 @@
 //!
 //! No step is lost. But unlike the other weavers, it changes the questions that were drawn: their seats, and the method where a rule needs it.
 
+use voting_client::api::DecidedBy;
 use voting_core::CountMethodId;
 use voting_core::count::bylaws::{FurtherMethod, IfTooFew};
 
 use crate::draw::{Dice, TITLES, sensible};
 use crate::story::own_rules::{OpenLists, OwnQuorum, OwnRules, TieChain};
-use crate::story::{Item, Question, Step, Story};
+use crate::story::{Item, Matter, Question, Step, Story};
 
 pub(super) fn weave(mut story: Story, seed: u64) -> Story {
     let mut dice = Dice::new("voting/test/own-rules", seed);
     let may_strike = !story.is_meeting() && story.proxies.is_none();
     let (has_rules, strikes) = (dice.chance(0.4), dice.chance(0.45) && may_strike);
     if !has_rules && !strikes {
+        give_rules_to_a_tie(&mut story, &mut dice);
         return story;
     }
     for (place, item) in story.agenda.iter_mut().enumerate().filter(|(_, item)| has_rules && !item.is_amendment) {
@@ -108,6 +110,28 @@ fn give_rarer_rules(story: &mut Story, seed: u64) {
             }
         }
     }
+}
+
+/// A casting vote seldom meets own rules by chance, because most of them end or spoil a tie. So some ties that were arranged get
+/// only those that leave them open.
+fn give_rules_to_a_tie(story: &mut Story, dice: &mut Dice) {
+    let item = story.agenda.len() - 1;
+    let question = &mut story.agenda[item].questions[0];
+    let is_further = !question.is_motion() && !TITLES.as_flattened().contains(&question.title);
+    let is_casting_vote = |step: &Step| matches!(step, Step::Decide { matter, declaration } if *matter == Matter::Item(item) && declaration.by == DecidedBy::CastingVote && declaration.hands.is_none());
+    if !is_further || !story.steps.iter().any(is_casting_vote) || !dice.chance(0.5) {
+        return;
+    }
+    question.own = OwnRules { has_one_office: false, quorum: None, needs_youth: false, ties: None, ..rules(dice) };
+    question.own.has_default = dice.chance(0.3);
+    question.own.recounts = true;
+    question.method = dice.pick(&[CountMethodId::Approval, CountMethodId::Score, CountMethodId::WigmStv]);
+    question.ties_fail = true;
+    if question.is_ranked() {
+        question.own.method = dice.pick(&[None, Some(FurtherMethod::Ers97)]);
+        question.options.truncate(usize::from(question.seats) + 1);
+    }
+    *story = sensible(story.clone());
 }
 
 /// Strikes one or two members, usually after they have voted, and sometimes too early or too late.

@@ -137,7 +137,7 @@ impl Race<'_> {
         if self.contest.question.is_ranked() {
             return self.contest.standing().any(|name| self.is_on_a_ballot(name));
         }
-        self.contest.valid_weight(&self.answers) > 0
+        self.contest.sums(&self.answers).values().any(|votes| *votes > 0)
     }
 
     fn is_on_a_ballot(&self, name: Name) -> bool {
