@@ -17,7 +17,7 @@ use crate::output::{Output, join_with_and, pluralize};
 
 /// The warning before closing an election or a vote that `lacks_voters`.
 pub(crate) const TOO_FEW_VOTERS: &str =
-    "the partner does not count the online ballots yet: each question needs three people, and a holder of proxies counts once";
+    "too few people have voted online for the partner to count: each question needs three, and a holder of proxies counts once";
 
 /// A voter's ballot is dealt with, and news of the partner is not worth a longer wait.
 const VOTERS_PATIENCE: Duration = Duration::from_secs(5);

@@ -302,3 +302,27 @@ async fn a_new_run_off_names_what_was_mended_in_a_cancelled_one() {
     assert!(messages(&differences).iter().any(|one| one.contains("“Cyd”")), "{differences}");
     synod.gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_repeat_keeps_what_a_cancelled_round_has_mended_on_closed_lists() {
+    let synod = Synod::start().await;
+    let people = [("Ada", "Red"), ("Bob", "Red"), ("Cid", "Blue")].map(|(name, list)| json!({"name": name, "list": list}));
+    let rules = json!({"method": "dhondt", "seats": 2, "lists": {}, "candidates": people});
+    let council = json!({"title": "Council", "options": options(&["Red", "Blue"]), "rules": rules});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[council], &[1, 2, 3, 4, 5]).await;
+    let repeat = format!("{}/votes/{}/repeat", session.path, session.votes[0]);
+    session.hold(&synod, &session.votes[0], &[0, 0, 0, 1, 1]).await;
+    let second = post(&synod, &repeat, json!({"keep": "all"})).await;
+    let second = second["id"].as_str().unwrap();
+    // The people on lists are numbered after the options.
+    withdraw(&synod, &someone(&synod.gateway, "olga", Role::Admin).await, second, 2).await;
+    correct(&synod, second, json!({"place": "person", "question": 0, "person": 2, "corrected": "Cyd"})).await;
+    post(&synod, &format!("/elections/{second}/cancel"), json!({"reason": "The network failed"})).await;
+
+    let third = post(&synod, &repeat, json!({"keep": "all"})).await;
+    session.hold(&synod, third["id"].as_str().unwrap(), &[0, 0, 0, 1, 1]).await;
+    let result = get(&synod, &format!("{}/results", path_of(&third))).await;
+    let winners = result["outcomes"][0]["winners"].to_string();
+    assert!(winners.contains("Bob") && winners.contains("Cyd") && !winners.contains("Ada"), "{winners}");
+    synod.gateway.stop().await;
+}

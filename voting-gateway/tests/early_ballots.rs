@@ -234,6 +234,17 @@ async fn an_instruction_outlasts_a_retracted_decision_also_on_paper() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_holders_paper_cannot_replace_an_instruction_even_where_paper_wins() {
+    let hall = Hall::with(VoteDraft::new(Question::motion("Boat")).paper(Precedence::PaperWins), "Against").await;
+    hall.vote.call().await.unwrap();
+    let mark = format!("/elections/{}/paper/mark", hall.vote.id());
+    assert_eq!(hall.gateway.post(&mark, Some(&hall.admin), json!({"labels": [address(DAN)]})).await.1["code"], "instructed");
+    hall.members[DAN].check_in_full().await.unwrap();
+    assert_eq!(hall.gateway.post(&mark, Some(&hall.admin), json!({"labels": [address(DAN)]})).await.0, 200, "it is his own now");
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_instruction_binds_whatever_the_sides_of_a_motion_are_called() {
     let contest = json!({"title": "Budget", "motion": true, "options": [{"name": "Adopt the budget"}, {"name": "Reject"}]});
     let new: NewVote = serde_json::from_value(json!({"contests": [contest]})).unwrap();

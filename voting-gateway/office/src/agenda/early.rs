@@ -113,6 +113,11 @@ impl<'a> Instructions<'a> {
         }
     }
 
+    /// Returns those of the vote in which they were cast. The ledger bars a holder's online ballot there, but not their paper.
+    pub(crate) const fn of_first_vote(first: &'a ElectionState) -> Self {
+        Self { first }
+    }
+
     /// Whether they keep this member's holder from voting for them.
     pub fn bind(&self, member: &Pseudonym) -> bool {
         early_ballot(self.first, member).is_some_and(|ballot| self.first.proxy_number(ballot.sequence) == 0)

@@ -112,6 +112,26 @@ fn has_ballots_of_few_people(election: &ElectionState, contest: usize, min_ballo
     ballots >= min_ballots
 }
 
+/// Refuses to settle paper marks that would take out so many online ballots that those of too few people are left.
+pub(crate) fn check_marks_leave_enough_people(election: &ElectionState) -> Result<(), Problem> {
+    let Some(min_ballots) = min_ballots_with_proxies(election) else { return Ok(()) };
+    if election.terms().paper() != Some(Precedence::PaperWins) || election.phase() != Phase::Closed {
+        return Ok(());
+    }
+    for (at, contest) in election.definition().contests.iter().enumerate() {
+        if has_ballots_of_few_people(election, at, min_ballots) {
+            let detail = format!(
+                "with these marks, only one or two people have cast the online ballots that count on `{}`, so the partner would \
+                 count none of the questions. Check the marks of those who also voted online. If they are right, cancel the vote \
+                 and hold it again",
+                contest.title
+            );
+            return Err(Problem::new(Code::TooFewPeople, detail));
+        }
+    }
+    Ok(())
+}
+
 /// Refuses to close an election by hand if it could then only be cancelled.
 pub fn check_enough_people(election: &ElectionState) -> Result<(), Problem> {
     let Some(question) = question_with_too_few_people(election) else { return Ok(()) };

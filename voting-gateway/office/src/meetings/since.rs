@@ -18,7 +18,57 @@ pub(super) fn with_all_withdrawals(outline: &Outline<'_>, earlier: &ElectionStat
         contest.withdrawn.sort_unstable();
         contest.withdrawn.dedup();
     }
-    charter
+    let mut all_bylaws = charter.terms.all_bylaws().to_vec();
+    for (at, bylaws) in all_bylaws.iter_mut().enumerate() {
+        let mut gone = Vec::new();
+        for (index, person) in (0_u16..).zip(people_on_lists(business, earlier, &charter, at)) {
+            if person.has_withdrawn {
+                gone.push(index);
+            }
+        }
+        *bylaws = bylaws.without_people(&gone).into_owned();
+    }
+    Charter { definition: charter.definition, terms: charter.terms.with_bylaws(all_bylaws) }
+}
+
+/// What has become of somebody on a closed list.
+struct ListedPerson<'a> {
+    /// Every spelling of their name, since a round starts from the corrected one of the round that it follows.
+    names: Vec<&'a str>,
+    correction: Option<&'a Correction>,
+    has_withdrawn: bool,
+}
+
+/// Follows the people on the closed lists of a charter's question through the rounds that were held after `earlier`.
+fn people_on_lists<'a>(business: &Business<'a>, earlier: &ElectionState, charter: &'a Charter, at: usize) -> Vec<ListedPerson<'a>> {
+    let bylaws = charter.terms.bylaws(at);
+    let Some(contest) = charter.definition.contests.get(at) else { return Vec::new() };
+    if !bylaws.has_closed_lists() {
+        return Vec::new();
+    }
+    let mut people = Vec::new();
+    for candidate in &bylaws.candidates {
+        people.push(ListedPerson { names: vec![candidate.name.as_str()], correction: None, has_withdrawn: false });
+    }
+    for &round in business.votes.iter().skip_while(|vote| vote.id() != earlier.id()).skip(1) {
+        // Seats that go to lists have no run-off, so such a question keeps its place.
+        let is_asked = round.definition().contests.get(at).is_some_and(|asked| asked.title == contest.title);
+        let Ok(question) = u16::try_from(at) else { break };
+        if !is_asked || round.phase() <= Phase::Open {
+            continue;
+        }
+        for (index, candidate) in (0_u16..).zip(&round.terms().bylaws(at).candidates) {
+            let Some(person) = people.iter_mut().find(|person| person.names.contains(&candidate.name.as_str())) else { continue };
+            person.has_withdrawn |= round.determinations().withdrawn_in(question).any(|gone| gone == index);
+            for made in round.corrections() {
+                if *made.correction.place() == (Wording::Person { question, person: index }) {
+                    person.names.push(made.correction.corrected());
+                    person.correction = Some(&made.correction);
+                }
+            }
+        }
+    }
+    people
 }
 
 /// Returns the corrections that a vote needs if it follows `earlier`: that round's, and those of the rounds since.
@@ -32,6 +82,16 @@ pub(super) fn all_corrections(outline: &Outline<'_>, earlier: &ElectionState, ch
         for correction in carried_corrections(later, charter) {
             corrections.retain(|older| older.place() != correction.place());
             corrections.push(correction);
+        }
+    }
+    for question in (0..=u16::MAX).take(charter.definition.contests.len()) {
+        for (person, listed) in (0_u16..).zip(people_on_lists(business, earlier, charter, question.into())) {
+            if let Some(made) = listed.correction
+                && listed.names.first() != Some(&made.corrected())
+            {
+                let place = Wording::Person { question, person };
+                corrections.push(Correction::new(place, made.corrected().to_owned(), made.note().to_owned()));
+            }
         }
     }
     corrections

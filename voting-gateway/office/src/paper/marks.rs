@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use voting_api::{MAX_PAPER_VOTERS, PaperMarks, PaperVoters};
+use voting_core::election::Precedence;
 use voting_core::entry::{MAX_CERTIFIED_PER_ENTRY, PaperMark, PaperStep};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, PaperState};
@@ -10,6 +11,7 @@ use voting_core::state::{ElectionState, PaperState};
 use super::service::{Paper, paper_of};
 use crate::agenda::Instructions;
 use crate::codes::Code;
+use crate::elections::few_people::check_marks_leave_enough_people;
 use crate::keyring::ElectionSecret;
 use crate::ledger::members::roll_id;
 use crate::problem::{LineError, Problem};
@@ -49,7 +51,12 @@ impl Paper {
     /// The paper ballot of a represented member is their holder's, who cannot vote for somebody who voted early on the same question.
     fn check_not_instructed(&self, vote: &ElectionState, secret: &ElectionSecret, voters: &[Voter]) -> Result<(), Problem> {
         let state = self.ledgers.chains().of(vote.id()).replica.state();
-        let Some(instructions) = Instructions::in_vote(&state, vote) else { return Ok(()) };
+        let instructions = match Instructions::in_vote(&state, vote) {
+            Some(instructions) => instructions,
+            // Under the other rules, the early ballot counts whatever is on paper.
+            None if vote.is_called() && vote.terms().paper() == Some(Precedence::PaperWins) => Instructions::of_first_vote(vote),
+            None => return Ok(()),
+        };
         let meeting = state.election(roll_id(vote));
         for voter in voters {
             let member = secret.pseudonym(&voter.label);
@@ -83,6 +90,7 @@ impl Paper {
         if self.election(id)?.awaits_final_roll() {
             return Err(Code::RollNotFinal.into());
         }
+        check_marks_leave_enough_people(&*self.election(id)?)?;
         let due = |paper: &PaperState| match expected {
             Some(expected) if expected != paper.marked() => {
                 let detail =
