@@ -4,6 +4,7 @@ mod own_rules;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use voting_core::election::Precedence;
 use voting_core::{CountMethodId, Digest};
 use voting_count::{BallotBox, Comparison, MajorityBase, RequiredMajority, Rules, Seed, Thresholds, TieBreak, Ties};
 
@@ -56,11 +57,16 @@ impl Model<'_> {
     /// A secret vote has no result if its online ballots are too few to be decrypted, and there is no paper, or if a
     /// partner refuses them.
     pub(crate) fn has_result(&self, vote: &Vote) -> bool {
-        if self.left_to_too_few(vote).into_iter().any(|place| !self.is_unopened(vote, place)) {
+        if self.cannot_settle_paper(vote) || self.left_to_too_few(vote).into_iter().any(|place| !self.is_unopened(vote, place)) {
             return false;
         }
         let has_paper = vote.counted_paper().any(|(_, answers)| answers.iter().any(Option::is_some));
         !self.story.is_secret(&vote.rules) || vote.counted_online().count() >= self.fewest_ballots(&vote.rules) || has_paper
+    }
+
+    /// Whether paper wins, and its marks cannot be settled because a partner would refuse the online ballots that are left.
+    pub(crate) fn cannot_settle_paper(&self, vote: &Vote) -> bool {
+        vote.rules.paper == Some(Precedence::PaperWins) && !self.left_to_too_few(vote).is_empty()
     }
 
     /// Returns the questions on which only one or two people have cast three or more ballots, with proxies. A partner decrypts none

@@ -77,6 +77,12 @@ impl Model<'_> {
         !self.is_first_vote(item) && self.instructors(item, &self.votes[item]).contains(&who)
     }
 
+    /// Whether a paper ballot would win over a member's own early ballot, in the vote in which they cast it.
+    pub(super) fn would_replace_instruction(&self, item: usize, who: Who) -> bool {
+        let paper_wins = self.votes[item].rules.paper == Some(Precedence::PaperWins);
+        paper_wins && self.is_first_vote(item) && self.early[item].casters.get(&who) == Some(&who)
+    }
+
     pub(super) fn first_round(&self, item: usize) -> &Vote {
         self.earlier[item].first().unwrap_or(&self.votes[item])
     }

@@ -110,7 +110,8 @@ impl Model<'_> {
                 refuse_if(!matches!(vote.phase, Phase::Open | Phase::Closed), "paper is marked from the opening to the count")?;
                 refuse_if(!vote.entitled.contains(&who), "they are not entitled")?;
                 let is_holders = vote.represented.contains_key(&who) && !self.present.contains(&who);
-                refuse_if(is_holders && self.is_instructed(item, who), "their early ballot binds the holder")
+                let is_bound = self.is_instructed(item, who) || self.would_replace_instruction(item, who);
+                refuse_if(is_holders && is_bound, "their early ballot binds the holder")
             }
             Step::Withdraw { item, option } => self.check_withdrawal(&self.votes[item], option),
             Step::Close { item } => {

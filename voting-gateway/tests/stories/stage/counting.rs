@@ -25,10 +25,7 @@ impl Stage<'_, '_> {
         if self.story.desk.allows_striking {
             Box::pin(self.declare_roll_final(&election)).await?;
         }
-        if self.year.model.votes[item].rules.paper.is_some() {
-            self.count_paper(item, &election).await?;
-        }
-        let phase = until(async || self.advance(item, &election).await).await?;
+        let phase = self.reach_result(item, &election).await?;
         let (model, id) = (&self.year.model, election.id());
         let has_result = matches!(phase, LedgerPhase::Tallied | LedgerPhase::Published);
         let vote = &model.votes[item];
@@ -70,6 +67,21 @@ impl Stage<'_, '_> {
         self.year.counted.push(counted);
         self.read_run_offs(item).await?;
         self.read_tie(item).await
+    }
+
+    /// Returns the phase once the vote is counted, or the organiser is told why it cannot be.
+    async fn reach_result(&mut self, item: usize, election: &Election) -> Checked<LedgerPhase> {
+        let vote = &self.year.model.votes[item];
+        if self.year.model.cannot_settle_paper(vote) {
+            let settled = election.settle_paper_full(Some(vote.paper.len() as u64)).await;
+            let is_refused = settled.is_err_and(|error| error.has_code("too_few_people"));
+            ensure!(is_refused, WhatIsForbiddenIsRefused, "Nobody is told that the paper leaves the partner too few people.");
+            return Ok(LedgerPhase::Closed);
+        }
+        if vote.rules.paper.is_some() {
+            self.count_paper(item, election).await?;
+        }
+        until(async || self.advance(item, election).await).await
     }
 
     /// Presses *Close* again, and decides a tie or lets the trustees act. Returns the phase once the vote is counted, or the

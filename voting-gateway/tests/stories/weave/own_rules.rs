@@ -131,6 +131,13 @@ fn give_rules_to_a_tie(story: &mut Story, dice: &mut Dice) {
         question.own.method = dice.pick(&[None, Some(FurtherMethod::Ers97)]);
         question.options.truncate(usize::from(question.seats) + 1);
     }
+    // A minimum would decide between the rivals, unless both have a seat and only its name is open.
+    if question.own.minimum.is_some() {
+        question.options.truncate(3);
+        question.own.has_maximum = false;
+        question.own.has_spare_seat = true;
+        question.own.has_named_seats = true;
+    }
     *story = sensible(story.clone());
 }
 

@@ -63,6 +63,19 @@ impl Race<'_> {
         (tie, courses.into_iter().map(|course| course.ending).collect())
     }
 
+    /// Whether ties fail, and each option loses if they end in some way. Then nobody has a seat, whatever the limits are.
+    pub(super) fn is_nobody_sure_to_win(&self) -> bool {
+        let question = self.contest.question;
+        // An ending does not show the seats that "re-open nominations" wins.
+        let may_reopen = self.contest.standing().any(|name| name == REOPEN);
+        if !question.ties_fail || question.method == CountMethodId::RankedPairs || may_reopen || !self.has_votes() {
+            return false;
+        }
+        let mut courses = Vec::new();
+        self.follow(&mut Vec::new(), &mut courses);
+        self.contest.standing().all(|name| courses.iter().any(|course| !course.ending.contains_key(name)))
+    }
+
     /// Adds each course that the count can take after these decisions.
     fn follow(&self, decisions: &mut Vec<TieDecision>, courses: &mut Vec<Course>) {
         let options = &self.contest.question.options;

@@ -127,7 +127,9 @@ impl Race<'_> {
     }
 
     fn by_ranks(&self, out: &[Name]) -> Option<Filled> {
-        let (finish, has_failed) = self.finish_by_ranks(out)?;
+        let Some((finish, has_failed)) = self.finish_by_ranks(out) else {
+            return self.is_nobody_sure_to_win().then(|| (BTreeMap::new(), None));
+        };
         let (seats, effects) = self.fill(&finish, out);
         let has_passed_over = effects.as_ref().is_some_and(|effects| effects.passed_over.len() > out.len());
         if self.contest.question.own.recounts && has_passed_over {
