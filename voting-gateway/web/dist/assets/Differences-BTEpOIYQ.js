@@ -1,1 +1,0 @@
-import{vn as e}from"./application-CVsy3U-u.js";var t=e();function n({sentences:e}){return(0,t.jsx)(`ul`,{lang:`en`,className:`stack-tight`,style:{listStyle:`disc`,paddingInlineStart:`var(--s24)`},children:e.map(e=>(0,t.jsx)(`li`,{children:e},e))})}export{n as t};

@@ -1,1 +1,0 @@
-export{default}from"./chair.en-c1150931.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-c1150931.js"

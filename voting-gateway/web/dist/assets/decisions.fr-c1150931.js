@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-c1150931.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-c1150931.js"

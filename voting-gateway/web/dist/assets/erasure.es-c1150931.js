@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-c1150931.js"

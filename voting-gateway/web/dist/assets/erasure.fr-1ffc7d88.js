@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-1ffc7d88.js"

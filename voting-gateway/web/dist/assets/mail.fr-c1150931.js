@@ -1,1 +1,0 @@
-export{default}from"./mail.en-c1150931.js"

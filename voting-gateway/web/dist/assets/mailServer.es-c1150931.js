@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-c1150931.js"

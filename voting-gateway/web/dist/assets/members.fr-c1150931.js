@@ -1,1 +1,0 @@
-export{default}from"./members.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-1ffc7d88.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-c1150931.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-c1150931.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-1ffc7d88.js"

@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-c1150931.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-c1150931.js"

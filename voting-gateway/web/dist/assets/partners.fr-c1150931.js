@@ -1,1 +1,0 @@
-export{default}from"./partners.en-c1150931.js"

@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-c1150931.js"

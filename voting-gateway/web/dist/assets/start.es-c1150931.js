@@ -1,1 +1,0 @@
-export{default}from"./start.en-c1150931.js"

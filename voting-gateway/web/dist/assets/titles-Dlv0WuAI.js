@@ -1,1 +1,0 @@
-var e=({title:e,contests:t})=>t.length>1||t.some(t=>!e.includes(t.title));export{e as t};

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-c1150931.js"

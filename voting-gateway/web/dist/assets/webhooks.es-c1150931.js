@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-c1150931.js"
