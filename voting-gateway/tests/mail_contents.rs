@@ -201,9 +201,11 @@ async fn a_meetings_result_mail_leaves_out_a_held_vote_and_a_lot_that_decided_no
     assert!(text.contains("Chair\nNobody is elected, because nobody reached") && !text.contains("by lot"), "{text}");
     assert!(!["Expel", "carried", "For: "].iter().any(|telling| text.contains(telling)), "{text}");
     assert!(text.contains(&format!("/app/meetings/{}/minutes", meeting.id())), "{text}");
+    assert!(text.contains("At least one vote has been counted, but its result has not been published."), "{text}");
     held.publish().await.unwrap();
     let preview = club.post(&format!("{}/mailings/preview", club.election), json!({"kind": "result"})).await;
     assert!(preview["text"].as_str().unwrap().contains("The motion is carried."), "{preview}");
+    assert!(!preview["text"].as_str().unwrap().contains("Not published yet"), "{preview}");
     club.gateway.stop().await;
 }
 

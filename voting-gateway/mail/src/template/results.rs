@@ -117,6 +117,12 @@ impl Results {
         self.all.push(Figures { title: one_line(&title), outcome: one_line(summary), ..Figures::default() });
     }
 
+    /// Says that a result is held back, without naming its item.
+    pub fn add_unpublished(&mut self) {
+        let title = self.language.text("mail-figures-unpublished-title");
+        self.all.push(Figures { title, outcome: self.language.text("mail-figures-unpublished"), ..Figures::default() });
+    }
+
     pub fn finish(mut self) -> Vec<Figures> {
         if self.declared > MAX_DECLARED {
             self.all.push(Figures {

@@ -108,6 +108,9 @@ impl Report<'_> {
         for item in &items {
             self.write_item(item, results);
         }
+        if self.state.votes_of(self.meeting).any(|vote| vote.phase() == Phase::Tallied && !is_public(self.state, vote)) {
+            results.add_unpublished();
+        }
     }
 
     /// Writes an item's amendments, and then what became of it.

@@ -507,6 +507,8 @@ mail-figures-final-wording = Geänderter Wortlaut
 mail-figures-long-wording = Der Wortlaut steht im Protokoll.
 mail-figures-first-round-only = Vorab abgegebene Stimmen, die nur im ersten Durchgang zählten: { $ballots }.
 mail-figures-set-aside = Vorab abgegebene Stimmen, die nicht gezählt wurden: { $ballots }.
+mail-figures-unpublished-title = Noch nicht veröffentlicht
+mail-figures-unpublished = Mindestens eine Abstimmung ist ausgezählt, ihr Ergebnis aber nicht veröffentlicht.
 mail-figures-more-decisions = Die übrigen Beschlüsse stehen im Protokoll.
 
 mail-trustee-greeting = Guten Tag { $name },

@@ -510,6 +510,8 @@ mail-figures-final-wording = Wording as amended
 mail-figures-long-wording = The wording is in the minutes.
 mail-figures-first-round-only = Early votes that counted in the first round only: { $ballots }.
 mail-figures-set-aside = Early votes that were set aside and not counted: { $ballots }.
+mail-figures-unpublished-title = Not published yet
+mail-figures-unpublished = At least one vote has been counted, but its result has not been published.
 mail-figures-more-decisions = The minutes have the remaining decisions.
 
 mail-trustee-greeting = Hello { $name },

@@ -507,6 +507,8 @@ mail-figures-final-wording = Texto enmendado
 mail-figures-long-wording = El texto consta en el acta.
 mail-figures-first-round-only = Votos anticipados que solo contaron en la primera vuelta: { $ballots }.
 mail-figures-set-aside = Votos anticipados que se descartaron y no se contaron: { $ballots }.
+mail-figures-unpublished-title = Aún sin publicar
+mail-figures-unpublished = Al menos una votación ya se ha escrutado, pero su resultado no se ha publicado.
 mail-figures-more-decisions = Las demás decisiones constan en el acta.
 
 mail-trustee-greeting = Hola, { $name }:

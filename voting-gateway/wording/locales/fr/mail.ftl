@@ -507,6 +507,8 @@ mail-figures-final-wording = Texte amendé
 mail-figures-long-wording = Le texte figure au procès-verbal.
 mail-figures-first-round-only = Votes par anticipation comptés au premier tour seulement : { $ballots }.
 mail-figures-set-aside = Votes par anticipation écartés et non comptés : { $ballots }.
+mail-figures-unpublished-title = Pas encore publié
+mail-figures-unpublished = Au moins un vote est dépouillé, mais son résultat n’a pas été publié.
 mail-figures-more-decisions = Les autres décisions figurent au procès-verbal.
 
 mail-trustee-greeting = Bonjour { $name },
