@@ -480,3 +480,21 @@ async fn the_minutes_give_no_pairwise_figures_for_an_option_that_dropped_out() {
     assert!(minutes.contains("Bob 2 1 – 5 – Elected") && minutes.contains("Ada 3 – – – – Passed over"), "{minutes}");
     synod.gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_default_option_that_wins_has_no_named_seat() {
+    let synod = Synod::start().await;
+    let condition = json!({"measure": "above-default", "needs": "more than 1/2"});
+    let terms = json!([{"name": "long term", "seats": 1}]);
+    let rules = json!({"default_option": "Further discussion", "conditions": [condition], "named_seats": terms});
+    let leader =
+        json!({"title": "Leader", "method": "schulze", "options": options(&["Ada", "Further discussion"]), "rules": rules});
+    let election = synod.open(open_ballots(&json!([leader]))).await;
+    synod.vote(&election, [vec![Selection::Ranking(Ranking::strict([1, 0]))]]).await;
+    synod.close(&election).await;
+    let result = get(&synod, &format!("/elections/{}/results", election.id())).await;
+    let won = &result["accounts"][0]["options"][0];
+    assert_eq!((&won["name"], won.get("seat")), (&json!("Further discussion"), None));
+    assert_eq!(result["outcomes"][0]["winners"][0].get("seat"), None);
+    synod.gateway.stop().await;
+}

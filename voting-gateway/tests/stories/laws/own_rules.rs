@@ -44,9 +44,9 @@ pub(crate) fn check_account(account: &ResultAccount) -> Checked {
     for option in &account.options {
         let name = &option.name;
         let mut seat = effects.seated.get(name);
-        // The findings seat the default option like a person. Beside other winners, it only keeps a seat vacant.
-        if name == DEFAULT && effects.seated.len() > 1 {
-            seat = None;
+        // The findings seat the default option like a person. But it is the decision only if it wins alone, and has no named seat.
+        if name == DEFAULT && seat.is_some() {
+            seat = if effects.seated.len() == 1 { Some(&None) } else { None };
         }
         let mut substitutes = findings.substitutes.iter().filter(|other| other.list == option.list);
         let substitute = substitutes.position(|other| other.who.name == *name).map(|place| place as u16 + 1);

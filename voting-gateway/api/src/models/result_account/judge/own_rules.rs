@@ -5,7 +5,7 @@
 
 use voting_core::count::bylaws::{BallotKind, Base, Condition, Measure, TieStep};
 use voting_core::count::findings::{Checked, ConditionResult, Findings, Reason, Seated, Who};
-use voting_core::count::{BallotForm, Comparison, share};
+use voting_core::count::{BallotForm, Comparison, Role, share};
 use voting_core::tally::{Decision, OptionResult};
 
 use super::super::model::{
@@ -130,6 +130,9 @@ impl Facts<'_> {
         let substitute = (1..).zip(substitutes.filter(|other| other.list == list)).find(|(_, other)| is_it(&other.who));
         let seated: Option<&Seated> = findings.and_then(|findings| findings.seated.iter().find(|seated| is_it(&seated.who)));
         let is_passed_over = findings.is_some_and(|findings| findings.passed_over.iter().any(|passed| is_it(&passed.who)));
+        // The findings seat a default option like a person, but it decides instead of holding a seat.
+        let is_default = self.kind() == QuestionKind::Candidates && self.has_role(usual.option, Role::Answer);
+        let holds_seat = !is_default && !self.leaves_vacant(usual.option);
         OptionAccount {
             share: match self.bylaws.ballot {
                 BallotKind::YesNoByShare => of_answers(),
@@ -142,7 +145,7 @@ impl Facts<'_> {
                 _ => usual.deciding.clone(),
             },
             against,
-            seat: seated.filter(|_| !self.leaves_vacant(usual.option)).and_then(|seated| seated.seat.clone()),
+            seat: if holds_seat { seated.and_then(|seated| seated.seat.clone()) } else { None },
             substitute: substitute.map(|(number, _)| number),
             passed_over: (is_passed_over && seated.is_none()).then_some(true),
             list,
