@@ -36,12 +36,32 @@ pub(crate) fn describe(
     if question.is_motion && !contest.options.is_empty() {
         text.push_str(&format!("   {:>2}  {ABSTAIN}\n", contest.options.len() + 1));
     }
-    text + &indented(conditions(contest, question)) + &indented(own_rules(contest, bylaws, edition, question.is_by_head))
+    text + &indented(conditions(contest, question)) + &indented(own_rules(contest, terms, place, edition))
 }
 
 /// Reads a question's own rules back.
-pub(crate) fn own_rules(contest: &Contest, bylaws: &Bylaws, edition: Edition, is_by_head: bool) -> Vec<String> {
-    bylaws.sentences_in(edition, contest, is_by_head).iter().map(ToString::to_string).collect()
+pub(crate) fn own_rules(contest: &Contest, terms: &Terms, at: usize, edition: Edition) -> Vec<String> {
+    let is_first_in_vote = terms.vote().is_some() && at == 0;
+    rule_sentences(contest, terms.bylaws(at), edition, terms.question(at).is_by_head, is_first_in_vote)
+}
+
+/// Like [`own_rules`], without the terms. On the first question of a meeting's vote, `one_office` is about the other votes.
+pub(crate) fn rule_sentences(
+    contest: &Contest,
+    bylaws: &Bylaws,
+    edition: Edition,
+    is_by_head: bool,
+    is_first_in_vote: bool,
+) -> Vec<String> {
+    let mut rules = Vec::new();
+    for sentence in bylaws.sentences_in(edition, contest, is_by_head) {
+        if is_first_in_vote && sentence.id() == "one-office" {
+            rules.push("Anyone who has been elected in an earlier vote of this meeting is left out.".to_owned());
+        } else {
+            rules.push(sentence.to_string());
+        }
+    }
+    rules
 }
 
 /// Returns the edition of the count that gives an election's own rules their meaning.

@@ -14,7 +14,7 @@ use crate::disclosure::revealed;
 use crate::exit::Result;
 use crate::output::{sanitize, table, table_of};
 use crate::proceedings::{describe_decision, describe_outcome, describe_ties_of};
-use crate::question::indented;
+use crate::question::{indented, rule_sentences};
 use crate::{mistakes, restores, units};
 
 /// Fetches an election's result. Also returns it as text, with the strikes and restores that its reader should know of.
@@ -87,20 +87,23 @@ struct Outlook {
     ties: String,
     /// Whether the meeting's record is hidden, because it would give away the figures of another vote.
     is_record_hidden: bool,
+    is_in_meeting: bool,
     is_amendment: bool,
 }
 
 impl Outlook {
     async fn of(client: &Client, election: &ParsedElection) -> Self {
         let meeting = election.full.meeting.as_deref().filter(|_| election.phase == Phase::Published);
-        let Some(meeting) = meeting.and_then(|id| client.parse_id(id).ok()) else { return Self::default() };
-        let Ok(meeting) = client.meeting_full(meeting).await else { return Self::default() };
+        let unknown = Self { is_in_meeting: election.full.meeting.is_some(), ..Self::default() };
+        let Some(meeting) = meeting.and_then(|id| client.parse_id(id).ok()) else { return unknown };
+        let Ok(meeting) = client.meeting_full(meeting).await else { return unknown };
         let hides_record = |vote: &MeetingVote| {
             vote.phase().is_ok_and(|phase| !phase.is_finished()) && (vote.held.is_some() || (!vote.secret && vote.voted > 0))
         };
         let id = election.id.to_string();
         Self {
             ties: describe_ties_of(&meeting, &id),
+            is_in_meeting: true,
             is_amendment: meeting.agenda.iter().flat_map(|item| &item.amendments).any(|amendment| amendment.votes.contains(&id)),
             is_record_hidden: meeting.votes.iter().any(hides_record),
         }
@@ -127,7 +130,7 @@ fn result_text(
         let outcome = result.outcomes.iter().find(|outcome| outcome.contest == account.contest);
         let lead = outcome.filter(|outcome| outcome.has_history).map(describe_outcome).unwrap_or_default();
         let title = outcome.map_or(&account.title, |outcome| &outcome.title);
-        text.push_str(&format!("{title}\n{lead}{}", rules_of(account, contests)));
+        text.push_str(&format!("{title}\n{lead}{}", rules_of(account, contests, outlook.is_in_meeting)));
         if !account.options.is_empty() {
             text.push_str(&format!("{}\n", options_table(account)));
         }
@@ -175,9 +178,9 @@ fn names<'a>(contest: &'a ContestResult, places: &[u16]) -> Vec<&'a str> {
 }
 
 /// Formats the own rules of the question that an account is about, for the lines below its title.
-pub(crate) fn rules_of(account: &ResultAccount, contests: &[Contest]) -> String {
+pub(crate) fn rules_of(account: &ResultAccount, contests: &[Contest], is_in_meeting: bool) -> String {
     let Some((bylaws, contest)) = account.bylaws().zip(contests.get(usize::from(account.contest))) else { return String::new() };
-    indented(bylaws.sentences_in(account.edition(), contest, account.by_head).iter().map(ToString::to_string))
+    indented(rule_sentences(contest, &bylaws, account.edition(), account.by_head, is_in_meeting && account.contest == 0))
 }
 
 /// Formats the options with their votes. Rankings also show the final totals, and lists the people who get their seats.

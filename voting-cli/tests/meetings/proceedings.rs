@@ -234,4 +234,7 @@ fn each_question_of_a_vote_gets_its_run_off_and_nobody_gets_two_offices() {
         admin.line("meetings close-vote Spring").exits(0);
     }
     admin.line("meetings open-vote Spring Auditor").exits(0).says("Ada: Already elected to “Chair”");
+    ann.line("vote LINK --choice Eve").exits(0);
+    let closed = admin.line("meetings close-vote Spring").exits(0).says("elected in an earlier vote of this meeting is left out");
+    assert!(!closed.stdout.contains("earlier question on the ballot"), "{closed:#?}");
 }

@@ -36,11 +36,7 @@ impl RulesPart {
                 contest: at,
                 method: bylaws.method_name(contest.method),
                 rules: bylaws.into(),
-                sentences: bylaws
-                    .sentences_in(election.edition(), contest, terms.question(at).is_by_head)
-                    .iter()
-                    .map(ToString::to_string)
-                    .collect(),
+                sentences: crate::question::own_rules(contest, terms, at, election.edition()),
                 elected: account.map(ResultAccount::winner_names),
                 findings: account.and_then(|account| account.findings.clone()),
                 explanations: account.map(|account| account.explanations.clone()).unwrap_or_default(),

@@ -22,7 +22,7 @@ pub(super) fn all_rules(vote: &ElectionState, at: usize) -> Vec<String> {
     let terms = vote.terms();
     let mut lines = usual_rules(vote, at);
     lines.extend(group(vote, at));
-    lines.extend(own_rules(contest, terms.bylaws(at), vote.edition(), terms.question(at).is_by_head));
+    lines.extend(own_rules(contest, terms, at, vote.edition()));
     lines
 }
 

@@ -350,7 +350,7 @@ fn ballot_paper(questions: &[OwnQuestion], terms: &Terms, edition: Edition, orde
 fn filled_in(new: &NewBallot, questions: &[OwnQuestion], terms: &Terms, edition: Edition) -> String {
     let describe = |((at, contest), answer): (&OwnQuestion, String)| {
         let question = terms.question(*at);
-        let rules = [conditions(contest, question), own_rules(contest, terms.bylaws(*at), edition, question.is_by_head)].concat();
+        let rules = [conditions(contest, question), own_rules(contest, terms, *at, edition)].concat();
         format!("{answer}\n{}{}", indented(wording(question)), indented(rules))
     };
     questions.iter().zip(read_back(questions, terms, new.selections())).map(describe).collect()
