@@ -27,12 +27,12 @@ const EARLIER_RULES: &str = "This result was certified under the earlier countin
 pub(crate) struct Wording<'a>(pub(crate) &'a ResultAccount);
 
 impl Wording<'_> {
-    /// Returns the lines to print below the table of options.
-    pub(crate) fn lines(self) -> String {
+    #[cfg(test)]
+    fn lines(self) -> String {
         self.lines_on("motion")
     }
 
-    /// Like [`Self::lines`]. `proposal` is the word for what is carried or rejected.
+    /// Returns the lines to print below the table of options. `proposal` is the word for what is carried or rejected.
     pub(crate) fn lines_on(self, proposal: &str) -> String {
         let account = self.0;
         let audience = account.audience.as_ref().map(|name| describe_audience(name, account.entitled.voters));

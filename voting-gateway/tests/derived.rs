@@ -319,6 +319,8 @@ async fn a_repeat_keeps_what_a_cancelled_round_has_mended_on_closed_lists() {
     correct(&synod, second, json!({"place": "person", "question": 0, "person": 2, "corrected": "Cyd"})).await;
     post(&synod, &format!("/elections/{second}/cancel"), json!({"reason": "The network failed"})).await;
 
+    let of_second = get(&synod, &format!("{}/votes/{second}/differences", session.path)).await["differences"].take();
+    assert!(has(&of_second, "“Council”: Ada has withdrawn, and is not on the ballot."), "{of_second}");
     let third = post(&synod, &repeat, json!({"keep": "all"})).await;
     session.hold(&synod, third["id"].as_str().unwrap(), &[0, 0, 0, 1, 1]).await;
     let result = get(&synod, &format!("{}/results", path_of(&third))).await;

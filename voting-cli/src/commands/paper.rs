@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 use voting_client::office::Election;
+use voting_core::election::Phase;
 use voting_core::formats::table::text_of;
 use voting_gateway::api::full::PaperStatus;
 use voting_gateway::api::{PaperMarks, PaperRule, PaperStage, PaperVoters};
@@ -79,7 +80,18 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match args.command {
         Command::Status(args) => status::run(&managed(&client, &args.election).await?, &args, context).await,
         Command::Mark(args) => {
-            let marks = managed(&client, &args.election).await?.mark_paper(&args.voters()?).await?;
+            let election = managed(&client, &args.election).await?;
+            let marks = election.mark_paper(&args.voters()?).await?;
+            // Only a hint: the marks stand, and settling them is refused.
+            if let Ok(shown) = election.show().await
+                && shown.election.phase == Phase::Closed
+                && shown.election.full.lacks_voters == Some(true)
+            {
+                context.out.warn(
+                    "these marks leave the online ballots of only one or two people on a question, so the partner would count \
+                     nothing: check them before you settle",
+                );
+            }
             context.out.result(&marks, || describe(&marks, "Marked"))
         }
         Command::Unmark(args) => {

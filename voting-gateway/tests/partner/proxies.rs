@@ -1,9 +1,13 @@
 //! One or two people who cast all the ballots on a question would cost every question its result. No step leads there unannounced.
 
-use voting_api::{ProxyLapse, RollSource, TodayKind};
-use voting_client::{Audience, Choice, ProxyRules, Question};
+use std::time::Duration;
 
-use super::pair::{Pair, assert_refused, board, member, votes};
+use serde_json::json;
+use voting_api::{PaperVoters, ProxyLapse, RollSource, TodayKind};
+use voting_client::{Audience, Choice, ProxyRules, Question};
+use voting_core::election::Precedence;
+
+use super::pair::{Pair, assert_refused, board, member, members, votes};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_small_group_with_a_proxy_is_warned_of_and_the_election_stays_open_until_a_third_person_has_voted() {
@@ -50,5 +54,26 @@ async fn the_chair_is_told_that_a_vote_of_two_people_cannot_be_counted() {
     assert_eq!((warning.few, warning.uncountable), (Some(2), Some(true)));
     assert_eq!(hall.vote(&vote, &["For", "Against"]).await.len(), 3);
     assert_eq!(vote.election().show().await.unwrap().election.full.lacks_voters, Some(true));
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn paper_marks_that_take_the_third_persons_online_ballot_out_are_not_settled() {
+    let pair = Pair::start().await;
+    let proxies = ProxyRules { most_held: 1, most_percent: None, is_either: false };
+    let id = pair.open(board().proxies(proxies).paper(Precedence::PaperWins), members(5)).await;
+    let election = pair.home.election(id).with_patience(Duration::ZERO);
+    election.record_proxy_full("2", Some("1")).await.unwrap();
+    pair.voter(id, 1).await.cast_for_all([Choice::one("Ada")]).await.unwrap();
+    pair.vote(id, 3..=4, "Bob").await;
+    election.close().await.unwrap();
+
+    let third: PaperVoters = serde_json::from_value(json!({"labels": ["4"]})).unwrap();
+    election.mark_paper(&third).await.unwrap();
+    assert_eq!(election.show().await.unwrap().election.full.lacks_voters, Some(true));
+    assert_refused(election.settle_paper_full(None).await, "too_few_people", "`Chair`");
+    election.unmark_paper(&third).await.unwrap();
+    assert_eq!(election.show().await.unwrap().election.full.lacks_voters, None);
+    election.settle_paper_full(None).await.unwrap();
     pair.stop().await;
 }

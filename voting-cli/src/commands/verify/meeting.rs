@@ -66,6 +66,8 @@ pub(super) struct VotePart<'a> {
     #[serde(skip)]
     state: &'a ElectionState,
     #[serde(skip)]
+    is_on_amendment: bool,
+    #[serde(skip)]
     later_rounds: Vec<ElectionId>,
     /// By the title of the question.
     #[serde(skip)]
@@ -160,6 +162,7 @@ impl<'a> VotePart<'a> {
             wording: WordingPart::of(vote),
             counting: CountingPart::of(vote),
             state: vote,
+            is_on_amendment: record.amendment_of(vote.id().into()).is_some(),
             later_rounds: record.later_rounds(vote),
             winners_of_all_rounds: record.winners_of_all_rounds(vote),
         }
@@ -241,7 +244,7 @@ impl<'a> VotePart<'a> {
             wordings.unwrap_or_default(),
             describe_history(self.state),
             self.wording.describe(),
-            describe_outcome(self.report, self.state, scale)
+            describe_outcome(self.report, self.state, scale, if self.is_on_amendment { "amendment" } else { "motion" })
         )
     }
 }

@@ -12,6 +12,7 @@ mod record;
 mod round;
 mod rules;
 mod seats;
+mod withdrawals;
 mod wording;
 
 pub use self::contradiction::{Contradiction, ContradictionKind};
@@ -27,6 +28,7 @@ impl MeetingRecord<'_> {
         found.extend(wording::check(self, &businesses));
         found.extend(rules::check(self));
         found.extend(seats::check(self, &businesses));
+        found.extend(withdrawals::check(self, &businesses));
         found.extend(early::check(self, &businesses));
         found
     }

@@ -360,6 +360,22 @@ fn a_round_leads_to_the_later_ones_and_to_the_winners_of_them_all() {
 }
 
 #[test]
+fn nobody_is_elected_who_has_withdrawn_in_an_earlier_round() {
+    let chair = Vote::election(3, "Chair", &["Ada", "Bob", "Cyd"]);
+    let after = |reason: &str, winner: u16| {
+        let mut meeting = Meeting::new();
+        meeting.call(&chair);
+        meeting.act_on(&chair, Act::Withdraw { contest: 0, option: 0, reason: reason.to_owned() });
+        meeting.cancel(&chair);
+        meeting.hold(&chair.again(4), &[winner; 4]);
+        meeting
+    };
+    after("Has left", 0).has_only(ContradictionKind::Withdrawn, "Ada is elected");
+    after("Has left", 1).has(&[]);
+    after("Already elected to “Clerk”", 0).has(&[]);
+}
+
+#[test]
 fn one_office_holds_across_votes_for_as_long_as_both_results_stand() {
     let mut meeting = Meeting::new();
     let chair = Vote::election(3, "Chair", &["Ada", "Bob"]);

@@ -4,7 +4,7 @@ use voting_api::{StruckModel, VoteDifference};
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
 
-use super::derive::{Differences, difference, in_every_language, listed, number_of, standing};
+use super::derive::{Differences, difference, gone_from_lists, in_every_language, listed, number_of, standing};
 use super::service::Elections;
 use crate::ledger::visibility::is_listed;
 use crate::problem::Problem;
@@ -30,7 +30,8 @@ impl Elections {
     }
 
     async fn of_replacement(&self, earlier: &ElectionState, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
-        let mut sentences = Differences::between(&standing(earlier), &draft.charter()).into_sentences();
+        let mut sentences = gone_from_lists(earlier, &draft.charter());
+        sentences.extend(Differences::between(&standing(earlier), &draft.charter()).into_sentences());
         // A failure must not hide the draft, which may be where it has to be mended.
         for found in [self.missing_seats(earlier, draft).await, self.changed_groups(earlier, draft, may_see_roll).await] {
             match found {

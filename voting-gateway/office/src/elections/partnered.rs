@@ -12,7 +12,7 @@ use voting_core::election::{ElectionDefinition, Phase, Secrecy, SecrecyLevel, Tr
 use voting_core::sealed::SealedContest;
 use voting_core::state::ElectionState;
 
-use super::few_people::question_with_too_few_people;
+use super::few_people::{check_marks_leave_enough_people, question_with_too_few_people};
 use super::service::Elections;
 use crate::codes::Code;
 use crate::partner::{MAX_HISTORY_BYTES, PairingRecord, refusal};
@@ -175,9 +175,13 @@ pub fn too_few_voters(election: &ElectionState) -> bool {
 }
 
 /// Whether an open election has a partner, and too few ballots or [too few voters](too_few_voters) to be counted if it closed now.
+/// After the close, whether settling its paper marks would leave too few.
 pub fn lacks_voters(election: &ElectionState) -> bool {
     let definition = election.definition();
     let Some(trustees) = definition.secrecy.trustees().filter(|_| has_partner(definition)) else { return false };
+    if election.paper().is_some_and(|paper| !paper.is_settled()) && check_marks_leave_enough_people(election).is_err() {
+        return true;
+    }
     election.phase() == Phase::Open && (election.voted() < trustees.min_ballots || question_with_too_few_people(election).is_some())
 }
 

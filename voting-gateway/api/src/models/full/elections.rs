@@ -148,7 +148,8 @@ pub struct Election {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub weights_may_reveal: Option<bool>,
     /// Present for organisers while an election or a vote with a partner is open, if too few people have voted for its online
-    /// ballots to be counted. Each question needs three, and a holder of proxies is one person.
+    /// ballots to be counted. Each question needs three, and a holder of proxies is one person. After the close, it is present
+    /// if the paper marks so far would leave too few.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lacks_voters: Option<bool>,
     /// Present for organisers in a network, from the announcement until the end, while no scheduled backup has the election's keys

@@ -2,9 +2,11 @@
 
 use voting_api::VoteDifference;
 use voting_core::election::Charter;
+use voting_core::entry::Wording;
+use voting_core::state::ElectionState;
 
 use super::sheet::{Sheet, with_sheets};
-use super::words::difference;
+use super::words::{difference, in_every_language};
 use crate::elections::preconditions::check_draft;
 
 /// Puts back the answers that an older program let somebody withdraw. Without them, the other side would always win.
@@ -28,6 +30,24 @@ pub(super) fn without_withdrawn(charter: Charter) -> Charter {
         }
     }
     charter
+}
+
+/// Names those who have left the closed lists of `source`, unless `new` has them again. No comparison of charters finds them.
+pub(crate) fn gone_from_lists(source: &ElectionState, new: &Charter) -> Vec<VoteDifference> {
+    let mut named = Vec::new();
+    for question in (0..=u16::MAX).take(source.definition().contests.len()) {
+        let title = source.wording(&Wording::Question { question }).unwrap_or_default();
+        for person in source.determinations().withdrawn_in(question) {
+            let Some(name) = source.wording(&Wording::Person { question, person }) else { continue };
+            if new.terms.bylaws(question.into()).labels_of(name).is_none() {
+                named.push(in_every_language(|language| {
+                    let sentence = language.say("result-change-withdrew", &[("names", name), ("number", "one")]);
+                    language.say("result-change-in-question", &[("title", title), ("sentence", &sentence)])
+                }));
+            }
+        }
+    }
+    named
 }
 
 /// Names those whom [`without_withdrawn`] could not leave out.

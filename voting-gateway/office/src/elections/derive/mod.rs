@@ -21,6 +21,7 @@ mod words;
 use voting_core::election::Charter;
 use voting_core::state::ElectionState;
 
+pub(crate) use self::afresh::gone_from_lists;
 pub(crate) use self::corrections::carried_corrections;
 pub use self::differences::Differences;
 pub(crate) use self::history::History;
@@ -81,6 +82,9 @@ pub(crate) fn derive(
     };
     if matches!(start, Start::Afresh | Start::Replacement(_) | Start::NextYear(_)) {
         differences.ballot.extend(afresh::still_withdrawn(&charter));
+    }
+    if !matches!(start, Start::RunOff) {
+        differences.ballot.extend(gone_from_lists(source, &charter));
     }
     Ok(Derived { charter, differences })
 }

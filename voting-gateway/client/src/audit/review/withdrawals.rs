@@ -1,0 +1,71 @@
+//! Finds those who were elected although they had withdrawn in an earlier round on the same question.
+
+use std::collections::BTreeMap;
+
+use voting_core::entry::{Determination, Wording};
+use voting_core::ids::ItemId;
+use voting_core::state::{ElectionState, Position};
+
+use super::contradiction::{Contradiction, ContradictionKind};
+use super::record::{Business, MeetingRecord, called_at, is_ballot};
+use super::round::Round;
+
+/// How the reason begins with which a gateway leaves out the holder of another office. That lasts only as long as the office.
+const ELECTED_ELSEWHERE: &str = "Already elected to “";
+
+/// Somebody who has withdrawn.
+struct Withdrawn<'a> {
+    /// The title of the question.
+    question: &'a str,
+    name: &'a str,
+    corrected_name: &'a str,
+    since: Position,
+}
+
+pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Business<'_>>) -> Vec<Contradiction> {
+    let mut found = Vec::new();
+    for business in businesses.values() {
+        let mut withdrawn = Vec::new();
+        for vote in &business.votes {
+            withdrawn.extend(withdrawn_in(vote));
+        }
+        for round in business.votes.iter().flat_map(|vote| Round::all(vote)) {
+            let decision = record.proceedings.decision(round.vote.id().into(), round.index);
+            let moment = if is_ballot(round.vote) { called_at(round.vote) } else { decision.map(|(minuted, _)| minuted.position) };
+            let Some(moment) = moment else { continue };
+            for winner in round.winners(record.proceedings) {
+                let had_withdrawn = withdrawn.iter().any(|gone| {
+                    let is_them = gone.name == winner || gone.corrected_name == winner;
+                    is_them && gone.question == round.contest.title && gone.since < moment
+                });
+                if had_withdrawn {
+                    let message = format!("{winner} is elected, although they had withdrawn in an earlier round.");
+                    found.push(Contradiction::in_vote(ContradictionKind::Withdrawn, round.vote, message));
+                }
+            }
+        }
+    }
+    found
+}
+
+/// Returns those who have withdrawn from a vote's ballot, or from its closed lists.
+fn withdrawn_in(vote: &ElectionState) -> Vec<Withdrawn<'_>> {
+    let mut places = Vec::new();
+    for made in vote.withdrawals() {
+        if !made.reason.starts_with(ELECTED_ELSEWHERE) {
+            places.push((made.contest, Wording::Option { question: made.contest, option: made.option }, made.position));
+        }
+    }
+    for made in vote.determinations().iter() {
+        if let Determination::Withdrawal { contest, person, .. } = made.determination {
+            places.push((contest, Wording::Person { question: contest, person }, made.position));
+        }
+    }
+    let mut all = Vec::new();
+    for (contest, place, since) in places {
+        let Some(asked) = vote.definition().contests.get(usize::from(contest)) else { continue };
+        let Some(name) = vote.original_wording(&place) else { continue };
+        all.push(Withdrawn { question: &asked.title, name, corrected_name: vote.wording(&place).unwrap_or(name), since });
+    }
+    all
+}
