@@ -248,6 +248,17 @@ async fn a_ballot_has_summed_and_mixed_contests_and_can_be_tested_and_replaced()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn announcing_succeeds_if_the_election_opens_meanwhile() {
+    let club = Club::start().await;
+    let election = club.enrolled(motion(), 3).await;
+    let draft = election.show().await.unwrap();
+    election.open().await.unwrap();
+    assert_eq!(election.publish_from(draft).await.unwrap().shown.election.phase, Phase::Open);
+    assert!(election.publish().await.unwrap_err().has_code("wrong_phase"), "it was open before this call");
+    club.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn weighted_rankings_are_refused_before_publication() {
     let club = Club::start().await;
     let election = club.enrolled(ranking("Weighted"), 3).await;

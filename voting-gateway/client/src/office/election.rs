@@ -105,20 +105,23 @@ impl Election {
 
     /// Like [`Self::publish`], for a caller that has just fetched the election.
     pub async fn publish_from(&self, mut shown: ShownElection) -> Result<Progress> {
-        if matches!(shown.election.phase, Phase::Draft | Phase::Ready) && shown.election.partner().is_some() {
+        let was_unannounced = matches!(shown.election.phase, Phase::Draft | Phase::Ready);
+        if was_unannounced && shown.election.partner().is_some() {
             // The gateway holds the whole ceremony within this request, and resumes one that was interrupted.
             shown = self.step_to(&[Phase::Scheduled, Phase::Open], "/publish", &Nothing {}).await?;
             return Ok(Progress { waits_for: shown.waits_for(), shown });
         }
         if shown.election.phase == Phase::Draft {
-            shown = self.step_to(&[Phase::Ready, Phase::Scheduled], "/publish", &Nothing {}).await?;
+            shown = self.step_to(&[Phase::Ready, Phase::Scheduled, Phase::Open], "/publish", &Nothing {}).await?;
         }
         let progress = self.wait_for_trustees(shown, |awaited| matches!(awaited, WaitsFor::Ceremony { .. })).await?;
         if progress.waits_for.is_some() || progress.shown.election.phase == Phase::Scheduled {
             return Ok(progress);
         }
+        // If its time has come, the scheduler opens it as soon as it is announced, perhaps before the gateway has answered.
+        let goal: &[Phase] = if was_unannounced { &[Phase::Scheduled, Phase::Open] } else { &[Phase::Scheduled] };
         // This fixes the key. In a later phase, the gateway says why it is too late.
-        self.step_to(&[Phase::Scheduled], "/publish", &Nothing {}).await.map(done)
+        self.step_to(goal, "/publish", &Nothing {}).await.map(done)
     }
 
     /// Takes one step towards publication, and waits for nobody. The gateway refuses while a key ceremony is under way.
