@@ -70,7 +70,7 @@ pub(crate) struct QuestionArgs {
     #[arg(long, value_enum, value_name = "WHAT", requires = "quorum")]
     quorum_of: Option<QuorumOfChoice>,
     /// The rule for ties: lot, fail, or steps such as earlier-stages,person; `voting count --help` lists them
-    /// [default: fail between answers like Yes and No and in a meeting with a casting vote, otherwise lot]
+    /// [default: fail between answers like Yes and No, and between candidates if the chair has a casting vote; otherwise lot]
     #[arg(long, value_name = "STEPS")]
     ties: Option<TieRule>,
     /// The order in which voters see the options

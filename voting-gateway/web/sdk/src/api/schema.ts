@@ -7812,7 +7812,8 @@ export interface components {
             lacks_backup?: boolean;
             /**
              * @description Present for organisers while an election or a vote with a partner is open, if too few people have voted for its online
-             *     ballots to be counted. Each question needs three, and a holder of proxies is one person.
+             *     ballots to be counted. Each question needs three, and a holder of proxies is one person. After the close, it is present
+             *     if the paper marks so far would leave too few.
              */
             lacks_voters?: boolean;
             /** @description Present if the election has its texts in further languages. */
