@@ -25,7 +25,14 @@ export function SecrecyNotice({ warning, children }: SecrecyNoticeProps) {
   );
 }
 
-function Reasons({ few, uncountable, weights, differs_by: difference, groups, children }: SecrecyWarning & { children: ReactNode }) {
+function Reasons({
+  few,
+  uncountable,
+  weights,
+  differs_by: difference,
+  groups,
+  children,
+}: SecrecyWarning & { children: ReactNode }) {
   const t = useTranslations('result.warning');
   return (
     <Notice tone="warning" title={t(uncountable ? 'uncountableTitle' : 'title')}>

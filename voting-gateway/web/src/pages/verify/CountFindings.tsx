@@ -43,7 +43,9 @@ function Question({ id, count, question, translatedFor }: CountProps & { questio
       {count.report && !isWithheld && !recount && <p>{t('votes.notRecounted')}</p>}
       {recount && (
         <p>
-          <Recounted isOutcome={!stated}>{winnersText(stated ? { ...recount, vacant: 0 } : recount, rules !== undefined)}</Recounted>
+          <Recounted isOutcome={!stated}>
+            {winnersText(stated ? { ...recount, vacant: 0 } : recount, rules !== undefined)}
+          </Recounted>
         </p>
       )}
       <QuestionFacts question={question} translatedFor={translatedFor} />
