@@ -111,7 +111,8 @@ test.describe('an annual meeting', () => {
     await chair.getByLabel('Fraction of').selectOption('The members present');
     await chair.getByLabel('By name').check();
     await press(chair, 'Add to the agenda');
-    await chair.getByRole('heading', { level: 3, name: 'Treasurer', exact: true }).waitFor();
+    // The form's preview has the same heading, and may still be there.
+    await chair.getByRole('listitem').getByRole('heading', { level: 3, name: 'Treasurer', exact: true }).waitFor();
 
     await press(chair, 'Announce the meeting');
     await confirm(chair, 'Announce the meeting');
@@ -194,7 +195,7 @@ test.describe('an annual meeting', () => {
     for (const phone of phones) await cast(phone, 'Ada');
     await chair.getByText('3 of 3 have voted').waitFor();
     await press(chair, 'Close the vote');
-    await chair.getByText('Ada is elected.').waitFor();
+    await chair.getByText('Elected: Ada.').waitFor();
   });
 
   test('goes on from another computer', async () => {

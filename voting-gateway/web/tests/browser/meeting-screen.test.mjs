@@ -181,7 +181,7 @@ test('shows a secret election without a majority, and its run-off', async () => 
   await shows(screen, 'Ben');
   assert.deepEqual(await screen.getByRole('listitem').allTextContents(), ['Ada', 'Ben']);
   await elect(second, ['Ada', 'Ada', 'Ada', 'Ben', 'Ben', 'Ben', 'Ben', 'Ben']);
-  await shows(screen, 'Ben is elected.');
+  await shows(screen, 'Elected: Ben.');
   await fits('elected');
 });
 
@@ -213,7 +213,7 @@ test('has public minutes with each vote in the order of its call, and no names',
   assert.match(first, /Present: 7 · Represented by proxy: 1 · Entitled to vote: 8 · Quorum: met \(members: 8, needed: 7\)/);
   assert.match(first, /At least two thirds of the votes present, represented or cast early/);
   assert.match(first, /The motion is rejected\..*For 5 .*Against 1 .*Abstentions 1 Ballots: 7 · Base for percentages: 8/);
-  assert.match(second, /^Secret vote · From the floor · \d.*Nobody is elected/);
+  assert.match(second, /^Secret vote · From the floor · \d.*Nobody was elected in this round, so it went to a run-off/);
   assert.match(third, /^Secret vote · From the floor · Follows vote 2.*Elected: Ben/);
   assert.match(fourth, /^Secret vote · From the floor · \d.*This vote was cancelled\./);
   assert.doesNotMatch(text + (await page.locator('main').innerText()), /Member \d|Attendance list/);
