@@ -116,7 +116,7 @@ it('shows the audit log to officers alone, and notices what was changed in it', 
     lines: page.lines.map((line) => line.replace(opened, 'POST /nothing')),
   }));
   await visit('/app/log');
-  await sees(/^Line \d+ has been altered/, '[role=alert]');
+  await sees(/^Line [\d,]+ has been altered/, '[role=alert]');
   expect(all('tr.is-wrong').map(textOf)).toEqual([expect.stringContaining('POST /nothing')]);
 
   await signIn('alice');
