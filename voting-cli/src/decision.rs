@@ -46,7 +46,10 @@ impl Wording<'_> {
             lines.extend([Some(self.turnout()), self.paper(), self.invalid(), self.share_base(), self.majority()]);
             lines.extend(account.explanations.iter().map(|sentence| Some(sanitize(sentence))));
             let vacancies = if self.explains_vacancies() { self.reopening() } else { self.vacancies() };
-            lines.extend([self.outcome(proposal).filter(|_| account.verdict != PlainVerdict::NoQuorum), vacancies, unopened]);
+            if account.verdict != PlainVerdict::NoQuorum {
+                lines.push(self.outcome(proposal));
+            }
+            lines.extend([vacancies, unopened]);
         } else if account.verdict != PlainVerdict::Withheld {
             lines.extend([Some(self.turnout()), self.paper(), self.invalid(), self.share_base(), self.quorum(), self.majority()]);
             lines.extend([self.outcome(proposal), self.vacancies(), self.unfilled(), unopened, self.lot()]);

@@ -259,7 +259,9 @@ fn describe(report: &Report, election: Option<&ElectionState>, shown: &Shown<'_>
 
 /// `proposal` is what a motion is called, which may be an amendment.
 fn describe_contest(account: &ResultAccount, contests: &[Contest], is_in_meeting: bool, proposal: &str) -> String {
-    let (title, words, rules) = (&account.title, Wording(account), rules_of(account, contests, is_in_meeting));
+    let title = &account.title;
+    let words = Wording(account);
+    let rules = rules_of(account, contests, is_in_meeting);
     if account.options.is_empty() {
         return format!("\n{title}\n{rules}{}", words.lines_on(proposal));
     }

@@ -81,16 +81,27 @@ pub fn seated_after_casting_vote(vote: &ElectionState, decision: &Decision) -> O
     (decision.ruling != Ruling::Carried).then_some(choice.holders)
 }
 
-/// Returns the options that a decision elects, or else the first name that none has. Names may be the original or the corrected.
+/// Returns the options that a decision elects, or else the first name under which nobody stands.
 pub(super) fn named_options(vote: &ElectionState, decision: &Decision) -> Result<Vec<u16>, String> {
     let Ruling::Elected(names) = &decision.ruling else { return Ok(Vec::new()) };
-    names.iter().map(|name| option_named(vote, decision.contest, name).ok_or_else(|| name.clone())).collect()
+    let contest = vote.rules().contests.get(usize::from(decision.contest));
+    let stands = |option: &u16| contest.is_some_and(|contest| !contest.withdrawn.contains(option));
+    names.iter().map(|name| option_named(vote, decision.contest, name).filter(stands).ok_or_else(|| name.clone())).collect()
 }
 
-pub(super) fn option_named(vote: &ElectionState, question: u16, name: &str) -> Option<u16> {
-    let contest = vote.rules().contests.get(usize::from(question))?;
-    let corrected = standing(contest).find(|&option| vote.wording(&Wording::Option { question, option }) == Some(name));
-    corrected.or_else(|| standing(contest).find(|option| contest.options[usize::from(*option)].name == name))
+/// Finds an option, withdrawn or not, by any name that it has had. The ledger lets no correction give it another option's.
+#[must_use]
+pub fn option_named(vote: &ElectionState, question: u16, name: &str) -> Option<u16> {
+    for made in vote.corrections() {
+        if let Wording::Option { question: corrected, option } = *made.correction.place()
+            && corrected == question
+            && made.correction.corrected() == name
+        {
+            return Some(option);
+        }
+    }
+    let options = &vote.definition().contests.get(usize::from(question))?.options;
+    u16::try_from(options.iter().position(|option| option.name == name)?).ok()
 }
 
 pub(super) fn recount<T>(vote: &ElectionState, contest: u16, ask: impl FnOnce(&Recount<'_>) -> Option<T>) -> Option<T> {

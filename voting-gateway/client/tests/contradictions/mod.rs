@@ -111,6 +111,15 @@ impl Meeting {
     /// Holds a vote in which the members, from 0 on, choose these options.
     fn hold(&mut self, vote: &Vote, options: &[u16]) {
         self.call(vote);
+        self.vote_and_close(vote, options);
+    }
+
+    fn correct_first_name(&mut self, vote: &Vote, name: &str) {
+        let place = entry::Wording::Option { question: 0, option: 0 };
+        self.act_on(vote, Correction::new(place, name.to_owned(), String::new()).into_act());
+    }
+
+    fn vote_and_close(&mut self, vote: &Vote, options: &[u16]) {
         for (member, option) in (0..).zip(options) {
             self.0.cast_in(vote.id, (member, 0), *option).unwrap();
         }
@@ -350,12 +359,14 @@ fn a_round_leads_to_the_later_ones_and_to_the_winners_of_them_all() {
     let mut run_off = board().among(4, &["Cyd", "Dan"]);
     run_off.bylaws.limits[0].held.insert("Acme".to_owned(), 1);
     meeting.hold(&board(), &[0; 4]);
-    meeting.hold(&run_off, &[0; 4]);
+    meeting.call(&run_off);
+    meeting.correct_first_name(&run_off, "Cydney");
+    meeting.vote_and_close(&run_off, &[0; 4]);
     let replay = audit::replay(meeting.0.bundle().as_slice(), Options::default(), |_| ()).unwrap();
     let record = audit::MeetingRecord::new(replay.election.as_deref().unwrap(), replay.votes.iter().map(|vote| &**vote));
     let first = record.vote(board().id).unwrap();
     assert_eq!(record.later_rounds(first), [run_off.id]);
-    assert_eq!(record.winners_of_all_rounds(first), [("Board", vec!["Ada", "Cyd"])]);
+    assert_eq!(record.winners_of_all_rounds(first), [("Board", vec!["Ada", "Cydney"])]);
     assert!(record.later_rounds(record.vote(run_off.id).unwrap()).is_empty());
 }
 
@@ -407,4 +418,52 @@ fn a_holder_does_not_overrule_an_early_ballot_that_was_set_aside() {
     };
     repeated(false).has(&[]);
     repeated(true).has_only(EarlyBallot, "by proxy for 1 member who had voted early");
+}
+
+#[test]
+fn the_rounds_of_two_questions_are_kept_apart_even_under_one_title() {
+    let mut meeting = Meeting::new();
+    let first = Vote::election(3, "Auditor", &["Ada", "Bob", "Cyd"]);
+    let second = Vote::election(3, "Auditor", &["Ada", "Dan"]);
+    let mut both = meeting.charter(&first);
+    both.definition.contests.push(second.contest.clone());
+    meeting.0.ask(both.with_questions(Vec::new(), vec![first.question.clone(); 2]), false).unwrap();
+    meeting.act_on(&first, Act::Withdraw { contest: 0, option: 0, reason: "Prefers the other post".to_owned() });
+    meeting.vote_and_close(&first, &[]);
+    meeting.hold(&first.among(4, &["Bob", "Cyd"]), &[0; 4]);
+    meeting.hold(&second.again(5), &[0; 4]);
+    meeting.has(&[]);
+    let replay = audit::replay(meeting.0.bundle().as_slice(), Options::default(), |_| ()).unwrap();
+    let record = audit::MeetingRecord::new(replay.election.as_deref().unwrap(), replay.votes.iter().map(|vote| &**vote));
+    let later_rounds = |number: u8| record.later_rounds(record.vote(item(number).vote()).unwrap()).len();
+    assert_eq!([3, 4, 5].map(later_rounds), [2, 0, 0]);
+}
+
+#[test]
+fn a_decision_outlasts_a_further_correction_of_its_winners_name() {
+    let mut meeting = Meeting::new();
+    let chair = Vote::election(3, "Chair", &["Ada Lark"]);
+    meeting.prepare(&chair);
+    meeting.correct_first_name(&chair, "Ada Clark");
+    meeting.proceed(elects(3, Manner::Unopposed, &["Ada Clark"]));
+    meeting.correct_first_name(&chair, "Ada Clarke");
+    meeting.has(&[]);
+}
+
+#[test]
+fn a_casting_vote_gives_an_office_also_to_somebody_whom_it_does_not_name() {
+    let mut council = Vote::election(3, "Council", &["Ada", "Bob", "Cyd"]);
+    council.contest.seats = 2;
+    council.question.is_by_head = false;
+    council.bylaws.limits = vec![Limit::at_most("employer", 1), Limit::at_most("region", 1)];
+    for (name, employer, region) in [("Ada", "Acme", "North"), ("Bob", "Acme", "South"), ("Cyd", "Bolt", "North")] {
+        council.bylaws.candidates.push(Labelled::new(name).with("employer", employer).with("region", region));
+    }
+    let mut clerk = Vote::election(4, "Clerk", &["Cyd", "Dan"]);
+    clerk.bylaws.one_office = true;
+    let mut meeting = Meeting::new();
+    meeting.hold(&council, &[0, 0, 1, 2]);
+    meeting.proceed(elects(3, Manner::CastingVote, &["Bob"]));
+    meeting.hold(&clerk, &[0; 4]);
+    meeting.has_only(OneOffice, "Cyd is elected in both");
 }

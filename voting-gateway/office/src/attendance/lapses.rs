@@ -71,7 +71,8 @@ impl Door {
         company: &Company,
         members: Vec<Pseudonym>,
     ) -> Result<Vec<ProxyWarning>, Problem> {
-        let (called, mut warnings) = (self.called_vote(election), Vec::new());
+        let called = self.called_vote(election);
+        let mut warnings = Vec::new();
         let left_to_few = LazyLock::new(|| questions_left_to_few(election));
         for member in members {
             let Some(absent) = election.attendance().member(&member).filter(|attendee| !attendee.is_present) else { continue };
@@ -84,7 +85,8 @@ impl Door {
                 risk = Some((ProxyLapse::TooFewPeople, proxy.holder));
             }
             for (kind, holder) in [now, lapse_from_now_on(election, &member, absent), risk].into_iter().flatten() {
-                let (member, holder) = (self.name_of(company, &member).await?, self.name_of(company, &holder).await?);
+                let member = self.name_of(company, &member).await?;
+                let holder = self.name_of(company, &holder).await?;
                 warnings.push(ProxyWarning::new(kind, member.to_string(), holder.to_string()));
             }
         }

@@ -56,22 +56,6 @@ impl<'a> MeetingRecord<'a> {
         self.proceedings.amendment(self.first_id(id))
     }
 
-    /// Returns the votes by ballots on the same item that were called after this one.
-    #[must_use]
-    pub fn later_rounds(&self, vote: &ElectionState) -> Vec<ElectionId> {
-        if !is_ballot(vote) {
-            return Vec::new();
-        }
-        let item = self.first_id(vote.id().into());
-        let mut later = Vec::new();
-        for other in &self.votes {
-            if is_ballot(other) && called_at(other) > called_at(vote) && self.first_id(other.id().into()) == item {
-                later.push(other.id());
-            }
-        }
-        later
-    }
-
     /// Returns the vote whose place this one takes.
     pub(super) fn replaced_by(&self, vote: &ElectionState) -> Option<&'a ElectionState> {
         self.by_successor.get(&vote.id()).copied()

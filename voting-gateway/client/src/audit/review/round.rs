@@ -2,11 +2,13 @@
 
 use voting_core::count::Role;
 use voting_core::count::bylaws::Bylaws;
+use voting_core::declared::{option_named, seated_after_casting_vote};
 use voting_core::election::{Contest, Question};
 use voting_core::entry::{Ruling, Wording};
+use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, Proceedings};
 
-use super::record::is_ballot;
+use super::record::{MeetingRecord, called_at, is_ballot};
 
 /// One question of one vote.
 #[derive(Clone, Copy)]
@@ -15,6 +17,26 @@ pub(super) struct Round<'a> {
     pub(super) index: u16,
     /// With its clauses and withdrawals.
     pub(super) contest: &'a Contest,
+}
+
+impl<'a> MeetingRecord<'a> {
+    /// Returns the votes by ballots that were called after this one, and ask one of its questions again.
+    #[must_use]
+    pub fn later_rounds(&self, vote: &'a ElectionState) -> Vec<ElectionId> {
+        if !is_ballot(vote) {
+            return Vec::new();
+        }
+        let item = self.first_id(vote.id().into());
+        let questions: Vec<u16> = Round::all(vote).map(|round| round.first_index(self)).collect();
+        let mut later = Vec::new();
+        for other in &self.votes {
+            let is_later = is_ballot(other) && called_at(other) > called_at(vote) && self.first_id(other.id().into()) == item;
+            if is_later && Round::all(other).any(|round| questions.contains(&round.first_index(self))) {
+                later.push(other.id());
+            }
+        }
+        later
+    }
 }
 
 impl<'a> Round<'a> {
@@ -46,12 +68,24 @@ impl<'a> Round<'a> {
         }
     }
 
+    /// Returns the rounds that have led to this one, the latest first.
+    pub(super) fn earlier(self, record: &MeetingRecord<'a>) -> Vec<Self> {
+        let before = |round: &Self| round.asked_in(record.followed_by(round.vote)?);
+        // The ledger does not keep drafts from following each other in a circle.
+        std::iter::successors(before(&self), before).take(record.votes.len()).collect()
+    }
+
+    /// Returns the index that its question has in the item's first vote.
+    pub(super) fn first_index(self, record: &MeetingRecord<'a>) -> u16 {
+        self.earlier(record).last().unwrap_or(&self).index
+    }
+
     pub(super) fn has_option(self, name: &str) -> bool {
         self.option_named(name).is_some()
     }
 
     pub(super) fn option_named(self, name: &str) -> Option<u16> {
-        (0_u16..).zip(&self.contest.options).find(|(_, option)| option.name == name).map(|(index, _)| index)
+        option_named(self.vote, self.index, name)
     }
 
     /// The names of the options that have not been withdrawn.
@@ -63,29 +97,36 @@ impl<'a> Round<'a> {
 
     /// Returns a name as this vote's ballots and rules have it, which is before any correction.
     pub(super) fn on_ballot(self, name: &'a str) -> &'a str {
-        for made in self.vote.corrections() {
-            let place = made.correction.place();
-            let is_option = matches!(place, Wording::Option { question, .. } if *question == self.index);
-            if is_option && made.correction.corrected() == name {
-                return self.vote.original_wording(place).unwrap_or(name);
-            }
-        }
-        name
+        self.option_named(name).and_then(|option| self.name_of(option)).unwrap_or(name)
+    }
+
+    /// Returns an option's name as this vote has corrected it, if it has.
+    pub(super) fn correction_of(self, name: &str) -> Option<&'a str> {
+        let place = Wording::Option { question: self.index, option: self.option_named(name)? };
+        let made = self.vote.corrections().iter().rfind(|made| *made.correction.place() == place)?;
+        Some(made.correction.corrected())
     }
 
     /// Returns the people whom the count has elected, and those whom a decision that stands has.
     pub(super) fn winners(self, proceedings: &'a Proceedings) -> Vec<&'a str> {
         let mut winners = self.counted_winners();
-        let decided = proceedings.decision(self.vote.id().into(), self.index);
-        if let Some(Ruling::Elected(names)) = decided.map(|(_, decision)| &decision.ruling) {
-            for name in names {
-                let name = self.on_ballot(name);
-                if !winners.contains(&name) && self.role_of(name).is_none_or(|role| role == Role::Person) {
-                    winners.push(name);
-                }
+        let Some((_, decision)) = proceedings.decision(self.vote.id().into(), self.index) else { return winners };
+        let Ruling::Elected(names) = &decision.ruling else { return winners };
+        let mut declared: Vec<&str> = names.iter().map(|name| self.on_ballot(name)).collect();
+        // Under limits, a casting vote can also give a seat to somebody whom the chair does not name.
+        for holder in seated_after_casting_vote(self.vote, decision).unwrap_or_default() {
+            declared.extend(self.name_of(holder.option));
+        }
+        for name in declared {
+            if !winners.contains(&name) && self.role_of(name).is_none_or(|role| role == Role::Person) {
+                winners.push(name);
             }
         }
         winners
+    }
+
+    fn name_of(self, option: u16) -> Option<&'a str> {
+        self.vote.rules().option_name(self.index, option)
     }
 
     fn counted_winners(self) -> Vec<&'a str> {
@@ -95,7 +136,7 @@ impl<'a> Round<'a> {
         let at = usize::from(self.index);
         let mut winners: Vec<&str> = match (self.vote.findings(at), self.vote.outcomes().get(at)) {
             (Some(findings), _) => findings.seated.iter().map(|seated| seated.who.name.as_str()).collect(),
-            (None, Some(outcome)) => outcome.elected().filter_map(|won| self.vote.rules().option_name(self.index, won)).collect(),
+            (None, Some(outcome)) => outcome.elected().filter_map(|won| self.name_of(won)).collect(),
             (None, None) => Vec::new(),
         };
         // The people on closed lists are no options.

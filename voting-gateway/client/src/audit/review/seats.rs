@@ -21,6 +21,8 @@ struct Office<'a> {
     item: ItemId,
     first: Round<'a>,
     last: Round<'a>,
+    /// Those before the last, the latest first.
+    earlier_rounds: Vec<Round<'a>>,
     holders: Vec<&'a str>,
     /// When the last round was called, or decided without a ballot.
     since: Position,
@@ -95,9 +97,8 @@ impl<'a> Office<'a> {
             if is_ballot(last.vote) { called_at(last.vote)? } else { record.proceedings.decision(id, last.index)?.0.position };
         let mut first = last;
         let mut holders = last.winners(record.proceedings);
-        // The ledger does not keep drafts from following each other in a circle.
-        for _ in 0..record.votes.len() {
-            let Some(earlier) = record.followed_by(first.vote).and_then(|vote| first.asked_in(vote)) else { break };
+        let earlier_rounds = last.earlier(record);
+        for &earlier in &earlier_rounds {
             let mut winners = earlier.winners(record.proceedings);
             // Seats that go to lists have no run-off, and their people are no options.
             let is_by_lists = earlier.bylaws().apportions(earlier.contest);
@@ -107,7 +108,7 @@ impl<'a> Office<'a> {
             }
             first = earlier;
         }
-        Some(Self { item: record.first_id(id), first, last, holders, since })
+        Some(Self { item: record.first_id(id), first, last, earlier_rounds, holders, since })
     }
 
     /// Says why the rules of the first round do not let all the holders have a seat, if they do not.
@@ -133,7 +134,7 @@ impl<'a> Office<'a> {
     fn shared_with(&self, earlier: &Self) -> Vec<Contradiction> {
         let mut found = Vec::new();
         for &holder in &self.holders {
-            if earlier.holders.iter().any(|other| earlier.person(other) == self.person(holder)) {
+            if earlier.holders.iter().any(|other| earlier.identities(other).iter().any(|it| self.identities(holder).contains(it))) {
                 let message = format!(
                     "{} is elected in both “{}” and “{}”, although the rules allow one person only one of these offices.",
                     self.corrected(holder),
@@ -146,14 +147,14 @@ impl<'a> Office<'a> {
         found
     }
 
-    /// Returns what identifies a holder across questions.
-    fn person(&self, name: &'a str) -> &'a str {
+    /// Returns what identifies a holder across questions. A typo may have been corrected in only one of them.
+    fn identities(&self, name: &'a str) -> [&'a str; 2] {
         let label = self.first.bylaws().labels_of(name).and_then(|labels| labels.get(Labelled::PERSON));
-        label.unwrap_or_else(|| self.corrected(name))
+        label.map_or_else(|| [name, self.corrected(name)], |label| [label, label])
     }
 
     fn corrected(&self, name: &'a str) -> &'a str {
-        let place = self.first.option_named(name).map(|option| Wording::Option { question: self.first.index, option });
-        place.and_then(|place| self.first.vote.wording(&place)).unwrap_or(name)
+        let mut rounds = std::iter::once(&self.last).chain(&self.earlier_rounds);
+        rounds.find_map(|round| round.correction_of(name)).unwrap_or(name)
     }
 }

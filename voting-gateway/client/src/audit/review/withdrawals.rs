@@ -15,8 +15,8 @@ const ELECTED_ELSEWHERE: &str = "Already elected to “";
 
 /// Somebody who has withdrawn.
 struct Withdrawn<'a> {
-    /// The title of the question.
-    question: &'a str,
+    /// The index of the question in the item's first vote.
+    question: u16,
     name: &'a str,
     corrected_name: &'a str,
     since: Position,
@@ -27,7 +27,7 @@ pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Bu
     for business in businesses.values() {
         let mut withdrawn = Vec::new();
         for vote in &business.votes {
-            withdrawn.extend(withdrawn_in(vote));
+            withdrawn.extend(withdrawn_in(record, vote));
         }
         for round in business.votes.iter().flat_map(|vote| Round::all(vote)) {
             let decision = record.proceedings.decision(round.vote.id().into(), round.index);
@@ -36,7 +36,7 @@ pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Bu
             for winner in round.winners(record.proceedings) {
                 let had_withdrawn = withdrawn.iter().any(|gone| {
                     let is_them = gone.name == winner || gone.corrected_name == winner;
-                    is_them && gone.question == round.contest.title && gone.since < moment
+                    is_them && gone.question == round.first_index(record) && gone.since < moment
                 });
                 if had_withdrawn {
                     let message = format!("{winner} is elected, although they had withdrawn in an earlier round.");
@@ -49,7 +49,7 @@ pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Bu
 }
 
 /// Returns those who have withdrawn from a vote's ballot, or from its closed lists.
-fn withdrawn_in(vote: &ElectionState) -> Vec<Withdrawn<'_>> {
+fn withdrawn_in<'a>(record: &MeetingRecord<'a>, vote: &'a ElectionState) -> Vec<Withdrawn<'a>> {
     let mut places = Vec::new();
     for made in vote.withdrawals() {
         if !made.reason.starts_with(ELECTED_ELSEWHERE) {
@@ -63,9 +63,14 @@ fn withdrawn_in(vote: &ElectionState) -> Vec<Withdrawn<'_>> {
     }
     let mut all = Vec::new();
     for (contest, place, since) in places {
-        let Some(asked) = vote.definition().contests.get(usize::from(contest)) else { continue };
+        let Some(round) = Round::all(vote).nth(contest.into()) else { continue };
         let Some(name) = vote.original_wording(&place) else { continue };
-        all.push(Withdrawn { question: &asked.title, name, corrected_name: vote.wording(&place).unwrap_or(name), since });
+        all.push(Withdrawn {
+            question: round.first_index(record),
+            name,
+            corrected_name: vote.wording(&place).unwrap_or(name),
+            since,
+        });
     }
     all
 }

@@ -3,12 +3,11 @@
 use std::sync::LazyLock;
 
 use voting_api::motions::is_proposal;
-use voting_core::declared::seated_after_casting_vote;
+use voting_core::declared::{option_named, seated_after_casting_vote};
 use voting_core::election::Contest;
 use voting_core::entry::{Decision, Ruling, Wording};
 use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
-use voting_core::text::is_same_name;
 
 use super::counted::{Counted, Seat};
 use crate::elections::disclosure::Memo;
@@ -59,10 +58,7 @@ fn with_named(mut seats: Vec<Seat>, vote: &ElectionState, question: u16, names: 
     seats
 }
 
-/// Finds the option with this name, as it reads now or as it was announced.
+/// Returns the place of the option with this name.
 pub(super) fn place_of(vote: &ElectionState, question: u16, name: &str) -> Option<Wording> {
-    let options = &vote.definition().contests.get(usize::from(question))?.options;
-    let places = || (0..=u16::MAX).zip(options).map(|(option, entry)| (Wording::Option { question, option }, entry));
-    let corrected = places().find(|(place, _)| vote.wording(place).is_some_and(|shown| is_same_name(shown, name)));
-    corrected.or_else(|| places().find(|(_, entry)| is_same_name(&entry.name, name))).map(|(place, _)| place)
+    option_named(vote, question, name).map(|option| Wording::Option { question, option })
 }
