@@ -45,6 +45,26 @@ impl Sitting {
         self.synod.ok(Method::GET, &self.session.path, Value::Null).await["agenda"][item].take()
     }
 
+    async fn hold(&self, vote: &str, options: &[u16]) {
+        self.session.hold(&self.synod, vote, options).await;
+    }
+
+    /// Returns the id of the next round, or why there is none.
+    async fn repeat(&self, vote: &str) -> Result<String, String> {
+        let (_, answer) = self.post(&format!("votes/{vote}/repeat"), json!({"keep": "all"})).await;
+        answer["id"].as_str().map(str::to_owned).ok_or_else(|| answer["detail"].to_string())
+    }
+
+    async fn cancel(&self, vote: &str) {
+        assert_eq!(self.post(&format!("votes/{vote}/cancel"), json!({"reason": "The network failed"})).await.0, 200);
+    }
+
+    /// Returns what the chair is told before a step with an item's first vote.
+    async fn notes(&self, item: usize, step: &str) -> String {
+        let path = format!("{}/votes/{}/differences?step={step}", self.session.path, self.session.votes[item]);
+        self.synod.ok(Method::GET, &path, Value::Null).await["differences"].to_string()
+    }
+
     /// Closes the meeting, and returns its minutes.
     async fn close(self) -> String {
         assert_eq!(self.post("close", json!({})).await.0, 200);
@@ -63,6 +83,10 @@ fn motion(title: &str, needs: &str, of: &str) -> Value {
 
 fn board(title: &str, rules: &Value) -> Value {
     json!({"title": title, "method": "approval", "seats": 2, "options": options(&["Ada", "Bob", "Cyd"]), "rules": rules})
+}
+
+fn one_seat(title: &str, names: &[&str], rules: &Value) -> Value {
+    json!({"title": title, "method": "plurality", "options": options(names), "rules": rules})
 }
 
 fn hands(outcome: &str, in_favour: u32, against: u32) -> Value {
@@ -198,5 +222,113 @@ async fn the_order_on_the_ballot_gives_nobody_a_named_seat() {
     sitting.records(0, electing("hands", &["Bob", "Ada"])).await;
     let first = sitting.item(0).await["outcomes"][0]["winners"][0].take();
     assert_eq!((&first["name"], &first["seat"]), (&json!("Bob"), &json!("two years")));
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_office_hides_no_rival_of_an_unopposed_candidate() {
+    let exclusive = json!({"one_office": true});
+    let questions = [
+        one_seat("Chair", &["Ada"], &json!({})),
+        one_seat("Treasurer", &["Ada", "Bob", "Cyd"], &exclusive),
+        one_seat("Clerk", &["Ada", "Bob"], &exclusive),
+    ];
+    let sitting = Sitting::open(&questions, &[1, 2]).await;
+    sitting.records(0, electing("unopposed", &["Ada"])).await;
+    sitting.refuses(1, electing("unopposed", &["Bob"]), "`Cyd` is also standing").await;
+    sitting.records(1, electing("hands", &["Bob"])).await;
+    sitting.refuses(2, json!({"by": "unopposed"}), "no candidate is left").await;
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_casting_vote_gives_no_second_office_to_somebody_whom_it_does_not_name() {
+    let people = [("Ada", "Acme", "North"), ("Bob", "Acme", "South"), ("Cyd", "Bolt", "North")];
+    let people = people.map(|(name, firm, region)| json!({"name": name, "firm": firm, "region": region}));
+    let limits = ["firm", "region"].map(|label| json!({"label": label, "at_most": 1}));
+    let rules = json!({"one_office": true, "limits": limits, "candidates": people});
+    let sitting = Sitting::open(&[one_seat("Chair", &["Cyd"], &json!({})), board("Board", &rules)], &[1, 2, 3, 4, 5]).await;
+    sitting.hold(&sitting.session.votes[1], &[0, 0, 1, 1, 2]).await;
+    sitting.records(0, electing("unopposed", &["Cyd"])).await;
+    sitting.refuses(1, electing("casting-vote", &["Bob"]), "would also elect `Cyd`").await;
+    sitting.records(1, electing("casting-vote", &["Ada"])).await;
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_round_that_the_meeting_has_left_behind_cannot_be_repeated() {
+    let sitting = Sitting::open(&[board("Board", &json!({}))], &[1, 2, 3, 4]).await;
+    let first = &sitting.session.votes[0];
+    sitting.hold(first, &[0, 0, 1, 2]).await;
+    let broken = sitting.repeat(first).await.unwrap();
+    sitting.cancel(&broken).await;
+    let run_off = sitting.repeat(first).await.unwrap();
+    sitting.hold(&run_off, &[0]).await;
+    assert!(sitting.repeat(&broken).await.unwrap_err().contains("put again since"), "it would unseat Bob without a word");
+
+    let again = sitting.repeat(first).await.unwrap();
+    sitting.hold(&again, &[1, 1, 2]).await;
+    assert!(sitting.repeat(&run_off).await.unwrap_err().contains("put again since"), "it would give Ada her seat back");
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_run_off_does_not_outlive_the_casting_vote_that_it_followed() {
+    let mut council = board("Council", &json!({"one_office": true}));
+    council["options"] = options(&["Ada", "Bob", "Cyd", "Dan", "Eve"]);
+    let sitting = Sitting::open(&[board("Board", &json!({})), council], &[1, 2, 3]).await;
+    let tied = &sitting.session.votes[1];
+    sitting.hold(tied, &[0, 1, 2]).await;
+    sitting.records(0, electing("hands", &["Ada", "Bob"])).await;
+    let decided = sitting.records(1, electing("casting-vote", &["Cyd"])).await;
+    let run_off = sitting.repeat(tied).await.unwrap();
+    sitting.cancel(&run_off).await;
+    sitting.post(&format!("decisions/{}/retract", decided["number"]), json!({"reason": "Too hasty"})).await;
+    assert!(sitting.repeat(&run_off).await.unwrap_err().contains("has been taken back"), "it lacks Cyd, and her seat");
+
+    let for_both_seats = sitting.repeat(tied).await.unwrap();
+    sitting.cancel(&for_both_seats).await;
+    sitting.hold(&sitting.repeat(&for_both_seats).await.unwrap(), &[0, 0, 1]).await;
+    assert_eq!(sitting.item(1).await["outcomes"][0]["summary"]["en"], "Elected: Cyd and Dan.");
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_chair_is_told_how_to_settle_who_has_which_seat() {
+    let terms = json!({"named_seats": [{"name": "two years", "seats": 1}, {"name": "one year", "seats": 1}]});
+    let sitting = Sitting::open(&[board("Board", &terms)], &[1, 2, 3]).await;
+    let vote = &sitting.session.votes[0];
+    sitting.hold(vote, &[0, 1]).await;
+    let (_, refusal) = sitting.post(&format!("votes/{vote}/repeat"), json!({"keep": "top-two"})).await;
+    assert!(refusal["detail"].as_str().unwrap().ends_with("or in a new vote"), "{refusal}");
+    let notes = sitting.notes(0, "repeat").await;
+    assert!(notes.contains("Ada and Bob are elected, but a tie has left open who has which seat."), "{notes}");
+    sitting.hold(&sitting.repeat(vote).await.unwrap(), &[0, 1, 1]).await;
+    assert_eq!(sitting.item(0).await["outcomes"][0]["summary"]["en"], "Elected: Bob (two years) and Ada (one year).");
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn chair_and_members_are_told_where_there_is_no_casting_vote() {
+    let question = |method: &str, rules: Value| json!({"title": "Council", "method": method, "options": options(&["Red", "Blue"]), "rules": rules});
+    let none = "The chair has no casting vote on “Council”.";
+    let lot = format!("{none} If nothing else breaks a tie, lots are drawn.");
+    let cases = [
+        (question("dhondt", json!({})), Some(lot.as_str())),
+        (question("dhondt", json!({"ties": ["listed"]})), Some(none)),
+        (question("dhondt", json!({"ties": ["person"]})), None),
+        (question("ranked-pairs", json!({"one_office": true})), Some(lot.as_str())),
+        (question("plurality", json!({})), None),
+    ];
+    let sitting = Sitting::open(&cases.clone().map(|(question, _)| question), &[1]).await;
+    let notice = sitting.synod.ok(Method::GET, &format!("{}/notice", sitting.session.path), Value::Null).await;
+    for (item, (_, sentence)) in cases.into_iter().enumerate() {
+        for told in [sitting.notes(item, "open").await, notice["items"][item]["questions"][0]["rules"]["en"].to_string()] {
+            match sentence {
+                Some(sentence) => assert!(told.contains(&json!(sentence).to_string()), "{item}: {told}"),
+                None => assert!(!told.contains("casting vote"), "{item}: {told}"),
+            }
+        }
+    }
     sitting.close().await;
 }

@@ -290,6 +290,9 @@ async fn a_holder_is_free_once_a_candidate_has_withdrawn_and_the_member_is_not_t
     hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
     let mail = hall.mail(DAN, "has been cancelled").await;
     assert!(!mail.contains("your proxy cannot vote for you"), "{mail}");
+    let mut by_hands = NewDecision::on(hall.vote.id(), DecidedBy::Hands);
+    by_hands.elected = Some(vec!["Lee".to_owned()]);
+    refused(hall.meeting.decide(&by_hands).await, "early_ballots", "unless a proxy raises a hand for them");
     assert!(hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
     hall.gateway.stop().await;
 }

@@ -69,10 +69,10 @@ impl DerivedApi {
                 Some(meetings.derive_repeat(&meeting, &vote, request, title)?)
             }
         };
-        let left_out = meetings.describe_office_holders(&next.as_ref().map_or_else(|| vote.charter(), |next| next.charter.clone()));
+        let charter = next.as_ref().map_or_else(|| vote.charter(), |next| next.charter.clone());
         let mut found = VoteDifferences::default();
         found.differences = next.map(|next| next.differences.into_sentences()).unwrap_or_default();
-        found.differences.extend(left_out);
+        found.differences.extend(meetings.notes_before_call(&meeting, &charter));
         Ok(Json(found))
     }
 }

@@ -23,6 +23,19 @@ pub(super) async fn confirm_repeat(
     ask(vote.differences(NextVote::Repeat, keep, contest).await, consent, out)
 }
 
+/// For a vote that has just been set up, so there is nothing to stop.
+pub(super) async fn warn(vote: &MeetingVote, out: &Output) {
+    match vote.differences(NextVote::Open, RunOffKeep::All, None).await {
+        Ok(notes) => {
+            for note in notes {
+                out.warn(note.message);
+            }
+        }
+        Err(error) if error.problem().is_some_and(|problem| problem.is_unknown_route()) => {}
+        Err(error) => out.warn(format!("the vote is set up, but the server's notes on it could not be read: {error}")),
+    }
+}
+
 fn ask(fetched: voting_client::Result<Vec<VoteDifference>>, consent: Consent, out: &Output) -> Result<()> {
     let text = match fetched {
         Ok(differences) if differences.is_empty() => return Ok(()),

@@ -198,6 +198,7 @@ fn describe_question(question: &NoticeQuestion) -> String {
         };
         text.push_str(&format!("- {}{about}{files}\n", candidate.name));
     }
+    text.extend(question.rules.get("en").into_iter().flatten().map(|rule| format!("{rule}\n")));
     text.extend(question.audience.as_ref().map(|name| format!("Limited to: {name}\n")));
     text
 }

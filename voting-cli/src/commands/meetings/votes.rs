@@ -8,7 +8,7 @@ use voting_client::api::{ForAgainst, SecrecyRule, TimingRule, VoteObstacle, Vote
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
 use voting_core::count::bylaws::{Bar, Bylaws};
-use voting_core::election::{Contest, Phase, RevoteRule};
+use voting_core::election::{Contest, CountMethodId, Phase, RevoteRule};
 
 use super::early::{EarlyBallots, note_set_aside};
 use super::groups::warn_of_proxy_risks;
@@ -231,6 +231,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     let sole_candidate = new.sole_candidate().map(str::to_owned);
     let cautions = cautions(&new);
     let has_rules = new.contests.iter().any(|contest| contest.rules.is_some() || contest.quorum_percent.is_some());
+    let has_lists = new.contests.iter().any(|contest| CountMethodId::from(contest.method).is_list_method());
     let watched = file.as_ref().map_or_else(|| meeting.clone(), |file| file.watching(&client).office().meeting(meeting.id()));
     let explain = |error: voting_client::Error| match &file {
         Some(file) => CliError::from(file.explain(error)),
@@ -265,6 +266,9 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     }
     if has_rules {
         read_rules_back(&client, &vote, &context.out).await;
+    }
+    if has_rules || has_lists {
+        differences::warn(&meeting.vote(client.parse_id(&vote.id)?), &context.out).await;
     }
     print(&client, &meeting, &vote, context).await
 }

@@ -33,6 +33,11 @@ impl<'a> Business<'a> {
         self.votes.iter().copied().filter(|vote| vote.is_called() && vote.phase() != Phase::Cancelled)
     }
 
+    /// The votes that were set up after this one, cancelled or not.
+    pub(crate) fn votes_after(&self, earlier: ElectionId) -> impl Iterator<Item = &'a ElectionState> {
+        self.votes.iter().copied().skip_while(move |vote| vote.id() != earlier).skip(1)
+    }
+
     pub(crate) fn has_ballot(&self) -> bool {
         self.ballots().next().is_some()
     }

@@ -8,7 +8,6 @@ use voting_core::declared::{Judgement, Moment, Untold, judge, vote_of};
 use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling};
 use voting_core::ids::Digest;
 use voting_core::state::{ElectionState, LedgerState, Minuted, VoteState};
-use voting_core::time::Timestamp;
 use voting_wording::Language;
 
 use super::decision_rules::decision_rules;
@@ -25,7 +24,7 @@ pub(crate) struct Declared<'a> {
     /// Whether it is a casting vote on a tie of ballots.
     pub(crate) is_on_ballot: bool,
     /// When it was taken back, and why.
-    retraction: Option<(Timestamp, &'a str)>,
+    retraction: Option<(&'a Minuted, &'a str)>,
     meeting: &'a ElectionState,
     /// The vote whose rules apply to it, if it takes the place of a ballot.
     vote: Option<&'a ElectionState>,
@@ -65,7 +64,7 @@ impl<'a> Declared<'a> {
                 }
                 Proceeding::Retraction { decision, reason } => {
                     if let Some(declared) = all.iter_mut().rfind(|declared| declared.minuted.number == *decision) {
-                        declared.retraction = Some((minuted.timestamp, reason.as_str()));
+                        declared.retraction = Some((minuted, reason.as_str()));
                     }
                 }
                 _ => {}
@@ -77,6 +76,12 @@ impl<'a> Declared<'a> {
     /// Whether it has not been taken back.
     pub(crate) const fn stands(&self) -> bool {
         self.retraction.is_none()
+    }
+
+    /// Whether it stood when a vote was called, and has been taken back since.
+    pub(super) fn was_retracted_after_call_of(&self, vote: &ElectionState) -> bool {
+        let Some(call) = vote.vote().and_then(VoteState::call) else { return false };
+        self.minuted.position < call.position && self.retraction.is_some_and(|(minuted, _)| call.position < minuted.position)
     }
 
     pub(crate) fn model(&self) -> DecisionModel {
@@ -105,7 +110,7 @@ impl<'a> Declared<'a> {
         model.present = minuted.present.into();
         model.represented = minuted.represented.into();
         model.quorum = quorum_status(minuted.quorum);
-        model.retracted_at = self.retraction.map(|(at, _)| at.to_string());
+        model.retracted_at = self.retraction.map(|(minuted, _)| minuted.timestamp.to_string());
         model.retracted_because = self.retraction.map(|(_, reason)| reason.to_owned());
         if let Some((because, reason)) = self.unchecked() {
             model.unchecked = Some(because);

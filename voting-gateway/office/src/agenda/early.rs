@@ -44,6 +44,11 @@ impl<'a> Item<'a> {
         self.instructions(later).is_some_and(|instructions| instructions.bind(member))
     }
 
+    /// Whether its early ballots bind holders at all, in whatever the meeting does next.
+    pub(crate) fn binds_holders(&self) -> bool {
+        self.instructions(None).is_some()
+    }
+
     /// Returns the represented members whose holders may not raise a hand for them.
     pub(crate) fn instructed_absentees(&self, meeting: &ElectionState) -> Vec<Entitlement> {
         let attendance = meeting.attendance();

@@ -9,6 +9,7 @@ use voting_gateway_mail::template::own_rules::{Place, read_back};
 use voting_gateway_mail::template::{Language, as_shown};
 
 use super::item::{Item, Matter};
+use super::lots::exception_to_casting_vote;
 use super::outline::Outline;
 use super::rules::rules;
 use super::venue::venue;
@@ -51,7 +52,9 @@ fn notice_item(outline: &Outline<'_>, item: &Item<'_>) -> NoticeItem {
         }
         Matter::Vote(vote) => {
             let Charter { definition, terms } = standing(vote);
-            model.questions = definition.contests.iter().enumerate().map(|(at, rules)| question(vote, &terms, at, rules)).collect();
+            for (at, rules) in definition.contests.iter().enumerate() {
+                model.questions.push(question(outline.meeting, vote, &terms, at, rules));
+            }
             if let [only] = model.questions.as_mut_slice()
                 && item.wording != item.original
             {
@@ -65,7 +68,7 @@ fn notice_item(outline: &Outline<'_>, item: &Item<'_>) -> NoticeItem {
     model
 }
 
-fn question(vote: &ElectionState, terms: &Terms, at: usize, rules: &Contest) -> NoticeQuestion {
+fn question(meeting: &ElectionState, vote: &ElectionState, terms: &Terms, at: usize, rules: &Contest) -> NoticeQuestion {
     let question = terms.question(at);
     let candidate = |(option, named): (u16, &ContestOption)| {
         let presentation = question.presentations.iter().find(|presentation| presentation.option == option);
@@ -93,6 +96,11 @@ fn question(vote: &ElectionState, terms: &Terms, at: usize, rules: &Contest) -> 
     }
     model.seats = rules.seats;
     model.rules = vote.rules().contests.get(at).map(|counted| own_rules(vote, at, counted)).unwrap_or_default();
+    if let Some(id) = exception_to_casting_vote(meeting, rules, terms.bylaws(at)) {
+        for language in Language::all() {
+            model.rules.entry(language.tag().to_owned()).or_default().push(language.say(id, &[("title", &rules.title)]));
+        }
+    }
     model.audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned());
     model
 }

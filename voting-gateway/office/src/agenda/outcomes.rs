@@ -97,6 +97,35 @@ impl<'a> Business<'a> {
         later.any(|round| round.vote.phase() != Phase::Cancelled)
     }
 
+    /// Whether the meeting has put a vote's question again by going on from an earlier round.
+    pub(crate) fn has_gone_past(&self, vote: &ElectionState) -> bool {
+        let mut line = vec![vote.id()];
+        for later in self.votes_after(vote.id()) {
+            if follows(later).is_some_and(|earlier| line.contains(&earlier)) {
+                line.push(later.id());
+            } else if later.is_called() && later.phase() != Phase::Cancelled && self.share_a_question(vote, later) {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Whether a vote was for the seats that a casting vote had left open, and that has been taken back.
+    pub(crate) fn has_lost_its_casting_vote(&self, vote: &ElectionState) -> bool {
+        self.decisions.iter().any(|declared| {
+            let decision = declared.decision;
+            let tied = self.votes.iter().find(|tied| tied.id() == decision.subject.vote());
+            let is_its_question = tied.is_some_and(|tied| self.question_of(tied, decision.contest) == self.question_of(vote, 0));
+            is_its_question && declared.was_retracted_after_call_of(vote)
+        })
+    }
+
+    fn share_a_question(&self, one: &ElectionState, other: &ElectionState) -> bool {
+        // A later round asks either all questions or only one.
+        let is_whole = |vote: &ElectionState| vote.definition().contests.len() > 1;
+        is_whole(one) || is_whole(other) || self.question_of(one, 0) == self.question_of(other, 0)
+    }
+
     /// Returns the options of a contest that were withdrawn in a round on its question that has been cancelled.
     pub(crate) fn withdrawn_in_cancelled(&self, vote: &ElectionState, contest: u16) -> Vec<u16> {
         let mut withdrawn = Vec::new();

@@ -48,9 +48,14 @@ impl Item<'_> {
         }
         // When the vote was cancelled, these members were told that they could vote again.
         if set_aside > 0 && self.own.decisions.is_empty() && self.vote().is_some_and(ElectionState::is_called) {
+            let proxies = if self.binds_holders() {
+                "and their proxies may not raise a hand for them"
+            } else {
+                "unless a proxy raises a hand for them"
+            };
             let detail = format!(
-                "the cancelled vote on `{title}` had {}. Absent members have no say without a ballot, and their proxies may not \
-                 raise a hand for them: repeat the vote, or confirm that early ballots will not count",
+                "the cancelled vote on `{title}` had {}. Absent members have no say without a ballot, {proxies}: repeat the vote, \
+                 or confirm that early ballots will not count",
                 early_ballots(set_aside)
             );
             return Err(Problem::new(Code::EarlyBallots, detail));

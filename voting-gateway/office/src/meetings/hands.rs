@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use voting_api::OpenTie;
 use voting_core::declared::{Contradiction, Judgement, Moment, judge, vote_of};
 use voting_core::election::Entitlement;
-use voting_core::entry::{Decision, Ruling};
+use voting_core::entry::{Decision, Manner, Ruling};
 use voting_core::state::ElectionState;
 use voting_core::text::join_with_and;
 use voting_wording::Language;
@@ -13,7 +13,7 @@ use voting_wording::Language;
 use super::order::{invalid, out_of_order};
 use crate::agenda::Outline;
 use crate::decision_words::why_refused;
-use crate::elections::outcome::Barred;
+use crate::elections::outcome::{Barred, Candidate, seated_options};
 use crate::problem::Problem;
 
 /// Checks a decision that takes the place of a ballot. No hand may be raised for the `instructed`.
@@ -108,11 +108,18 @@ fn contradiction_of(
 /// Returns the candidates who hold another office, or have withdrawn in another round.
 fn check_offices(outline: &Outline<'_>, vote: &ElectionState, decision: &Decision) -> Result<Vec<String>, Problem> {
     outline.check_offices_known(vote, decision)?;
+    // Under limits, a casting vote can also give a seat to somebody whom the chair does not name.
+    let seated = if decision.manner == Manner::CastingVote { seated_options(vote, decision) } else { Vec::new() };
     let mut unavailable = Vec::new();
     for Barred { candidate, office } in outline.barred(vote, decision.contest) {
         let name = candidate.name;
         if matches!(&decision.ruling, Ruling::Elected(names) if names.contains(&name)) {
             return Err(invalid("elected", format!("`{name}` is already elected to `{office}`, and may hold only one office")));
+        }
+        if candidate.option.is_some_and(|option| seated.contains(&option)) {
+            let detail =
+                format!("that would also elect `{name}`, who is already elected to `{office}`: choose another, or vote again");
+            return Err(invalid("elected", detail));
         }
         unavailable.push(name);
     }
@@ -123,5 +130,23 @@ fn check_offices(outline: &Outline<'_>, vote: &ElectionState, decision: &Decisio
         let withdrawn = question.withdrawn.iter().filter_map(|option| question.options.get(usize::from(*option)));
         unavailable.extend(withdrawn.map(|option| option.name.clone()));
     }
+    check_has_no_rival(vote, decision, &unavailable)?;
     Ok(unavailable)
+}
+
+/// The minutes remark on an "unopposed" winner who had a rival. Under `one_office` they cannot, since the record does not tell a rival
+/// from somebody who held another office.
+fn check_has_no_rival(vote: &ElectionState, decision: &Decision, unavailable: &[String]) -> Result<(), Problem> {
+    let Ruling::Elected(names) = &decision.ruling else { return Ok(()) };
+    if decision.manner != Manner::Unopposed || !vote.terms().bylaws(0).one_office {
+        return Ok(());
+    }
+    for Candidate { name, original, .. } in Candidate::all_in(vote, 0) {
+        if !names.contains(&name) && !unavailable.contains(&name) && !unavailable.contains(&original) {
+            let detail =
+                format!("`{name}` is also standing, so this is not unopposed: record a show of hands, or put it to the vote");
+            return Err(invalid("elected", detail));
+        }
+    }
+    Ok(())
 }

@@ -15,7 +15,7 @@ use crate::problem::Problem;
 
 impl Meetings {
     /// Says who would be withdrawn if a vote with this charter were called now.
-    pub fn describe_office_holders(&self, charter: &Charter) -> Vec<VoteDifference> {
+    pub(super) fn describe_office_holders(&self, charter: &Charter) -> Vec<VoteDifference> {
         let state = self.ledgers.chains().of(charter.definition.id).replica.state();
         let mut sentences = Vec::new();
         for (_, Barred { candidate, office }) in office_holders_on(&state, charter) {

@@ -9,7 +9,7 @@ use voting_core::state::ElectionState;
 
 use super::held::is_held;
 use super::service::Meetings;
-use super::since::{all_corrections, undone_by_repeat, with_all_withdrawals};
+use super::since::{all_corrections, check_is_current, undone_by_repeat, unsettled_seat_names, with_all_withdrawals};
 use super::view::is_called;
 use crate::codes::Code;
 use crate::elections::derive::{Derived, Start, derive, standing};
@@ -42,6 +42,7 @@ impl Meetings {
         if is_held(earlier) && (keep != RunOffKeep::All || contest.is_some_and(|contest| contest > 0)) {
             return Err(Code::FiguresHeld.into());
         }
+        self.outlined(meeting.id(), |outline| check_is_current(outline, earlier))?;
         let run_off = self.chosen_run_off(earlier, keep, contest)?;
         let start = if run_off.is_some() { Start::RunOff } else { Start::BoundWords };
         let mut derived = derive(earlier, start, |whole| {
@@ -64,6 +65,7 @@ impl Meetings {
             let undone = self.outlined(meeting.id(), |outline| Ok(undone_by_repeat(outline, earlier, &derived.charter)))?;
             derived.differences.ballot = [undone, derived.differences.ballot].concat();
         }
+        derived.differences.ballot.extend(unsettled_seat_names(meeting, earlier));
         Ok(derived)
     }
 

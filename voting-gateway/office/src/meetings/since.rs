@@ -7,8 +7,23 @@ use voting_core::state::ElectionState;
 
 use super::held::is_held;
 use crate::agenda::{Business, Outline, office_holders_on};
+use crate::codes::Code;
 use crate::current_charter::is_withdrawn_for_office;
 use crate::elections::derive::{carried_corrections, difference, in_every_language, listed, number_of};
+use crate::problem::Problem;
+
+/// Refuses to go on from a round that the meeting has left behind. That would bring back the winners and the seats of that time.
+pub(super) fn check_is_current(outline: &Outline<'_>, earlier: &ElectionState) -> Result<(), Problem> {
+    let Some(business) = business_of(outline, earlier) else { return Ok(()) };
+    if business.has_gone_past(earlier) {
+        return Err(Problem::new(Code::WrongPhase, "this question has been put again since: go on from its latest round"));
+    }
+    if business.has_lost_its_casting_vote(earlier) {
+        let detail = "this run-off followed a casting vote that has been taken back: go on from the round that was tied";
+        return Err(Problem::new(Code::WrongPhase, detail));
+    }
+    Ok(())
+}
 
 /// Marks as withdrawn whoever has withdrawn in another round. `charter` has the questions and the options of `earlier`.
 pub(super) fn with_all_withdrawals(outline: &Outline<'_>, earlier: &ElectionState, mut charter: Charter) -> Charter {
@@ -50,7 +65,7 @@ fn people_on_lists<'a>(business: &Business<'a>, earlier: &ElectionState, charter
     for candidate in &bylaws.candidates {
         people.push(ListedPerson { names: vec![candidate.name.as_str()], correction: None, has_withdrawn: false });
     }
-    for &round in business.votes.iter().skip_while(|vote| vote.id() != earlier.id()).skip(1) {
+    for round in business.votes_after(earlier.id()) {
         // Seats that go to lists have no run-off, so such a question keeps its place.
         let is_asked = round.definition().contests.get(at).is_some_and(|asked| asked.title == contest.title);
         let Ok(question) = u16::try_from(at) else { break };
@@ -75,7 +90,7 @@ fn people_on_lists<'a>(business: &Business<'a>, earlier: &ElectionState, charter
 pub(super) fn all_corrections(outline: &Outline<'_>, earlier: &ElectionState, charter: &Charter) -> Vec<Correction> {
     let mut corrections = carried_corrections(earlier, charter);
     let Some(business) = business_of(outline, earlier) else { return corrections };
-    for later in business.votes.iter().skip_while(|vote| vote.id() != earlier.id()).skip(1) {
+    for later in business.votes_after(earlier.id()) {
         if later.id() == charter.definition.id {
             continue;
         }
@@ -115,6 +130,27 @@ pub(super) fn undone_by_repeat(outline: &Outline<'_>, earlier: &ElectionState, r
         if is_withdrawn_for_office(earlier, question, option) && !is_barred {
             let name = earlier.wording(&Wording::Option { question, option }).unwrap_or_default();
             sentences.push(difference("result-change-out-of-office", &[("name", name)]));
+        }
+    }
+    sentences
+}
+
+/// Says how to settle a tie that is only about who has which seat. No run-off does, and a repeat puts the seats themselves at stake.
+pub(super) fn unsettled_seat_names(meeting: &ElectionState, earlier: &ElectionState) -> Vec<VoteDifference> {
+    // A tie is held back with its figures.
+    if earlier.phase() != Phase::Published {
+        return Vec::new();
+    }
+    let mut sentences = Vec::new();
+    for (question, bylaws) in (0_u16..).zip(earlier.terms().all_bylaws()) {
+        let Some(findings) = earlier.findings(question.into()) else { continue };
+        if bylaws.named_seats.is_empty() || meeting.proceedings().decision(earlier.id().into(), question).is_some() {
+            continue;
+        }
+        let unnamed = findings.seated.iter().filter(|seated| seated.seat.is_none()).filter_map(|seated| seated.who.option);
+        let names: Vec<&str> = unnamed.filter_map(|option| earlier.wording(&Wording::Option { question, option })).collect();
+        if names.len() > 1 {
+            sentences.push(in_every_language(|words| words.say("result-advice-seat-names", &[("names", &listed(&names, words))])));
         }
     }
     sentences

@@ -6,7 +6,7 @@
 //!
 //! A vote can begin at any of the first three.
 
-use voting_api::VoteTime;
+use voting_api::{VoteDifference, VoteTime};
 use voting_core::election::{Charter, Phase, Secrecy};
 use voting_core::entry::Act;
 use voting_core::ids::ElectionId;
@@ -17,13 +17,25 @@ use super::guards::check_may_open;
 use super::order::out_of_order;
 use super::service::Meetings;
 use super::view::is_called;
-use crate::agenda::keeping_origin;
+use crate::agenda::{exception_to_casting_vote, keeping_origin};
 use crate::codes::Code;
+use crate::elections::derive::difference;
 use crate::elections::phases::Publish;
 use crate::ledger::{ActCheck, Plan};
 use crate::problem::Problem;
 
 impl Meetings {
+    /// Says what the chair should know before calling a vote with this charter: who is left out, and where there is no casting vote.
+    pub fn notes_before_call(&self, meeting: &ElectionState, charter: &Charter) -> Vec<VoteDifference> {
+        let mut notes = self.describe_office_holders(charter);
+        for (at, contest) in charter.definition.contests.iter().enumerate() {
+            if let Some(id) = exception_to_casting_vote(meeting, contest, charter.terms.bylaws(at)) {
+                notes.push(difference(id, &[("title", &contest.title)]));
+            }
+        }
+        notes
+    }
+
     /// Sets up a vote, unless it exists. A sealed charter gets the meeting's trustees and key.
     pub async fn create_vote(&self, meeting: &ElectionState, charter: Charter, when: VoteTime) -> Result<(), Problem> {
         let id = charter.definition.id;

@@ -56,3 +56,7 @@ result-advice-ballot = Lassen Sie mit Stimmzetteln abstimmen.
 result-advice-hands-or-count = Halten Sie eine Abstimmung per Handzeichen fest oder zählen Sie noch einmal.
 result-advice-hands = Halten Sie eine Abstimmung per Handzeichen fest.
 result-advice-others = Nennen Sie andere Personen oder lassen Sie mit Stimmzetteln abstimmen.
+result-advice-seat-names = { $names } sind gewählt, aber wegen eines Gleichstands ist offen, wer welchen Sitz erhält. Um nur das zu klären, folgen Sie Ihrer Satzung, oder legen Sie eine neue Abstimmung zwischen ihnen an.
+
+result-no-casting-vote = Bei „{ $title }“ gibt es keinen Stichentscheid der Versammlungsleitung.
+result-no-casting-vote-but-lot = Bei „{ $title }“ gibt es keinen Stichentscheid der Versammlungsleitung. Lässt sich ein Gleichstand nicht anders auflösen, entscheidet das Los.

@@ -72,3 +72,9 @@ result-advice-ballot = Put it to the vote.
 result-advice-hands-or-count = Record a show of hands, or count again.
 result-advice-hands = Record a show of hands.
 result-advice-others = Name others, or put it to the vote.
+result-advice-seat-names = { $names } are elected, but a tie has left open who has which seat. To settle only that, follow your own rules, or add a new vote between them.
+
+## Beside a question that the casting vote cannot decide
+
+result-no-casting-vote = The chair has no casting vote on “{ $title }”.
+result-no-casting-vote-but-lot = The chair has no casting vote on “{ $title }”. If nothing else breaks a tie, lots are drawn.

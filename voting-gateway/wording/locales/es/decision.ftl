@@ -56,3 +56,7 @@ result-advice-ballot = Sométalo a votación.
 result-advice-hands-or-count = Anote una votación a mano alzada o vuelva a contar.
 result-advice-hands = Anote una votación a mano alzada.
 result-advice-others = Indique a otras personas o sométalo a votación.
+result-advice-seat-names = La elección de { $names } es firme, pero un empate ha dejado sin decidir quién ocupa cada puesto. Para resolver solo eso, siga sus propias reglas o añada una nueva votación entre esas personas.
+
+result-no-casting-vote = La presidencia no tiene voto de calidad en «{ $title }».
+result-no-casting-vote-but-lot = La presidencia no tiene voto de calidad en «{ $title }». Si nada más deshace un empate, se decide por sorteo.

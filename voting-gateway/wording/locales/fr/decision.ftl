@@ -56,3 +56,7 @@ result-advice-ballot = Procédez à un scrutin.
 result-advice-hands-or-count = Consignez un vote à main levée, ou recomptez.
 result-advice-hands = Consignez un vote à main levée.
 result-advice-others = Désignez d’autres personnes, ou procédez à un scrutin.
+result-advice-seat-names = L’élection de { $names } est acquise, mais une égalité laisse ouverte l’attribution des sièges. Pour ne trancher que ce point, suivez vos propres règles ou ajoutez un nouveau vote entre ces personnes.
+
+result-no-casting-vote = La voix de la présidence n’est pas prépondérante pour « { $title } ».
+result-no-casting-vote-but-lot = La voix de la présidence n’est pas prépondérante pour « { $title } ». Si rien d’autre ne permet de trancher une égalité, un tirage au sort a lieu.

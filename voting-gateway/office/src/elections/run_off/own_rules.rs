@@ -86,7 +86,9 @@ fn is_due_under(bylaws: &Bylaws, rules: &Contest, findings: &Findings) -> Result
     }
     let has_failed_tie = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
     if has_failed_tie && !bylaws.named_seats.is_empty() && findings.seated.len() >= usize::from(rules.seats) {
-        return Err(refused("all seats are filled, and a run-off cannot decide who has which: settle that under your own rules"));
+        return Err(refused(
+            "all seats are filled, and a run-off cannot decide who has which: settle the tie by your rules, or in a new vote",
+        ));
     }
     let is_missed =
         |result: &ConditionResult| result.condition.measure == Measure::Votes && result.checks.iter().any(|check| !check.holds);

@@ -1,0 +1,19 @@
+//! Says which questions the chair's casting vote does not reach, so that nobody relies on it there.
+
+use voting_core::count::bylaws::{Bylaws, TieStep};
+use voting_core::election::{Contest, CountMethodId};
+use voting_core::state::ElectionState;
+
+/// Returns the id of the message for such a question, which takes its `$title`.
+pub(crate) fn exception_to_casting_vote(meeting: &ElectionState, contest: &Contest, bylaws: &Bylaws) -> Option<&'static str> {
+    let is_beyond_it = bylaws.apportions(contest) || (contest.method == CountMethodId::RankedPairs && !bylaws.is_empty());
+    if !is_beyond_it || !meeting.proceedings().procedure().has_casting_vote {
+        return None;
+    }
+    match bylaws.ties.last() {
+        // That person may well be the chair.
+        Some(TieStep::Person) => None,
+        Some(TieStep::Lot) | None => Some("result-no-casting-vote-but-lot"),
+        Some(_) => Some("result-no-casting-vote"),
+    }
+}
