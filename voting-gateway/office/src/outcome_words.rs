@@ -44,7 +44,7 @@ pub(crate) fn worded(mut outcomes: Vec<QuestionOutcome>, subject: Subject<'_>) -
         for (round, summary) in outcome.rounds.iter_mut().zip(of_rounds) {
             round.summary = summary;
         }
-        outcome.has_history = has_history(outcome);
+        outcome.has_history |= has_history(outcome);
     }
     outcomes
 }
@@ -107,7 +107,11 @@ impl Words<'_> {
                 _ => UNDECIDED,
             },
         };
-        vec![self.language.text(id)]
+        let mut sentences = vec![self.language.text(id)];
+        if last == Some(RoundKind::CastingVote) {
+            sentences.push(self.language.text("result-outcome-casting-vote"));
+        }
+        sentences
     }
 
     /// Names the winners of all ballots together. Those who have their seats on the chair's word follow, marked as such.
@@ -133,8 +137,19 @@ impl Words<'_> {
                 sentences.push(self.declared(id, &declared));
             }
         }
+        if self.outcome.rounds.iter().any(|round| self.only_names_seats(round)) {
+            sentences.push(self.language.text("result-outcome-casting-seats"));
+        }
         sentences.extend(self.language.vacancies(0, self.outcome.open_seats));
         sentences
+    }
+
+    /// Whether a round is a casting vote that has elected nobody, but has given the ballot's winners their named seats.
+    fn only_names_seats(&self, round: &OutcomeRound) -> bool {
+        round.kind == RoundKind::CastingVote
+            && round.status == RoundStatus::Stands
+            && self.winners(|other| other == round).is_empty()
+            && self.outcome.winners.iter().any(|winner| winner.seat.is_some())
     }
 
     fn answered(&self, last: Option<RoundKind>) -> Vec<String> {
@@ -170,6 +185,9 @@ impl Words<'_> {
         let decides_it = |other: &OutcomeRound| {
             other.kind == RoundKind::CastingVote && other.status == RoundStatus::Stands && other.vote == round.vote
         };
+        if later.iter().any(|other| decides_it(other) && self.only_names_seats(other)) {
+            return Some(self.language.text("result-round-seats-tied"));
+        }
         let is_awaiting = self.outcome.awaits == Some(OutcomeWait::CastingVote) && !later.iter().any(is_standing_ballot);
         if is_awaiting && won.is_empty() {
             return Some(self.wait(OutcomeWait::CastingVote));
@@ -293,8 +311,23 @@ mod tests {
         board.winners = vec![winner("Ada", 0), winner("Bob", 1), winner("Cyd", 2)];
         board.open_seats = 1;
         let summary = "Elected: Ada and Bob. Elected on the chair’s casting vote: Cyd. 1 seat is not filled.";
-        let first = "This round elected Ada. The rest went to a run-off.";
-        assert_eq!(said(board), [summary, first, "This round elected Bob. The rest was tied.", ""]);
+        let first = "This round elected Ada, and was followed by a run-off.";
+        assert_eq!(said(board), [summary, first, "This round elected Bob, and left a tie for the chair to decide.", ""]);
+    }
+
+    #[test]
+    fn seats_that_the_chair_gave_out_are_not_credited_to_the_ballot() {
+        let mut board = outcome(QuestionKind::Candidates, OutcomeVerdict::Elected, &[(Ballot, Stands), (CastingVote, Stands)]);
+        board.winners = vec![winner("Bob", 0), winner("Ada", 0)];
+        board.winners[0].seat = Some("two years".to_owned());
+        let summary = "Elected: Bob (two years) and Ada. The chair’s casting vote decided who gets which seat.";
+        assert_eq!(said(board), [summary, "The ballot left a tie over who gets which seat.", ""]);
+    }
+
+    #[test]
+    fn a_casting_vote_that_elects_nobody_is_named() {
+        let chair = outcome(QuestionKind::Candidates, OutcomeVerdict::Nobody, &[(Ballot, Stands), (CastingVote, Stands)]);
+        assert_eq!(said(chair)[0], "Nobody is elected. This was decided by the chair’s casting vote.");
     }
 
     #[test]

@@ -41,6 +41,7 @@ pub mod withdrawals;
 
 pub use ballots::Cast;
 pub use charters::KeySource;
+pub use outcome::unvoted::posts_without_vote;
 pub use proceedings::ProceedingPlan;
 pub use run_off::RunOffs;
 pub use server_trustee::ballots_fixed_at;

@@ -141,8 +141,9 @@ impl Report<'_> {
         let language = self.language;
         let steps = self.steps(matter.votes, matter.decisions);
         let is_one_step = steps.len() == 1;
-        if steps.len() > 1 {
-            for outcome in matter.outcomes.iter().filter(|outcome| outcome.has_history) {
+        for outcome in matter.outcomes {
+            let is_in_statement = is_one_step && outcome.rounds.iter().any(|round| !round.summary.is_empty());
+            if outcome.has_history && !is_in_statement {
                 results.add_outcome(caption.title.unwrap_or(&outcome.title), outcome.summary_in(language.as_str()));
             }
         }
@@ -172,7 +173,8 @@ impl Report<'_> {
                 }
             };
             if is_written {
-                (caption.wording, caption.remark) = (None, None);
+                caption.wording = None;
+                caption.remark = None;
             }
         }
     }

@@ -9,6 +9,7 @@ use super::book::Book;
 use super::service::Nominations;
 use super::storage;
 use crate::codes::Code;
+use crate::elections::outcome::unvoted::{check_posts_are_kept, check_vacancies_are_kept};
 use crate::ledger::members::roll_id;
 use crate::problem::Problem;
 
@@ -26,8 +27,12 @@ impl Nominations {
     }
 
     /// Gives the charter that is to replace a draft's the hash of its own nominations. A hash that the draft has inherited, as a
-    /// copy does, lasts only while the options are the same.
+    /// copy does, lasts only while the options are the same. Refuses a charter that has lost what closing wrote into its texts.
     pub async fn keep_record(&self, draft: &ElectionState, new: Charter) -> Result<Charter, Problem> {
+        if matches!(draft.phase(), Phase::Draft | Phase::Ready) && self.elections.run_offs().follows_nominations(draft) {
+            check_posts_are_kept(draft, &new)?;
+            check_vacancies_are_kept(draft, &new)?;
+        }
         let Some(hash) = draft.terms().nominations() else { return Ok(new) };
         let closing = storage::call(self.store.as_ref(), roll_id(draft)).await?.and_then(|call| call.closing);
         if closing.is_some_and(|closing| closing.hash == hash) {

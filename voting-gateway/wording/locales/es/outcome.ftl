@@ -3,6 +3,7 @@ result-outcome-of = Resultado de «{ $title }»
 result-outcome-undecided = No se ha decidido nada.
 result-outcome-no-answer = Ninguna respuesta ha ganado.
 result-outcome-inconclusive = Las papeletas en línea que quedaron selladas podrían haber cambiado el resultado.
+result-outcome-casting-seats = El voto de calidad de la presidencia decidió quién ocupa cada puesto.
 result-outcome-casting-vote = Lo decidió el voto de calidad de la presidencia.
 
 result-outcome-awaits-vote = Todavía no hay resultado.
@@ -12,9 +13,10 @@ result-outcome-awaits-casting-vote = Hay empate. Está pendiente el voto de cali
 
 result-round-superseded = Esta ronda ya no cuenta, porque se repitió la votación.
 result-round-tied = La votación terminó en empate.
-result-round-partly-tied = La votación eligió a { $names } y, por lo demás, terminó en empate.
+result-round-seats-tied = Por un empate, la votación no decidió quién ocupa cada puesto.
+result-round-partly-tied = La votación eligió a { $names } y dejó un empate por resolver.
 result-round-run-off = En esta ronda no se eligió a nadie, por lo que se pasó a una nueva vuelta.
-result-round-partly-run-off = Esta ronda eligió a { $names }. El resto pasó a una nueva vuelta.
+result-round-partly-run-off = Esta ronda eligió a { $names } y dio paso a una nueva vuelta.
 result-round-undecided = Esta ronda no decidió la cuestión.
 
 result-notice-dealt-with = Punto ya tratado.

@@ -45,6 +45,8 @@ impl Settled {
         if outcome.verdict == OutcomeVerdict::Carried || outcome.verdict == OutcomeVerdict::Rejected {
             outcome.open_seats = 0;
         }
+        // No count knows of the seats that were given up for want of nominees.
+        outcome.has_history = !outcome.winners.is_empty() && seats_on_ballot(history).is_some_and(|seats| seats < outcome.seats);
         fold.settled
     }
 
@@ -187,6 +189,11 @@ impl Fold<'_, '_> {
 /// Returns the name of each seat, in the order in which a decision without ballots gives them out.
 pub(crate) fn seat_names(bylaws: &Bylaws) -> Vec<String> {
     bylaws.named_seats.iter().flat_map(|named| std::iter::repeat_n(named.name.clone(), named.seats.into())).collect()
+}
+
+fn seats_on_ballot(history: &History<'_>) -> Option<u16> {
+    let (vote, contest) = history.question?;
+    Some(vote.rules().contests.get(usize::from(contest))?.seats)
 }
 
 /// Returns the outcome of the question before any round.

@@ -2,14 +2,17 @@
 //!
 //! The ledger has no field for a post without a vote, and the nominations' record is erased with the personal data. These sentences
 //! are what ballots are bound to, and they follow the organiser's edits and corrections, which an earlier draft does not. Stored
-//! elections have them, so their wording must not change. A test pins it.
+//! elections have them, so their wording must not change. A test pins it, and no edit or correction may make one unreadable.
 
 use voting_api::{OutcomeVerdict, PostWithoutVote};
-use voting_core::election::Contest;
+use voting_core::election::{Charter, Contest};
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 use voting_core::text::{is_same_name, tidied};
 use voting_wording::Language;
+
+use crate::codes::Code;
+use crate::problem::Problem;
 
 /// Stands for each value of a sentence that is to be recognised. No translation has it.
 const BLANK: &str = "§";
@@ -47,15 +50,15 @@ fn vacancies(language: Language, seats: &str) -> String {
     language.say("result-nominations-vacancies", &[("seats", seats)])
 }
 
-/// Returns the posts that an election's description has settled.
-pub(crate) fn posts_without_vote(election: &ElectionState) -> Vec<PostWithoutVote> {
+/// Returns the posts that an election's description has settled. The caller knows that it had nominations.
+pub fn posts_without_vote(election: &ElectionState) -> Vec<PostWithoutVote> {
     let definition = election.definition();
     let description = election.wording(&Wording::Description).unwrap_or_default();
     let mut all = Vec::new();
     for post in posts_in(description, &definition.contests) {
         let mut model = PostWithoutVote::default();
         post.title.clone_into(&mut model.title);
-        model.verdict = if post.names.is_some() { OutcomeVerdict::Elected } else { OutcomeVerdict::Nobody };
+        model.verdict = if post.is_filled() { OutcomeVerdict::Elected } else { OutcomeVerdict::Nobody };
         // A translation keeps the typos that the original has lost.
         let is_corrected = !definition.description.contains(post.sentence);
         for language in Language::all() {
@@ -70,6 +73,61 @@ pub(crate) fn posts_without_vote(election: &ElectionState) -> Vec<PostWithoutVot
 fn translation<'a>(election: &'a ElectionState, title: &str, language: Language) -> Option<&'a str> {
     let description = &election.terms().languages()?.translation(language.tag())?.description;
     posts_in(description, &[]).into_iter().find(|post| post.title == title).map(|post| post.sentence)
+}
+
+/// Refuses an edit of a draft after which the result would miss one of its posts without a vote.
+pub(crate) fn check_posts_are_kept(draft: &ElectionState, new: &Charter) -> Result<(), Problem> {
+    let contests = &new.definition.contests;
+    let mut before = posts_in(&draft.definition().description, &draft.definition().contests);
+    before.retain(|post| !post.is_among(contests));
+    let after = posts_in(&new.definition.description, contests);
+    let Some(post) = lost_post(&before, &after) else { return Ok(()) };
+    let reason = format!("{}, or put the post back on the ballot: {}", post.why_it_must_stay(), post.sentence);
+    Err(Problem::invalid_field("description", reason))
+}
+
+/// Refuses a corrected description that would take a post without a vote out of the result, or fill or vacate one.
+pub(crate) fn check_corrected_description(election: &ElectionState, corrected: &str) -> Result<(), Problem> {
+    let contests = &election.definition().contests;
+    let before = posts_in(election.wording(&Wording::Description).unwrap_or_default(), contests);
+    let after = posts_in(corrected, contests);
+    if let Some(post) = lost_post(&before, &after) {
+        let detail = format!("{}, and correct only the names in it: {}", post.why_it_must_stay(), post.sentence);
+        return Err(Problem::new(Code::InvalidCorrection, detail));
+    }
+    if !before.iter().map(Post::is_filled).eq(after.iter().map(Post::is_filled)) {
+        let detail =
+            "a correction cannot change which posts are filled without a vote, or their order: replace the election instead";
+        return Err(Problem::new(Code::InvalidCorrection, detail));
+    }
+    Ok(())
+}
+
+/// A title may lose a typo, so a post is only lost if there are fewer of them.
+fn lost_post<'p, 'a>(before: &'p [Post<'a>], after: &[Post<'_>]) -> Option<&'p Post<'a>> {
+    if after.len() >= before.len() {
+        return None;
+    }
+    before.iter().find(|post| after.iter().all(|kept| kept.title != post.title))
+}
+
+/// Refuses an edit of a draft after which the result would miss the seats that nobody was nominated for.
+pub(crate) fn check_vacancies_are_kept(draft: &ElectionState, new: &Charter) -> Result<(), Problem> {
+    for (old_at, old) in (0..=u16::MAX).zip(&draft.definition().contests) {
+        let Some(called) = called_seats(draft, old_at) else { continue };
+        for (at, contest) in new.definition.contests.iter().enumerate() {
+            let is_same_post = contest.title == old.title || (at == usize::from(old_at) && contest.options == old.options);
+            if is_same_post && contest.seats < called && seats_in(&new.terms.question(at).text).is_none() {
+                let reason = format!(
+                    "the result needs the sentence about the vacant seats of `{}`, so keep it as a paragraph of its own, or give \
+                     the question all its {called} seats",
+                    contest.title
+                );
+                return Err(Problem::invalid_field(format!("contests[{at}].text"), reason));
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Returns the seats that a question had before too few nominees reduced them.
@@ -95,7 +153,7 @@ pub(super) fn posts_in<'a>(description: &'a str, contests: &[Contest]) -> Vec<Po
     for line in description.lines().filter(|line| !line.is_empty()) {
         posts.extend(Language::all().find_map(|language| Post::read(line, language)));
     }
-    posts.retain(|post| contests.iter().all(|contest| contest.title != post.title));
+    posts.retain(|post| !post.is_among(contests));
     posts
 }
 
@@ -108,13 +166,27 @@ impl<'a> Post<'a> {
         Some(Self { title: values.first().copied()?, names: values.get(1).copied(), sentence, language })
     }
 
+    const fn is_filled(&self) -> bool {
+        self.names.is_some()
+    }
+
+    fn is_among(&self, contests: &[Contest]) -> bool {
+        contests.iter().any(|contest| contest.title == self.title)
+    }
+
+    fn why_it_must_stay(&self) -> String {
+        format!("the result takes the outcome of `{}` from this sentence, so keep it as a paragraph of its own", self.title)
+    }
+
     /// Whether it elects somebody of this name.
     pub(super) fn elects(&self, name: &str) -> bool {
         let Some(names) = self.names else { return false };
         // A name can have a comma too, so it is taken apart in the same way as the list.
         let conjunction = self.language.list(&[BLANK, BLANK]).replace(BLANK, "");
         let parts = |text: &str| -> Vec<String> {
-            text.split(", ").flat_map(|part| part.split(conjunction.as_str())).map(str::to_owned).collect()
+            let names = text.split(", ").flat_map(|part| part.split(conjunction.as_str()));
+            // The organiser may have added a sentence after the last name.
+            names.flat_map(|name| name.split(". ")).map(str::to_owned).collect()
         };
         let wanted = parts(name);
         let is_wanted = |found: &[String]| found.iter().zip(&wanted).all(|(one, other)| is_same_name(one, other));
@@ -188,6 +260,11 @@ mod tests {
             assert!(posts_in(filled, &[])[0].elects("Ada"), "{filled}");
             assert_eq!(posts_in(vacant, &[])[0].title, "Law");
         }
+    }
+
+    #[test]
+    fn a_further_sentence_does_not_hide_who_is_elected() {
+        assert!(posts_in("Elected unopposed for “Chair”, without a vote: Ada. We wish her well.", &[])[0].elects("Ada"));
     }
 
     #[test]
