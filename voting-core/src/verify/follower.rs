@@ -8,7 +8,7 @@ use super::result::check_complete;
 use super::{Check, Failure, Location, Options, Runner};
 use crate::block::BlockHeader;
 use crate::bundle::{BundleBlock, Closing, Manifest, Opening, StatePath};
-use crate::state::ElectionState;
+use crate::state::{ElectionState, LedgerState};
 
 /// Replays the blocks of a bundle as they arrive. It checks every signature, proof and rule, and counts for itself.
 ///
@@ -76,6 +76,12 @@ impl Follower {
     #[must_use]
     pub fn election(&self) -> Option<&Arc<ElectionState>> {
         self.0.state.election(self.0.election())
+    }
+
+    /// The state after that block. It has only this election, or this meeting and its votes, and none of the records beside them.
+    #[must_use]
+    pub const fn state(&self) -> &LedgerState {
+        &self.0.state
     }
 
     /// A meeting's votes, in the order in which they were set up.

@@ -23,6 +23,7 @@ use super::sender::Sender;
 use crate::access::bearer_token;
 use crate::accounts::Role;
 use crate::elections::corrections::corrections_in;
+use crate::elections::posts_without_vote;
 use crate::ledger::visibility::unknown_election;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -40,12 +41,16 @@ impl GuardedApi {
     async fn get(&self, headers: &HeaderMap, sender: Sender, id: Path<String>) -> Result<Json<GuardedElection>, Problem> {
         let public = self.public(headers, &sender, &id).await?;
         let mut shown = self.0.guard.describe(&public).await?;
+        shown.items = public.items().await?;
         let published = public.counts().filter(|election| election.phase() == Phase::Published).cloned().collect();
         review::prepare_each(published).await;
         for (count, election) in shown.counts.iter_mut().zip(public.counts()) {
             if election.phase() == Phase::Published {
                 let mut result = result_model(election, &public.replayed().election, public.units().scale());
                 result.units = public.units();
+                if election.terms().nominations().is_some() {
+                    result.posts_without_vote = posts_without_vote(election);
+                }
                 count.result = Some(result);
             }
         }

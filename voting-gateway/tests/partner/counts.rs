@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use serde_json::Value;
-use voting_api::{NewRunOff, PartnerName, RollSource, RunOffKeep};
+use voting_api::{DecidedBy, NewDecision, NewRunOff, PartnerName, RollSource, RunOffKeep};
 use voting_client::minutes::MinutesOptions;
 use voting_client::office::{Mailing, WaitsFor};
 use voting_client::partner::{Confirmation, GuardedLink};
@@ -132,6 +132,30 @@ async fn a_meeting_counts_a_secret_motion_and_a_vote_by_name_with_a_proxy() {
     let page = pair.partner.client().guarded(hall.meeting.id()).show().await.unwrap();
     let counts: Vec<_> = page.counts.iter().map(|count| (count.title.as_str(), count.voted, count.result.is_some())).collect();
     assert_eq!((counts, page.standing.alarms.len()), (vec![("Buy a boat", 5, true), ("Raise the fee", 5, true)], 0));
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_partner_works_out_the_same_outcomes_as_home() {
+    let pair = Pair::start().await;
+    let hall = pair.convene().await;
+    let first = hall.meeting.ask(VoteDraft::new(Question::motion("Buy a boat")).by_name()).await.unwrap();
+    hall.vote(&first, &["For", "For", "Against", "Against"]).await;
+    first.close_full().await.unwrap();
+    pair.home.reaches(first.id(), Phase::Published).await;
+    let repeat = first.repeat(RunOffKeep::All).await.unwrap();
+    hall.vote(&repeat, &["For", "Against", "Against", "Against"]).await;
+    repeat.close_full().await.unwrap();
+    pair.home.reaches(repeat.id(), Phase::Published).await;
+    hall.meeting.decide(&NewDecision::from_floor("Thank the cook", DecidedBy::Unopposed).carried()).await.unwrap();
+
+    let items = pair.page(hall.meeting.id(), |page| page.items.len() == 2).await.items;
+    assert_eq!(items[0].votes, [first.id().to_string(), repeat.id().to_string()]);
+    assert_eq!(items[0].outcomes[0].summary_in("en"), "The motion is rejected.");
+    let at_home = hall.meeting.show_full().await.unwrap();
+    for (theirs, ours) in items.iter().zip(&at_home.agenda) {
+        assert_eq!(theirs.outcomes, ours.outcomes);
+    }
     pair.stop().await;
 }
 

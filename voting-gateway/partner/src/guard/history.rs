@@ -11,7 +11,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Determination, Entry, PaperStep};
 use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, LedgerState};
 use voting_core::time::Timestamp;
 use voting_core::verify::{Follower, Options};
 
@@ -124,6 +124,7 @@ impl History {
         Some(Replayed {
             election: Arc::clone(self.follower.election()?),
             votes: self.follower.votes(),
+            state: self.follower.state().clone(),
             last: self.follower.last()?.clone(),
             opening: self.opening.clone(),
             closing,
@@ -194,6 +195,7 @@ pub struct Replayed {
     pub election: Arc<ElectionState>,
     /// A meeting's votes.
     pub votes: Vec<Arc<ElectionState>>,
+    pub(super) state: LedgerState,
     pub last: BlockHeader,
     pub opening: Opening,
     pub(super) closing: Closing,

@@ -5,11 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::stream::BoxStream;
-use voting_api::{GuardedBallot, GuardedCount, GuardedElection, RollExtensionModel, RollUnits, StruckModel};
+use voting_api::{GuardedBallot, GuardedCount, GuardedElection, GuardedItem, RollExtensionModel, RollUnits, StruckModel};
 use voting_core::codec::Canonical as _;
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::ElectionState;
 use voting_gateway_base::buckets::{Buckets, per_minute};
+use voting_gateway_office::agenda;
 use voting_gateway_office::meetings::check_bundle_is_public;
 
 use super::Guard;
@@ -81,6 +82,13 @@ impl PublicElection {
     /// The election itself, or the votes on the meeting's agenda.
     pub fn counts(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
         self.all().filter(|one| !one.is_meeting())
+    }
+
+    /// Works out what stands on each item of a meeting, in the same way as home does.
+    pub async fn items(&self) -> Result<Vec<GuardedItem>, Problem> {
+        let replayed = Arc::clone(&self.replayed);
+        // Finding a tie may count a vote again.
+        tokio::task::spawn_blocking(move || item_models(&replayed)).await.map_err(Problem::internal)
     }
 
     /// Finds the election or meeting, or one of its votes.
@@ -181,13 +189,36 @@ impl Guard {
     }
 }
 
+fn item_models(replayed: &Replayed) -> Vec<GuardedItem> {
+    let mut models = Vec::new();
+    for item in agenda::items(&replayed.state, &replayed.election) {
+        for amendment in item.amendments {
+            let mut model = GuardedItem::default();
+            model.id = amendment.id;
+            model.title.clone_from(&item.title);
+            model.amendment = Some(amendment.wording);
+            model.votes = amendment.votes;
+            model.outcomes = amendment.outcomes;
+            models.push(model);
+        }
+        let mut model = GuardedItem::default();
+        model.id = item.id;
+        model.title = item.title;
+        model.votes = item.votes;
+        model.outcomes = item.outcomes;
+        models.push(model);
+    }
+    // A topic that was only debated has nothing to show.
+    models.retain(|model| !model.votes.is_empty() || model.outcomes.iter().any(|outcome| !outcome.rounds.is_empty()));
+    models
+}
+
 fn count_model(election: &ElectionState) -> GuardedCount {
     let mut count = GuardedCount::default();
     count.id = election.id().to_string();
     count.title.clone_from(&election.definition().title);
     count.phase = election.phase().to_string();
     count.voted = Turnout::of(election).voted;
-    count.follows = election.terms().vote().and_then(|vote| vote.follows).map(|id| id.to_string());
     count
 }
 

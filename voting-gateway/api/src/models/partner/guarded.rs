@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::GuardStanding;
 use crate::models::full::ElectionResult;
-use crate::models::{RollExtensionModel, StruckModel};
+use crate::models::{QuestionOutcome, RollExtensionModel, StruckModel};
 
 /// Another organisation's election or meeting that this server guards.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -51,6 +51,10 @@ pub struct GuardedElection {
     pub telling: Option<GuardedTelling>,
     /// The election itself, or the votes of the meeting.
     pub counts: Vec<GuardedCount>,
+    /// What stands on a meeting's items, in the agenda's order. Amendments come before their motion.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub items: Vec<GuardedItem>,
     /// Whether the bundle can be downloaded now.
     pub has_bundle: bool,
     /// This server's newest signed statement about it.
@@ -79,6 +83,25 @@ pub struct GuardedTelling {
     pub approved_at: Option<String>,
 }
 
+/// An item of a meeting, or an amendment to one, as its partner has worked it out.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardedItem {
+    /// Its id.
+    pub id: String,
+    /// The item's title, with its corrections.
+    pub title: String,
+    /// Present if it is an amendment: the wording that it proposes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub amendment: Option<String>,
+    /// The ids of its votes among the meeting's `counts`, the oldest first.
+    pub votes: Vec<String>,
+    /// What stands on each question. A vote whose figures are held awaits publication, even if the chair has announced its verdict.
+    pub outcomes: Vec<QuestionOutcome>,
+}
+
 /// An election or one vote of a meeting, as its partner has counted it.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
@@ -93,9 +116,6 @@ pub struct GuardedCount {
     pub phase: String,
     /// The number of voters whose online ballot counts.
     pub voted: u64,
-    /// The id of the meeting's vote that this one repeats, or whose run-off it is.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub follows: Option<String>,
     /// The recount, once the result is published. It is about these ballots only, and has no `outcomes`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub result: Option<ElectionResult>,
