@@ -175,6 +175,17 @@ fn a_tie_says_what_is_at_stake() {
 }
 
 #[test]
+fn a_failed_tie_is_not_called_a_lack_of_substitutes() {
+    let mut ballots = BallotBox::new(["Ada", "Bob"]);
+    for name in ["Ada", "Bob"] {
+        ballots.add_ranking(2, [name]).unwrap();
+    }
+    let count = ballots.count_under(&Rules::of(Approval), &bylaws(json!({"substitutes": 1, "ties": ["fail"]})), &[]).unwrap();
+    let said = english(&count.sentences().1).join(" ");
+    assert!(said.contains("the choice of substitutes is incomplete") && !said.contains("Too few"), "{said}");
+}
+
+#[test]
 fn a_missing_substitute_is_mentioned() {
     let (_, decided) = tie(Approval, 2, json!({"substitutes": 2}));
     assert!(decided.ends_with("The substitute is Bob. Too few substitutes were found, so one place stays empty."), "{decided}");

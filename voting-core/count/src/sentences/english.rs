@@ -208,6 +208,7 @@ pub const ENGLISH: &[(&str, &str)] = &[
     ("substitutes-are-one", "The substitute{list} is {names}."),
     ("substitutes-missing", "Too few substitutes were found{list}, so {number} places stay empty."),
     ("substitutes-missing-one", "Too few substitutes were found{list}, so one place stays empty."),
+    ("substitutes-undecided", "The count ended in a tie, and the choice of substitutes{list} is incomplete."),
     ("for-list", " for {list}"),
     ("left-vacant", "The count left {seats} vacant."),
     // Results: ties

@@ -174,6 +174,10 @@ impl Context<'_> {
             let found = findings.substitutes.iter().filter(|seated| seated.list.as_ref() == list.map(|list| &list.who.name));
             let number = self.bylaws.substitutes.saturating_sub(found.count() as u16);
             let list = list.map(|list| Sentence::new("for-list").with("list", self.name(&list.who)));
+            // There may be enough runners-up, but the count never came to them.
+            if number > 0 && findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail) {
+                return Some(Sentence::new("substitutes-undecided").with("list", list));
+            }
             (number > 0).then(|| Sentence::counted("substitutes-missing", number == 1).with("list", list).with("number", number))
         };
         if self.bylaws.lists.is_none() {

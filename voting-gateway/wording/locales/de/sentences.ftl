@@ -221,6 +221,7 @@ sentence-seats-go-to = Die Sitze „{ $seat }“ gehen an { $names }.
 sentence-seats-go-to-one = Der Sitz „{ $seat }“ geht an { $names }.
 sentence-substitutes-are = Ersatzmitglieder{ $list } sind der Reihe nach { $names }.
 sentence-substitutes-are-one = Ersatzmitglied{ $list } ist { $names }.
+sentence-substitutes-undecided = Die Auszählung endete mit Stimmengleichheit, und die Ersatzmitglieder{ $list } stehen nicht vollständig fest.
 sentence-substitutes-missing = Es fanden sich zu wenige Ersatzmitglieder{ $list }, deshalb bleiben { $number } Plätze frei.
 sentence-substitutes-missing-one = Es fanden sich zu wenige Ersatzmitglieder{ $list }, deshalb bleibt ein Platz frei.
 sentence-for-list = { " " }für { $list }

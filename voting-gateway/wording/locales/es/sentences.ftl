@@ -221,6 +221,7 @@ sentence-seats-go-to = Los puestos «{ $seat }» corresponden a { $names }.
 sentence-seats-go-to-one = El puesto «{ $seat }» corresponde a { $names }.
 sentence-substitutes-are = Suplentes{ $list }, por orden: { $names }.
 sentence-substitutes-are-one = Suplente{ $list }: { $names }.
+sentence-substitutes-undecided = El recuento terminó en empate, y la designación de suplentes{ $list } está incompleta.
 sentence-substitutes-missing = No hay suficientes suplentes{ $list }, así que quedan { $number } puestos sin cubrir.
 sentence-substitutes-missing-one = No hay suficientes suplentes{ $list }, así que queda un puesto sin cubrir.
 sentence-for-list = { " " }de { $list }

@@ -221,6 +221,7 @@ sentence-seats-go-to = Les sièges « { $seat } » reviennent à { $names }.
 sentence-seats-go-to-one = Le siège « { $seat } » revient à { $names }.
 sentence-substitutes-are = Suppléance{ $list }, dans l’ordre : { $names }.
 sentence-substitutes-are-one = Suppléance{ $list } : { $names }.
+sentence-substitutes-undecided = Le dépouillement s’est terminé sur une égalité, et la désignation des suppléants{ $list } reste incomplète.
 sentence-substitutes-missing = Faute de personnes, { $number } places de suppléance{ $list } restent vacantes.
 sentence-substitutes-missing-one = Faute de personnes, une place de suppléance{ $list } reste vacante.
 sentence-for-list = { " " }pour { $list }
