@@ -37,7 +37,6 @@ use crate::codes::Code;
 use crate::demo;
 use crate::elections::corrections::corrections;
 use crate::elections::disclosure::Disclosure;
-use crate::elections::few_people::check_enough_people;
 use crate::elections::motions::check_sides;
 use crate::elections::partnered::lacks_voters;
 use crate::elections::phases::Publish;
@@ -367,7 +366,6 @@ impl ElectionsApi {
             (true, _) => self.0.meetings.close(id).await?,
             (_, Some(_)) => self.0.meetings.close_vote(id).await?,
             _ => {
-                check_enough_people(&election)?;
                 let outcome = self.0.elections.close(&election, publish).await;
                 self.unless_reached(headers, id, Phase::Closed, outcome)?;
             }

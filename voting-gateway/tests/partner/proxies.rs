@@ -54,6 +54,8 @@ async fn the_chair_is_told_that_a_vote_of_two_people_cannot_be_counted() {
     assert_eq!((warning.few, warning.uncountable), (Some(2), Some(true)));
     assert_eq!(hall.vote(&vote, &["For", "Against"]).await.len(), 3);
     assert_eq!(vote.election().show().await.unwrap().election.full.lacks_voters, Some(true));
+    assert_refused(vote.election().close().await, "too_few_people", "`Buy a boat`");
+    vote.cancel_full("Too few are here").await.unwrap();
     pair.stop().await;
 }
 

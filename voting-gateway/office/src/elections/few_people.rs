@@ -19,6 +19,7 @@ use voting_core::state::ElectionState;
 
 use super::disclosure::MIN_ANONYMOUS_BALLOTS;
 use crate::codes::Code;
+use crate::current_charter::standing;
 use crate::problem::Problem;
 
 /// The fewest people whose ballots a partner decrypts.
@@ -118,7 +119,7 @@ pub(crate) fn check_marks_leave_enough_people(election: &ElectionState) -> Resul
     if election.terms().paper() != Some(Precedence::PaperWins) || election.phase() != Phase::Closed {
         return Ok(());
     }
-    for (at, contest) in election.definition().contests.iter().enumerate() {
+    for (at, contest) in standing(election).definition.contests.iter().enumerate() {
         if has_ballots_of_few_people(election, at, min_ballots) {
             let detail = format!(
                 "with these marks, only one or two people have cast the online ballots that count on `{}`, so the partner would \
@@ -132,14 +133,18 @@ pub(crate) fn check_marks_leave_enough_people(election: &ElectionState) -> Resul
     Ok(())
 }
 
-/// Refuses to close an election by hand if it could then only be cancelled.
-pub fn check_enough_people(election: &ElectionState) -> Result<(), Problem> {
+/// Refuses to close an election or a meeting's vote by hand if it could then only be cancelled.
+pub(super) fn check_enough_people(election: &ElectionState) -> Result<(), Problem> {
     let Some(question) = question_with_too_few_people(election) else { return Ok(()) };
     let title = election.wording(&Wording::Question { question }).unwrap_or_default();
+    let otherwise = if election.meeting_id().is_some() {
+        ". Otherwise, cancel this vote, and repeat it with more people or ask the question by name"
+    } else {
+        "; a member whose proxy has voted can still vote in person. Otherwise, replace or cancel the election"
+    };
     let detail = format!(
         "only one or two people have cast the ballots on `{title}`, with proxies, so the partner would count none of the questions. \
-         Wait until a third person has voted on it; a member whose proxy has voted can still vote in person. Otherwise, replace or \
-         cancel the election"
+         Wait until a third person has voted on it{otherwise}"
     );
     Err(Problem::new(Code::TooFewPeople, detail))
 }

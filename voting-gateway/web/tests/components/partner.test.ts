@@ -292,8 +292,9 @@ it('warns the chair if too few people are behind the ballots, and offers to repe
   await signIn('admin');
   await visit(`/app/admin/meetings/${id}`);
   await press('Close the vote');
-  await sees('Everyone has voted now');
+  await sees('Voting cannot be closed yet', 'dialog');
   await sees('Someone who holds proxies counts once');
+  expect(allByRole('button', 'Close the vote', await find('dialog'))).toEqual([]);
 
   await post(`/votes/${vote.id}/cancel`, { reason: 'Too few' });
   await visit(`/app/admin/meetings/${id}`);

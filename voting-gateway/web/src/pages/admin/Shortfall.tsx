@@ -32,7 +32,7 @@ export function useShortfall(election: Election | undefined, voted: number): Sho
   const least = election.sealing.min_ballots;
   // A meeting's turnout includes those who have handed in paper.
   const ballots = hasPartner && election.paper ? (latest?.voted ?? voted) : voted;
-  if (ballots >= least) return latest?.lacks_voters ? { outcome: election.meeting ? 'uncountable' : 'refused', least } : undefined;
+  if (ballots >= least) return latest?.lacks_voters ? { outcome: 'refused', least } : undefined;
   if (election.paper) return { outcome: 'paper', ballots, least };
   const isCancelled = !election.meeting && !hasTrustees(election) && (hasPartner || ballots === 0);
   return { outcome: isCancelled ? 'cancelled' : 'uncountable', ballots, least };

@@ -127,7 +127,8 @@ function Close({ id, vote, election }: { id: string; vote: MeetingVote; election
   const leave = (): void => setIsAsking(false);
   const missing = vote.phase === 'open' ? Math.max(0, (vote.entitled?.voters ?? 0) - vote.voted) : 0;
   const shortfall = useShortfall(election, vote.voted);
-  const mustAsk = missing > 0 || shortfall?.outcome === 'uncountable';
+  const isRefused = shortfall?.outcome === 'refused';
+  const mustAsk = missing > 0 || isRefused || shortfall?.outcome === 'uncountable';
   return (
     <>
       <Button variant="primary" large busy={closing.isPending} onClick={() => (mustAsk ? setIsAsking(true) : closing.mutate())}>
@@ -138,12 +139,13 @@ function Close({ id, vote, election }: { id: string; vote: MeetingVote; election
         <ActionDialog
           title={t('closeAsk')}
           action={t('close')}
+          isRefused={isRefused}
           run={() => closeVote(id, vote.id).then(refresh)}
           onDone={leave}
           onFailed={refresh}
           onLeave={leave}
         >
-          <p>{t('closeBody', { count: missing })}</p>
+          {!isRefused && <p>{t('closeBody', { count: missing })}</p>}
           {shortfall && <ShortfallNotice {...shortfall} />}
         </ActionDialog>
       )}
