@@ -12,7 +12,7 @@ pub(crate) fn describe(election: &Election) -> String {
     let successor =
         election.replaced_by.as_ref().map(|id| format!("The election {id} has replaced this one. Ballots count only there.\n"));
     let draft = election.replacement_draft.as_ref().map(|id| format!("The draft {id} is to replace this election.\n"));
-    let corrections = election.corrections.iter().map(correction);
+    let corrections = election.corrections.iter().filter(|made| made.carried_from.is_none()).map(correction);
     election.replaces.iter().map(replacement).chain(successor).chain(draft).chain(corrections).collect()
 }
 

@@ -3,9 +3,9 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{NewNomination, NominationDecision, RollSource};
-use voting_client::Client;
 use voting_client::draft_file::DraftText;
 use voting_client::office::{Election, MemberImport};
+use voting_client::{Choice, Client};
 use voting_gateway::Role;
 
 use crate::minutes::pdf_text;
@@ -83,6 +83,10 @@ async fn a_meetings_run_off_notice_and_hands_have_the_corrected_name() {
     let minutes =
         pdf_text(&synod.gateway, &format!("{}/minutes.pdf", path.replace("meetings", "elections")), Some(&synod.admin)).await;
     assert!(minutes.contains("Ada Clark") && !minutes.contains("Ada Lark is elected"), "{minutes}");
+    let all = get(&synod, path).await["corrections"].take();
+    let origins: Vec<_> = all.as_array().unwrap().iter().map(|made| &made["carried_from"]).collect();
+    assert_eq!(json!(origins), json!([null, null, null, chair, chair]));
+    assert_eq!(minutes.matches("“Ada Clark”").count(), 2, "once for each office: {minutes}");
     synod.gateway.stop().await;
 }
 
@@ -215,6 +219,13 @@ async fn next_years_meeting_has_its_vacant_posts_and_its_weights() {
     synod.gateway.stop().await;
 }
 
+/// Copies a meeting, and returns the copy's first question.
+async fn next_years_question(synod: &Synod, session: &Session) -> Value {
+    let copy = post(synod, &format!("{}/copy", session.path), json!({"title": "Next synod"})).await;
+    let meeting = get(synod, &format!("/meetings/{}", copy["id"].as_str().unwrap())).await;
+    get(synod, &path_of(&meeting["agenda"][0])).await["contests"][0].take()
+}
+
 /// Withdraws an option of the first question, with a second organiser's agreement.
 async fn withdraw(synod: &Synod, second: &str, vote: &str, option: u16) {
     let path = format!("/elections/{vote}/withdrawals");
@@ -244,6 +255,7 @@ async fn a_repeat_says_whose_win_it_undoes_and_keeps_what_a_cancelled_round_has_
     assert_eq!(get(&synod, &path_of(&third)).await["corrections"][0]["corrected"], "Cyd");
     let state = synod.gateway.network.replica().state();
     assert_eq!(state.election(third["id"].as_str().unwrap().parse().unwrap()).unwrap().rules().contests[0].withdrawn, [1]);
+    assert_eq!(names(&next_years_question(&synod, &session).await), ["Ada", "Cyd"]);
     synod.gateway.stop().await;
 }
 
@@ -284,26 +296,6 @@ async fn a_motions_wording_cannot_be_corrected_once_an_amendment_has_been_moved(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_new_run_off_names_what_was_mended_in_a_cancelled_one() {
-    let synod = Synod::start().await;
-    let chair = json!({"title": "Chair", "method": "plurality", "majority": "simple", "options": options(&["Ada", "Bob", "Cid"])});
-    let election = synod.open(open_ballots(&json!([chair]))).await;
-    synod.vote(&election, (0..3).map(|option| vec![marks(&[option])])).await;
-    synod.close(&election).await;
-    let run_off =
-        async || post(&synod, &format!("/elections/{}/run-off", election.id()), json!({"contest": 0, "keep": "all"})).await;
-    let first = run_off().await;
-    assert_eq!(first.get("differences"), None);
-    post(&synod, &format!("{}/publish", path_of(&first)), json!({})).await;
-    correct(&synod, first["id"].as_str().unwrap(), json!({"place": "option", "question": 0, "option": 2, "corrected": "Cyd"}))
-        .await;
-    post(&synod, &format!("{}/cancel", path_of(&first)), json!({"reason": "A wrong date"})).await;
-    let differences = run_off().await["differences"].take();
-    assert!(messages(&differences).iter().any(|one| one.contains("“Cyd”")), "{differences}");
-    synod.gateway.stop().await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_repeat_keeps_what_a_cancelled_round_has_mended_on_closed_lists() {
     let synod = Synod::start().await;
     let people = [("Ada", "Red"), ("Bob", "Red"), ("Cid", "Blue")].map(|(name, list)| json!({"name": name, "list": list}));
@@ -326,5 +318,196 @@ async fn a_repeat_keeps_what_a_cancelled_round_has_mended_on_closed_lists() {
     let result = get(&synod, &format!("{}/results", path_of(&third))).await;
     let winners = result["outcomes"][0]["winners"].to_string();
     assert!(winners.contains("Bob") && winners.contains("Cyd") && !winners.contains("Ada"), "{winners}");
+    let people = next_years_question(&synod, &session).await["rules"]["candidates"].take();
+    assert_eq!(people, json!([{"name": "Bob", "list": "Red"}, {"name": "Cyd", "list": "Blue"}]));
+    synod.gateway.stop().await;
+}
+
+fn needing_majority(title: &str) -> Value {
+    json!({"title": title, "method": "plurality", "majority": "simple", "options": options(&["Ada", "Bob", "Cid"])})
+}
+
+fn for_bishops(mut contest: Value) -> Value {
+    contest["audience"] = json!({"name": "Bishops", "groups": [{"column": "House", "value": "Bishops"}]});
+    contest
+}
+
+/// Holds an election in which each of three candidates gets one vote on every question.
+async fn undecided(synod: &Synod, new: Value) -> Election {
+    let questions = new["contests"].as_array().unwrap().len();
+    let election = synod.open(new).await;
+    synod.vote(&election, (0..3).map(|option| vec![marks(&[option]); questions])).await;
+    synod.close(&election).await;
+    election
+}
+
+async fn run_off(synod: &Synod, election: &Election, contest: u16) -> Value {
+    post(synod, &format!("/elections/{}/run-off", election.id()), json!({"contest": contest, "keep": "all"})).await
+}
+
+async fn opened(synod: &Synod, draft: &Value) -> Election {
+    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    election.open().await.unwrap();
+    election
+}
+
+async fn replacement(synod: &Synod, election: &Election) -> Value {
+    post(synod, &format!("/elections/{}/replacement", election.id()), json!({"reason": "A wrong date"})).await
+}
+
+async fn correct_cid(synod: &Synod, election: &Election) {
+    correct(synod, &election.id().to_string(), json!({"place": "option", "question": 0, "option": 2, "corrected": "Cyd"})).await;
+}
+
+/// Adds Kim as a bishop, with a second organiser's agreement. She is not on the member list.
+async fn add_kim(synod: &Synod, second: &str, roll: &Election) {
+    let request = roll.request_late_voters_full("Member no;Name;House\n10;Kim;Bishops\n", "Forgotten").await.unwrap();
+    let office = Client::new(synod.gateway.url("")).unwrap().with_token(second.to_owned()).office();
+    office.election(roll.id()).agree_to_late_voters(request.number).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_run_off_keeps_what_was_mended_in_the_cancelled_ones() {
+    let synod = Synod::start().await;
+    let olga = someone(&synod.gateway, "olga", Role::Admin).await;
+    let election =
+        undecided(&synod, open_ballots(&json!([needing_majority("Clerk"), for_bishops(needing_majority("Chiar"))]))).await;
+    let first = opened(&synod, &run_off(&synod, &election, 1).await).await;
+    correct_cid(&synod, &first).await;
+    correct(&synod, &first.id().to_string(), json!({"place": "question", "question": 0, "corrected": "Chair"})).await;
+    add_kim(&synod, &olga, &first).await;
+    first.cancel("A wrong date").await.unwrap();
+
+    let draft = run_off(&synod, &election, 1).await;
+    assert_eq!(draft["title"], "Chair (round 2)");
+    assert_eq!(names(&draft["contests"][0]), ["Ada", "Bob", "Cyd"]);
+    let expected = [
+        "“Clerk” is left off the ballot.",
+        "This correction from the cancelled run-off carries over: “Cyd”.",
+        "This correction from the cancelled run-off carries over: “Chair”.",
+        "The roll was copied from the cancelled run-off, so any changes made there still apply.",
+    ];
+    assert_eq!(messages(&draft["differences"]), expected);
+    assert_eq!(run_off(&synod, &election, 1).await["id"], draft["id"]);
+    let second = opened(&synod, &draft).await;
+    assert_eq!(second.audiences().await.unwrap()[0].voters, 4);
+
+    withdraw(&synod, &olga, &second.id().to_string(), 2).await;
+    second.cancel("A wrong date").await.unwrap();
+    post(&synod, &format!("/elections/{}/erasure", second.id()), json!({})).await;
+    let third = run_off(&synod, &election, 1).await;
+    assert_eq!(names(&third["contests"][0]), ["Ada", "Bob"]);
+    assert_eq!(third["roll_size"], 9);
+    assert!(third["differences"].to_string().contains("is no longer available"), "{third}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_run_off_has_the_proxies_of_the_cancelled_one() {
+    let synod = Synod::start().await;
+    let mut new = open_ballots(&json!([needing_majority("Chair")]));
+    new["proxies"] = json!({"most_held": 1});
+    let election = synod.open(new).await;
+    election.record_proxy_full("4", Some("5")).await.unwrap();
+    synod.vote(&election, (0..3).map(|option| vec![marks(&[option])])).await;
+    synod.close(&election).await;
+    let draft = run_off(&synod, &election, 0).await;
+    assert_eq!(draft.get("differences"), None);
+    let first = opened(&synod, &draft).await;
+    first.record_proxy_full("4", None).await.unwrap();
+    first.record_proxy_full("6", Some("7")).await.unwrap();
+    first.cancel("A wrong date").await.unwrap();
+
+    let second = opened(&synod, &run_off(&synod, &election, 0).await).await;
+    let proxies = json!(second.proxies_full().await.unwrap()).to_string();
+    assert!(proxies.contains("Member 6") && !proxies.contains("Member 4"), "{proxies}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_withdrawal_outlasts_the_replacements_of_a_run_off() {
+    let synod = Synod::start().await;
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair")]))).await;
+    let first = opened(&synod, &run_off(&synod, &election, 0).await).await;
+    let second = opened(&synod, &replacement(&synod, &first).await).await;
+    withdraw(&synod, &someone(&synod.gateway, "olga", Role::Admin).await, &second.id().to_string(), 0).await;
+    opened(&synod, &replacement(&synod, &second).await).await.cancel("A wrong date").await.unwrap();
+    assert_eq!(names(&run_off(&synod, &election, 0).await["contests"][0]), ["Bob", "Cid"]);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_corrected_name_wins_no_second_office() {
+    let synod = Synod::start().await;
+    let mut clerk = needing_majority("Clerk");
+    clerk["rules"] = json!({"one_office": true});
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair"), clerk]))).await;
+    let first = opened(&synod, &run_off(&synod, &election, 0).await).await;
+    correct_cid(&synod, &first).await;
+    let second = opened(&synod, &replacement(&synod, &first).await).await;
+    synod.vote(&second, [vec![marks(&[2])]]).await;
+    synod.close(&second).await;
+    assert_eq!(names(&run_off(&synod, &election, 1).await["contests"][0]), ["Ada", "Bob"]);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_run_offs_late_voter_keeps_their_group_in_its_replacement() {
+    let synod = Synod::start().await;
+    let election = undecided(&synod, open_ballots(&json!([for_bishops(needing_majority("Chair"))]))).await;
+    let first = opened(&synod, &run_off(&synod, &election, 0).await).await;
+    let list = MemberImport::new("Member no;Name;House\n10;Kim;Bishops\n".to_owned()).group_by(["House"]);
+    synod.office.members().import(&list).await.unwrap();
+    add_kim(&synod, &someone(&synod.gateway, "olga", Role::Admin).await, &first).await;
+    let second = opened(&synod, &replacement(&synod, &first).await).await;
+    assert_eq!(second.audiences().await.unwrap()[0].voters, 4);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn next_years_meeting_names_a_late_voter_whose_group_is_not_on_the_member_list() {
+    let synod = Synod::start().await;
+    let mitres = for_bishops(json!({"title": "Mitres", "motion": true}));
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[mitres], &[]).await;
+    let roll = synod.office.meeting(session.path.trim_start_matches("/meetings/").parse().unwrap()).roll();
+    add_kim(&synod, &someone(&synod.gateway, "olga", Role::Admin).await, &roll).await;
+    post(&synod, &format!("{}/close", session.path), json!({})).await;
+    let copy = post(&synod, &format!("{}/copy", session.path), json!({"title": "Next synod"})).await;
+    assert!(copy["notes"].to_string().contains("Kim is no longer in the group “Bishops”."), "{copy}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_run_off_that_has_lost_a_limit_is_not_announced() {
+    let synod = Synod::start().await;
+    let people =
+        [("Ada", "North"), ("Bob", "North"), ("Cid", "South")].map(|(name, region)| json!({"name": name, "region": region}));
+    let mut board = needing_majority("Board");
+    board["seats"] = 2.into();
+    board["method"] = "approval".into();
+    let mut limited = board.clone();
+    limited["rules"] = json!({"limits": [{"label": "region", "at_most": 1}], "candidates": people});
+    let election = undecided(&synod, open_ballots(&json!([limited]))).await;
+    let path = path_of(&run_off(&synod, &election, 0).await);
+    board["rules"] = json!({});
+    synod.ok(Method::PUT, &path, open_ballots(&json!([board]))).await;
+    let (_, refusal) = synod.ask(Method::POST, &format!("{path}/publish"), json!({})).await;
+    assert!(refusal.to_string().contains("limits its seats by `region`"), "{refusal}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn repeating_a_held_vote_says_how_to_get_a_run_off_and_names_no_winner() {
+    let synod = Synod::start().await;
+    let board = json!({"title": "Board", "method": "approval", "seats": 2, "options": options(&["Ada", "Bob", "Cid"])});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "secret"}), &[board], &[]).await;
+    let meeting = synod.office.meeting(session.path.trim_start_matches("/meetings/").parse().unwrap());
+    meeting.check_in_full("1").await.unwrap();
+    let path = format!("{}/votes/{}", session.path, session.votes[0]);
+    post(&synod, &format!("{path}/open"), json!({})).await;
+    synod.voter(&meeting.roll(), 1).await.in_vote(session.votes[0].parse().unwrap()).cast([Choice::one("Ada")]).await.unwrap();
+    post(&synod, &format!("{path}/close"), json!({})).await;
+    let differences = get(&synod, &format!("{path}/differences")).await.to_string();
+    assert!(differences.contains("publish the figures first") && !differences.contains("Ada"), "{differences}");
     synod.gateway.stop().await;
 }

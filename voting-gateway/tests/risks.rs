@@ -232,3 +232,16 @@ async fn a_late_voter_keeps_the_house_from_their_row_in_a_replacement() {
     assert_eq!(announced["contests"][0]["groups"][1]["voters"], 4);
     synod.gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replacement_does_not_say_that_a_struck_voter_leaves_their_group() {
+    let synod = Synod::start().await;
+    let election = synod.open(for_bishops(1)).await;
+    let request = election.request_strike(["1"], REASON).await.unwrap();
+    for_second(&synod, &election).await.agree_to_strike(request.number).await.unwrap();
+    let list = MemberImport::new("Member no;Name;House\n3;Member 3;Bishops\n".to_owned()).group_by(["House"]);
+    synod.office.members().import_full(&list).await.unwrap();
+    let draft = post(&synod, &format!("/elections/{}/replacement", election.id()), json!({"reason": "A wrong date"})).await;
+    assert!(draft["differences"].to_string().contains("Member 2 is no longer in the group"), "{draft}");
+    synod.gateway.stop().await;
+}

@@ -8,7 +8,9 @@ use voting_core::state::ElectionState;
 
 /// Returns an election's charter with its typos corrected and its withdrawals marked. Questions and options keep their indexes.
 pub fn standing(election: &ElectionState) -> Charter {
-    reworded(in_bound_words(election), election.corrections().iter().map(|made| &made.correction))
+    let corrections = election.corrections().iter().map(|made| &made.correction);
+    // The people on lists are corrected already, and a withdrawal may have renumbered them.
+    reworded(in_bound_words(election), corrections.filter(|correction| !matches!(correction.place(), Wording::Person { .. })))
 }
 
 /// How the reason begins with which a meeting withdraws somebody who holds another office. It is on the ledger, so it stays as it is.
@@ -51,26 +53,31 @@ fn current_bylaws(election: &ElectionState, question: u16) -> Bylaws {
     bylaws.without_people(&withdrawn).into_owned()
 }
 
-/// Applies the corrections of questions and options, the oldest first. Rules that name an option follow it.
+/// Applies the corrections of questions, options and people on lists, the oldest first. Rules that name an option follow it.
 pub(crate) fn reworded<'a>(charter: Charter, corrections: impl IntoIterator<Item = &'a Correction>) -> Charter {
     let Charter { definition: before, terms } = charter;
     let mut contests = before.contests.clone();
     let mut questions: Vec<Question> = (0..contests.len()).map(|at| terms.question(at).clone()).collect();
+    let mut all_bylaws = terms.all_bylaws().to_vec();
     for correction in corrections {
-        if let Some(text) = text_at(&mut contests, &mut questions, *correction.place()) {
+        if let Some(text) = text_at(&mut contests, &mut questions, &mut all_bylaws, *correction.place()) {
             correction.corrected().clone_into(text);
         }
     }
-    let mut all_bylaws = Vec::new();
-    for ((bylaws, old), new) in terms.all_bylaws().iter().zip(&before.contests).zip(&contests) {
-        all_bylaws.push(renamed(bylaws, old, new));
+    for ((bylaws, old), new) in all_bylaws.iter_mut().zip(&before.contests).zip(&contests) {
+        *bylaws = renamed(bylaws, old, new);
     }
     let audiences = terms.audiences().to_vec();
     let terms = terms.with_questions(audiences, questions).with_bylaws(all_bylaws);
     Charter { definition: ElectionDefinition { contests, ..before }, terms }
 }
 
-fn text_at<'a>(contests: &'a mut [Contest], questions: &'a mut [Question], place: Wording) -> Option<&'a mut String> {
+fn text_at<'a>(
+    contests: &'a mut [Contest],
+    questions: &'a mut [Question],
+    bylaws: &'a mut [Bylaws],
+    place: Wording,
+) -> Option<&'a mut String> {
     Some(match place {
         Wording::Question { question } => &mut contests.get_mut(usize::from(question))?.title,
         Wording::QuestionText { question } => &mut questions.get_mut(usize::from(question))?.text,
@@ -79,6 +86,9 @@ fn text_at<'a>(contests: &'a mut [Contest], questions: &'a mut [Question], place
         }
         Wording::OptionDescription { question, option } => {
             &mut contests.get_mut(usize::from(question))?.options.get_mut(usize::from(option))?.description
+        }
+        Wording::Person { question, person } => {
+            &mut bylaws.get_mut(usize::from(question))?.candidates.get_mut(usize::from(person))?.name
         }
         _ => return None,
     })
@@ -109,5 +119,8 @@ pub(crate) fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Byl
 
 /// Returns the label that names an option, if the options are lists and the candidates are their people.
 pub(crate) fn label_of_options<'a>(bylaws: &'a Bylaws, contest: &Contest) -> Option<&'a str> {
-    bylaws.lists.as_ref().filter(|_| contest.method.is_list_method()).map(|lists| lists.label.as_str())
+    if !contest.method.is_list_method() {
+        return None;
+    }
+    bylaws.lists.as_ref().map(|lists| lists.label.as_str())
 }

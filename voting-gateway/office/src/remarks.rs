@@ -11,7 +11,7 @@ pub(crate) fn paragraphs(
     words: Language,
     zone: Tz,
 ) -> Vec<String> {
-    let corrected = corrections.iter().map(|made| correction(made, words, zone));
+    let corrected = corrections.iter().filter(|made| made.carried_from.is_none()).map(|made| correction(made, words, zone));
     replaced.map(|earlier| replacement(earlier, words)).into_iter().chain(corrected).collect()
 }
 

@@ -65,7 +65,9 @@ impl MeetingCopyApi {
         self.0.mail.copy_mail_settings(earlier.id(), id).await?;
         // It only informs a note, so the copy does without a list that is missing or damaged.
         let member_list = self.0.members.voters(Vec::new()).await.unwrap_or_default();
-        let copied = self.0.meetings.finish_copy(&earlier, &vacant, id, request.place.as_deref(), &member_list).await?;
+        let may_see_roll = !caller.is_program();
+        let copied =
+            self.0.meetings.finish_copy(&earlier, &vacant, id, request.place.as_deref(), &member_list, may_see_roll).await?;
         Ok(CopyResponse::Created(Json(copied)))
     }
 }

@@ -12,6 +12,7 @@ use voting_core::entry::Wording;
 use super::elections::{ElectionsApi, refuse_in_meetings};
 use super::models::{BarredCandidate, NewRunOff, RunOffChoice};
 use crate::audit::note_about;
+use crate::codes::Code;
 use crate::elections::run_off::Offer;
 use crate::mail::template::Language;
 use crate::problem::Problem;
@@ -33,7 +34,9 @@ impl RunOffApi {
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<RunOffOffers>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
         let model = |(contest, offer): (u16, Offer)| {
-            let name = |option: u16| election.wording(&Wording::Option { question: contest, option }).map(str::to_owned);
+            let name = |option: u16| {
+                self.0.elections.run_offs().wording(&election, contest, Wording::Option { question: contest, option })
+            };
             let choice =
                 |(keep, options): (_, Vec<u16>)| RunOffChoice { keep, options: options.into_iter().filter_map(name).collect() };
             let run_off = self.0.elections.run_off_of(election.id(), contest).map(|run_off| run_off.id().to_string());
@@ -56,7 +59,8 @@ impl RunOffApi {
     /// registered again. With fixed times, it is to open now and last as long as the earlier round. `top-two` is accepted even if it
     /// leaves nobody out. A contest has one run-off: repeating the request returns it, and another choice is refused, until it is
     /// deleted or cancelled. Under `one_office`, run-offs that share a candidate are announced one after the other, and a draft is
-    /// refused with `no_run_off` once somebody on it has won another office.
+    /// refused with `no_run_off` once somebody on it has won another office. After a cancelled run-off, the next one has its
+    /// corrections, withdrawals, roll and proxies.
     #[oai(path = "/elections/:id/run-off", method = "post", operation_id = "createRunOff")]
     async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewRunOff>) -> Result<Json<Election>, Problem> {
         let (caller, earlier) = self.0.access.require_confirmed_manager(headers, &id).await?;
@@ -65,9 +69,17 @@ impl RunOffApi {
         let NewRunOff { contest, keep, title } = body.0;
         let run_off = self.0.elections.chosen_run_off(&earlier, contest, keep)?;
         let (definition, language) = (earlier.definition(), self.0.mail.current().await?.language());
-        let question = earlier.wording(&Wording::Question { question: contest }).unwrap_or_default();
-        let title = title.unwrap_or_else(|| next_title(&definition.title, question, language));
+        let question =
+            self.0.elections.run_offs().wording(&earlier, contest, Wording::Question { question: contest }).unwrap_or_default();
+        let title = title.unwrap_or_else(|| next_title(&definition.title, &question, language));
         if self.0.ledgers.chains().election(run_off.id).is_none() {
+            // Its late voters are on no other roll, and its team may have changed.
+            if let Some(cancelled) = self.0.elections.cancelled_with_roll(earlier.id(), contest).await?
+                && !self.0.access.runs(&caller, cancelled.id()).await?
+            {
+                let detail = "a new run-off takes the roll of the cancelled one, so somebody who runs that one must set it up";
+                return Err(Problem::new(Code::NoRunOff, detail));
+            }
             self.0.access.copy_team(earlier.id(), run_off.id).await?;
         }
         self.0.elections.create_run_off(&earlier, &run_off, title).await?;

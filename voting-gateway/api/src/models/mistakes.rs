@@ -136,6 +136,9 @@ pub struct CorrectionModel {
     pub note: String,
     /// Whether voting had begun, so that ballots may have been cast before it.
     pub during_voting: bool,
+    /// The id of the vote that it was made in, if it is listed with its meeting and only repeats a correction of that earlier round.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub carried_from: Option<String>,
 }
 
 impl CorrectionModel {

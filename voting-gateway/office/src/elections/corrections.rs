@@ -10,7 +10,9 @@ use voting_core::entry::{Correction, Proceeding, Wording};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState, Minuted};
 
+use super::derive::carried_from;
 use super::namesakes::check_correction;
+use super::outcome::unvoted::check_corrected_description;
 use super::preconditions::check_nominated;
 use super::service::Elections;
 use crate::codes::Code;
@@ -37,6 +39,7 @@ impl Elections {
         } else if election.corrections().is_empty() {
             self.check_format(id, Correction::FORMAT_VERSION).await?;
         }
+        let has_posts = place == Wording::Description && self.run_offs().follows_nominations(election);
         self.ledgers
             .ensure(id, &mut |now| {
                 let newest = now.election()?.corrections().iter().rfind(|earlier| *earlier.correction.place() == place);
@@ -52,6 +55,9 @@ impl Elections {
                 check_no_amendment(now.state(), now.election()?, place)?;
                 check_roles(now.election()?, place, correction.corrected())?;
                 check_correction(now.election()?, place, correction.corrected())?;
+                if has_posts {
+                    check_corrected_description(now.election()?, correction.corrected())?;
+                }
                 Ok(Plan::submit(entry))
             })
             .await
@@ -120,8 +126,12 @@ pub fn corrections(state: &LedgerState, id: ElectionId) -> Vec<CorrectionModel> 
 /// Like [`corrections`], for an election or a meeting with these `votes`.
 pub fn corrections_in<'a>(election: &ElectionState, votes: impl Iterator<Item = &'a Arc<ElectionState>>) -> Vec<CorrectionModel> {
     let mut all = described(election, None);
-    for vote in votes.filter(|vote| is_visible(vote, true)) {
-        all.extend(described(vote, Some(&vote.definition().title)));
+    let votes: Vec<&ElectionState> = votes.map(Arc::as_ref).filter(|vote| is_visible(vote, true)).collect();
+    for vote in &votes {
+        for (at, mut model) in described(vote, Some(&vote.definition().title)).into_iter().enumerate() {
+            model.carried_from = carried_from(&votes, vote, at).map(|origin| origin.to_string());
+            all.push(model);
+        }
     }
     all
 }

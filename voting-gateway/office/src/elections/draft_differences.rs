@@ -1,6 +1,6 @@
 //! Tells the organiser of a replacement or a run-off how its draft differs from the earlier election, as both stand now.
 
-use voting_api::{StruckModel, VoteDifference};
+use voting_api::VoteDifference;
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
 
@@ -22,9 +22,21 @@ impl Elections {
             return self.of_replacement(&earlier, draft, may_see_roll).await;
         }
         let Some((earlier, contest)) = self.run_offs().earlier_round(draft) else { return Vec::new() };
-        let mut sentences = Differences::of_run_off(&standing(&earlier), &draft.charter()).into_sentences();
-        for cancelled in self.run_offs().cancelled(earlier.id(), contest) {
-            sentences.extend(left_behind(&cancelled));
+        self.of_run_off(&earlier, contest, draft).await
+    }
+
+    async fn of_run_off(&self, earlier: &ElectionState, contest: u16, draft: &ElectionState) -> Vec<VoteDifference> {
+        let mended = self.run_offs().mended(earlier, contest);
+        let mut sentences = Differences::of_run_off(&mended.charter_of(earlier), &draft.charter()).into_sentences();
+        for correction in &mended.corrections {
+            sentences.push(difference("result-change-cancelled-correction", &[("text", correction.corrected())]));
+        }
+        if self.run_offs().last_cancelled(earlier.id(), contest).is_some() {
+            sentences.push(match self.cancelled_with_roll(earlier.id(), contest).await {
+                Ok(Some(_)) => difference("result-change-cancelled-roll", &[]),
+                Ok(None) => difference("result-change-cancelled-roll-lost", &[]),
+                Err(problem) => not_compared(&problem),
+            });
         }
         sentences
     }
@@ -36,7 +48,7 @@ impl Elections {
         for found in [self.missing_seats(earlier, draft).await, self.changed_groups(earlier, draft, may_see_roll).await] {
             match found {
                 Ok(more) => sentences.extend(more),
-                Err(problem) => sentences.push(difference("result-change-not-compared", &[("reason", problem.detail())])),
+                Err(problem) => sentences.push(not_compared(&problem)),
             }
         }
         sentences
@@ -53,8 +65,8 @@ impl Elections {
         Ok(sentences)
     }
 
-    /// A replacement's groups follow the member list, since a wrong list may be the mistake that it mends.
-    async fn changed_groups(
+    /// A replacement's groups follow the member list, since a wrong list may be the mistake that it mends. So do next year's.
+    pub(crate) async fn changed_groups(
         &self,
         earlier: &ElectionState,
         draft: &ElectionState,
@@ -75,16 +87,8 @@ impl Elections {
     }
 }
 
-/// A run-off starts from the round before it, so it lacks what was mended in an earlier attempt. Only withdrawals carry over.
-fn left_behind(cancelled: &ElectionState) -> Vec<VoteDifference> {
-    let mut sentences = Vec::new();
-    if !cancelled.roll_extensions().is_empty() || StruckModel::of(cancelled).is_some_and(|struck| struck.voters > 0) {
-        sentences.push(difference("result-change-cancelled-roll", &[]));
-    }
-    for made in cancelled.corrections() {
-        sentences.push(difference("result-change-cancelled-correction", &[("text", made.correction.corrected())]));
-    }
-    sentences
+fn not_compared(problem: &Problem) -> VoteDifference {
+    difference("result-change-not-compared", &[("reason", problem.detail())])
 }
 
 fn about_voters(id: &str, voters: &[String], group: &str, may_see_roll: bool) -> VoteDifference {

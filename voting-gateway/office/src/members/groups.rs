@@ -76,7 +76,8 @@ impl Groups {
             let found = self.column(column).and_then(|at| Some((at, self.0.get(at)?)));
             let (at, Column { name, values }) =
                 found.ok_or_else(|| unknown("the list", "group column", column, self.column_names()))?;
-            let (key, values) = (group_key(value), values.iter().map(|(value, _)| value.as_str()));
+            let key = group_key(value);
+            let values = values.iter().map(|(value, _)| value.as_str());
             let place = values.clone().position(|known| group_key(known) == key);
             let place = place.ok_or_else(|| unknown(&format!("the column `{name}`"), "group", value, values))?;
             selection.choose(at, GroupId(at, place));

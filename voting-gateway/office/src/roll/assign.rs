@@ -9,16 +9,17 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use voting_api::MemberGroup;
 use voting_core::election::{Entitlement, Headcount, Phase};
 use voting_core::entry::Act;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, Store, StoreError};
 use voting_core::state::ElectionState;
 
-use super::audience::{Audience, Record, Strictness, check_size};
+use super::audience::{Audience, ListedGroups, Record, Strictness, check_size};
 use super::change::{MAX_ATTEMPTS, check_changeable};
 use super::progress::Progress;
-use super::selection::group_key;
+use super::selection::{Selection, group_key};
 use super::service::Rolls;
 use super::{Change, PATH_PREFIX, Voter, find, len, tag};
 use crate::codes::Code;
@@ -61,6 +62,11 @@ struct Survey {
 }
 
 impl Membership {
+    /// Whether it is known who is in the audience with this index.
+    pub(super) fn knows(&self, index: usize) -> bool {
+        self.problems.iter().all(|(unknown, _)| *unknown != index)
+    }
+
     pub(super) fn of(&self, label: &str) -> u32 {
         let bits = |labels: &HashMap<String, u32>| labels.get(label).copied().unwrap_or_default();
         (self.everyone | bits(&self.in_groups)) & !bits(&self.excepted)
@@ -84,14 +90,10 @@ impl Rolls {
         Ok(self.stored_audiences(election).await?.into_iter().flatten().collect())
     }
 
-    /// Returns the audiences with these names for a later election with the same voters, such as a run-off.
-    pub(crate) async fn inherited_audiences(&self, election: &ElectionState, names: &[String]) -> Result<Vec<Audience>, Problem> {
-        let all = if names.is_empty() { Vec::new() } else { self.audiences(election).await? };
-        let inherited = |name: &String| {
-            let (index, audience) = (0_u8..).zip(&all).find(|(_, audience)| audience.name == *name)?;
-            Some(audience.clone().inherited(election.id(), index))
-        };
-        Ok(names.iter().filter_map(inherited).collect())
+    /// Returns the audience with this name for a later election with the same voters, such as a run-off.
+    pub(crate) async fn inherited_audience(&self, election: &ElectionState, name: &str) -> Result<Option<Audience>, Problem> {
+        let found = (0_u8..).zip(self.audiences(election).await?).find(|(_, audience)| audience.name == name);
+        Ok(found.map(|(index, audience)| audience.inherited(election.id(), index)))
     }
 
     /// Stores and returns the audiences for the copy of a meeting: the declared ones, and those that `is_needed` names. A needed
@@ -321,9 +323,9 @@ impl Rolls {
         Ok(membership)
     }
 
-    /// Returns the bits in `audiences` of the groups that an election's late voters were in, as far as the member list is silent.
+    /// Returns the bits in `audiences` of the groups that an election's late voters were in, unless the member list says otherwise.
     async fn groups_from_rows(&self, earlier: &ElectionState, audiences: &[Audience]) -> Result<Vec<(String, u32)>, Problem> {
-        if earlier.roll_extensions().is_empty() || audiences.iter().all(|audience| audience.groups.is_empty()) {
+        if earlier.roll_extensions().is_empty() || audiences.is_empty() {
             return Ok(Vec::new());
         }
         let mut voters = Vec::new();
@@ -332,23 +334,31 @@ impl Rolls {
                 voters.extend(request.proposal.voters);
             }
         }
-        let listed = self.groups.groups_of(voters.iter().map(|voter| voter.label.clone()).collect()).await?;
+        let listed = self.listed_groups(audiences, &voters).await?;
         let before = self.stored_audiences(earlier).await?;
         let mut found = Vec::new();
         for voter in voters {
             let own = listed.members.get(&voter.label).map(Vec::as_slice).unwrap_or_default();
-            let is_listed = |column: &str| own.iter().any(|it| group_key(&it.column) == group_key(column) && !it.value.is_empty());
             let mut bits = 0;
             for (index, audience) in audiences.iter().enumerate() {
                 let earlier_index = before.iter().position(|old| old.as_ref().is_some_and(|old| old.selects_like(audience)));
                 let was_in = earlier_index.is_some_and(|at| voter.audiences & bit(at) != 0);
-                if was_in && !audience.groups.iter().all(|group| is_listed(&group.column)) {
+                // A run-off's groups are those of the round before it, which knows nothing of its late voters.
+                if was_in && (audience.earlier.is_some() || list_allows(audience, own)) {
                     bits |= bit(index);
                 }
             }
             found.push((voter.label, bits));
         }
         Ok(found)
+    }
+
+    /// Returns what the member list says about these voters, if any of the audiences goes by it.
+    pub(super) async fn listed_groups(&self, audiences: &[Audience], voters: &[Voter]) -> Result<ListedGroups, Problem> {
+        if audiences.iter().all(|audience| audience.groups.is_empty()) {
+            return Ok(ListedGroups::default());
+        }
+        self.groups.groups_of(voters.iter().map(|voter| voter.label.clone()).collect()).await
     }
 
     pub(super) async fn membership(&self, audiences: &[Audience]) -> Result<Membership, Problem> {
@@ -391,6 +401,19 @@ impl Rolls {
 /// Returns the fewest voters that an audience of this election needs.
 pub fn min_audience(election: &ElectionState) -> u64 {
     election.definition().secrecy.trustees().map_or(1, |trustees| trustees.min_ballots.max(1))
+}
+
+/// Whether a member's `own` groups fit an audience in every column in which they have one.
+fn list_allows(audience: &Audience, own: &[MemberGroup]) -> bool {
+    let key = |group: &MemberGroup| (group_key(&group.column), group_key(&group.value));
+    let own: Vec<_> = own.iter().filter(|group| !group.value.is_empty()).map(key).collect();
+    let mut selection = Selection::everybody();
+    for (column, value) in audience.groups.iter().map(key) {
+        if own.iter().any(|(listed, _)| *listed == column) {
+            selection.choose(column.clone(), (column, value));
+        }
+    }
+    selection.has(&own)
 }
 
 /// Whether the member list still decides who is in the audiences.
@@ -481,4 +504,18 @@ pub(super) async fn each_voter(
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_member_list_overrules_a_row_only_in_the_columns_that_it_fills() {
+        let groups = vec![MemberGroup::new("Section", "Youth"), MemberGroup::new("Status", "Active")];
+        let audience = Audience { groups, ..Audience::unchosen("Active youth".to_owned(), ElectionId(Default::default())) };
+        assert!(list_allows(&audience, &[]));
+        assert!(list_allows(&audience, &[MemberGroup::new("section", "youth"), MemberGroup::new("Status", "")]));
+        assert!(!list_allows(&audience, &[MemberGroup::new("Section", "Seniors")]));
+    }
 }

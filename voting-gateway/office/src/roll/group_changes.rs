@@ -19,8 +19,13 @@ impl Rolls {
     /// Compares the groups that a draft shares with an earlier election, as the member list would fill them now.
     pub(crate) async fn group_changes(&self, earlier: &ElectionState, draft: &ElectionState) -> Result<Vec<GroupChange>, Problem> {
         let audiences = self.audiences(draft).await?;
+        let membership = self.membership_in(draft, &audiences).await?;
         let mut shared = Vec::new();
         for (now, audience) in audiences.iter().enumerate() {
+            // Nobody has left a group that cannot be found. The draft is refused until that is mended.
+            if !membership.knows(now) {
+                continue;
+            }
             if let Some(before) = earlier.terms().audiences().iter().position(|name| *name == audience.name) {
                 shared.push((
                     bit(before),
@@ -32,9 +37,19 @@ impl Rolls {
         if shared.is_empty() {
             return Ok(Vec::new());
         }
-        let membership = self.membership_in(draft, &audiences).await?;
+        let mut moved = Vec::new();
         each_voter(self.store.as_ref(), earlier.id(), |voter, _| {
             let groups = membership.of(&voter.label);
+            if shared.iter().any(|(before, now, _)| (voter.audiences & before != 0) != (groups & now != 0)) {
+                moved.push((voter, groups));
+            }
+        })
+        .await?;
+        for (voter, groups) in moved {
+            // The new roll does not have them.
+            if self.is_struck(earlier, &voter.label).await? {
+                continue;
+            }
             let name = if voter.name.is_empty() { &voter.label } else { &voter.name };
             for (before, now, change) in &mut shared {
                 match (voter.audiences & *before != 0, groups & *now != 0) {
@@ -43,8 +58,7 @@ impl Rolls {
                     _ => {}
                 }
             }
-        })
-        .await?;
+        }
         let mut changes: Vec<GroupChange> = shared.into_iter().map(|(_, _, change)| change).collect();
         for change in &mut changes {
             change.left.sort();

@@ -41,10 +41,7 @@ impl Rolls {
         rows: Option<&ParsedList>,
     ) -> Result<(), Problem> {
         let audiences = self.audiences(election).await?;
-        let mut listed = ListedGroups::default();
-        if audiences.iter().any(|audience| !audience.groups.is_empty()) {
-            listed = self.groups.groups_of(voters.iter().map(|voter| voter.label.clone()).collect()).await?;
-        }
+        let listed = self.listed_groups(&audiences, voters).await?;
         let columns = columns(&audiences, &listed);
         let mut rests_on_list = false;
         for voter in voters {

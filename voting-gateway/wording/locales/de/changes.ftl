@@ -132,8 +132,9 @@ result-change-lost-win =
 result-change-held = Für eine Stichwahl um offene Sitze müssen Sie zuerst die Zahlen veröffentlichen.
 result-change-out-of-office = { $name } hat kein anderes Amt mehr und steht wieder zur Wahl.
 
-result-change-cancelled-roll = In einer abgebrochenen Stichwahl wurden Stimmberechtigte nachgetragen oder gestrichen. Diese geht vom Verzeichnis der früheren Runde aus; wiederholen Sie diese Änderungen.
-result-change-cancelled-correction = In einer abgebrochenen Stichwahl wurde ein Text zu „{ $text }“ berichtigt. Prüfen Sie, ob er auch hier stimmt.
+result-change-cancelled-roll = Das Verzeichnis wurde aus der abgebrochenen Stichwahl übernommen. Was dort geändert wurde, gilt also weiter.
+result-change-cancelled-roll-lost = Das Verzeichnis der abgebrochenen Stichwahl ist nicht mehr verfügbar. Falls sich dort Stimmberechtigte oder Vollmachten geändert haben, prüfen Sie, ob das auch hier berücksichtigt ist.
+result-change-cancelled-correction = Diese Berichtigung aus der abgebrochenen Stichwahl wird übernommen: „{ $text }“.
 
 result-change-called-seats = „{ $title }“: Die Nominierung galt für { $seats } Sitze. Erhöhen Sie die Zahl, wenn Sie Kandidierende hinzufügen.
 result-change-groups-follow-list = Die Gruppen folgen der heutigen Mitgliederliste. Wer eine Gruppe verlassen hat, verliert dort das Stimmrecht.

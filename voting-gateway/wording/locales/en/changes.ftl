@@ -148,8 +148,9 @@ result-change-out-of-office = { $name } no longer holds another office, and stan
 
 ## A run-off that is set up again
 
-result-change-cancelled-roll = Voters were added to or struck from a run-off that was cancelled. This one starts from the earlier round’s roll, so make those changes again.
-result-change-cancelled-correction = A run-off that was cancelled had a correction to “{ $text }”. Check that this one has it too.
+result-change-cancelled-roll = The roll was copied from the cancelled run-off, so any changes made there still apply.
+result-change-cancelled-roll-lost = The roll of the cancelled run-off is no longer available. If its voters or proxies were changed, check that this one has those changes.
+result-change-cancelled-correction = This correction from the cancelled run-off carries over: “{ $text }”.
 
 ## The draft of a replacement
 

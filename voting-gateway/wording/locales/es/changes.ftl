@@ -132,8 +132,9 @@ result-change-lost-win =
 result-change-held = Para celebrar en su lugar una segunda vuelta por los puestos vacantes, publique antes las cifras.
 result-change-out-of-office = { $name } ya no ocupa otro cargo y vuelve a presentarse.
 
-result-change-cancelled-roll = En una segunda vuelta anulada se añadieron o excluyeron votantes. Esta parte del censo de la vuelta anterior, así que repita esos cambios.
-result-change-cancelled-correction = En una segunda vuelta anulada se corrigió un texto a «{ $text }». Compruebe que también lo esté en esta.
+result-change-cancelled-roll = El censo se copió de la segunda vuelta anulada, así que se mantienen los cambios hechos en ella.
+result-change-cancelled-roll-lost = El censo de la segunda vuelta anulada ya no está disponible. Si cambiaron sus votantes o sus delegaciones de voto, compruebe que esta recoge esos cambios.
+result-change-cancelled-correction = Se mantiene esta corrección de la segunda vuelta anulada: «{ $text }».
 
 result-change-called-seats = «{ $title }»: se convocaron candidaturas para { $seats } puestos. Aumente el número si añade candidaturas.
 result-change-groups-follow-list = Los grupos siguen la lista de miembros actual. Quien haya dejado un grupo pierde su voto en él.

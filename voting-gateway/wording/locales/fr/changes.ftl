@@ -132,8 +132,9 @@ result-change-lost-win =
 result-change-held = Pour organiser plutôt un second tour sur les sièges vacants, publiez d’abord les chiffres.
 result-change-out-of-office = { $name } n’occupe plus d’autre poste et se présente de nouveau.
 
-result-change-cancelled-roll = Des électeurs ont été ajoutés ou radiés dans un second tour annulé. Celui-ci part de la liste du tour précédent : refaites ces modifications.
-result-change-cancelled-correction = Dans un second tour annulé, un texte a été corrigé en « { $text } ». Vérifiez qu’il l’est aussi dans celui-ci.
+result-change-cancelled-roll = La liste électorale a été reprise du second tour annulé, avec les modifications qui y ont été faites.
+result-change-cancelled-roll-lost = La liste électorale du second tour annulé n’est plus disponible. Si ses électeurs ou ses procurations ont changé, vérifiez que celui-ci en tient compte.
+result-change-cancelled-correction = Cette correction du second tour annulé est reprise : « { $text } ».
 
 result-change-called-seats = « { $title } » : l’appel à candidatures portait sur { $seats } sièges. Augmentez ce nombre si vous ajoutez des candidatures.
 result-change-groups-follow-list = Les groupes suivent la liste des membres actuelle. Quiconque a quitté un groupe n’y vote plus.

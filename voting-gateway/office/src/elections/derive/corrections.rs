@@ -2,6 +2,7 @@
 
 use voting_core::election::{Charter, Contest, ElectionDefinition};
 use voting_core::entry::{Correction, Wording};
+use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 /// Returns the corrections that a charter needs if it repeats questions of `earlier` in their bound words.
@@ -17,6 +18,38 @@ pub(crate) fn carried_corrections(earlier: &ElectionState, again: &Charter) -> V
         }
     }
     carried
+}
+
+/// Returns the round in which a vote's correction with this `index` was first made, if the vote only repeats it. `votes` are
+/// those of its meeting, the oldest first.
+pub(crate) fn carried_from(votes: &[&ElectionState], vote: &ElectionState, index: usize) -> Option<ElectionId> {
+    let correction = &vote.corrections().get(index)?.correction;
+    if vote.corrections().iter().take(index).any(|older| older.correction.place() == correction.place()) {
+        return None;
+    }
+    let first = first_round(votes, vote);
+    for earlier in votes.iter().take_while(|earlier| earlier.id() != vote.id()) {
+        if first_round(votes, earlier) != first {
+            continue;
+        }
+        let is_origin = match *correction.place() {
+            // Each round numbers the people on its lists anew.
+            Wording::Person { question, .. } => earlier.corrections().iter().any(|made| {
+                matches!(*made.correction.place(), Wording::Person { question: its, .. } if its == question)
+                    && made.correction.corrected() == correction.corrected()
+            }),
+            _ => carried_corrections(earlier, &vote.charter()).contains(correction),
+        };
+        if is_origin {
+            return Some(earlier.id());
+        }
+    }
+    None
+}
+
+fn first_round(votes: &[&ElectionState], vote: &ElectionState) -> ElectionId {
+    let Some(follows) = vote.terms().vote().and_then(|vote| vote.follows) else { return vote.id() };
+    votes.iter().find(|earlier| earlier.id() == follows).map_or(follows, |earlier| first_round(votes, earlier))
 }
 
 /// Returns where a charter has a question's or an option's text of `earlier`, unless it leaves that out.

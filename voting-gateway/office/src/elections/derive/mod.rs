@@ -22,7 +22,7 @@ use voting_core::election::Charter;
 use voting_core::state::ElectionState;
 
 pub(crate) use self::afresh::gone_from_lists;
-pub(crate) use self::corrections::carried_corrections;
+pub(crate) use self::corrections::{carried_corrections, carried_from};
 pub use self::differences::Differences;
 pub(crate) use self::history::History;
 use self::sheet::{Sheet, with_sheets};
@@ -63,7 +63,24 @@ pub(crate) fn derive(
     start: Start<'_>,
     change: impl FnOnce(Charter) -> Result<Charter, Problem>,
 ) -> Result<Derived, Problem> {
-    let stands = with_office_holders(standing(source), source);
+    derive_from(source, with_office_holders(standing(source), source), start, change)
+}
+
+/// Makes next year's copy of a meeting's vote. `mend` gets its charter in the bound words, and adds what all its rounds have put right.
+pub(crate) fn next_years_vote(
+    source: &ElectionState,
+    history: &History,
+    mend: impl FnOnce(Charter) -> Result<Charter, Problem>,
+) -> Result<Derived, Problem> {
+    derive_from(source, mend(with_office_holders(in_bound_words(source), source))?, Start::NextYear(history), Ok)
+}
+
+fn derive_from(
+    source: &ElectionState,
+    stands: Charter,
+    start: Start<'_>,
+    change: impl FnOnce(Charter) -> Result<Charter, Problem>,
+) -> Result<Derived, Problem> {
     let announced = source.charter();
     let first = match start {
         Start::Corrected | Start::Amendment => afresh::with_all_answers(stands.clone()),

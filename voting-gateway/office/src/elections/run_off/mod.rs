@@ -7,10 +7,12 @@
 //!  published result ─▶ Offer ─ keep ─▶ RunOff ─▶ define the draft ─▶ copy the roll
 //! ```
 
+mod mended;
 mod offer;
 mod outdated;
 mod own_rules;
 mod rounds;
+mod spellings;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -39,7 +41,7 @@ pub(super) const MIN_PERIOD: Duration = Duration::from_secs(3_600);
 /// A run-off that has been chosen. It may exist already.
 pub struct RunOff {
     pub id: ElectionId,
-    contest: usize,
+    contest: u16,
     seats: u16,
     options: Vec<u16>,
     sitting: Vec<u16>,
@@ -71,10 +73,11 @@ impl Elections {
         let options = offer.options(keep).ok_or_else(no_choice)?;
         if let Some(existing) = self.run_off_of(earlier.id(), contest) {
             let standing: Vec<_> = existing.definition().contests.iter().flat_map(|contest| &contest.options).collect();
+            let mended = self.run_offs().mended(earlier, contest);
             // A meeting's run-off has the names as they were announced, and an election's has the corrected ones.
             let is_called = |option: u16, name: &str| {
                 let place = Wording::Option { question: contest, option };
-                [earlier.original_wording(&place), earlier.wording(&place)].contains(&Some(name))
+                [earlier.original_wording(&place), earlier.wording(&place), mended.wording(place)].contains(&Some(name))
             };
             if standing.len() != options.len()
                 || !options.iter().zip(standing).all(|(option, named)| is_called(*option, &named.name))
@@ -84,7 +87,7 @@ impl Elections {
             }
         }
         let id = self.run_offs().current_id(earlier.id(), contest).ok_or(Code::NoRunOff)?;
-        Ok(RunOff { id, contest: contest.into(), seats: offer.seats, options, sitting: offer.sitting.clone() })
+        Ok(RunOff { id, contest, seats: offer.seats, options, sitting: offer.sitting.clone() })
     }
 
     /// Like [`Self::choose_run_off`], for an election outside a meeting.
@@ -97,7 +100,7 @@ impl Elections {
         self.run_offs().of(earlier, contest)
     }
 
-    /// Returns the election with proxies whose run-off or replacement this is.
+    /// Returns the election with proxies whose run-off or replacement this is, or the cancelled run-off that it follows.
     pub(crate) fn earlier_round_with_proxies(&self, run_off: &ElectionState) -> Option<Arc<ElectionState>> {
         let has_proxies = |election: &ElectionState| election.terms().proxies().is_some() && !election.is_meeting();
         if !has_proxies(run_off) {
@@ -106,7 +109,23 @@ impl Elections {
         if let Some(replaced) = self.rolls.lineage().predecessor(run_off.id()) {
             return has_proxies(&replaced).then_some(replaced);
         }
-        self.run_offs().earlier_round(run_off).map(|(earlier, _)| earlier).filter(|earlier| has_proxies(earlier))
+        let (earlier, contest) = self.run_offs().earlier_round(run_off)?;
+        if let Some(cancelled) = self.run_offs().last_cancelled(earlier.id(), contest)
+            && has_proxies(&cancelled)
+            && self.ledgers.erased_at(cancelled.id()).is_none()
+        {
+            return Some(cancelled);
+        }
+        has_proxies(&earlier).then_some(earlier)
+    }
+
+    /// Returns the cancelled run-off whose roll a contest's next one takes, unless that roll was erased or is outdated.
+    pub async fn cancelled_with_roll(&self, earlier: ElectionId, contest: u16) -> Result<Option<Arc<ElectionState>>, Problem> {
+        let Some(cancelled) = self.run_offs().last_cancelled(earlier, contest) else { return Ok(None) };
+        if self.ledgers.erased_at(cancelled.id()).is_some() || self.rolls.is_outdated(cancelled.id()).await? {
+            return Ok(None);
+        }
+        Ok(Some(cancelled))
     }
 
     /// Returns the id for asking all of a vote's questions again. It is that of a run-off for a contest that cannot exist.
@@ -117,15 +136,23 @@ impl Elections {
     /// Sets up a run-off as a draft, as far as an earlier attempt has not.
     pub async fn create_run_off(&self, earlier: &ElectionState, run_off: &RunOff, title: String) -> Result<(), Problem> {
         let current = || self.ledgers.chains().election(run_off.id);
+        let cancelled = self.cancelled_with_roll(earlier.id(), run_off.contest).await?;
+        let with_roll = cancelled.as_deref().unwrap_or(earlier);
         if current().is_none() {
+            let mended = self.run_offs().mended(earlier, run_off.contest);
             let Derived { charter, .. } =
-                derive(earlier, Start::Corrected, |whole| self.run_off_charter(earlier, whole, run_off, title))?;
-            let audiences = self.rolls.inherited_audiences(earlier, charter.terms.audiences()).await?;
+                derive(earlier, Start::Corrected, |whole| self.run_off_charter(earlier, mended.applied_to(whole), run_off, title))?;
+            let mut audiences = Vec::new();
+            for name in charter.terms.audiences() {
+                // An edit may have taken a group out of the cancelled run-off.
+                let source = if with_roll.terms().audiences().contains(name) { with_roll } else { earlier };
+                audiences.extend(self.rolls.inherited_audience(source, name).await?);
+            }
             self.create_like(charter, &audiences, earlier).await?;
         }
         // A roll that has voters may have been edited since.
         if current().is_some_and(|draft| draft.phase() == Phase::Draft && draft.roll_size() == 0) {
-            let (list, _) = self.rolls.as_list(earlier.id()).await?;
+            let (list, _) = self.rolls.as_list(with_roll.id()).await?;
             if !list.voters.is_empty() {
                 self.rolls.fill(run_off.id, &list, Unlisted::Kept).await?;
             }
@@ -142,21 +169,20 @@ impl Elections {
         run_off: &RunOff,
         title: String,
     ) -> Result<Charter, Problem> {
-        let whole = before.contests.get(run_off.contest).ok_or(Code::NoRunOff)?;
-        let (contest, question) = narrowed(whole, asked.question(run_off.contest), run_off.seats, &run_off.options);
-        let counted = Contest {
-            thresholds: earlier.rules().contests.get(run_off.contest).ok_or(Code::NoRunOff)?.thresholds,
-            ..contest.clone()
-        };
-        let bylaws = own_rules::carried(asked.bylaws(run_off.contest), whole, &run_off.sitting, &counted)?;
-        let audience = asked.question(run_off.contest).audience.and_then(|index| asked.audiences().get(usize::from(index)));
+        let at = usize::from(run_off.contest);
+        let whole = before.contests.get(at).ok_or(Code::NoRunOff)?;
+        let (contest, question) = narrowed(whole, asked.question(at), run_off.seats, &run_off.options);
+        let counted = Contest { thresholds: earlier.rules().contests.get(at).ok_or(Code::NoRunOff)?.thresholds, ..contest.clone() };
+        let bylaws = own_rules::carried(asked.bylaws(at), whole, &run_off.sitting, &counted)?;
+        let audience = asked.question(at).audience.and_then(|index| asked.audiences().get(usize::from(index)));
         let audiences = audience.map(String::as_str).into_iter().chain(bylaws.groups()).map(str::to_owned).collect();
-        let languages = earlier.terms().languages().map(|all| translations::narrowed(all, (run_off.contest, whole), &contest));
+        let languages = earlier.terms().languages().map(|all| translations::narrowed(all, (at, whole), &contest));
         let (opens_at, closes_at) = match before.timing {
             Timing::Officer => (NO_START, NO_END),
             Timing::Fixed => period_like(earlier, self.clock.now()),
         };
-        let (id, registrar) = (run_off.id, self.ledgers.registrar());
+        let id = run_off.id;
+        let registrar = self.ledgers.registrar();
         let definition = ElectionDefinition { id, title, contests: vec![contest], opens_at, closes_at, registrar, ..before };
         let terms = earlier.terms().clone().with_key_terms_of(&Terms::default()).with_languages(languages);
         let charter = Charter { definition, terms }.with_questions(audiences, vec![question]).with_bylaws(vec![bylaws]);

@@ -27,7 +27,7 @@ impl RunOffs<'_> {
             return Err(refused(format!("`{title}` has only {seats} left to fill: give its run-off no more than that")));
         }
         if !run_off.was_announced()
-            && let Some(label) = lost_limit(&earlier, contest, run_off)
+            && let Some(label) = lost_limit(&earlier, contest, &self.mended(&earlier, contest), run_off)
         {
             return Err(refused(format!(
                 "`{title}` limits its seats by `{label}` over all its rounds, and this draft no longer does: delete it, and set the \

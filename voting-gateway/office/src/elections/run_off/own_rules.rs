@@ -10,9 +10,9 @@ use voting_core::election::{Contest, Phase};
 use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
 
+use super::mended::Mended;
 use super::offer::{Offer, Since, narrowed};
 use crate::codes::Code;
-use crate::elections::derive::standing;
 use crate::elections::disclosure::Memo;
 use crate::elections::outcome::Candidate;
 use crate::elections::own_rules::{self, default_option, is_given, name_seats};
@@ -132,10 +132,10 @@ pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again
 }
 
 /// Returns the label of a limit that a contest hands on to its run-off, and that this one lacks or has loosened.
-pub(super) fn lost_limit(earlier: &ElectionState, contest: u16, run_off: &ElectionState) -> Option<String> {
+pub(super) fn lost_limit(earlier: &ElectionState, contest: u16, mended: &Mended, run_off: &ElectionState) -> Option<String> {
     let at = usize::from(contest);
     let again = run_off.rules().contests.first()?;
-    let now = standing(earlier);
+    let now = mended.charter_of(earlier);
     let bylaws = now.terms.bylaws(at);
     let remaining = own_rules::narrowed(bylaws, again);
     for needed in limits_after(bylaws, now.definition.contests.get(at)?, &winners(earlier, at, &[]), again.seats) {

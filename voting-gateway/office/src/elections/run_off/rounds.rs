@@ -10,9 +10,11 @@ use voting_core::entry::Wording;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::state::{ElectionState, LedgerState, Record};
 
+use super::mended::Mended;
 use super::offer::Since;
+use super::spellings::Spellings;
 use crate::elections::disclosure::Memo;
-use crate::elections::outcome::{Ballot, History, Offices, Settled, exclude_each_other, unvoted, withdrawn_in};
+use crate::elections::outcome::{Ballot, History, Offices, Settled, exclude_each_other, unvoted};
 use crate::keyring::ids::marked;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_listed;
@@ -62,39 +64,46 @@ impl<'a> RunOffs<'a> {
         outcomes
     }
 
-    /// Returns the posts that left an election's ballot when its nominations closed. A run-off only has the same description.
+    /// Returns the posts that left an election's ballot when its nominations closed.
     pub fn posts_without_vote(&self, election: &ElectionState) -> Vec<PostWithoutVote> {
+        if self.follows_nominations(election) { unvoted::posts_without_vote(election) } else { Vec::new() }
+    }
+
+    /// Whether an election is the first round after nominations. A run-off only has the same description.
+    pub(crate) fn follows_nominations(&self, election: &ElectionState) -> bool {
         let had_nominations = |version: &ElectionState| version.terms().nominations().is_some();
         // A replacement loses that term once its options change.
         let is_nominated =
             had_nominations(election) || self.lineage.predecessors(election.id()).iter().any(|it| had_nominations(it));
-        if !is_nominated || self.earlier_round(election).is_some() {
-            return Vec::new();
-        }
-        unvoted::posts_without_vote(election)
+        is_nominated && self.earlier_round(election).is_none()
     }
 
     /// Returns what bears on the run-off of a contest outside a meeting.
     pub(super) fn since(&self, election: &ElectionState, contest: u16) -> Since {
         let mut since = Since { offices: self.offices_against(election.id(), contest), ..Since::default() };
-        if !has_open_seats(election, contest) {
-            return since;
-        }
-        let attempts = (0..=u16::MAX).map_while(|attempt| self.ledgers.chains().election(self.id(election.id(), contest, attempt)));
-        for attempt in attempts {
-            let latest = self.lineage.successors(&attempt).pop();
-            // The run-off that is under way must go on matching its offer.
-            if latest.as_ref().unwrap_or(&attempt).phase() == Phase::Cancelled {
-                for round in std::iter::once(attempt).chain(latest) {
-                    since.withdrawn.extend(withdrawn_in(election, contest, &round, 0));
-                }
-            }
+        if has_open_seats(election, contest) {
+            since.withdrawn = self.mended(election, contest).withdrawn;
         }
         since
     }
 
+    /// Returns what was put right in a contest's cancelled run-offs. The one that is under way must go on matching its offer.
+    pub(in crate::elections) fn mended(&self, election: &ElectionState, contest: u16) -> Mended {
+        Mended::of(election, contest, &self.cancelled(election.id(), contest))
+    }
+
+    /// Returns a text of a contest as its run-off has it.
+    pub fn wording(&self, election: &ElectionState, contest: u16, place: Wording) -> Option<String> {
+        self.mended(election, contest).wording(place).or_else(|| election.wording(&place)).map(str::to_owned)
+    }
+
+    /// Returns the last of a contest's run-offs that was announced and then cancelled. It has the newest roll and proxies.
+    pub(in crate::elections) fn last_cancelled(&self, election: ElectionId, contest: u16) -> Option<Arc<ElectionState>> {
+        self.cancelled(election, contest).into_iter().rfind(|run_off| run_off.was_announced())
+    }
+
     /// Returns the cancelled run-offs of a contest, each with those that replaced it.
-    pub(in crate::elections) fn cancelled(&self, election: ElectionId, contest: u16) -> Vec<Arc<ElectionState>> {
+    fn cancelled(&self, election: ElectionId, contest: u16) -> Vec<Arc<ElectionState>> {
         let mut all = Vec::new();
         for attempt in (0..=u16::MAX).map_while(|attempt| self.ledgers.chains().election(self.id(election, contest, attempt))) {
             let successors = self.lineage.successors(&attempt);
@@ -115,12 +124,33 @@ impl<'a> RunOffs<'a> {
             if exclude_each_other(first.terms(), question, other) {
                 let mut rounds = vec![(Arc::clone(&first), other)];
                 rounds.extend(self.after(&first, other));
-                if let Some(office) = settle(&state, &rounds) {
+                if let Some(mut office) = settle(&state, &rounds) {
+                    let spellings = self.spellings(&first, [question, other]);
+                    spellings.add_aliases(&mut office.holders);
+                    spellings.add_aliases(&mut office.hopefuls);
                     offices.add(office);
                 }
             }
         }
         offices
+    }
+
+    /// Collects the names that were corrected in any round on two questions, even in one that was cancelled or replaced.
+    fn spellings(&self, first: &ElectionState, questions: [u16; 2]) -> Spellings {
+        let mut spellings = Spellings::default();
+        for question in questions {
+            spellings.add(first, question);
+            let mut run_offs = self.cancelled(first.id(), question);
+            for (run_off, _) in self.after(first, question) {
+                run_offs.extend(self.lineage.predecessors(run_off.id()));
+                run_offs.extend(self.cancelled(run_off.id(), 0));
+                run_offs.push(run_off);
+            }
+            for run_off in run_offs {
+                spellings.add(&run_off, 0);
+            }
+        }
+        spellings
     }
 
     /// Returns what stood on a question once a contest had been counted.

@@ -8,11 +8,15 @@ use voting_core::ids::{Digest, ElectionId, ItemId};
 use voting_core::state::{ElectionState, LedgerState, VoteState};
 
 use super::announced::{Item, is_vacant_post};
+use super::notes::on_difference;
 use crate::agenda::{candidates, is_from_floor};
 use crate::codes::Code;
-use crate::elections::derive::{Derived, History, Start, derive};
+use crate::current_charter::reworded;
+use crate::elections::derive::{Derived, History, Start, derive, next_years_vote};
 use crate::jobs;
+use crate::ledger::members::roll_id;
 use crate::meetings::service::Meetings;
+use crate::meetings::since::{all_corrections, with_all_withdrawals};
 use crate::problem::Problem;
 
 /// Changes the charter of each vote that is copied.
@@ -76,16 +80,12 @@ impl Meetings {
             Purpose::Practice(adapt) => (derive(earlier, Start::Afresh, |charter| Ok(adapt(charter)))?, Vec::new()),
             Purpose::NextYear => {
                 let history = self.elections.history(earlier).await?;
-                let derived = derive(earlier, Start::NextYear(&history), Ok)?;
+                let derived = next_years_vote(earlier, &history, |charter| self.after_all_rounds(earlier, charter))?;
                 let notes = to_check(earlier, &history, &derived.charter);
                 (derived, notes)
             }
         };
-        for difference in differences.ballot {
-            let mut note = CopyNote::new(CopyNoteKind::Other, difference.message);
-            note.translations = difference.translations;
-            notes.push(note);
-        }
+        notes.extend(differences.ballot.into_iter().map(on_difference));
         let Charter { definition, terms } = charter;
         let title = definition.title.clone();
         let mut questions = Vec::new();
@@ -107,6 +107,15 @@ impl Meetings {
             }
             created => created.map(|()| (title, notes)),
         }
+    }
+
+    /// Gives the charter of a vote the withdrawals and the corrections of all its rounds.
+    fn after_all_rounds(&self, vote: &ElectionState, charter: Charter) -> Result<Charter, Problem> {
+        self.outlined(roll_id(vote), |outline| {
+            let charter = with_all_withdrawals(outline, vote, charter);
+            let corrections = all_corrections(outline, vote, &charter);
+            Ok(reworded(charter, &corrections))
+        })
     }
 
     pub(super) async fn with_stored_files(

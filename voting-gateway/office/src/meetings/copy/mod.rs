@@ -76,6 +76,7 @@ impl Meetings {
     }
 
     /// Gives the draft whatever it still lacks. `place` replaces the earlier one. The roll is compared with `member_list`.
+    /// Members are named only if the caller `may_see_roll`.
     pub async fn finish_copy(
         &self,
         earlier: &ElectionState,
@@ -83,6 +84,7 @@ impl Meetings {
         id: ElectionId,
         place: Option<&str>,
         member_list: &List,
+        may_see_roll: bool,
     ) -> Result<CopiedMeeting, Problem> {
         let mut copied = CopiedMeeting::default();
         if self.current(id)?.phase() == Phase::Draft {
@@ -93,6 +95,10 @@ impl Meetings {
             copied.notes = self.copy_roll(earlier, id, member_list).await?;
             let copy = self.current(id)?;
             copied.notes.extend(self.notes_on_groups(earlier, &announced, &copy).await?);
+            if copy.roll_size() > 0 {
+                let changed = Box::pin(self.elections.changed_groups(earlier, &copy, may_see_roll)).await?;
+                copied.notes.extend(changed.into_iter().map(notes::on_difference));
+            }
             copied.notes.extend(on_items);
             copied.notes.extend(self.notes_on_trustees(&copy));
         }

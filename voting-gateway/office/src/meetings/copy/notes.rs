@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use voting_api::{CopyNote, CopyNoteKind};
+use voting_api::{CopyNote, CopyNoteKind, VoteDifference};
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
 
@@ -50,6 +50,12 @@ impl Meetings {
         }
         notes
     }
+}
+
+pub(super) fn on_difference(difference: VoteDifference) -> CopyNote {
+    let mut note = CopyNote::new(CopyNoteKind::Other, difference.message);
+    note.translations = difference.translations;
+    note
 }
 
 pub(super) fn no_members(reason: &str) -> CopyNote {

@@ -24,7 +24,9 @@ export default function Remarks({ of, question, isLater = false, isPlain = false
   const t = useTranslations('mistakes.correction');
   const isHere = ({ question: its, option }: Correction): boolean =>
     question === undefined || (its === undefined ? !isLater : its === question && option === undefined);
-  const corrections = of.corrections?.filter(isHere) ?? [];
+  const all = of.corrections?.filter(isHere) ?? [];
+  // A meeting's later round repeats the corrections of an earlier one.
+  const corrections = all.filter(({ carried_from: origin }) => !all.some(({ election_id: id }) => id === origin));
   if (isPlain) return <CorrectionLines corrections={corrections} />;
   return (
     <>
