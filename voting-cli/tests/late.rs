@@ -54,6 +54,21 @@ fn two_people_add_who_was_forgotten() {
 }
 
 #[test]
+fn a_late_voters_weight_is_shown_and_warned_of_if_nobody_else_has_it() {
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    secretary.line("elections create --title Board --candidate Ada --candidate Bob").exits(0);
+    secretary.with_stdin("Member no;Name;Votes\n1;Ann;10\n2;Ben;10\n3;Cleo;50\n", &["voters", "add", "Board", "-"]).exits(0);
+    secretary.line("elections publish Board").exits(0);
+    let asked = secretary.with_stdin("Member no;Name\n4;Di\n", &["voters", "late", "Board", "-", "--reason", "Forgotten"]);
+    asked.exits(0).says("Di with a weight of 1.").says("request 1: the weights");
+    secretary.line("voters late Board").exits(0).says("Di with a weight of 1");
+
+    secretary.with_stdin("Member no;Name;Votes\n5;Eve;1000\n", &["members", "import", "-"]).exits(0);
+    secretary.line("members enrol 5 --election Board --reason Forgotten").exits(0).says("request 2: the weights");
+}
+
+#[test]
 fn a_ballot_that_was_only_looked_at_binds_nobody_to_a_device() {
     let network = Network::start();
     let alice = || network.person("alice@example.com", "alicepass");

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use voting_client::api::full::LateRequest;
 use voting_client::office::Election;
 use voting_core::election::Phase;
-use voting_gateway::api::VoterItem;
+use voting_gateway::api::{Scale, VoterItem};
 
 use super::{print_notes, read_file};
 use crate::consent::Consent;
@@ -55,6 +55,9 @@ pub(super) struct LateArgs {
 pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     let list = args.file.as_deref().map(read_file).transpose()?;
     let election = managed(&context.client()?, &args.election).await?;
+    let shown = election.show().await.ok().map(|shown| shown.election);
+    // A row without a weight gets 1, so weights are shown unless the roll is known to have none.
+    let is_weighted = shown.as_ref().is_none_or(|election| election.full.roll_weight != Some(election.full.roll_size));
     let answered = match (args.agree, args.decline) {
         (Some(number), _) => {
             confirm_risks(&election, number, args.consent, context).await?;
@@ -66,7 +69,7 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     if let Some(request) = answered {
         context.out.result(&request, || match request.state.as_str() {
             "declined" => "Nobody was added.\n".to_owned(),
-            _ => format!("On the roll now: {}.\n", names(&request.voters)),
+            _ => format!("On the roll now: {}.\n", names(&request.voters, is_weighted)),
         })?;
         if request.state != "declined" {
             context.out.next(&[format!("send them their links: voting voters invite {}", election.id())]);
@@ -78,8 +81,8 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
         for request in &requests.requests {
             warn_of_risks(request.number, &request.risks, &context.out);
         }
-        let is_too_late = election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Open);
-        return context.out.result(&requests, || describe(&requests.requests, is_too_late));
+        let is_too_late = shown.is_some_and(|election| election.phase > Phase::Open);
+        return context.out.result(&requests, || describe(&requests.requests, is_too_late, is_weighted));
     };
     let list = args.reading.list(bytes);
     print_notes(&election, &list, context).await?;
@@ -89,7 +92,7 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
         format!(
             "Asked for {}: {}.\nThey can vote once another organiser agrees: voting voters late {id} --agree {number}\n{}",
             pluralize(request.voters.len() as u64, "voter", "voters"),
-            names_with_groups(&request),
+            names_with_groups(&request, is_weighted),
             describe_ignored(request.ignored.as_ref()),
         )
     })?;
@@ -108,10 +111,10 @@ async fn confirm_risks(election: &Election, number: u32, consent: Consent, conte
 }
 
 /// Names the voters, each with their groups if the election has any.
-fn names_with_groups(request: &LateRequest) -> String {
+fn names_with_groups(request: &LateRequest, is_weighted: bool) -> String {
     let mut all = Vec::new();
     for voter in &request.voters {
-        let name = names(std::slice::from_ref(voter));
+        let name = name(voter, is_weighted);
         all.push(match request.groups.iter().find(|own| own.label == voter.label) {
             Some(own) if own.groups.is_empty() => format!("{name} (in no group)"),
             Some(own) => format!("{name} (in {})", sanitize(&join_with_and(&own.groups))),
@@ -121,12 +124,20 @@ fn names_with_groups(request: &LateRequest) -> String {
     all.join(", ")
 }
 
-fn names(voters: &[VoterItem]) -> String {
-    let name = |voter: &VoterItem| if voter.name.is_empty() { sanitize(&voter.label) } else { sanitize(&voter.name) };
-    voters.iter().map(name).collect::<Vec<_>>().join(", ")
+fn names(voters: &[VoterItem], is_weighted: bool) -> String {
+    voters.iter().map(|voter| name(voter, is_weighted)).collect::<Vec<_>>().join(", ")
 }
 
-fn describe(requests: &[LateRequest], is_too_late: bool) -> String {
+fn name(voter: &VoterItem, is_weighted: bool) -> String {
+    let name = sanitize(if voter.name.is_empty() { &voter.label } else { &voter.name });
+    if !is_weighted && voter.weight == 1 {
+        return name;
+    }
+    let scale = voter.decimals.and_then(Scale::new).unwrap_or_default();
+    format!("{name} with a weight of {}", scale.format(voter.weight))
+}
+
+fn describe(requests: &[LateRequest], is_too_late: bool, is_weighted: bool) -> String {
     if requests.is_empty() {
         return "Nobody has asked to add voters.\n".to_owned();
     }
@@ -134,7 +145,7 @@ fn describe(requests: &[LateRequest], is_too_late: bool) -> String {
         let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
         [
             request.number.to_string(),
-            names_with_groups(request),
+            names_with_groups(request, is_weighted),
             sanitize(&request.reason),
             sanitize(&request.asked_by),
             describe_state(&request.state, is_too_late),

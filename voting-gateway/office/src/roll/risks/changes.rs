@@ -1,7 +1,5 @@
 //! Says what a late voter, a strike or a withdrawal would do to an announced election.
 
-use std::collections::BTreeSet;
-
 use voting_api::{ChangeRisk, RiskKind};
 use voting_core::count::bylaws::{Base, Measure};
 use voting_core::election::{Charter, Entitlement, Phase};
@@ -42,15 +40,10 @@ impl Rolls {
     ) -> Result<Vec<ChangeRisk>, Problem> {
         let before = self.electorate(election).await?;
         let mut after = before.clone();
-        let on_paper: BTreeSet<_> = election.paper_voices().map(|voice| voice.member).collect();
         let mut takes_out_ballots = false;
         for voter in voters {
             let has_ballot = election.voter(&voter.pseudonym).is_some_and(|record| record.counted.is_some());
-            let entitlement = election.terms().entitlement(voter.entitlement);
-            after.remove(entitlement, has_ballot);
-            if on_paper.contains(&voter.pseudonym) {
-                after.remove_paper(entitlement);
-            }
+            after.remove(election.terms().entitlement(voter.entitlement), has_ballot);
             takes_out_ballots |= has_ballot;
         }
         let mut risks = compared(vec![standing(election)], before, after).await?;
@@ -130,9 +123,11 @@ fn without_person(charter: Charter, election: &ElectionState, contest: u16, pers
 async fn compared(charters: Vec<Charter>, before: Electorate, after: Electorate) -> Result<Vec<ChangeRisk>, Problem> {
     let compare = move || {
         let mut risks = Vec::new();
+        // That is worth a warning even if the weights were telling before.
+        let singles_somebody_out = !after.unique_weights().is_subset(&before.unique_weights());
         for charter in &charters {
             risks.extend(new_or_worse(&examine(charter, &before), examine(charter, &after)));
-            if weights_may_reveal(charter, &after) && !weights_may_reveal(charter, &before) {
+            if weights_may_reveal(charter, &after) && (singles_somebody_out || !weights_may_reveal(charter, &before)) {
                 let title = &charter.definition.title;
                 let message =
                     format!("the weights in `{title}` would add up in so few ways that the result may show how somebody voted");

@@ -1,6 +1,6 @@
 //! Who may vote in an election, and who has.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use voting_core::election::{Entitlement, Phase};
 use voting_core::entry::Determination;
@@ -43,12 +43,6 @@ impl Electorate {
         let turnout = self.like(voter);
         turnout.voters = turnout.voters.saturating_sub(1);
         turnout.online = turnout.online.saturating_sub(u64::from(has_ballot));
-    }
-
-    /// Takes out the paper ballot of such a voter.
-    pub(super) fn remove_paper(&mut self, voter: Entitlement) {
-        let turnout = self.like(voter);
-        turnout.on_paper = turnout.on_paper.saturating_sub(1);
     }
 
     /// Takes out those whom an election has struck.
@@ -115,6 +109,16 @@ impl Electorate {
     pub(super) fn entitlements(&self) -> Entitlements {
         let all = self.voters.iter().map(|(entitlement, turnout)| (*entitlement, self.most_online(*turnout)));
         all.filter(|(_, ballots)| *ballots > 0).collect()
+    }
+
+    /// Returns the weights that only one of those ballots has.
+    pub(super) fn unique_weights(&self) -> BTreeSet<u64> {
+        let mut ballots = BTreeMap::<u64, u64>::new();
+        for ((weight, _), number) in self.entitlements() {
+            *ballots.entry(weight).or_default() += number;
+        }
+        ballots.retain(|_, number| *number == 1);
+        ballots.into_keys().collect()
     }
 
     fn like(&mut self, voter: Entitlement) -> &mut Turnout {
