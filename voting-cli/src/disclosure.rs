@@ -109,6 +109,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_vote_that_a_partner_would_not_count_reveals_nothing() {
+        let mut warning = SecrecyWarning::default();
+        warning.few = Some(2);
+        assert!(warnings(&warning)[0].ends_with("would show how they voted"));
+        warning.uncountable = Some(true);
+        assert!(warnings(&warning)[0].contains("the partner would not count"));
+    }
+
+    #[test]
     fn every_held_result_has_a_reason() {
         let contests = [Contest::new("Canon 12", CountMethodId::Plurality, ["For", "Against"])];
         let clergy = json!({"contest": 0, "within": ["Clergy"], "outside": [], "cause": "alike"});

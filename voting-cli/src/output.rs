@@ -135,6 +135,11 @@ impl Output {
         write_stderr(&format!("warning: {}", sanitize(text.as_ref())));
     }
 
+    /// Returns the answer to a request that only informs a warning. The command works without it, but says `what` it could not check.
+    pub(crate) fn checked<T>(&self, what: &str, answer: std::result::Result<T, voting_client::Error>) -> Option<T> {
+        answer.inspect_err(|error| self.warn(format!("could not check {what}: {error}"))).ok()
+    }
+
     /// Prints the error that ended the command.
     pub(crate) fn error(&self, error: &CliError) {
         match self.format {

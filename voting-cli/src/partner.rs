@@ -15,10 +15,6 @@ use voting_gateway::{Remedy, Stop, Stopped};
 use crate::local_time::format_relative;
 use crate::output::{Output, join_with_and, pluralize};
 
-/// The warning before closing an election or a vote that `lacks_voters`.
-pub(crate) const TOO_FEW_VOTERS: &str =
-    "too few people have voted online for the partner to count: each question needs three, and a holder of proxies counts once";
-
 /// A voter's ballot is dealt with, and news of the partner is not worth a longer wait.
 const VOTERS_PATIENCE: Duration = Duration::from_secs(5);
 
@@ -183,7 +179,7 @@ pub(crate) fn way_out(status: &Status, election: &ParsedElection) -> Option<Stri
 
 /// Warns of the groups for which the server fears that proxies leave too few people, or `only` of the one with this name.
 pub(crate) async fn warn_of_proxy_risks(handle: &Election, election: &ParsedElection, only: Option<&str>, out: &Output) {
-    if election.partner().is_none() {
+    if election.partner().is_none() || election.full.proxies.is_none() {
         return;
     }
     let (lost, safer) = if election.full.quorum_rule.is_some() {
@@ -191,8 +187,8 @@ pub(crate) async fn warn_of_proxy_risks(handle: &Election, election: &ParsedElec
     } else {
         ("the whole election, with all its questions,", "put this question in an election of its own")
     };
-    // A token may run an election without reading its roll.
-    for group in handle.proxy_risks().await.unwrap_or_default() {
+    let groups = out.checked("whether proxies could keep the partner from counting", handle.proxy_risks().await);
+    for group in groups.unwrap_or_default() {
         if only.is_none_or(|only| only == group) {
             out.warn(format!(
                 "`{group}` is a small group, and proxies are allowed. If only one or two people cast all its ballots on a secret \
@@ -200,6 +196,19 @@ pub(crate) async fn warn_of_proxy_risks(handle: &Election, election: &ParsedElec
             ));
         }
     }
+}
+
+/// Warns if closing an election or a vote now would leave its partner too few ballots to count, and returns whether it did. If
+/// there are enough ballots but too few people, the server refuses to close.
+pub(crate) async fn warn_of_few_ballots(handle: &Election, out: &Output) -> bool {
+    let Some(shown) = out.checked("whether enough people have voted", handle.show().await) else { return false };
+    let full = &shown.election.full;
+    let has_too_few =
+        full.lacks_voters == Some(true) && full.sealing.as_ref().is_some_and(|sealing| full.voted < sealing.min_ballots);
+    if has_too_few {
+        out.warn("too few people have voted online: if voting closes now, the partner will not count their ballots");
+    }
+    has_too_few
 }
 
 /// Formats a time of the API for use after "at".

@@ -147,6 +147,40 @@ fn two_administrators_pair_their_servers_and_the_verifier_names_the_partner() {
 }
 
 #[test]
+fn the_organiser_is_told_what_the_partner_would_not_count_and_what_could_not_be_checked() {
+    let pair = Pair::start();
+    let secretary = &pair.home.secretary;
+    secretary.line("meetings create --title Spring --partner --proxies 1").exits(0);
+    secretary
+        .with_stdin("Member no;Name\n1;Ann\n2;Ben\n3;Cyd\n4;Dan\n", &["voters", "import", "-", "--election", "Spring"])
+        .exits(0);
+    secretary.line("meetings groups Spring --except 4 --group-name Few").exits(0).says("`Few` is a small group");
+    let token = secretary.line("tokens create Script --scope run --scope read").exits(0).stdout;
+    let program = Person::at(&pair.home.server.url).with_env("VOTING_TOKEN", token.trim());
+    program.line("meetings announce Spring").exits(0).says("could not check whether proxies could keep the partner from counting");
+
+    let id = pair.home.draft("Board", &["--partner"]);
+    secretary.json(&["elections", "open", &id]);
+    pair.home.with_members(id).vote(0);
+    secretary.line("elections close Board --hold-result").says("the partner will not count their ballots");
+
+    let id = pair.home.draft("Shed", &["--partner", "--proxies", "1", "--paper", "paper-wins"]);
+    secretary.json(&["elections", "open", &id]);
+    let links = pair.home.ask(&format!("GET /elections/{id}/links"));
+    let label = |member: usize| links["links"][member]["label"].as_str().unwrap();
+    secretary.run(&["meetings", "proxy", &id, label(1), "--holder", label(0)]).exits(0);
+    let election = pair.home.with_members(id);
+    let (holder, link) = &election.members[0];
+    holder.run(&["vote", link, "--for-all", "--choice", "Ada", "--yes"]).exits(0);
+    election.vote(2);
+    secretary.line("today").exits(0).says("needs a third person");
+    secretary.line("elections close Shed").exits(3).says("too_few_people");
+    election.vote(3);
+    secretary.line("elections close Shed").exits(0);
+    secretary.run(&["paper", "mark", "Shed", "--voter", label(3)]).exits(0).says("check them before you settle");
+}
+
+#[test]
 fn home_is_killed_at_each_step_and_there_is_one_result() {
     kill_at_each_step(Victim::Home);
 }

@@ -58,13 +58,14 @@ pub(super) async fn warn_of_audiences(handle: &Election, election: &ParsedElecti
         return;
     }
     if election.full.contests.iter().any(|question| !question.groups.is_empty()) {
-        for group in handle.groups_at_risk().await.unwrap_or_default() {
+        for group in out.checked("whether the groups' sums could reveal votes", handle.groups_at_risk().await).unwrap_or_default() {
             let title = election.contests.get(usize::from(group.contest)).map_or("?", |contest| contest.title.as_str());
             out.warn(format!("in `{title}`, {group}"));
         }
     }
     // A token may run an election without reading its roll. The gateway still refuses to publish what cannot work.
-    for ContestAudience { contest, voters, size, exposes_others, problem, .. } in handle.audiences().await.unwrap_or_default() {
+    let audiences = out.checked("whether the groups are large enough", handle.audiences().await);
+    for ContestAudience { contest, voters, size, exposes_others, problem, .. } in audiences.unwrap_or_default() {
         let title = election.contests.get(usize::from(contest)).map_or("?", |contest| contest.title.as_str());
         let may_answer = format!("only {} may answer `{title}`", pluralize(voters, "voter", "voters"));
         match (problem, size) {

@@ -192,8 +192,8 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     }
     if matches!(step, Step::Close { .. }) && before.as_ref().is_none_or(|shown| shown.election.phase == Phase::Open) {
         warn_of_unanswered(&handle, &context.out).await;
-        if before.as_ref().is_some_and(|shown| shown.election.full.lacks_voters == Some(true)) {
-            context.out.warn(crate::partner::TOO_FEW_VOTERS);
+        if before.as_ref().is_none_or(|shown| shown.election.partner().is_some()) {
+            crate::partner::warn_of_few_ballots(&handle, &context.out).await;
         }
     }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {

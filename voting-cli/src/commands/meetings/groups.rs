@@ -79,8 +79,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
 
 /// Warns of the groups whose votes a partner may refuse to count, or `only` of the one with this name.
 pub(super) async fn warn_of_proxy_risks(meeting: &Meeting, only: Option<&str>, out: &Output) {
-    // A token may run a meeting without reading it.
-    let Ok(shown) = meeting.roll().show().await else { return };
+    let Some(shown) = out.checked("whether proxies put a group's votes at risk", meeting.roll().show().await) else { return };
     partner::warn_of_proxy_risks(&meeting.roll(), &shown.election, only, out).await;
 }
 

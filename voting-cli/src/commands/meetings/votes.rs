@@ -363,9 +363,7 @@ pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, handle) = args.which.confirmed(&client, args.consent, &context.out).await?;
-    // A token may run a meeting without reading it.
-    if handle.election().show().await.is_ok_and(|shown| shown.election.full.lacks_voters == Some(true)) {
-        context.out.warn(crate::partner::TOO_FEW_VOTERS);
+    if crate::partner::warn_of_few_ballots(&handle.election(), &context.out).await {
         args.consent.confirm(&context.out, "Close it anyway?", "the vote stays open")?;
     }
     let mut vote = handle.close_full().await?;

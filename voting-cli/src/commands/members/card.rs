@@ -153,9 +153,8 @@ pub(super) async fn enrol(args: EnrolArgs, context: &Context) -> Result<()> {
     addition.reason = args.reason;
     let part = election.add_member(&addition).await?;
     context.out.result(&part, || describe_election(&part))?;
-    // The request stands, and whoever agrees to it is warned too. So a failure only loses this warning.
     if let Some(number) = part.missing.as_ref().and_then(|missing| missing.request)
-        && let Ok(all) = election.late_voters_full().await
+        && let Some(all) = context.out.checked("whether adding them puts the result at risk", election.late_voters_full().await)
         && let Some(request) = all.requests.iter().find(|request| request.number == number)
     {
         crate::requests::warn_of_risks(number, &request.risks, &context.out);
