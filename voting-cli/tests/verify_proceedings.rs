@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use voting_core::count::bylaws::{Bar, Bylaws, Condition, Measure};
 use voting_core::count::{Comparison, MajorityBase};
-use voting_core::election::Question;
+use voting_core::election::{Question, VoteOf};
 use voting_core::entry::{Hands, Manner, Ruling};
 use voting_core::testing::TestChain;
 use voting_core::testing::proceedings::{amendment, decision, in_session, item};
@@ -106,4 +106,23 @@ fn nothing_is_said_of_proceedings_if_there_are_none() {
     let text = verify("meeting");
     assert!(["chair's word", "Amendment", "Adjourned", "Representatives"].iter().all(|word| !text.contains(word)), "{text}");
     assert_eq!(Person::at(&nobody()).json(&["verify", &vector("meeting")]).get("proceedings"), None);
+}
+
+#[test]
+fn an_amendment_is_listed_with_all_its_rounds_and_the_decision_on_the_last() {
+    let mut meeting = in_session(TestChain::new(4)).unwrap();
+    meeting.proceed(amendment(20, 2)).unwrap();
+    let first = meeting.motion(20, false, MajorityBase::Cast);
+    let mut again = first.clone();
+    again.definition.id = item(21).vote();
+    again.terms = again.terms.with_vote(VoteOf { meeting: meeting.election().id(), follows: Some(first.definition.id) });
+    for charter in [first, again] {
+        let id = charter.definition.id;
+        meeting.ask(charter, false).unwrap();
+        meeting.conclude(id).unwrap();
+    }
+    meeting.proceed(decision(21, Manner::CastingVote, None, Ruling::Rejected)).unwrap();
+
+    let (text, _) = verified(&meeting);
+    assert!(text.contains("vote 2, then vote 3") && text.contains("casting vote (the chair's word)"), "{text}");
 }

@@ -61,9 +61,9 @@ struct AmendmentPart<'a> {
     motion_title: &'a str,
     #[serde(skip)]
     decision: Option<&'a Decision>,
-    /// The number of the vote on it.
+    /// The numbers of the votes on it.
     #[serde(skip)]
-    vote: Option<usize>,
+    votes: Vec<usize>,
 }
 
 #[derive(Serialize)]
@@ -135,8 +135,8 @@ impl<'a> ProceedingsPart<'a> {
                 original_wording: record.vote(amendment.motion).and_then(wording_of).unwrap_or_default(),
                 withdrawn: all.is_withdrawn(amendment.id),
                 motion_title: title_of(amendment.motion, record),
-                decision: all.decision(amendment.id, 0).map(|(_, decision)| decision),
-                vote: record.votes.iter().position(|vote| vote.id() == amendment.id.vote()).map(|place| place + 1),
+                decision: decision_on(amendment, record),
+                votes: numbers_of_votes_on(amendment, record),
             }),
             Proceeding::Decision(decision) => self.decisions.push(DecisionPart::of(minuted, decision, record)),
             Proceeding::Retraction { decision, reason } => {
@@ -194,11 +194,14 @@ impl AdjournmentPart<'_> {
 impl AmendmentPart<'_> {
     fn describe(&self) -> String {
         let mut rows = vec![("moved", self.at.to_string())];
-        rows.extend(self.vote.map(|number| ("ballot", format!("vote {number}"))));
+        if !self.votes.is_empty() {
+            let votes: Vec<String> = self.votes.iter().map(|number| format!("vote {number}")).collect();
+            rows.push(("ballot", votes.join(", then ")));
+        }
         rows.extend(self.decision.map(|decision| ("outcome", format!("{} (the chair's word)", describe_ruling(decision)))));
         if self.withdrawn {
             rows.push(("outcome", "withdrawn".to_owned()));
-        } else if self.vote.is_none() && self.decision.is_none() {
+        } else if self.votes.is_empty() && self.decision.is_none() {
             rows.push(("outcome", "not decided".to_owned()));
         }
         let original = quote(self.original_wording);
@@ -216,11 +219,13 @@ impl<'a> DecisionPart<'a> {
         let amendment = record.amendment_of(decision.subject);
         let vote = record.vote(decision.subject.vote());
         let rules = match (amendment.and_then(|amendment| record.vote(amendment.motion)), vote) {
-            (Some(motion), _) => amendment_rules(motion),
+            // Its own vote may have been called again by head.
+            (Some(motion), _) => amendment_rules(vote.unwrap_or(motion)),
             (None, Some(vote)) => all_rules(vote, decision.contest.into()),
             (None, None) => Vec::new(),
         };
-        let is_amended = record.amendments_to(decision.subject).any(|amendment| amendment.wording == decision.wording);
+        let item = record.first_id(decision.subject);
+        let is_amended = record.amendments_to(item).any(|amendment| amendment.wording == decision.wording);
         let not_checked = match record.judge(minuted, decision) {
             Judgement::Unchecked(why) => Some(why.to_string()),
             _ => None,
@@ -230,7 +235,7 @@ impl<'a> DecisionPart<'a> {
             decision,
             on_chairs_word: true,
             amends: amendment.map(|amendment| title_of(amendment.motion, record)),
-            original_wording: if is_amended { vote.and_then(wording_of) } else { None },
+            original_wording: if is_amended { record.vote(item.vote()).and_then(wording_of) } else { None },
             rules,
             not_checked,
             retracted: None,
@@ -255,6 +260,18 @@ impl<'a> DecisionPart<'a> {
         }
         text + &quote(&self.decision.wording)
     }
+}
+
+/// Returns the decision that stands on an amendment, or on one of its rounds.
+fn decision_on<'a>(amendment: &Amendment, record: &MeetingRecord<'a>) -> Option<&'a Decision> {
+    let subjects = record.rounds_on(amendment.id).map(|vote| vote.id().into()).chain([amendment.id]);
+    let standing = subjects.filter_map(|subject| record.proceedings.decision(subject, 0));
+    standing.max_by_key(|(minuted, _)| minuted.number).map(|(_, decision)| decision)
+}
+
+fn numbers_of_votes_on(amendment: &Amendment, record: &MeetingRecord<'_>) -> Vec<usize> {
+    let numbered = (1..).zip(&record.votes);
+    numbered.filter(|(_, vote)| record.first_id(vote.id().into()) == amendment.id).map(|(number, _)| number).collect()
 }
 
 fn title_of<'a>(id: ElectionId, record: &MeetingRecord<'a>) -> &'a str {

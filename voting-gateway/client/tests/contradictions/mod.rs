@@ -467,3 +467,55 @@ fn a_casting_vote_gives_an_office_also_to_somebody_whom_it_does_not_name() {
     meeting.hold(&clerk, &[0; 4]);
     meeting.has_only(OneOffice, "Cyd is elected in both");
 }
+
+#[test]
+fn a_casting_vote_is_held_against_what_happened_in_a_cancelled_run_off() {
+    let chair = Vote::election(3, "Chair", &["Bob", "Ada", "Cyd"]);
+    let run_off = chair.again(4);
+    let mut meeting = Meeting::new();
+    meeting.hold(&chair, &[0, 1, 2]);
+    meeting.call(&run_off);
+    meeting.correct_first_name(&run_off, "Rob");
+    meeting.act_on(&run_off, Act::Withdraw { contest: 0, option: 1, reason: "Has left".to_owned() });
+    meeting.cancel(&run_off);
+    meeting.proceed(elects(3, Manner::CastingVote, &["Ada"]));
+    meeting.has_only(ContradictionKind::Withdrawn, "Ada is elected");
+    meeting.retract_last();
+
+    meeting.proceed(elects(3, Manner::CastingVote, &["Bob"]));
+    let mut clerk = Vote::election(5, "Clerk", &["Rob", "Eve"]);
+    clerk.bylaws.one_office = true;
+    meeting.hold(&clerk, &[0; 4]);
+    meeting.has_only(OneOffice, "Rob is elected in both");
+}
+
+#[test]
+fn a_withdrawal_frees_only_the_holders_of_those_who_voted_before_it() {
+    let first = Vote::election(3, "Chair", &["Ada", "Bob", "Cyd"]);
+    let again = first.among(4, &["Bob", "Cyd"]);
+    let mut meeting = Meeting::new();
+    meeting.0.attend([4], grant(0)).unwrap();
+    meeting.0.attend([5], grant(1)).unwrap();
+    meeting.0.ask(meeting.charter(&first), true).unwrap();
+    meeting.0.cast_in(first.id, (4, 0), 1).unwrap();
+    meeting.act_on(&first, Act::Withdraw { contest: 0, option: 0, reason: "Has left".to_owned() });
+    meeting.0.cast_in(first.id, (5, 0), 1).unwrap();
+    meeting.act_on(&first, Act::CallVote);
+    meeting.cancel(&first);
+    meeting.call(&again);
+    meeting.0.cast_in(again.id, (0, 1), 1).unwrap();
+    meeting.has(&[]);
+    meeting.0.cast_in(again.id, (1, 2), 1).unwrap();
+    meeting.has_only(EarlyBallot, "for 1 member");
+}
+
+#[test]
+fn hands_count_by_head_if_the_last_cancelled_round_did() {
+    let mut meeting = Meeting::new();
+    for round in [Vote::motion(3), Vote::motion(3).again(4).by_head()] {
+        meeting.call(&round);
+        meeting.cancel(&round);
+    }
+    meeting.proceed(by_hands(3, 2, 1, Ruling::Rejected));
+    meeting.has_only(Declaration, "cannot be rejected");
+}

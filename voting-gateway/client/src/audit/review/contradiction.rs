@@ -40,7 +40,7 @@ pub enum ContradictionKind {
     OneOffice,
     /// A holder voted for a member whose own early ballot on the same question was set aside.
     EarlyBallot,
-    /// Somebody is elected who had withdrawn in an earlier round.
+    /// Somebody is elected who had withdrawn in another round.
     Withdrawn,
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use voting_core::ids::{ItemId, Pseudonym};
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, Position};
 use voting_core::text::pluralize;
 
 use super::contradiction::{Contradiction, ContradictionKind};
@@ -20,8 +20,9 @@ pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Bu
         let Some(first) = record.vote(id.vote()) else { continue };
         let members = own_early_voters(first);
         for &later in business.votes.iter().filter(|vote| vote.id() != first.id() && is_ballot(vote)) {
-            let overruled = members.iter().filter(|member| has_proxy_ballot(later, member)).count() as u64;
-            if overruled > 0 && asks_the_same(record, first, later) {
+            let by_proxy = members.iter().filter(|(member, _)| has_proxy_ballot(later, member));
+            let overruled = by_proxy.filter(|(_, cast_at)| asks_the_same(record, first, *cast_at, later)).count() as u64;
+            if overruled > 0 {
                 let members = pluralize(overruled, "member", "members");
                 let message = format!(
                     "It counts ballots cast by proxy for {members} who had voted early on the same question. Their own ballots were \
@@ -34,14 +35,14 @@ pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Bu
     found
 }
 
-/// Returns the members whose counted ballots they cast themselves, before the vote was called.
-fn own_early_voters(vote: &ElectionState) -> Vec<Pseudonym> {
+/// Returns the members whose counted ballots they cast themselves, before the vote was called, each with that moment.
+fn own_early_voters(vote: &ElectionState) -> Vec<(Pseudonym, Position)> {
     let call = called_at(vote);
     let mut members = Vec::new();
     for voice in vote.online_voices() {
         let Some(ballot) = vote.voter(&voice.member).and_then(|voter| voter.counted) else { continue };
         if vote.proxy_number(ballot.sequence) == 0 && call.is_none_or(|call| ballot.position < call) {
-            members.push(voice.member);
+            members.push((voice.member, ballot.position));
         }
     }
     members
@@ -52,18 +53,16 @@ fn has_proxy_ballot(vote: &ElectionState, member: &Pseudonym) -> bool {
 }
 
 /// Whether any question is the same. Once the motion is amended or a candidate is dropped, an early ballot no longer says what the member wants.
-fn asks_the_same(record: &MeetingRecord<'_>, first: &ElectionState, later: &ElectionState) -> bool {
+fn asks_the_same(record: &MeetingRecord<'_>, first: &ElectionState, cast_at: Position, later: &ElectionState) -> bool {
     if record.amendments_to(first.id().into()).any(|amendment| Some(amendment.wording.as_str()) == wording_of(later)) {
         return false;
     }
     let has_one_question = first.rules().contests.len() == 1;
     Round::all(later).any(|again| {
         let before = if has_one_question { Round::all(first).next() } else { again.asked_in(first) };
-        // The definition has those who stood when early voting began.
-        let opened = before.and_then(|before| first.definition().contests.get(usize::from(before.index)));
-        opened.is_some_and(|opened| {
-            let seated = usize::from(opened.seats.saturating_sub(again.contest.seats));
-            again.standing().count() + seated + opened.withdrawn.len() >= opened.options.len()
-        })
+        let Some(before) = before else { return false };
+        let lost_since = first.withdrawals().iter().filter(|made| made.contest == before.index && cast_at < made.position).count();
+        let seated = usize::from(before.contest.seats.saturating_sub(again.contest.seats));
+        again.standing().count() + seated >= before.standing().count() + lost_since
     })
 }

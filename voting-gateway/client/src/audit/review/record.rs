@@ -72,7 +72,8 @@ impl<'a> MeetingRecord<'a> {
     }
 
     /// Returns the id of the item or the amendment that a vote is on. Any other id is its own.
-    pub(super) fn first_id(&self, id: ItemId) -> ItemId {
+    #[must_use]
+    pub fn first_id(&self, id: ItemId) -> ItemId {
         let mut first = id.vote();
         // The ledger does not keep drafts from following each other in a circle.
         let mut seen = BTreeSet::from([first]);

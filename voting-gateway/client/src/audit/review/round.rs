@@ -5,7 +5,7 @@ use voting_core::count::bylaws::Bylaws;
 use voting_core::declared::{option_named, seated_after_casting_vote};
 use voting_core::election::{Contest, Question};
 use voting_core::entry::{Ruling, Wording};
-use voting_core::ids::ElectionId;
+use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Proceedings};
 
 use super::record::{MeetingRecord, called_at, is_ballot};
@@ -20,6 +20,11 @@ pub(super) struct Round<'a> {
 }
 
 impl<'a> MeetingRecord<'a> {
+    /// Returns all votes on an item or an amendment.
+    pub fn rounds_on(&self, item: ItemId) -> impl Iterator<Item = &'a ElectionState> {
+        self.votes.iter().copied().filter(move |vote| self.first_id(vote.id().into()) == item)
+    }
+
     /// Returns the votes by ballots that were called after this one, and ask one of its questions again.
     #[must_use]
     pub fn later_rounds(&self, vote: &'a ElectionState) -> Vec<ElectionId> {
@@ -29,8 +34,8 @@ impl<'a> MeetingRecord<'a> {
         let item = self.first_id(vote.id().into());
         let questions: Vec<u16> = Round::all(vote).map(|round| round.first_index(self)).collect();
         let mut later = Vec::new();
-        for other in &self.votes {
-            let is_later = is_ballot(other) && called_at(other) > called_at(vote) && self.first_id(other.id().into()) == item;
+        for other in self.rounds_on(item) {
+            let is_later = is_ballot(other) && called_at(other) > called_at(vote);
             if is_later && Round::all(other).any(|round| questions.contains(&round.first_index(self))) {
                 later.push(other.id());
             }
@@ -100,9 +105,16 @@ impl<'a> Round<'a> {
         self.option_named(name).and_then(|option| self.name_of(option)).unwrap_or(name)
     }
 
-    /// Returns an option's name as this vote has corrected it, if it has.
+    /// Returns a candidate's name as this vote has corrected it, if it has.
     pub(super) fn correction_of(self, name: &str) -> Option<&'a str> {
-        let place = Wording::Option { question: self.index, option: self.option_named(name)? };
+        let question = self.index;
+        let place = match self.option_named(name) {
+            Some(option) => Wording::Option { question, option },
+            None => {
+                let listed = self.bylaws().candidates.iter().position(|person| person.name == name)?;
+                Wording::Person { question, person: u16::try_from(listed).ok()? }
+            }
+        };
         let made = self.vote.corrections().iter().rfind(|made| *made.correction.place() == place)?;
         Some(made.correction.corrected())
     }
@@ -129,7 +141,7 @@ impl<'a> Round<'a> {
         self.vote.rules().option_name(self.index, option)
     }
 
-    fn counted_winners(self) -> Vec<&'a str> {
+    pub(super) fn counted_winners(self) -> Vec<&'a str> {
         if !is_ballot(self.vote) {
             return Vec::new();
         }

@@ -21,8 +21,8 @@ struct Office<'a> {
     item: ItemId,
     first: Round<'a>,
     last: Round<'a>,
-    /// Those before the last, the latest first.
-    earlier_rounds: Vec<Round<'a>>,
+    /// The rounds on its question that have corrections, cancelled or not, the oldest first.
+    corrected_rounds: Vec<Round<'a>>,
     holders: Vec<&'a str>,
     /// When the last round was called, or decided without a ballot.
     since: Position,
@@ -97,8 +97,7 @@ impl<'a> Office<'a> {
             if is_ballot(last.vote) { called_at(last.vote)? } else { record.proceedings.decision(id, last.index)?.0.position };
         let mut first = last;
         let mut holders = last.winners(record.proceedings);
-        let earlier_rounds = last.earlier(record);
-        for &earlier in &earlier_rounds {
+        for earlier in last.earlier(record) {
             let mut winners = earlier.winners(record.proceedings);
             // Seats that go to lists have no run-off, and their people are no options.
             let is_by_lists = earlier.bylaws().apportions(earlier.contest);
@@ -108,7 +107,14 @@ impl<'a> Office<'a> {
             }
             first = earlier;
         }
-        Some(Self { item: record.first_id(id), first, last, earlier_rounds, holders, since })
+        let item = record.first_id(id);
+        let mut corrected_rounds = Vec::new();
+        for &vote in &record.votes {
+            if !vote.corrections().is_empty() && record.first_id(vote.id().into()) == item {
+                corrected_rounds.extend(Round::all(vote).filter(|round| round.first_index(record) == first.index));
+            }
+        }
+        Some(Self { item, first, last, corrected_rounds, holders, since })
     }
 
     /// Says why the rules of the first round do not let all the holders have a seat, if they do not.
@@ -154,7 +160,6 @@ impl<'a> Office<'a> {
     }
 
     fn corrected(&self, name: &'a str) -> &'a str {
-        let mut rounds = std::iter::once(&self.last).chain(&self.earlier_rounds);
-        rounds.find_map(|round| round.correction_of(name)).unwrap_or(name)
+        self.corrected_rounds.iter().rev().find_map(|round| round.correction_of(name)).unwrap_or(name)
     }
 }

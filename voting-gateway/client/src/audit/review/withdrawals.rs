@@ -1,4 +1,4 @@
-//! Finds those who were elected although they had withdrawn in an earlier round on the same question.
+//! Finds those who were elected although they had withdrawn in another round on the same question.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use voting_core::ids::ItemId;
 use voting_core::state::{ElectionState, Position};
 
 use super::contradiction::{Contradiction, ContradictionKind};
-use super::record::{Business, MeetingRecord, called_at, is_ballot};
+use super::record::{Business, MeetingRecord, called_at};
 use super::round::Round;
 
 /// How the reason begins with which a gateway leaves out the holder of another office. That lasts only as long as the office.
@@ -31,15 +31,17 @@ pub(super) fn check(record: &MeetingRecord<'_>, businesses: &BTreeMap<ItemId, Bu
         }
         for round in business.votes.iter().flat_map(|vote| Round::all(vote)) {
             let decision = record.proceedings.decision(round.vote.id().into(), round.index);
-            let moment = if is_ballot(round.vote) { called_at(round.vote) } else { decision.map(|(minuted, _)| minuted.position) };
-            let Some(moment) = moment else { continue };
+            let decided_at = decision.map(|(minuted, _)| minuted.position);
+            let by_ballots = round.counted_winners();
             for winner in round.winners(record.proceedings) {
+                let moment = if by_ballots.contains(&winner) { called_at(round.vote) } else { decided_at };
+                let Some(moment) = moment else { continue };
                 let had_withdrawn = withdrawn.iter().any(|gone| {
                     let is_them = gone.name == winner || gone.corrected_name == winner;
                     is_them && gone.question == round.first_index(record) && gone.since < moment
                 });
                 if had_withdrawn {
-                    let message = format!("{winner} is elected, although they had withdrawn in an earlier round.");
+                    let message = format!("{winner} is elected, although they had withdrawn in another round.");
                     found.push(Contradiction::in_vote(ContradictionKind::Withdrawn, round.vote, message));
                 }
             }
