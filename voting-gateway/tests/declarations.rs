@@ -2,8 +2,10 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
+use voting_gateway::Role;
 
 use crate::minutes::pdf_text;
+use crate::organisers::someone;
 use crate::own_rules::{HOUSES, Synod, by_houses, marks, options};
 use crate::own_rules_mixed::Session;
 
@@ -57,6 +59,22 @@ impl Sitting {
 
     async fn cancel(&self, vote: &str) {
         assert_eq!(self.post(&format!("votes/{vote}/cancel"), json!({"reason": "The network failed"})).await.0, 200);
+    }
+
+    async fn call(&self, vote: &str) {
+        assert_eq!(self.post(&format!("votes/{vote}/open"), json!({})).await.0, 200);
+    }
+
+    async fn withdraw_first_option(&self, vote: &str) {
+        let path = format!("/elections/{vote}/withdrawals");
+        self.synod.ok(Method::POST, &path, json!({"contest": 0, "option": 0, "reason": "Has left"})).await;
+        let second = someone(&self.synod.gateway, "second", Role::Admin).await;
+        assert_eq!(self.synod.gateway.post(&format!("{path}/1/agree"), Some(&second), json!({})).await.0, 200);
+    }
+
+    async fn rename(&self, vote: &str, option: u16, name: &str) -> (u16, Value) {
+        let correction = json!({"place": "option", "question": 0, "option": option, "corrected": name});
+        self.synod.ask(Method::POST, &format!("/elections/{vote}/corrections"), correction).await
     }
 
     /// Returns what the chair is told before a step with an item's first vote.
@@ -330,5 +348,115 @@ async fn chair_and_members_are_told_where_there_is_no_casting_vote() {
             }
         }
     }
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_casting_vote_heeds_what_happened_in_a_cancelled_run_off() {
+    let questions =
+        [one_seat("Chair", &["Ada", "Bob", "Cyd"], &json!({})), one_seat("Clerk", &["Rob", "Eve"], &json!({"one_office": true}))];
+    let sitting = Sitting::open(&questions, &[1, 2, 3]).await;
+    sitting.hold(&sitting.session.votes[0], &[0, 1, 2]).await;
+    let run_off = sitting.repeat(&sitting.session.votes[0]).await.unwrap();
+    sitting.withdraw_first_option(&run_off).await;
+    sitting.rename(&run_off, 1, "Rob").await;
+    sitting.cancel(&run_off).await;
+
+    assert_eq!(sitting.item(0).await["ties"][0]["candidates"], json!(["Bob", "Cyd"]));
+    sitting.refuses(0, electing("casting-vote", &["Ada"]), "who has withdrawn").await;
+    sitting.refuses(0, electing("casting-vote", &["Rob"]), "was `Bob` on the tied ballot").await;
+    let clerk = sitting.records(1, electing("hands", &["Rob"])).await;
+    sitting.refuses(0, electing("casting-vote", &["Bob"]), "already elected to `Clerk`").await;
+    assert!(sitting.notes(0, "repeat").await.contains("Rob has been elected to “Clerk”"));
+    sitting.post(&format!("decisions/{}/retract", clerk["number"]), json!({"reason": "Too early"})).await;
+
+    sitting.records(0, electing("casting-vote", &["Bob"])).await;
+    assert_eq!(sitting.item(0).await["outcomes"][0]["winners"][0]["name"], "Rob");
+    sitting.refuses(1, electing("hands", &["Rob"]), "already elected to `Chair`").await;
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn hands_have_the_names_and_the_rules_of_the_last_cancelled_round() {
+    let questions = [
+        one_seat("Chair", &["Ada", "Bob"], &json!({})),
+        one_seat("Clerk", &["Rob", "Eve"], &json!({"one_office": true})),
+        json!({"title": "Sale", "motion": true}),
+    ];
+    let sitting = Sitting::open(&questions, &[1, 2, 9]).await;
+    let chair = &sitting.session.votes[0];
+    sitting.call(chair).await;
+    sitting.cancel(chair).await;
+    let again = sitting.repeat(chair).await.unwrap();
+    sitting.rename(&again, 1, "Rob").await;
+    sitting.cancel(&again).await;
+    assert_eq!(sitting.records(0, electing("hands", &["Rob"])).await["subject"], json!(chair));
+    sitting.refuses(1, electing("hands", &["Rob"]), "already elected to `Chair`").await;
+
+    let sale = &sitting.session.votes[2];
+    sitting.call(sale).await;
+    let by_head = sitting.post(&format!("votes/{sale}/by-head"), json!({})).await.1["id"].take();
+    sitting.cancel(by_head.as_str().unwrap()).await;
+    assert!(sitting.repeat(sale).await.unwrap_err().contains("put again since"), "it would count by weight again");
+    sitting.refuses(2, hands("rejected", 2, 1), "cannot be rejected").await;
+    assert_eq!(sitting.records(2, hands("carried", 2, 1)).await.get("unchecked"), None);
+    let minutes = sitting.close().await;
+    assert!(minutes.contains("Elected on a show of hands: Rob") && !minutes.contains("do not support"), "{minutes}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_vote_for_the_holder_of_another_office_is_lost_in_silence() {
+    let questions = [board("Board", &json!({})), one_seat("Clerk", &["Ada", "Bbo", "Eve"], &json!({"one_office": true}))];
+    let sitting = Sitting::open(&questions, &[1, 2]).await;
+    let clerk = &sitting.session.votes[1];
+    sitting.post(&format!("votes/{clerk}/open"), json!({"ahead": true})).await;
+    sitting.synod.cast(clerk, 1, vec![marks(&[0])]).await;
+    sitting.records(0, electing("hands", &["Ada", "Bob"])).await;
+    assert!(sitting.notes(1, "open").await.contains("Any early votes for Ada will not count"));
+    sitting.call(clerk).await;
+    let (_, refusal) = sitting.rename(clerk, 1, "Bob").await;
+    assert!(refusal["detail"].as_str().unwrap().contains("withdraw `Bbo` from this vote"), "{refusal}");
+    assert_eq!(sitting.rename(clerk, 2, "Eva").await.0, 200);
+    sitting.synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_win_bars_other_offices_for_as_long_as_its_repeat_can_be_cancelled() {
+    let questions = [
+        one_seat("Chair", &["Ada", "Bob", "Cyd"], &json!({"ties": ["person"]})),
+        one_seat("Clerk", &["Ada", "Eve"], &json!({"one_office": true})),
+    ];
+    let sitting = Sitting::open(&questions, &[1, 2]).await;
+    sitting.hold(&sitting.session.votes[0], &[0]).await;
+    let again = sitting.repeat(&sitting.session.votes[0]).await.unwrap();
+    sitting.withdraw_first_option(&again).await;
+    // Its count stops at the tie.
+    sitting.hold(&again, &[1, 2]).await;
+    sitting.refuses(1, electing("hands", &["Ada"]), "finish that vote first").await;
+    sitting.synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_amendment_takes_no_correction_that_its_motion_would_lose() {
+    let sitting = Sitting::open(&[json!({"title": "Fee", "motion": true, "text": "It is ten."})], &[1]).await;
+    let (_, moved) = sitting.post("amendments", json!({"motion": sitting.session.votes[0], "wording": "It is nien."})).await;
+    let id = moved["id"].as_str().unwrap();
+    sitting.post(&format!("amendments/{id}/open"), json!({})).await;
+    let correction = json!({"place": "question-text", "question": 0, "corrected": "It is nine."});
+    let (_, refusal) = sitting.synod.ask(Method::POST, &format!("/elections/{id}/corrections"), correction).await;
+    assert!(refusal["detail"].as_str().unwrap().contains("as they were moved"), "{refusal}");
+    sitting.synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_casting_vote_that_the_count_does_not_offer_is_refused_with_what_to_do() {
+    let people = [("Ada", "Acme"), ("Bob", "Acme"), ("Cyd", "Bolt"), ("Dan", "Bolt")];
+    let people = people.map(|(name, firm)| json!({"name": name, "firm": firm}));
+    let mut capped = board("Board", &json!({"limits": [{"label": "firm", "at_most": 1}], "candidates": people}));
+    capped["options"] = options(&["Ada", "Bob", "Cyd", "Dan"]);
+    let sitting = Sitting::open(&[capped], &[1, 2, 3, 4]).await;
+    sitting.hold(&sitting.session.votes[0], &[0, 1, 2, 3]).await;
+    sitting.refuses(0, electing("casting-vote", &["Ada", "Bob"]), "the tie cannot end that way; choose 2 of").await;
+    sitting.records(0, electing("casting-vote", &["Ada", "Dan"])).await;
     sitting.close().await;
 }

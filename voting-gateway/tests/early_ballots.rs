@@ -9,7 +9,7 @@ use voting_api::{AgendaItem, DecidedBy, HandCount, NewDecision, PlainVerdict, Ru
 use voting_client::office::{Meeting, MeetingVote, VoteDraft};
 use voting_client::{Choice, Client, Question, Voter};
 use voting_core::count::RequiredMajority;
-use voting_core::election::Precedence;
+use voting_core::election::{Precedence, RevoteRule};
 use voting_gateway::mail::Post;
 use voting_gateway::{Backend, Role};
 
@@ -337,4 +337,16 @@ async fn counting_by_head_is_confirmed_if_a_represented_member_has_voted_early()
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_minutes_count_the_early_ballots_on_an_item_that_was_never_put() {
     Hall::with_motion().await.finish_with_minutes(&["Early ballots set aside: 2."]).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_instruction_that_was_given_after_a_withdrawal_binds() {
+    let chair = VoteDraft::new(Question::choose_one("Chair", ["Kim", "Lee", "Max"]));
+    let hall = Hall::with(chair.revote(RevoteRule::LastCounts), "Kim").await;
+    hall.withdraw(0, 0).await;
+    hall.members[DAN].in_vote(hall.vote.id()).cast([Choice::one("Lee")]).await.unwrap();
+    hall.vote.call().await.unwrap();
+    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    assert!(!hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
+    hall.gateway.stop().await;
 }

@@ -26,6 +26,7 @@ impl MistakesApi {
     async fn correct(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewCorrection>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let place = body.wording().map_err(|error| Problem::new(Code::InvalidCorrection, error.to_string()))?;
+        self.0.meetings.check_may_correct(&election, place, &body.corrected)?;
         self.0.elections.correct(&election, place, &body.corrected, body.note.as_deref().unwrap_or_default()).await?;
         ElectionsApi(self.0.clone()).show(election.id(), Some(&caller)).await
     }

@@ -23,6 +23,24 @@ impl<'a> Business<'a> {
         Self { id, votes: Vec::new(), decisions: Vec::new() }
     }
 
+    pub(super) fn add_decision(&mut self, mut declared: Declared<'a>) {
+        if !declared.is_on_ballot {
+            declared.subject = self.id;
+        }
+        self.decisions.push(declared);
+    }
+
+    /// Returns its last round, if that differs from the first by a correction, or in being counted by head. A decision in place of
+    /// the ballot names that round, because verifiers hold it against the vote that it names.
+    pub(crate) fn changed_round(&self) -> Option<&'a ElectionState> {
+        let first = *self.votes.first()?;
+        let last = *self.votes.last()?;
+        let is_by_head = |vote: &ElectionState| vote.terms().question(0).is_by_head;
+        let mut places = last.corrections().iter().map(|made| made.correction.place());
+        let is_corrected = places.any(|place| last.wording(place) != first.wording(place));
+        if is_corrected || is_by_head(last) != is_by_head(first) { Some(last) } else { None }
+    }
+
     /// Whether this is its id, or that of one of its votes.
     pub(crate) fn has(&self, id: ItemId) -> bool {
         self.id == id || self.votes.iter().any(|vote| vote.id() == id.vote())

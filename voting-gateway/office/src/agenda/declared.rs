@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use voting_api::{DecidedBy, DecisionModel, DecisionOutcome, HandCount, UncheckedBecause};
 use voting_core::declared::{Judgement, Moment, Untold, judge, vote_of};
 use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling};
-use voting_core::ids::Digest;
+use voting_core::ids::{Digest, ItemId};
 use voting_core::state::{ElectionState, LedgerState, Minuted, VoteState};
 use voting_wording::Language;
 
@@ -21,6 +21,8 @@ static JUDGED: LazyLock<Memo<Judgement>> = LazyLock::new(Memo::new);
 pub(crate) struct Declared<'a> {
     pub(crate) minuted: &'a Minuted,
     pub(crate) decision: &'a Decision,
+    /// The item, the amendment or the tied vote. The ledger may name a cancelled round instead, whose names and rules apply.
+    pub(super) subject: ItemId,
     /// Whether it is a casting vote on a tie of ballots.
     pub(crate) is_on_ballot: bool,
     /// When it was taken back, and why.
@@ -39,6 +41,7 @@ pub fn casting_votes(meeting: &ElectionState, vote: &ElectionState) -> Vec<Decis
     let declared = |(minuted, decision)| Declared {
         minuted,
         decision,
+        subject: vote.id().into(),
         is_on_ballot: true,
         retraction: None,
         meeting,
@@ -60,7 +63,8 @@ impl<'a> Declared<'a> {
                     let call = counted.and_then(|vote| vote.vote()).and_then(VoteState::call);
                     let is_on_ballot = call.is_some_and(|call| call.position < minuted.position);
                     let vote = state.election(vote_of(meeting, decision)).map(|vote| &**vote);
-                    all.push(Self { minuted, decision, is_on_ballot, retraction: None, meeting, vote, has_one_office });
+                    let subject = decision.subject;
+                    all.push(Self { minuted, decision, subject, is_on_ballot, retraction: None, meeting, vote, has_one_office });
                 }
                 Proceeding::Retraction { decision, reason } => {
                     if let Some(declared) = all.iter_mut().rfind(|declared| declared.minuted.number == *decision) {
@@ -88,7 +92,7 @@ impl<'a> Declared<'a> {
         let Self { minuted, decision, .. } = *self;
         let mut model = DecisionModel::default();
         model.number = minuted.number;
-        model.subject = decision.subject.to_string();
+        model.subject = self.subject.to_string();
         model.contest = self.is_on_ballot.then_some(decision.contest);
         model.title = decision.title.clone();
         model.wording = decision.wording.clone();

@@ -9,7 +9,7 @@ use voting_api::{SetAsideBy, VoterStanding, VotingStatus};
 use voting_core::election::{Contest, Entitlement, Phase};
 use voting_core::entry::Wording;
 use voting_core::ids::{Digest, Pseudonym};
-use voting_core::state::{CountedBallot, ElectionState, LedgerState, VoteState};
+use voting_core::state::{CountedBallot, ElectionState, LedgerState, Position, VoteState};
 
 use super::item::{Item, candidates, successor_id, was_ended_by_decision};
 use super::outline::Outline;
@@ -44,9 +44,10 @@ impl<'a> Item<'a> {
         self.instructions(later).is_some_and(|instructions| instructions.bind(member))
     }
 
-    /// Whether its early ballots bind holders at all, in whatever the meeting does next.
+    /// Whether any of its early ballots binds a holder, in whatever the meeting does next.
     pub(crate) fn binds_holders(&self) -> bool {
-        self.instructions(None).is_some()
+        self.instructions(None)
+            .is_some_and(|instructions| early_voters(instructions.first).any(|member| instructions.bind(&member)))
     }
 
     /// Returns the represented members whose holders may not raise a hand for them.
@@ -86,9 +87,14 @@ impl<'a> Item<'a> {
 
     fn instructions(&self, later: Option<&ElectionState>) -> Option<Instructions<'a>> {
         let first = self.vote()?;
+        if self.wording != self.original {
+            return None;
+        }
         // Whatever comes next lacks those who have withdrawn from the first vote.
-        let is_unchanged = self.wording == self.original && offers_the_same(first, later.unwrap_or(first));
-        if is_unchanged { Some(Instructions { first }) } else { None }
+        let later = later.unwrap_or(first);
+        let mut moments = std::iter::once(None).chain(first.withdrawals().iter().map(|made| Some(made.position)));
+        let since = moments.find(|since| offers_the_same(first, *since, later))?;
+        Some(Instructions { first, since })
     }
 }
 
@@ -97,6 +103,8 @@ impl<'a> Item<'a> {
 /// The authorities know nothing of this. Gateways enforce it, where they take ballots and paper marks.
 pub struct Instructions<'a> {
     first: &'a ElectionState,
+    /// The withdrawal after which a ballot must have been cast. Earlier voters had a choice that is gone.
+    since: Option<Position>,
 }
 
 impl<'a> Instructions<'a> {
@@ -120,12 +128,13 @@ impl<'a> Instructions<'a> {
 
     /// Returns those of the vote in which they were cast. The ledger bars a holder's online ballot there, but not their paper.
     pub(crate) const fn of_first_vote(first: &'a ElectionState) -> Self {
-        Self { first }
+        Self { first, since: None }
     }
 
     /// Whether they keep this member's holder from voting for them.
     pub fn bind(&self, member: &Pseudonym) -> bool {
-        early_ballot(self.first, member).is_some_and(|ballot| self.first.proxy_number(ballot.sequence) == 0)
+        let Some(ballot) = early_ballot(self.first, member) else { return false };
+        self.first.proxy_number(ballot.sequence) == 0 && self.since.is_none_or(|since| since < ballot.position)
     }
 
     /// Takes the ballots that a holder may not cast in `vote` out of their own standing.
@@ -164,12 +173,18 @@ fn count_early_ballots(vote: &ElectionState) -> u64 {
 }
 
 /// Whether a later round leaves all the choices that early voters had on one of its questions. Once a candidate has dropped out, an
-/// instruction may mean nothing. Those who have won a seat have not dropped out.
-fn offers_the_same(first: &ElectionState, later: &ElectionState) -> bool {
+/// instruction may mean nothing. Those who have won a seat have not dropped out. With `since`, it is about those who voted
+/// after that withdrawal.
+fn offers_the_same(first: &ElectionState, since: Option<Position>, later: &ElectionState) -> bool {
     // Only the rules say which options are answers, and only the definition who stood when early voting began.
     let mut asked = first.rules().contests.clone();
     for (contest, opened) in asked.iter_mut().zip(&first.definition().contests) {
         contest.withdrawn.clone_from(&opened.withdrawn);
+    }
+    for made in first.withdrawals().iter().filter(|made| Some(made.position) <= since) {
+        if let Some(contest) = asked.get_mut(usize::from(made.contest)) {
+            contest.withdrawn.push(made.option);
+        }
     }
     let is_asked_again = |contest: &Contest| {
         (0_u16..).zip(&asked).any(|(question, earlier)| {

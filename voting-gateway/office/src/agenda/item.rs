@@ -66,7 +66,7 @@ pub(crate) fn wording_of<'a>(definition: &'a ElectionDefinition, terms: &'a Term
 }
 
 /// Like [`wording_of`], with its typos corrected.
-pub(super) fn corrected_wording(vote: &ElectionState) -> &str {
+pub(crate) fn corrected_wording(vote: &ElectionState) -> &str {
     let question = vote.terms().question(0);
     let place = match vote.definition().contests.len() {
         1 if question.is_motion && question.text.is_empty() => Wording::Question { question: 0 },
@@ -124,6 +124,11 @@ impl<'a> Item<'a> {
         if let Matter::Vote(vote) = self.matter { Some(vote) } else { None }
     }
 
+    /// The vote that has its present names and rules, as long as it has no ballot.
+    pub(crate) fn current_vote(&self) -> Option<&'a ElectionState> {
+        self.own.changed_round().or(self.vote())
+    }
+
     pub(crate) fn kind(&self) -> AgendaKind {
         match self.vote() {
             None => AgendaKind::Topic,
@@ -165,7 +170,7 @@ impl<'a> Item<'a> {
 
     /// Returns its question, if it has only one, with the withdrawals of all its rounds.
     pub(crate) fn question(&self) -> Option<Contest> {
-        let vote = self.vote()?;
+        let vote = self.current_vote()?;
         let [rules] = vote.rules().contests.as_slice() else { return None };
         let mut rules = rules.clone();
         for round in &self.own.votes {

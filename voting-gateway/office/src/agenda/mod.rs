@@ -34,7 +34,7 @@ pub(crate) use decision_rules::decision_rules;
 pub(crate) use declared::Declared;
 pub use declared::casting_votes;
 pub use early::Instructions;
-pub(crate) use item::{Item, Matter, Moved, candidates, wording_of};
+pub(crate) use item::{Item, Matter, Moved, candidates, corrected_wording, wording_of};
 pub use item::{audience_name, successor_id};
 pub(crate) use items::{amendment_model, item_model};
 pub use items::{floor, is_outdated, items};

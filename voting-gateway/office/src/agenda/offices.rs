@@ -86,13 +86,25 @@ fn asked_by(state: &LedgerState, charter: &Charter) -> Vec<Asked> {
     let terms = item.and_then(Item::vote).map_or(&charter.terms, |first| first.terms());
     let mut all = Vec::new();
     for (contest, rules) in (0..=u16::MAX).zip(contests) {
-        let candidates = match existing {
+        let mut candidates = match existing {
             Some(vote) => Candidate::all_in(vote, contest),
             None => Candidate::all_on(&rules, charter.terms.bylaws(contest.into())),
         };
+        // A further round has the announced names until its corrections are carried over.
+        if let Some(item) = item {
+            correct_names(item, question(contest), &mut candidates);
+        }
         all.push(Asked { contest, rules, candidates, offices: outline.offices_beside(item, terms, question(contest), &on_ballot) });
     }
     all
+}
+
+fn correct_names(item: &Item<'_>, question: u16, candidates: &mut [Candidate]) {
+    for candidate in candidates {
+        if let Some(name) = item.own.corrected_name(question, candidate) {
+            name.clone_into(&mut candidate.name);
+        }
+    }
 }
 
 fn has_rule(terms: &Terms) -> bool {
@@ -107,7 +119,23 @@ fn reaches_other_votes(terms: &Terms, question: u16) -> bool {
 impl Outline<'_> {
     /// Returns the candidates of a vote's contest who hold an office that cannot be held together with this one.
     pub(crate) fn barred(&self, vote: &ElectionState, contest: u16) -> Vec<Barred> {
-        self.offices_against(vote, contest).barred(&Candidate::all_in(vote, contest))
+        let offices = self.offices_against(vote, contest);
+        let mut barred = Vec::new();
+        for (candidate, now) in Candidate::all_in(vote, contest).into_iter().zip(self.candidates_now(vote, contest)) {
+            if let Some(Barred { office, .. }) = offices.barred(&[now]).pop() {
+                barred.push(Barred { candidate, office });
+            }
+        }
+        barred
+    }
+
+    /// Returns the candidates of a vote's contest, with the corrections of later rounds too.
+    fn candidates_now(&self, vote: &ElectionState, contest: u16) -> Vec<Candidate> {
+        let mut candidates = Candidate::all_in(vote, contest);
+        if let Some((item, None)) = self.find(vote.id().into()) {
+            correct_names(item, item.own.question_of(vote, contest), &mut candidates);
+        }
+        candidates
     }
 
     /// Refuses a decision on a vote's contest while it is unknown whether it would give somebody a second office.
@@ -121,7 +149,7 @@ impl Outline<'_> {
             Ruling::Carried => offices.check_motion(&decision.title),
             Ruling::Elected(names) => {
                 let mut candidates = Candidate::all_in(vote, decision.contest);
-                check_known(&offices, &candidates)?;
+                check_known(&offices, &self.candidates_now(vote, decision.contest))?;
                 candidates.retain(|candidate| names.contains(&candidate.name));
                 offices.check_no_motion_names(&candidates)
             }

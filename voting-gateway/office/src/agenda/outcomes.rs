@@ -1,6 +1,7 @@
 //! Gathers the history of each question of an item, and has it [folded](crate::elections::outcome) into one outcome.
 
-use voting_api::{OpenTie, QuestionOutcome, RoundStatus};
+use voting_api::{OpenTie, OutcomeWait, QuestionOutcome, RoundStatus};
+use voting_core::declared::option_named;
 use voting_core::election::{ElectionDefinition, Phase};
 use voting_core::entry::Wording;
 use voting_core::ids::ElectionId;
@@ -9,7 +10,7 @@ use voting_core::state::{ElectionState, LedgerState};
 use super::business::Business;
 use super::item::{Item, Moved};
 use super::outline::Outline;
-use crate::elections::outcome::{Ballot, History, Ruled, Settled, is_run_off, same_question, withdrawn_in};
+use crate::elections::outcome::{Ballot, Candidate, History, Ruled, Settled, is_run_off, same_question, withdrawn_in};
 
 impl Outline<'_> {
     /// Returns what stands on each question of one of the meeting's votes, whichever round that is.
@@ -56,7 +57,24 @@ impl Outline<'_> {
 
     pub(super) fn settle(&self, item: &Item<'_>, question: u16) -> Settled {
         let title = item.vote().and_then(|vote| vote.wording(&Wording::Question { question })).unwrap_or(item.title());
-        Settled::of(&item.own.history(self.state, title, item.vote(), question))
+        let decided = item.own.decision().map(|decision| decision.subject.vote());
+        let vote = item.own.votes.iter().copied().find(|vote| Some(vote.id()) == decided).or(item.vote());
+        let history = item.own.history(self.state, title, vote, question);
+        let mut settled = Settled::of(&history);
+        if settled.outcome.awaits == Some(OutcomeWait::Vote) {
+            let mut restored = winners_if_cancelled(history);
+            restored.retain(|winner| !settled.holders.iter().any(|holder| holder.is(winner)));
+            settled.hopefuls.extend(restored);
+        }
+        // A correction outlasts the round in which it was made, even if that was cancelled.
+        for holder in &mut settled.holders {
+            let Some(name) = item.own.corrected_name(question, holder) else { continue };
+            for winner in settled.outcome.winners.iter_mut().filter(|winner| winner.name == holder.name) {
+                name.clone_into(&mut winner.name);
+            }
+            name.clone_into(&mut holder.name);
+        }
+        settled
     }
 }
 
@@ -72,7 +90,7 @@ impl Item<'_> {
 
 impl<'a> Business<'a> {
     /// Returns the index, in the first vote, of the question that a contest of one of its votes asks.
-    pub(super) fn question_of(&self, vote: &ElectionState, contest: u16) -> u16 {
+    pub(crate) fn question_of(&self, vote: &ElectionState, contest: u16) -> u16 {
         self.question_after(follows(vote), vote.definition(), contest)
     }
 
@@ -97,11 +115,15 @@ impl<'a> Business<'a> {
         later.any(|round| round.vote.phase() != Phase::Cancelled)
     }
 
-    /// Whether the meeting has put a vote's question again by going on from an earlier round.
+    /// Whether the meeting has put a vote's question again by going on from an earlier round. A cancelled vote is also left
+    /// behind once its own repeat is over, because that may have had other rules.
     pub(crate) fn has_gone_past(&self, vote: &ElectionState) -> bool {
         let mut line = vec![vote.id()];
         for later in self.votes_after(vote.id()) {
             if follows(later).is_some_and(|earlier| line.contains(&earlier)) {
+                if vote.phase() == Phase::Cancelled && later.phase().is_finished() {
+                    return true;
+                }
                 line.push(later.id());
             } else if later.is_called() && later.phase() != Phase::Cancelled && self.share_a_question(vote, later) {
                 return true;
@@ -148,6 +170,15 @@ impl<'a> Business<'a> {
         withdrawn
     }
 
+    /// Returns the last correction of a candidate's name in any round on a question.
+    pub(crate) fn corrected_name(&self, question: u16, candidate: &Candidate) -> Option<&'a str> {
+        self.rounds(question).into_iter().rev().find_map(|Ballot { vote, contest, .. }| {
+            let place = Wording::Option { question: contest, option: option_named(vote, contest, &candidate.original)? };
+            let made = vote.corrections().iter().rfind(|made| *made.correction.place() == place)?;
+            Some(made.correction.corrected())
+        })
+    }
+
     /// Returns the votes that were called on one question, the oldest first.
     fn rounds(&self, question: u16) -> Vec<Ballot<'a>> {
         let mut rounds: Vec<Ballot<'a>> = Vec::new();
@@ -161,7 +192,7 @@ impl<'a> Business<'a> {
         rounds
     }
 
-    /// `first` is the vote that was set up for it.
+    /// `first` is the vote that was set up for it, or the round that a decision has taken the place of.
     fn history<'h>(
         &'h self,
         state: &'h LedgerState,
@@ -181,6 +212,15 @@ impl<'a> Business<'a> {
         }
         History { state, title, question: first.map(|vote| (vote, question)), ballots, decisions }
     }
+}
+
+/// Returns those who would or might hold the seats if the round that is under way were cancelled. They may have withdrawn from it.
+fn winners_if_cancelled(mut history: History<'_>) -> Vec<Candidate> {
+    let under_way = history.ballots.iter().rposition(|round| round.vote.phase() != Phase::Cancelled).unwrap_or(0);
+    history.ballots.truncate(under_way);
+    history.decisions.retain(|ruled| ruled.on.is_none_or(|tied| tied < under_way));
+    let before = Settled::of(&history);
+    [before.holders, before.hopefuls].concat()
 }
 
 fn follows(vote: &ElectionState) -> Option<ElectionId> {

@@ -118,8 +118,8 @@ impl<'a> Outline<'a> {
                 item.word(Matter::Floor(decision));
             }
             match item.amendments.iter_mut().find(|moved| moved.own.has(subject)) {
-                Some(moved) => moved.own.decisions.push(declared),
-                None => item.own.decisions.push(declared),
+                Some(moved) => moved.own.add_decision(declared),
+                None => item.own.add_decision(declared),
             }
         }
     }

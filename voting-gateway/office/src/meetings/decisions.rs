@@ -41,10 +41,12 @@ impl Meetings {
         if vote.is_some_and(|vote| vote.meeting_id() == Some(meeting) && vote.phase() == Phase::Open && !vote.is_called()) {
             self.end_vote(subject.vote(), DECIDED.to_owned()).await?;
         }
-        let now = self.ledgers.basis(meeting);
-        let all = Declared::all(now.state(), now.election()?);
-        let declared = all.iter().rfind(|declared| (declared.decision.subject, declared.decision.contest) == (subject, contest));
-        Ok(declared.ok_or(Code::NoItem)?.model())
+        self.outlined(meeting, |outline| {
+            let (item, moved) = outline.find(subject).ok_or(Code::NoItem)?;
+            let business = moved.map_or(&item.own, |moved| &moved.own);
+            let declared = business.decisions.iter().rfind(|it| it.decision.subject == subject && it.decision.contest == contest);
+            Ok(declared.ok_or(Code::NoItem)?.model())
+        })
     }
 
     /// Takes back the decision with this number, unless the meeting has built on it. It stays in the record.

@@ -14,12 +14,12 @@ use voting_core::text::{is_same_name, join_with_and, pluralize};
 
 use super::hands::{check_in_hall, check_on_tie};
 use super::order::{
-    already_decided, check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_unsettled, invalid, item_id,
-    line, out_of_order, passage,
+    already_decided, check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_undecided, check_unsettled,
+    invalid, item_id, line, out_of_order, passage,
 };
-use crate::agenda::{Business, Item, Matter, Moved, Outline, as_corrected, candidates, spellings};
+use crate::agenda::{Business, Item, Matter, Moved, Outline, as_corrected, candidates, corrected_wording, spellings};
 use crate::codes::Code;
-use crate::elections::outcome::is_public;
+use crate::elections::outcome::{Candidate, is_public};
 use crate::elections::own_rules::default_option;
 use crate::elections::preconditions::check_nominated;
 use crate::problem::Problem;
@@ -114,7 +114,7 @@ impl Declaration {
         match meeting.proceedings().decision(decision.subject, decision.contest) {
             Some((_, standing)) if *standing == decision => return Ok(Finding { decision, is_recorded: true }),
             Some((_, standing)) => return Err(already_decided(standing)),
-            None => {}
+            None => check_undecided(business)?,
         }
         check_can_decide(outline)?;
         if let Some(moved) = moved {
@@ -157,12 +157,18 @@ impl Declaration {
         let id = item.own.id;
         let title = item.title().to_owned();
         let decision = match (moved, item.matter) {
-            (Some(moved), _) => self.decision(moved.own.id, title, moved.amendment.wording.clone(), &Asked::Proposal)?,
-            (None, Matter::Vote(vote)) => {
-                let wording = if item.wording == title { "" } else { item.wording };
+            (Some(moved), _) => {
+                let id = moved.own.changed_round().map_or(moved.own.id, |round| round.id().into());
+                self.decision(id, title, moved.amendment.wording.clone(), &Asked::Proposal)?
+            }
+            (None, Matter::Vote(first)) => {
+                let changed = item.own.changed_round();
+                let vote = changed.unwrap_or(first);
+                let wording = changed.map_or(item.wording, corrected_wording);
+                let wording = if wording == title { "" } else { wording };
                 // Somebody who is named in spite of another office gets a refusal that says so.
                 let question = if self.elected.is_empty() { outline.as_if_called(item) } else { item.question() };
-                let decision = self.decision(id, title, wording.to_owned(), &asked_in(vote, question.as_ref())?)?;
+                let decision = self.decision(vote.id().into(), title, wording.to_owned(), &asked_in(vote, question.as_ref())?)?;
                 if let Ruling::Elected(names) = &decision.ruling
                     && self.elected.is_empty()
                 {
@@ -206,6 +212,7 @@ impl Declaration {
             }));
         };
         let question = tie.contest;
+        check_names_are_current(business, vote, question, &self.elected)?;
         let words = |place: Wording| vote.wording(&place).unwrap_or_default().to_owned();
         let asked =
             if tie.candidates.is_empty() { Asked::Proposal } else { Asked::election(vote, question, &tie.candidates, tie.seats) };
@@ -276,6 +283,20 @@ impl Declaration {
 fn check_can_decide(outline: &Outline<'_>) -> Result<(), Problem> {
     check_sitting(outline.meeting)?;
     check_nobody_is_voting(outline.state, outline.meeting)
+}
+
+/// A casting vote is checked against the tied round, so it cannot be recorded with a name that only a later round has.
+fn check_names_are_current(business: &Business<'_>, tied: &ElectionState, contest: u16, named: &[String]) -> Result<(), Problem> {
+    for candidate in Candidate::all_in(tied, contest) {
+        let Some(right) = business.corrected_name(business.question_of(tied, contest), &candidate) else { continue };
+        let typo = candidate.name;
+        if right != typo && named.iter().any(|name| name == right) {
+            let detail =
+                format!("`{right}` was `{typo}` on the tied ballot: give that name, and the outcome will have the corrected one");
+            return Err(invalid("elected", detail));
+        }
+    }
+    Ok(())
 }
 
 /// Checks that the chair need not name those who are elected, because there are seats for all.

@@ -25,7 +25,8 @@ impl Meetings {
             if vote.is_called() {
                 detail.push_str(
                     ". Those members are asked to vote again, but can only do so if they or their proxy are checked in. Unless a \
-                     candidate has dropped out, their proxies cannot vote for them, although they still count as represented",
+                     candidate has dropped out since they voted, their proxies cannot vote for them, although they still count as \
+                     represented",
                 );
             }
             Err(Problem::new(Code::EarlyBallots, detail))

@@ -1,7 +1,7 @@
 //! Keeps a meeting's votes in step with its proceedings: what is being amended, or has been decided, cannot be treated as before.
 
 use voting_core::election::{Charter, Phase, VoteOf};
-use voting_core::entry::Decision;
+use voting_core::entry::{Decision, Wording};
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, LedgerState};
 
@@ -47,6 +47,18 @@ impl Meetings {
             }
             Err(out_of_order(format!("amendments to `{}` have been moved: move another one to change it", item.title())))
         })
+    }
+
+    /// Refuses a correction to a vote that the rest of its meeting would not follow.
+    pub fn check_may_correct(&self, vote: &ElectionState, place: Wording, corrected: &str) -> Result<(), Problem> {
+        let Some(meeting) = vote.meeting_id() else { return Ok(()) };
+        let is_amendment = self.outlined(meeting, |outline| Ok(matches!(outline.find(vote.id().into()), Some((_, Some(_))))))?;
+        if is_amendment && vote.phase() == Phase::Open && matches!(place, Wording::QuestionText { .. }) {
+            let detail = "a motion takes an amendment's words as they were moved: if this one is carried, correct the typo once the \
+                          amended motion is put to the vote, or move a further amendment";
+            return Err(Problem::new(Code::InvalidCorrection, detail));
+        }
+        self.check_corrected_name(vote, place, corrected)
     }
 
     /// Checks the item of a vote that is still on the agenda, in the newest state.

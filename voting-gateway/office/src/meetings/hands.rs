@@ -72,7 +72,7 @@ pub(super) fn check_on_tie(outline: &Outline<'_>, decision: &Decision, tie: Open
         return Ok(());
     }
     let Some(tie) = outline.without_barred(tie) else {
-        return Err(out_of_order("all who are tied hold another office: members must vote again"));
+        return Err(out_of_order("all who are tied hold another office or have withdrawn: members must vote again"));
     };
     let choice = format!("choose {} of {}", tie.seats, join_with_and(&tie.candidates));
     let named = if let Ruling::Elected(names) = &decision.ruling { names.len() } else { 0 };
@@ -123,12 +123,13 @@ fn check_offices(outline: &Outline<'_>, vote: &ElectionState, decision: &Decisio
         }
         unavailable.push(name);
     }
-    if let Some(item) = outline.item(vote.id().into())
-        && !item.own.has_ballot()
-        && let Some(question) = item.question()
-    {
-        let withdrawn = question.withdrawn.iter().filter_map(|option| question.options.get(usize::from(*option)));
-        unavailable.extend(withdrawn.map(|option| option.name.clone()));
+    let by_ballots = vote.outcomes().get(usize::from(decision.contest));
+    let gets_a_seat = |option: u16| seated.contains(&option) && by_ballots.is_none_or(|won| won.elected().all(|it| it != option));
+    for Candidate { option, name, .. } in outline.withdrawn_elsewhere(vote, decision.contest) {
+        if option.is_some_and(gets_a_seat) {
+            return Err(invalid("elected", format!("that would elect `{name}`, who has withdrawn: choose another, or vote again")));
+        }
+        unavailable.push(name);
     }
     check_has_no_rival(vote, decision, &unavailable)?;
     Ok(unavailable)
@@ -141,8 +142,8 @@ fn check_has_no_rival(vote: &ElectionState, decision: &Decision, unavailable: &[
     if decision.manner != Manner::Unopposed || !vote.terms().bylaws(0).one_office {
         return Ok(());
     }
-    for Candidate { name, original, .. } in Candidate::all_in(vote, 0) {
-        if !names.contains(&name) && !unavailable.contains(&name) && !unavailable.contains(&original) {
+    for Candidate { name, .. } in Candidate::all_in(vote, 0) {
+        if !names.contains(&name) && !unavailable.contains(&name) {
             let detail =
                 format!("`{name}` is also standing, so this is not unopposed: record a show of hands, or put it to the vote");
             return Err(invalid("elected", detail));

@@ -2,26 +2,51 @@
 
 use voting_api::VoteDifference;
 use voting_core::election::{Charter, Phase};
-use voting_core::entry::Act;
+use voting_core::entry::{Act, Wording};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::service::Meetings;
 use crate::agenda::office_holders_on;
+use crate::codes::Code;
 use crate::current_charter::ELECTED_ELSEWHERE;
 use crate::elections::derive::difference;
-use crate::elections::outcome::Barred;
+use crate::elections::outcome::{Barred, Candidate};
 use crate::problem::Problem;
 
 impl Meetings {
     /// Says who would be withdrawn if a vote with this charter were called now.
     pub(super) fn describe_office_holders(&self, charter: &Charter) -> Vec<VoteDifference> {
         let state = self.ledgers.chains().of(charter.definition.id).replica.state();
+        let has_early_ballots = state.election(charter.definition.id).is_some_and(|vote| vote.voted() > 0);
         let mut sentences = Vec::new();
         for (_, Barred { candidate, office }) in office_holders_on(&state, charter) {
             sentences.push(difference("result-change-office-holder", &[("name", &candidate.name), ("office", &office)]));
+            if has_early_ballots {
+                sentences.push(difference("result-early-votes-lapse", &[("name", &candidate.name)]));
+            }
         }
         sentences
+    }
+
+    /// Refuses a correction that turns a candidate in a running vote into the holder of another office. Members would go on voting for
+    /// somebody who cannot win.
+    pub(super) fn check_corrected_name(&self, vote: &ElectionState, place: Wording, corrected: &str) -> Result<(), Problem> {
+        let Some(meeting) = vote.meeting_id() else { return Ok(()) };
+        let (Wording::Option { question, .. } | Wording::Person { question, .. }) = place else { return Ok(()) };
+        if !vote.is_called() || vote.phase() != Phase::Open {
+            return Ok(());
+        }
+        let is_renamed = |candidate: &Candidate| vote.original_wording(&place) == Some(candidate.original.as_str());
+        let Some(mut candidate) = Candidate::all_in(vote, question).into_iter().find(is_renamed) else { return Ok(()) };
+        corrected.trim().clone_into(&mut candidate.name);
+        let offices = self.outlined(meeting, |outline| Ok(outline.offices_against(vote, question)))?;
+        let Some(Barred { candidate, office }) = offices.barred(&[candidate]).pop() else { return Ok(()) };
+        let detail = format!(
+            "{} has been elected to `{office}`, and may hold only one office: withdraw `{}` from this vote instead",
+            candidate.name, candidate.original
+        );
+        Err(Problem::new(Code::InvalidCorrection, detail))
     }
 
     /// It follows from the vote's own rules, so it needs no second person. It is safe to repeat.

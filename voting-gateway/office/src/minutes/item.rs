@@ -178,7 +178,9 @@ impl Course<'_> {
         let (minuted, words) = (self.meeting.proceedings().get(decision.number)?, self.reader.words());
         let at = self.reader.time(minuted.timestamp);
         let mut declaration = Declaration::new(sentence(words, decision), chairs_word(words, decision), at, self.presence(minuted));
-        declaration.rules = decision_rules(decision, self.vote(&decision.subject), words);
+        // Only the ledger says which round's rules apply.
+        let Proceeding::Decision(recorded) = &minuted.proceeding else { return None };
+        declaration.rules = decision_rules(decision, self.vote(&recorded.subject.to_string()), words);
         let reason = || decision.retracted_because.clone().unwrap_or_default();
         declaration.retraction = decision.retracted_at.as_deref().map(|at| (self.time(at), reason()));
         Some((minuted.position, declaration))

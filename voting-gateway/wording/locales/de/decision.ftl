@@ -60,3 +60,5 @@ result-advice-seat-names = { $names } sind gewählt, aber wegen eines Gleichstan
 
 result-no-casting-vote = Bei „{ $title }“ gibt es keinen Stichentscheid der Versammlungsleitung.
 result-no-casting-vote-but-lot = Bei „{ $title }“ gibt es keinen Stichentscheid der Versammlungsleitung. Lässt sich ein Gleichstand nicht anders auflösen, entscheidet das Los.
+
+result-early-votes-lapse = Vorab abgegebene Stimmen für { $name } zählen nicht, und ein Stimmzettel, der niemanden sonst nennt, gilt als leer. Dadurch kann eine Mehrheit unerreichbar werden.

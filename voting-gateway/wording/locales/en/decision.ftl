@@ -78,3 +78,7 @@ result-advice-seat-names = { $names } are elected, but a tie has left open who h
 
 result-no-casting-vote = The chair has no casting vote on “{ $title }”.
 result-no-casting-vote-but-lot = The chair has no casting vote on “{ $title }”. If nothing else breaks a tie, lots are drawn.
+
+## Before the holder of another office is left out of a vote
+
+result-early-votes-lapse = Any early votes for { $name } will not count, and a ballot that names nobody else will be blank. That may put a majority out of reach.

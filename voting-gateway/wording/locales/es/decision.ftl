@@ -60,3 +60,5 @@ result-advice-seat-names = La elección de { $names } es firme, pero un empate h
 
 result-no-casting-vote = La presidencia no tiene voto de calidad en «{ $title }».
 result-no-casting-vote-but-lot = La presidencia no tiene voto de calidad en «{ $title }». Si nada más deshace un empate, se decide por sorteo.
+
+result-early-votes-lapse = Los votos anticipados para { $name } no contarán, y una papeleta que no nombre a nadie más quedará en blanco. Eso puede hacer inalcanzable una mayoría.

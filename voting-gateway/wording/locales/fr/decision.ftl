@@ -60,3 +60,5 @@ result-advice-seat-names = L’élection de { $names } est acquise, mais une ég
 
 result-no-casting-vote = La voix de la présidence n’est pas prépondérante pour « { $title } ».
 result-no-casting-vote-but-lot = La voix de la présidence n’est pas prépondérante pour « { $title } ». Si rien d’autre ne permet de trancher une égalité, un tirage au sort a lieu.
+
+result-early-votes-lapse = Les votes anticipés pour { $name } ne compteront pas, et un bulletin qui ne désigne personne d’autre sera blanc. Cela peut rendre une majorité inatteignable.
