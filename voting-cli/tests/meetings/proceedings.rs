@@ -238,3 +238,70 @@ fn each_question_of_a_vote_gets_its_run_off_and_nobody_gets_two_offices() {
     let closed = admin.line("meetings close-vote Spring").exits(0).says("elected in an earlier vote of this meeting is left out");
     assert!(!closed.stdout.contains("earlier question on the ballot"), "{closed:#?}");
 }
+
+#[test]
+fn a_chair_is_told_what_the_rules_leave_out_and_an_auditor_what_stands_in_the_end() {
+    let network = Network::start();
+    let office = Office::of(&network);
+    let admin = &office.admin;
+    let id = spring(admin, "--by-name --casting-vote");
+    let ask = |rest: &str| admin.line(&format!("meetings ask Spring {rest}")).exits(0);
+    let no_casting_vote = "The chair has no casting vote on “Council”.";
+    ask("--later --title Council --method dhondt --seats 3 --candidate Red --candidate Blue").says(no_casting_vote);
+    ask("--later --title Statutes --by-head --motion --majority 3/4");
+    admin.line("meetings announce Spring").exits(0);
+    admin.line("meetings notice Spring").exits(0).says(no_casting_vote);
+    let [ann, ..]: [Member; 6] = Member::all(&office, &id);
+    admin.line("meetings open Spring").exits(0);
+    admin.line("meetings check-in Spring 1 2 3").exits(0);
+    admin.line("meetings open-vote Spring Statutes").exits(0);
+    admin.line("meetings cancel-vote Spring --reason Network").exits(0);
+    admin
+        .line("meetings decide Spring --title Statutes --by hands --carried --for 2 --against 1")
+        .says("fall short of the majority");
+    let uncounted = admin.line("meetings decide Spring Statutes --by hands --carried").exits(0);
+    uncounted.says("not checked against its rule").says("Rule: ");
+
+    ask("--title Chair --candidate Ada --candidate Bob");
+    ann.line("vote LINK --choice Ada").exits(0);
+    admin.line("meetings close-vote Spring").exits(0);
+    admin.line("meetings repeat Spring").exits(0).says("Before this vote is called:").says("Ada has won “Chair”");
+    ann.line("vote LINK --choice Bob").exits(0);
+    admin.line("meetings close-vote Spring").exits(0);
+    admin.line("meetings repeat Spring").exits(0);
+    admin.line("meetings cancel-vote Spring --reason Slip").exits(0).says("the earlier result of `Chair` stands. Elected: Bob.");
+    admin.line("meetings decide Spring --title Chair --by hands --elected Ada").exits(0).says("have already voted on `Chair`");
+    admin.line("meetings close Spring").exits(0);
+    let bundle = admin.path("spring.bundle").display().to_string();
+    admin.line(&format!("export Spring -o {bundle}")).exits(0);
+    let verified = admin.line(&format!("verify {bundle}")).exits(0);
+    verified.says("After all rounds, Chair goes to Bob.\nThis is not the last round: see vote 4.");
+}
+
+#[test]
+fn a_chair_is_warned_before_a_tie_is_given_away_or_left_undecided() {
+    let network = Network::start();
+    let office = Office::of(&network);
+    let admin = &office.admin;
+    let id = spring(admin, "--casting-vote");
+    admin.line("meetings announce Spring").exits(0);
+    let [ann, ben, ..]: [Member; 6] = Member::all(&office, &id);
+    admin.line("meetings open Spring").exits(0);
+    admin.line("meetings check-in Spring 1 2 3").exits(0);
+    for question in ["--title Flag --by-name", "--title Boat"] {
+        admin.line(&format!("meetings ask Spring --motion --by-head {question}")).exits(0);
+        ann.line("vote LINK --choice For").exits(0);
+        ben.line("vote LINK --choice Against").exits(0);
+        admin.line("meetings close-vote Spring").exits(0);
+    }
+    admin.line("meetings announce-vote Spring").exits(0);
+    let casting: Vec<_> = "meetings decide Spring Boat --by casting-vote --carried".split(' ').collect();
+    typed(admin, &casting, &[("[y/N] ", "n\n")]).exits(2).says("may show how members voted").says("nothing was recorded");
+
+    admin.line("meetings ask Spring --title Board --seats 2 --candidate Ada --candidate Bob --candidate Cyd").exits(0);
+    ann.line("vote LINK --choice Ada").exits(0);
+    admin.line("meetings close-vote Spring").exits(0);
+    admin.line("meetings repeat Spring").exits(0).says("To hold a run-off for open seats instead, publish the figures first.");
+    admin.line("meetings cancel-vote Spring --reason Slip").exits(0);
+    admin.line("meetings close Spring").exits(0).says("`Flag` is tied, and no casting vote");
+}

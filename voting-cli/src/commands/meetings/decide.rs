@@ -6,6 +6,7 @@ use voting_client::api::{
     AgendaItem, AgendaKind, AgendaStatus, DecidedBy, DecisionModel, DecisionOutcome, HandCount, NewDecision, QuestionOutcome,
 };
 use voting_client::naming::is_same_title;
+use voting_core::election::Phase;
 
 use super::{FloorArg, MeetingArg};
 use crate::agenda::{find_item, find_item_or_floor, pending_amendment};
@@ -111,8 +112,14 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let mut new = args.declaration()?;
     let (meeting, shown) = args.which.meeting.shown(&context.client()?).await?;
     new.subject = args.subject(&shown, &context.out)?;
-    new.title = args.title.clone().filter(|_| new.subject.is_none());
+    if new.subject.is_none() {
+        new.title.clone_from(&args.title);
+        args.confirm_namesake(&shown, &context.out)?;
+    }
     args.confirm_tie(&shown, &context.out)?;
+    if let Some(subject) = &new.subject {
+        args.confirm_held_tie(&shown, subject, &context.out)?;
+    }
     let decision = meeting.decide(&new).await?;
     if let Some(reason) = &decision.unchecked_reason {
         let rules: String = decision.unchecked_rules.get("en").into_iter().flatten().map(|rule| format!("\n  {rule}")).collect();
@@ -146,6 +153,36 @@ impl Args {
             self.in_favour.zip(self.against).map(|(in_favour, against)| HandCount::new(in_favour, against, self.abstaining));
         new.set_aside_early_ballots = self.set_aside_early_ballots.then_some(true);
         Ok(new)
+    }
+
+    /// Asks before a matter from the floor takes the title of a vote, because the minutes would then seem to have two outcomes for it.
+    fn confirm_namesake(&self, meeting: &Meeting, out: &Output) -> Result<()> {
+        let Some(title) = &self.title else { return Ok(()) };
+        let is_namesake =
+            |item: &AgendaItem| item.status == AgendaStatus::Done && !item.votes.is_empty() && is_same_title(title, &item.title);
+        if !meeting.agenda.iter().any(is_namesake) {
+            return Ok(());
+        }
+        out.warn(format!("members have already voted on `{title}`: this is a separate matter, and that vote's result stands"));
+        self.consent.confirm(out, "Record it under the same title?", "nothing was recorded")
+    }
+
+    /// Asks before a casting vote gives away the figures that are held back to keep the votes secret.
+    fn confirm_held_tie(&self, meeting: &Meeting, subject: &str, out: &Output) -> Result<()> {
+        let of_items = meeting.agenda.iter().map(|item| &item.votes);
+        let of_amendments = meeting.agenda.iter().flat_map(|item| &item.amendments).map(|amendment| &amendment.votes);
+        let Some(rounds) = of_items.chain(of_amendments).find(|rounds| rounds.iter().any(|id| id == subject)) else {
+            return Ok(());
+        };
+        let last = meeting.votes.iter().rfind(|vote| rounds.contains(&vote.id) && vote.cancel_reason.is_none());
+        let is_held = last.is_some_and(|vote| vote.held.is_some() && vote.phase() == Ok(Phase::Tallied));
+        if self.by != Manner::CastingVote || !is_held {
+            return Ok(());
+        }
+        out.warn(
+            "the figures are held back, but a casting vote tells everybody that they are tied, which may show how members voted",
+        );
+        self.consent.confirm(out, "Give it anyway?", "nothing was recorded")
     }
 
     /// Points to the casting vote before tied hands go on record, because only a retraction could make way for it afterwards.
@@ -197,7 +234,12 @@ fn item_titled<'a>(meeting: &'a Meeting, title: &str, is_tie: bool) -> Result<Op
         _ => true,
     };
     let named: Vec<&AgendaItem> = meeting.agenda.iter().filter(|item| is_same_title(title, &item.title)).collect();
-    let open: Vec<&AgendaItem> = named.iter().copied().filter(is_open).collect();
+    let mut open: Vec<&AgendaItem> = named.iter().copied().filter(is_open).collect();
+    // A vote that was called and then cancelled is still undecided, unless it has been added again.
+    if named.iter().all(|item| item.status == AgendaStatus::Dropped) && open.is_empty() {
+        let was_called = |id: &String| meeting.votes.iter().any(|vote| vote.id == *id && vote.called_at.is_some());
+        open.extend(named.iter().filter(|item| item.votes.iter().any(was_called)));
+    }
     match open.as_slice() {
         // A repeated command must not record its decision again as a new matter. Only what came from the floor may come twice.
         [] => Ok(named.into_iter().rfind(|item| standing(item).next().is_some() && !(item.from_floor && item.votes.is_empty()))),

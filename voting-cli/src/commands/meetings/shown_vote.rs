@@ -1,7 +1,7 @@
 //! Prints one vote of a meeting after a step of the chair.
 
 use serde::Serialize;
-use voting_client::api::{Scale, VoteObstacle, full};
+use voting_client::api::{RoundStatus, Scale, VoteObstacle, full};
 use voting_client::office::Meeting;
 use voting_core::election::Phase;
 use voting_gateway::{Remedy, Stop, Stopped};
@@ -14,7 +14,7 @@ use crate::context::Context;
 use crate::disclosure::{describe_verdicts, missed_quorum, revealed, warnings};
 use crate::exit::Result;
 use crate::meeting::{describe_members, describe_quorum};
-use crate::output::{Format, fields, pluralize};
+use crate::output::{Format, Output, fields, pluralize};
 use crate::partner::{self, Status};
 use crate::proceedings::quote;
 use crate::result;
@@ -74,6 +74,9 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
     }
     let (vote, now) = (&vote, meeting.show_full().await?);
     let succession = Succession::of(&now, vote);
+    if vote.phase()? == Phase::Cancelled {
+        warn_of_earlier_result(&now, vote, &context.out);
+    }
     vote.missed_quorum.iter().for_each(|missed| context.out.warn(missed_quorum(missed)));
     if let Some(warning) = &vote.warning {
         warnings(warning).iter().for_each(|text| context.out.warn(text));
@@ -128,6 +131,19 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
         context.out.note(format!("a run-off can fill the remaining seats: voting meetings repeat {} --keep top-two", meeting.id()));
     }
     Ok(())
+}
+
+/// Says what stands now that a further round is cancelled.
+fn warn_of_earlier_result(meeting: &full::Meeting, cancelled: &full::MeetingVote, out: &Output) {
+    let Some(item) = item_of(meeting, &cancelled.id) else { return };
+    for outcome in item.outcomes.iter().filter(|outcome| outcome.round_of(&cancelled.id).is_some()) {
+        if outcome.rounds.iter().any(|round| round.status == RoundStatus::Stands) {
+            out.warn(format!("without this round, the earlier result of `{}` stands. {}", outcome.title, outcome.summary_in("en")));
+        }
+        for winner in outcome.winners.iter().filter(|winner| cancelled.withdrawals.iter().any(|gone| gone.name == winner.name)) {
+            out.warn(format!("{} has withdrawn, but keeps that seat unless you repeat the vote", winner.name));
+        }
+    }
 }
 
 /// Prints a vote whose outcome was announced without its figures.

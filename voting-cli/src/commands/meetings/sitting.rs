@@ -46,6 +46,9 @@ pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting>
     let shown = meeting.show_full().await.ok();
     if let Some(shown) = &shown {
         super::early::warn_of_unused(shown, &context.out);
+        for item in shown.agenda.iter().filter(|item| !item.ties.is_empty()) {
+            context.out.warn(format!("`{}` is tied, and no casting vote can be given once the meeting is closed", item.title));
+        }
     }
     let votes = shown.map(|shown| shown.votes).unwrap_or_default();
     for vote in votes.iter().filter(|vote| vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none()) {

@@ -344,3 +344,27 @@ it('adjourns a meeting without a quorum, and asks before it sits long before its
   await toggle('Motion from the floor');
   expect((await find('button', 'Decide it without a ballot')).getAttribute('aria-disabled')).toBe('true');
 });
+
+it('says in the editor and before the call that lists have no casting vote', async () => {
+  const council = { title: 'Council', method: 'dhondt', seats: 3, options: options('Red', 'Blue') };
+  const { chair, open } = await announced([council], { rules: { casting_vote: true } });
+  await chair();
+  await press('Edit: Council');
+  await sees(/^The chair has no casting vote between lists/);
+  await press('Discard');
+  await open(4);
+  await press('Put to the vote: Council');
+  await sees(/^The chair has no casting vote on “Council”/);
+});
+
+it('says that cancelling a repeat leaves the earlier result standing', async () => {
+  const { items, post, cast, open } = await announced([FEE]);
+  await open(2);
+  await post(`/votes/${items[0]}/open`);
+  cast(0, 'For');
+  await post(`/votes/${items[0]}/close`);
+  await post(`/votes/${items[0]}/repeat`, { keep: 'all' });
+  await find('heading', /round 2/);
+  await press(/^Cancel the vote/);
+  await sees(/^The earlier result will stand/);
+});

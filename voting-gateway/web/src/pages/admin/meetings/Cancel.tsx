@@ -8,13 +8,20 @@ import { cancelElection } from '../service';
 import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
 import { cancelVote, useRefresh } from './service';
 
+function hasEarlierResult(meeting: Meeting, vote: MeetingVote): boolean {
+  const earlier = meeting.votes.find(({ id }) => id === vote.follows);
+  return earlier !== undefined && (earlier.phase !== 'cancelled' || hasEarlierResult(meeting, earlier));
+}
+
 /** Cancels a vote, or takes it off the agenda. */
 export function CancelVote({ meeting, vote }: { meeting: Meeting; vote: MeetingVote }) {
+  const t = useTranslations('chair.cancel');
   const { id } = meeting;
   const early = earlyBallotsIn(meeting, vote);
   const kind = vote.called_at === undefined && !vote.ahead ? 'item' : 'vote';
   return (
     <Cancel id={id} kind={kind} title={vote.title} run={(reason) => cancelVote(id, vote.id, reason, early)}>
+      {hasEarlierResult(meeting, vote) && <p>{t('earlierStands')}</p>}
       <EarlyBallots count={early} vote={vote} />
     </Cancel>
   );

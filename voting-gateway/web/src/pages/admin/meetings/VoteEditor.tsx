@@ -17,6 +17,7 @@ import { draftFrom, isSame, newDraft, replacingContests, requestOf, tiesOf } fro
 import { contestField } from '../fieldPath';
 import { IssueList } from '../IssueList';
 import { LeaveGuard } from '../LeaveGuard';
+import { supportedRules } from '../methods';
 import type { Draft, QuestionDraft } from '../model';
 import { stepOf } from '../refusal';
 import { ElectorateContext } from '../rules/electorate';
@@ -78,6 +79,9 @@ function withMeetingTies({ rules }: Meeting, draft: Draft): Draft {
   if (!rules?.casting_vote) return draft;
   return { ...draft, questions: draft.questions.map((one) => ({ ...one, ties: one.ties ?? 'fail' })) };
 }
+
+const hasListsWithLot = ({ method, rules, ties }: QuestionDraft): boolean =>
+  !supportedRules(method, rules).ties && ties !== 'listed' && (rules.ties?.at(-1) ?? 'lot') === 'lot';
 
 interface Saving {
   vote: NewVote;
@@ -181,6 +185,7 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
         </HasCastingVote>
       </InMeeting>
       <Vacancies questions={draft.questions} />
+      {meeting.rules?.casting_vote && draft.questions.some(hasListsWithLot) && <p className="muted">{t('listTies')}</p>}
       {hasTitle && (
         <Field
           label={t('title')}
