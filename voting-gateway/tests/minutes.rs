@@ -4,9 +4,14 @@ use std::process::Command;
 
 use reqwest::Method;
 use serde_json::json;
+use voting_api::RollSource;
 use voting_core::ballot::Selection;
 use voting_core::ranking::Ranking;
+use voting_gateway::Role;
 
+use crate::organisers::someone;
+use crate::own_rules::{Synod, open_ballots, options};
+use crate::own_rules_mixed::{Session, path_of, post};
 use crate::support::{Gateway, key_of};
 
 /// Downloads a PDF, and returns its text with single spaces.
@@ -98,4 +103,62 @@ async fn a_tie_between_lists_is_in_the_result_and_the_minutes() {
     assert_eq!((&contest["ties"], &contest["decided_by_lot"]), (&json!([tie]), &json!([])));
     let text = pdf_text(&gateway, &format!("/elections/{id}/minutes.pdf"), None).await;
     assert_has(&text, &["Red and Blue were tied for the last seat", "decided in favour of Blue."]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_withdrawal_from_a_cancelled_vote_is_minuted_under_the_corrected_name() {
+    let synod = Synod::start().await;
+    let chair = json!({"title": "Chair", "method": "plurality", "options": options(&["Adda", "Bob", "Cyd"])});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[chair], &[1, 2]).await;
+    let in_meeting = format!("{}/votes/{}", session.path, session.votes[0]);
+    let path = format!("/elections/{}", session.votes[0]);
+    post(&synod, &format!("{in_meeting}/open"), json!({})).await;
+    post(&synod, &format!("{path}/corrections"), json!({"place": "option", "question": 0, "option": 0, "corrected": "Ada"})).await;
+    withdraw_first(&synod, &path).await;
+    post(&synod, &format!("{in_meeting}/cancel"), json!({"reason": "The network failed"})).await;
+    let minutes = minutes_of(&synod, &session).await;
+    assert!(minutes.contains("Withdrawn: Ada (corrected from Adda)"), "{minutes}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_amendment_is_minuted_against_the_corrected_wording() {
+    let synod = Synod::start().await;
+    let fee = json!({"title": "Fee", "motion": true, "text": "The fee is nien."});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[fee], &[1, 2]).await;
+    let motion = &session.votes[0];
+    let correction = json!({"place": "question-text", "question": 0, "corrected": "The fee is nine."});
+    post(&synod, &format!("/elections/{motion}/corrections"), correction).await;
+    post(&synod, &format!("{}/amendments", session.path), json!({"motion": motion, "wording": "The fee is ten."})).await;
+    let minutes = minutes_of(&synod, &session).await;
+    assert!(minutes.contains("Original wording The fee is nine."), "{minutes}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn somebody_who_has_withdrawn_has_no_pairwise_figures() {
+    let synod = Synod::start().await;
+    let contests = json!([{"title": "Chair", "method": "ranked-pairs", "options": options(&["Ada", "Bob", "Cyd"])}]);
+    let draft = post(&synod, "/elections", open_ballots(&contests)).await;
+    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    election.open().await.unwrap();
+    synod.vote(&election, [vec![Selection::Ranking(Ranking::strict([1, 0, 2]))]]).await;
+    withdraw_first(&synod, &path_of(&draft)).await;
+    synod.close(&election).await;
+    let minutes = pdf_text(&synod.gateway, &format!("{}/minutes.pdf", path_of(&draft)), Some(&synod.admin)).await;
+    assert!(minutes.contains("– 1 –") && minutes.contains("– – –"), "{minutes}");
+    synod.gateway.stop().await;
+}
+
+/// Withdraws the first option of the election at `path`.
+async fn withdraw_first(synod: &Synod, path: &str) {
+    post(synod, &format!("{path}/withdrawals"), json!({"contest": 0, "option": 0, "reason": "Has left"})).await;
+    let second = someone(&synod.gateway, "second", Role::Admin).await;
+    assert_eq!(synod.gateway.post(&format!("{path}/withdrawals/1/agree"), Some(&second), json!({})).await.0, 200);
+}
+
+async fn minutes_of(synod: &Synod, session: &Session) -> String {
+    let path = format!("{}/minutes.pdf", session.path.replace("meetings", "elections"));
+    pdf_text(&synod.gateway, &path, Some(&synod.admin)).await
 }

@@ -1,7 +1,7 @@
 //! What the minutes of a meeting record besides its votes: its agenda, amendments, decisions without ballots and adjournments, and
 //! the secretary's own text. Any text may be empty, and is then left out.
 
-use crate::model::{Headcount, Quorum, Time};
+use crate::model::{Headcount, Incident, Quorum, Time};
 use crate::own_rules::OwnRules;
 
 /// The course of a meeting. By default its minutes have only its votes.
@@ -169,6 +169,8 @@ pub struct Ballot {
     pub own_rules: Vec<(usize, OwnRules)>,
     /// The index of each question whose verdict is not the last word, and what to say in its place, in the minutes' language.
     pub summaries: Vec<(usize, String)>,
+    /// Who withdrew from it. They are printed if it was cancelled, because a count has them among its incidents.
+    pub withdrawals: Vec<Incident>,
 }
 
 impl Ballot {

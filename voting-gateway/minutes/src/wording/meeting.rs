@@ -70,7 +70,8 @@ impl Words {
                 None => record.push(self.paragraph(Role::Strong, "minutes-vote-unfinished")),
             },
             End::Cancelled(reason) => {
-                record.push(Block::Text(Role::Strong, self.texts.say("minutes-vote-cancelled", &[("reason", reason)])))
+                record.push(Block::Text(Role::Strong, self.texts.say("minutes-vote-cancelled", &[("reason", reason)])));
+                record.extend(self.incidents(&ballot.withdrawals).into_iter().map(|fact| self.fact_as_note(fact)));
             }
             End::Counted { count, .. } => {
                 for (at, question) in count.questions.iter().enumerate() {
@@ -80,11 +81,14 @@ impl Words {
                     record.extend(words.within(question).question(question, ballot, at));
                 }
                 let facts = self.incidents(&count.incidents).into_iter().chain(self.hashes(count, ballot));
-                let notes = facts.map(|(label, value)| self.texts.say("format-labelled", &[("label", &label), ("value", &value)]));
-                record.extend(notes.map(|note| Block::Text(Role::Note, note)));
+                record.extend(facts.map(|fact| self.fact_as_note(fact)));
             }
         }
         record
+    }
+
+    fn fact_as_note(self, (label, value): (String, String)) -> Block {
+        Block::Text(Role::Note, self.texts.say("format-labelled", &[("label", &label), ("value", &value)]))
     }
 
     pub(super) fn attendees(self, present: Headcount, represented: Option<Headcount>) -> String {

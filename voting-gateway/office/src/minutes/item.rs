@@ -10,7 +10,7 @@ use voting_minutes::{End, Meeting};
 
 use super::course::{Course, Passage, ballot};
 use super::outcome;
-use crate::agenda::{audience_name, casting_votes, decision_rules, wording_of};
+use crate::agenda::{audience_name, casting_votes, corrected_wording, decision_rules, wording_of};
 use crate::decision_words::{chairs_word, changes, sentence};
 
 impl Course<'_> {
@@ -31,10 +31,12 @@ impl Course<'_> {
             let vote = self.vote(&item.id).filter(|_| item.kind != AgendaKind::Ballot);
             heading.audience = vote.and_then(|vote| audience_name(vote, 0)).cloned();
         }
-        let original = (!item.amendments.is_empty()).then(|| Entry::OriginalWording(self.original(item)));
         let mut entries = vec![Entry::Item(heading)];
         entries.extend(outcome::entries(&item.outcomes, item.outcomes.len() > 1, self.reader));
-        entries.extend(original);
+        if !item.amendments.is_empty() {
+            // Amendments list their changes against the corrected words.
+            entries.extend(self.vote(&item.id).map(|vote| Entry::OriginalWording(corrected_wording(vote).to_owned())));
+        }
         entries.extend(self.note(&item.id));
         entries
     }

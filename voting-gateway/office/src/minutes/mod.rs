@@ -157,6 +157,7 @@ impl Issuer<'_> {
             if let Entry::Ballot(entry) = entry
                 && let Some(vote) = course.called.get(entry.vote).and_then(|(id, _)| state.election(*id))
             {
+                entry.withdrawals = reader.withdrawals(vote);
                 entry.own_rules = own_rules::of(vote, self.units.scale(), reader.words());
             }
         }
@@ -227,19 +228,18 @@ impl Reader {
         })
     }
 
-    fn incidents(self, election: &ElectionState) -> Vec<Incident> {
+    fn withdrawals(self, election: &ElectionState) -> Vec<Incident> {
         let texts = election.charter().definition_in(self.language.tag());
-        let added = election.roll_extensions().iter().map(|added| Incident::VotersAdded {
-            at: self.time(added.timestamp),
-            voters: added.voters,
-            reason: added.reason.clone(),
-        });
-        let withdrawn = election.withdrawals().iter().map(|withdrawal| Incident::Withdrawal {
-            at: self.time(withdrawal.timestamp),
-            name: texts.option_name(withdrawal.contest, withdrawal.option).unwrap_or_default().to_owned(),
-            reason: withdrawal.reason.clone(),
-        });
         let words = template::Language::of(self.language.tag()).unwrap_or_default();
+        let withdrawn = election.withdrawals().iter().map(|withdrawal| {
+            let name = texts.option_name(withdrawal.contest, withdrawal.option).unwrap_or_default();
+            let place = Wording::Option { question: withdrawal.contest, option: withdrawal.option };
+            Incident::Withdrawal {
+                at: self.time(withdrawal.timestamp),
+                name: template::marked_name(name, place, election, words),
+                reason: withdrawal.reason.clone(),
+            }
+        });
         let left_a_list = election.determinations().iter().filter_map(|determined| {
             let Determination::Withdrawal { contest, person, reason } = &determined.determination else { return None };
             let name = &election.terms().bylaws(usize::from(*contest)).candidates.get(usize::from(*person))?.name;
@@ -249,13 +249,22 @@ impl Reader {
                 reason: reason.clone(),
             })
         });
+        withdrawn.chain(left_a_list).collect()
+    }
+
+    fn incidents(self, election: &ElectionState) -> Vec<Incident> {
+        let added = election.roll_extensions().iter().map(|added| Incident::VotersAdded {
+            at: self.time(added.timestamp),
+            voters: added.voters,
+            reason: added.reason.clone(),
+        });
         let restored = election.restores().iter().map(|restore| Incident::Restore {
             at: self.time(restore.timestamp),
             copied: self.time(restore.copied_at),
             may_have_lost_ballots: restore.may_have_lost_ballots(),
             extended_until: restore.until.map(|until| self.time(until)),
         });
-        added.chain(withdrawn).chain(left_a_list).chain(restored).collect()
+        added.chain(self.withdrawals(election)).chain(restored).collect()
     }
 
     /// Returns when an election entered a phase.

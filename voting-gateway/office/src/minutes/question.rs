@@ -28,9 +28,10 @@ pub(super) fn of(
     let words = template::Language::of(language.tag()).unwrap_or_default();
     let choice = |option: &OptionAccount| {
         let at = usize::from(option.option);
+        // The count compares the others with nobody, whatever the ballots say.
+        let is_compared = option.left_out.is_none() && option.mark != Some(OptionMark::Withdrawn);
         let preferences = match &outcome.pairs {
-            // The count has compared it with nobody, whatever the ballots say.
-            Some(pairs) if option.left_out.is_none() => pairs.preferences.chunks(order.len()).nth(at).unwrap_or_default(),
+            Some(pairs) if is_compared => pairs.preferences.chunks(order.len()).nth(at).unwrap_or_default(),
             _ => &[],
         };
         let name = texts.options.get(at).map_or(&option.name, |translated| &translated.name);
