@@ -93,9 +93,11 @@ struct Outlook {
 
 impl Outlook {
     async fn of(client: &Client, election: &ParsedElection) -> Self {
-        let meeting = election.full.meeting.as_deref().filter(|_| election.phase == Phase::Published);
         let unknown = Self { is_in_meeting: election.full.meeting.is_some(), ..Self::default() };
-        let Some(meeting) = meeting.and_then(|id| client.parse_id(id).ok()) else { return unknown };
+        if election.phase != Phase::Published {
+            return unknown;
+        }
+        let Some(meeting) = election.full.meeting.as_deref().and_then(|id| client.parse_id(id).ok()) else { return unknown };
         let Ok(meeting) = client.meeting_full(meeting).await else { return unknown };
         let hides_record = |vote: &MeetingVote| {
             vote.phase().is_ok_and(|phase| !phase.is_finished()) && (vote.held.is_some() || (!vote.secret && vote.voted > 0))
@@ -142,7 +144,9 @@ fn result_text(
         match round.and_then(|round| round.summary_in("en")) {
             None if decided.is_empty() => text.push_str(&counted),
             summary => {
-                text.extend(summary.map(|summary| sanitize(summary) + "\n"));
+                if summary != outcome.map(|outcome| outcome.summary_in("en")) {
+                    text.extend(summary.map(|summary| sanitize(summary) + "\n"));
+                }
                 let heading = if decided.is_empty() { "In this round" } else { "Before the casting vote" };
                 text.push_str(&format!("{decided}{heading}, the count was:\n{}", indented(counted.lines().map(str::to_owned))));
             }
@@ -331,6 +335,26 @@ mod tests {
             reasons,
             &Outlook::default(),
         )
+    }
+
+    #[test]
+    fn an_open_tie_is_stated_once() {
+        let tied = json!({"en": "The chair has the casting vote."});
+        let id = ElectionId([1; 16]);
+        let result = json!({
+            "election_id": id, "phase": "published", "final": true, "total_votes": 0,
+            "contests": [{
+                "title": "Who?", "method": "plurality", "seats": 1, "ballots": 0, "weight": 0, "blank": 0, "undervotes": 0, "ties": [],
+                "options": [], "share_of": 0,
+            }],
+            "outcomes": [{
+                "contest": 0, "title": "Who?", "kind": "candidates", "verdict": "undecided", "seats": 1, "open_seats": 1, "winners": [],
+                "summary": tied, "has_history": true,
+                "rounds": [{"kind": "ballot", "status": "stands", "vote": id, "contest": 0, "summary": tied}],
+            }],
+        });
+        let text = text_of(&serde_json::from_value(result).unwrap());
+        assert_eq!(text.matches("The chair has the casting vote.").count(), 1, "{text}");
     }
 
     #[test]
