@@ -33,6 +33,10 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
       { id: 'a', title: 'Dues', phase: 'tallied', voted: 7 },
       { id: 'b', title: 'Chair', phase: 'cancelled', voted: 0 },
     ],
+    items: [
+      { id: 'a', title: 'Dues', votes: ['a'], outcomes: [] },
+      { id: 'b', title: 'Chair', votes: ['b'], outcomes: [] },
+    ],
     has_bundle: false,
     erase_by: AT,
   };

@@ -70,7 +70,7 @@ describe('a correction', () => {
     await sees('You have not changed anything yet.');
     await fill('It should read', 'Bob');
     await answer('Publish the correction');
-    await sees(/another option may have that name/);
+    await sees(/another option of this question has, or had, that name/);
     await fill('It should read', 'Ada Lovelace');
     await answer('Publish the correction');
     await sees(/^Correction to question 1, made on .* Voting had already begun/);
@@ -99,6 +99,7 @@ describe('a correction', () => {
     await finalResult(id);
     await visit(`/app/elections/${id}/result`);
     await sees(MENDED);
+    await sees('Ada Lovelace (corrected from Ada Lovelase) is elected.');
   });
 
   it("of a meeting's vote is on the members' page", async () => {

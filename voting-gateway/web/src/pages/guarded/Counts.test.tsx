@@ -1,46 +1,67 @@
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import type { Account } from '../result/account';
-import { accountOf } from '../result/testing';
+import type { QuestionOutcome } from '../result/outcome';
+import { accountOf, castFor } from '../result/testing';
 import { show } from '../ruled/testing';
 import { ElectionCount, MeetingCounts } from './Counts';
 
 const carried = accountOf([], { kind: 'motion', verdict: 'carried' });
 const rejected = accountOf([], { kind: 'motion', verdict: 'rejected' });
 
-const countOf = (id: string, account: Account, more: object = {}, castingVotes: object[] = []) => ({
+const countOf = (id: string, account: Account, more: object = {}) => ({
   id,
   title: id,
   phase: 'published',
-  result: { accounts: [account], contests: [], total_votes: 4, casting_votes: castingVotes },
-  ...more,
+  result: { accounts: [account], contests: [], total_votes: 4, ...more },
 });
 
-async function verdictsOf(...counts: object[]): Promise<(string | null)[]> {
-  await show(<MeetingCounts guarded={{ partner_name: 'Rowers', counts } as never} />, ['guarded', 'result']);
-  return (await screen.findAllByRole('listitem')).map(({ textContent }) => textContent);
+/** Returns the text of an item with these votes. */
+async function textOf(outcome: QuestionOutcome, counts: { id: string; phase: string }[], amendment?: string): Promise<string> {
+  const item = { id: 'i', title: 'Boat', amendment, votes: counts.map(({ id }) => id), outcomes: [outcome] };
+  await show(<MeetingCounts guarded={{ partner_name: 'Rowers', counts, items: [item] } as never} />, ['guarded', 'result']);
+  return (await screen.findByRole('article')).textContent;
 }
 
+const motion = (summary: string, rounds: QuestionOutcome['rounds']): QuestionOutcome => ({
+  ...castFor(''),
+  kind: 'motion',
+  winners: [],
+  rounds,
+  summary: { en: summary },
+});
+
 it('leads with the casting vote, and never calls its tie a rejection', async () => {
-  const casting = { contest: 0, by: 'casting-vote', outcome: 'carried', elected: [] };
-  await verdictsOf(countOf('Boat', rejected, {}, [casting]));
-  expect((await screen.findByText('Declared by the chair')).closest('li')?.textContent).toBe(
-    'Chair: Carried by the chair’s casting vote.Declared by the chairThe vote was tied.',
+  const text = await textOf(motion('Carried on the chair’s casting vote.', castFor('').rounds), [countOf('e', rejected)]);
+  expect(text).toMatch(/^BoatCarried on the chair’s casting vote\.Declared by the chairThe ballot was tied\./);
+  expect(text).not.toMatch(/rejected/i);
+});
+
+it('leads with the outcome of the last round, and says what became of the others', async () => {
+  const outcome = motion('The motion is rejected.', [
+    { kind: 'ballot', status: 'superseded', vote: 'a', contest: 0, summary: { en: 'This round no longer counts.' } },
+    { kind: 'repeat', status: 'cancelled', vote: 'b', contest: 0 },
+    { kind: 'repeat', status: 'stands', vote: 'c', contest: 0 },
+  ]);
+  const text = await textOf(outcome, [countOf('a', carried), { id: 'b', phase: 'cancelled' }, countOf('c', rejected)]);
+  expect(text).toMatch(
+    /^BoatThe motion is rejected\.Vote 1This round no longer counts.*Vote 2.*cancelled.*Vote 3This round: Rejected/,
+  );
+  expect(text).not.toMatch(/carried/i);
+});
+
+it('marks hands as the chair’s word, and promises no result of the vote that they replaced', async () => {
+  const outcome = motion('Carried by a show of hands.', [{ kind: 'hands', status: 'stands', contest: 0 }]);
+  expect(await textOf(outcome, [{ id: 'a', phase: 'draft' }], 'Buy two.')).toMatch(
+    /^Amendment to “Boat”Buy two\.Carried by a show of hands\.Declared by the chair$/,
   );
 });
 
-it('points from a repeated vote to the last round, past a cancelled one', async () => {
-  const cancelled = { id: 'Round 2', title: 'Round 2', phase: 'cancelled', follows: 'Round 1' };
-  expect(await verdictsOf(countOf('Round 1', carried), cancelled, countOf('Round 3', rejected, { follows: 'Round 2' }))).toEqual([
-    'Chair: The question was put again in “Round 3”.From these ballots alone: Carried.',
-    'Chair: Rejected.',
-  ]);
-  expect(screen.getAllByText('Final result')).toHaveLength(1);
-});
-
-it('lets a result stand if its repeat was cancelled', async () => {
-  const cancelled = { id: 'Round 2', title: 'Round 2', phase: 'cancelled', follows: 'Round 1' };
-  expect(await verdictsOf(countOf('Round 1', carried), cancelled)).toEqual(['Chair: Carried.']);
+it('names the posts that were filled without a vote', async () => {
+  const posts = [{ title: 'Auditor', verdict: 'elected', summary: { en: 'Elected unopposed: Eve.' } }];
+  const guarded = { partner_name: 'Rowers', roll_size: 4, counts: [countOf('e', carried, { posts_without_vote: posts })] };
+  await show(<ElectionCount guarded={guarded as never} rules={undefined} />, ['guarded', 'result']);
+  await screen.findByText('Elected unopposed: Eve.');
 });
 
 it('says of an election without a winner that a run-off is not shown', async () => {

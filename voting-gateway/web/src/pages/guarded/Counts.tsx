@@ -1,23 +1,24 @@
 /** The partner's own count, shown with the components of the result page. */
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
 import { Details } from '../../ui/Details';
-import { PhaseChip } from '../elections/PhaseChip';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
 import { allWithdrawals, WithdrawnOptions } from '../elections/WithdrawnOptions';
-import { Declared } from '../meeting/Declared';
 import { refuses } from '../partner/service';
 import { type Account, withTextsOf } from '../result/account';
 import { ContestView } from '../result/ContestView';
-import { reasonIn, useBareReason } from '../result/Decision';
-import { withoutWinners } from '../result/outcome';
-import { Sentences } from '../result/Sentences';
+import { reasonIn } from '../result/Decision';
+import { Explanations } from '../result/Explanations';
+import { OtherResult } from '../result/OtherResult';
+import { isPartial, partOf, type QuestionOutcome, withoutWinners } from '../result/outcome';
+import { PostsWithoutVote, Sentences, useSentence } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
-import { type Besides, besidesOf } from './rounds';
-import type { GuardedCount, GuardedElection } from './service';
+import { useCorrectedNames } from '../result/useNames';
+import { Summary, Verdict } from '../result/Verdict';
+import type { GuardedCount, GuardedElection, GuardedItem } from './service';
 
 /** Whether a run-off may have followed. It would be an election of its own, which a partner cannot tie to this one. */
 const leavesOpen = (account: Account): boolean =>
@@ -26,14 +27,16 @@ const leavesOpen = (account: Account): boolean =>
 export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; rules: Election | undefined }): ReactNode {
   const t = useTranslations('guarded.count');
   const election = useTranslated(rules);
+  const corrected = useCorrectedNames(rules?.corrections);
   const [count] = guarded.counts;
   if (!count) return null;
   const { phase, result, voted } = count;
-  const accounts = result?.accounts?.map((account) => (election ? withTextsOf(election, account) : account)) ?? [];
+  const accounts = result?.accounts?.map((account) => corrected(account, election && withTextsOf(election, account))) ?? [];
   return (
     <>
       <section className="stack" aria-labelledby="count">
         <h2 id="count">{t('title', { partner: guarded.partner_name })}</h2>
+        <PostsWithoutVote posts={result?.posts_without_vote} />
         {result ? <Sentences accounts={accounts} /> : <NoResult count={count} guarded={guarded} />}
         {accounts.some(leavesOpen) && <p>{t('runOffElsewhere')}</p>}
         {result && election && <UnitsNote election={election} />}
@@ -49,87 +52,115 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
           isOnlineOnly={!result && !!rules?.paper}
         />
       </section>
-      {result && <Figures accounts={accounts} count={count} guarded={guarded} />}
+      {result && <Figures accounts={accounts} count={count} />}
     </>
   );
 }
 
-export function MeetingCounts({ guarded }: { guarded: GuardedElection }): ReactNode {
+interface MeetingProps {
+  guarded: GuardedElection;
+  /** Those of the meeting and of all its votes. */
+  corrections?: Election['corrections'];
+}
+
+export function MeetingCounts({ guarded, corrections }: MeetingProps): ReactNode {
   const t = useTranslations('guarded.count');
+  const { items = [] } = guarded;
   return (
     <section className="stack" aria-labelledby="count">
       <h2 id="count">{t('title', { partner: guarded.partner_name })}</h2>
-      {guarded.counts.length === 0 && <p>{t('noVotes')}</p>}
-      {guarded.counts.map((count) => (
-        <Vote key={count.id} count={count} guarded={guarded} />
+      {items.length === 0 && <p>{t('noVotes')}</p>}
+      {items.map((item) => (
+        <Item key={item.id} item={item} guarded={guarded} corrections={corrections} />
       ))}
     </section>
   );
 }
 
-interface CountProps {
-  count: GuardedCount;
-  guarded: GuardedElection;
+/** Leaves out a vote that nobody took part in, because an amendment or a decision took its place before it was called. */
+function countsOn({ votes, outcomes }: GuardedItem, counts: GuardedCount[]): GuardedCount[] {
+  const own = counts.filter(({ id }) => votes.includes(id));
+  const rounds = outcomes.flatMap((outcome) => outcome.rounds);
+  if (rounds.length === 0) return own;
+  return own.filter(({ id, voted }) => voted > 0 || rounds.some(({ vote }) => vote === id));
 }
 
-function Vote({ count, guarded }: CountProps): ReactNode {
+/** What stands on an item, and below it the votes that led there. */
+function Item({ item, guarded, corrections }: MeetingProps & { item: GuardedItem }): ReactNode {
   const t = useTranslations('guarded.count');
-  const { title, phase, result } = count;
-  const accounts = result?.accounts ?? [];
-  // The chip would call such a result final.
-  const isFollowed = accounts.some((account) => besidesOf(account, count, guarded.counts).later);
-  const verdictOf = (account: Account, sentence: string): ReactNode => (
-    <Verdict account={account} besides={besidesOf(account, count, guarded.counts)} sentence={sentence} />
-  );
+  const { title, amendment, outcomes } = item;
+  const counts = countsOn(item, guarded.counts);
+  // A lone vote says best by itself why it has no result.
+  const stated = outcomes.filter(({ rounds }) => counts.length !== 1 || rounds.some(({ status }) => status === 'stands'));
   return (
     <article className="card stack">
-      <div className="spread">
-        <h3>{title}</h3>
-        {!isFollowed && <PhaseChip phase={phase} />}
-      </div>
-      {result ? (
-        <>
-          <Sentences accounts={accounts} verdictOf={verdictOf} />
-          <Details title={t('figures')}>
-            <Figures accounts={accounts} count={count} guarded={guarded} />
-          </Details>
-        </>
-      ) : (
-        <NoResult count={count} guarded={guarded} />
-      )}
+      <h3>{amendment === undefined ? title : t('amendmentTo', { title })}</h3>
+      {amendment !== undefined && <p className="marked">{amendment}</p>}
+      {stated.map((outcome) => (
+        <div key={outcome.contest}>
+          {outcomes.length > 1 && <p>{outcome.title}</p>}
+          <Summary outcome={outcome} />
+        </div>
+      ))}
+      {counts.map((count, at) => (
+        <div key={count.id} className="stack-tight">
+          {counts.length > 1 && <h4 style={{ margin: 0 }}>{t('vote', { number: at + 1 })}</h4>}
+          <Vote count={count} guarded={guarded} corrections={corrections} outcomes={outcomes} />
+        </div>
+      ))}
     </article>
   );
 }
 
-/** A casting vote or a later round comes before what these ballots gave, which is then not the outcome. */
-function Verdict({ account, besides, sentence }: { account: Account; besides: Besides; sentence: string }): ReactNode {
+interface CountProps extends MeetingProps {
+  count: GuardedCount;
+}
+
+function Vote({ count, guarded, corrections, outcomes }: CountProps & { outcomes: QuestionOutcome[] }): ReactNode {
   const t = useTranslations('guarded.count');
-  const reason = useBareReason(account);
-  const { castingVote, later, hasEarlier } = besides;
-  if (!castingVote && !later) return <strong>{hasEarlier ? t('inThisRound', { verdict: sentence }) : sentence}</strong>;
-  const isTied = castingVote && (account.kind === 'motion' || account.options.every(({ mark }) => mark !== 'won'));
+  const describe = useSentence();
+  const corrected = useCorrectedNames(corrections?.filter((correction) => correction.election_id === count.id));
+  if (!count.result) return <NoResult count={count} guarded={guarded} />;
+  const accounts = count.result.accounts?.map((account) => corrected(account)) ?? [];
   return (
     <>
-      {later && (
-        <p>
-          <strong>{t('later', { title: later.title })}</strong>
-        </p>
-      )}
-      {castingVote && <Declared decision={castingVote} />}
-      <p>{isTied ? t('tied') : t('alone', { verdict: reason ?? sentence })}</p>
+      {accounts.map((account) => {
+        const part = partOf(outcomes, count.id, account.contest);
+        return (
+          <Fragment key={account.contest}>
+            {part && outcomes.length > 1 && <p className="muted">{part.outcome.title}</p>}
+            {part && (
+              <Verdict part={part} account={account} isBelowSummary>
+                {describe(account)}
+              </Verdict>
+            )}
+            <Explanations election={undefined} account={account} />
+            <OtherResult account={account} />
+          </Fragment>
+        );
+      })}
+      <Details title={t('figures')}>
+        <Figures accounts={accounts} count={count} outcomes={outcomes} />
+      </Details>
     </>
   );
 }
 
-function Figures({ accounts, count, guarded }: CountProps & { accounts: Account[] }): ReactNode {
+interface FiguresProps {
+  accounts: Account[];
+  count: GuardedCount;
+  outcomes?: QuestionOutcome[];
+}
+
+function Figures({ accounts, count, outcomes }: FiguresProps): ReactNode {
   return accounts.map((account) => {
-    const { castingVote, later } = besidesOf(account, count, guarded.counts);
+    const part = partOf(outcomes, count.id, account.contest);
     return (
       <ContestView
         key={account.contest}
-        account={later ? withoutWinners(account) : account}
+        account={part?.round.status === 'superseded' ? withoutWinners(account) : account}
         working={count.result?.contests[account.contest]}
-        isPartial={castingVote !== undefined || later !== undefined}
+        isPartial={isPartial(part)}
       />
     );
   });

@@ -23,6 +23,7 @@ export function Evidence({ guarded, rules }: { guarded: GuardedElection; rules: 
   const { id, genesis, counts, standing, home_name: home } = guarded;
   const isRollChecked = !!guarded.roll_pinned_at && !standing.is_stopped && standing.waits_for !== 'roll';
   const rollCheckedBy = isRollChecked ? guarded.partner_name : undefined;
+  const outcomes = guarded.items?.flatMap((item) => item.outcomes);
   const bundle = (): Promise<Blob> =>
     getBundle(id).catch((error: unknown) => {
       // The usual text for this code promises the result to those who have voted.
@@ -42,7 +43,7 @@ export function Evidence({ guarded, rules }: { guarded: GuardedElection; rules: 
   return (
     <>
       <Loaded query={rules} blocks={1}>
-        {(election) => <VerifyEverything election={election} copy={{ home, genesis, rollCheckedBy, fetchBytes }} />}
+        {(election) => <VerifyEverything election={election} copy={{ home, genesis, rollCheckedBy, outcomes, fetchBytes }} />}
       </Loaded>
       <div className="stack-tight no-print">
         <div>

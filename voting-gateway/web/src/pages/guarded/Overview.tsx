@@ -1,12 +1,13 @@
 /** The partner's page about an election or a meeting: its alarms, its own count, and the means to check them. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, Suspense, useEffect } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { translated } from 'voting-sdk/api/languages';
 import { useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/result.css';
 import { Page } from '../../ui/Page';
+import { Remarks } from '../elections/Extras';
 import { PhaseChip } from '../elections/PhaseChip';
 import { Alarms } from '../partner/Alarms';
 import { CheckBallot } from './CheckBallot';
@@ -39,9 +40,9 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
   const locale = useLocale();
   const { id, phase, counts, is_meeting: isMeeting, home_name: home, partner_name: partner } = guarded;
   const hasObjections = !!guarded.standing.objections;
-  // Alarms and figures must not wait for the rules, which add only translations and the means to verify.
+  // Alarms and figures must not wait for the rules, which add only translations, corrections and the means to verify.
   const rules = useQuery({
-    queryKey: ['guarded', id, 'rules', phase],
+    queryKey: ['guarded', id, 'rules', phase, ...counts.map((count) => count.phase)],
     queryFn: () => getRules(id, id),
     placeholderData: keepPreviousData,
   });
@@ -61,7 +62,12 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
       <Alarms standing={guarded.standing} votes={counts} />
       {/* Below a long result, objections would be missed. */}
       {hasObjections && <Objections guarded={guarded} />}
-      {isMeeting ? <MeetingCounts guarded={guarded} /> : <ElectionCount guarded={guarded} rules={rules.data} />}
+      {isMeeting ? (
+        <MeetingCounts guarded={guarded} corrections={rules.data?.corrections} />
+      ) : (
+        <ElectionCount guarded={guarded} rules={rules.data} />
+      )}
+      <Suspense>{rules.data && <Remarks of={rules.data} />}</Suspense>
       {!hasObjections && <Objections guarded={guarded} />}
       <Roll guarded={guarded} />
       <CheckBallot guarded={guarded} />

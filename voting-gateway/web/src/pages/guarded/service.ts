@@ -6,6 +6,7 @@ import { publicApi, responseBody } from '../../api/http';
 
 export type GuardedElection = Schemas['GuardedElection'];
 export type GuardedCount = Schemas['GuardedCount'];
+export type GuardedItem = Schemas['GuardedItem'];
 export type MemberNotice = Schemas['MemberNotice'];
 export type ScrutinyList = Schemas['ScrutinyList'];
 export type ScrutinyMember = Schemas['ScrutinyMember'];

@@ -1,6 +1,7 @@
 /** A finished vote's result: for each question, one sentence and one chart. */
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
+import type { Election } from 'voting-sdk/api/types';
 import '../../styles/result.css';
 import '../../styles/voteResult.css';
 import { Section } from '../../i18n/sections';
@@ -22,6 +23,7 @@ import { type Part, partOf } from '../result/outcome';
 import { useSentence } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
 import { Unopened } from '../result/Unopened';
+import { useCorrectedNames } from '../result/useNames';
 import { useStanding } from '../result/useStanding';
 import { useTerms } from '../result/useTerms';
 import { Verdict } from '../result/Verdict';
@@ -54,7 +56,8 @@ export function VoteResult({ vote, meeting, isBelowSummary, mostBars = Infinity 
               <Question
                 key={account.contest}
                 vote={vote}
-                account={account}
+                counted={account}
+                corrections={election.corrections}
                 part={partOf(outcomesAround(meeting, vote) ?? result.outcomes, vote, account.contest)}
                 isBelowSummary={isBelowSummary}
                 isNamed={needsSubtitles(election)}
@@ -71,15 +74,17 @@ export function VoteResult({ vote, meeting, isBelowSummary, mostBars = Infinity 
 
 interface QuestionProps {
   vote: string;
-  account: Account;
+  counted: Account;
+  corrections: Election['corrections'];
   part: Part | undefined;
   isBelowSummary: boolean | undefined;
   isNamed: boolean;
   mostBars: number;
 }
 
-function Question({ vote, account, part, isBelowSummary, isNamed, mostBars }: QuestionProps) {
+function Question({ vote, counted, corrections, part, isBelowSummary, isNamed, mostBars }: QuestionProps) {
   const t = useTranslations('result.decision');
+  const account = useCorrectedNames(corrections)(counted);
   const describe = useSentence();
   const { rule } = useTerms()(account);
   // "Nobody is elected" leaves a hall asking why.
@@ -109,7 +114,7 @@ function Question({ vote, account, part, isBelowSummary, isNamed, mostBars }: Qu
   );
 }
 
-function Chart({ account, mostBars }: Pick<QuestionProps, 'account' | 'mostBars'>) {
+function Chart({ account, mostBars }: { account: Account; mostBars: number }) {
   const t = useTranslations('result');
   const answers = useTranslations('vote');
   const locale = useRegion();

@@ -18,6 +18,7 @@ export function CountsView({ account, working }: { account: Account; working: Wo
   const nameOf = (place: number): string => nameIn(account, place);
   const names = (places: number[]): string => formatList(places.map(nameOf), locale);
   const leftOut = options.filter((one) => one.left_out).map((one) => one.option);
+  const withdrawn = options.filter((one) => one.mark === 'withdrawn').map((one) => one.option);
   const counts = [...earlier, { rounds: working.rounds, pairs: working.pairs, left_out: leftOut, elected: [] }];
   const total = counts.length;
   const isRunoff = method === 'instant-runoff';
@@ -52,7 +53,7 @@ export function CountsView({ account, working }: { account: Account; working: Wo
                 mayNotElect={isLimited || account.vacant_seats > 0 || account.verdict === 'answered'}
               />
             )}
-            {count.pairs && <PairsView pairs={count.pairs} nameOf={nameOf} leftOut={count.left_out} />}
+            {count.pairs && <PairsView pairs={count.pairs} nameOf={nameOf} leftOut={[...count.left_out, ...withdrawn]} />}
           </div>
         );
       })}

@@ -41,6 +41,7 @@ import { isPartial, partOf, withMarksOf } from './outcome';
 import { PostsWithoutVote, Sentences } from './Sentences';
 import { SheetButton } from './SheetButton';
 import { UnitsNote } from './UnitsNote';
+import { useCorrectedNames } from './useNames';
 
 /** How often figures are fetched when the live connection is down, or the result is not final yet. */
 const POLL_MS = 10_000;
@@ -216,8 +217,10 @@ function Body({ election: given, result }: { election: Election; result: Electio
   const election = useTranslated(given);
   const { outcomes } = result;
   const partIn = ({ contest }: Account) => partOf(outcomes, election.id, contest);
-  const counted = result.accounts?.map((account) => withTextsOf(election, account)) ?? [];
-  const accounts = result.accounts?.map((account) => withTextsOf(election, withMarksOf(partIn(account), account, given))) ?? [];
+  const corrected = useCorrectedNames(given.corrections);
+  const shown = (account: Account): Account => corrected(account, withTextsOf(election, account));
+  const counted = result.accounts?.map(shown) ?? [];
+  const accounts = result.accounts?.map((account) => shown(withMarksOf(partIn(account), account, given))) ?? [];
   return (
     <>
       {election.awaits && <Ruled part="awaited" decision={election.awaits} />}

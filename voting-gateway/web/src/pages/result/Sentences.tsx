@@ -70,11 +70,7 @@ interface SentencesProps {
   election?: string;
   accounts: Account[];
   outcomes?: QuestionOutcome[];
-  /** Words a verdict for a page that has no outcomes. `sentence` is what the count alone gave. */
-  verdictOf?: (account: Account, sentence: string) => ReactNode;
 }
-
-const inBold = (_: Account, sentence: string): ReactNode => <strong>{sentence}</strong>;
 
 function Title({ children: title }: { children: string }): ReactNode {
   const t = useTranslations('result.sentence');
@@ -97,7 +93,7 @@ export function PostsWithoutVote({ posts = [] }: { posts: ElectionResult['posts_
 }
 
 /** The result in a sentence for each question, before any figure. */
-export function Sentences({ election, accounts, outcomes, verdictOf = inBold }: SentencesProps) {
+export function Sentences({ election, accounts, outcomes }: SentencesProps) {
   // A motion's figures are in its table.
   const describe = useSentence(true);
   const decided = accounts.filter(({ verdict }) => verdict !== 'pending');
@@ -114,7 +110,7 @@ export function Sentences({ election, accounts, outcomes, verdictOf = inBold }: 
                 {describe(account)}
               </Verdict>
             ) : (
-              verdictOf(account, describe(account))
+              <strong>{describe(account)}</strong>
             )}
             <MisleadingSides sides={account.misleading_sides} />
             <Explanations election={election} account={account} />

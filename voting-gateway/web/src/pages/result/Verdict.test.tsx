@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { show } from '../ruled/testing';
 import { withCorrectedTitles } from './account';
 import { ContestView } from './ContestView';
+import { CountsView } from './CountsView';
 import { Level } from './Level';
 import { partOf, type QuestionOutcome, withMarksOf } from './outcome';
 import { PostsWithoutVote, Sentences } from './Sentences';
@@ -69,6 +70,21 @@ it('does not say below the winner of a run-off that nobody is elected', async ()
   await show(<ContestView account={{ ...tied, verdict: 'no-majority' }} working={undefined} isPartial />, ['result']);
   await screen.findByRole('table');
   expect(document.body.textContent).not.toContain('nobody is elected');
+});
+
+it('compares nobody with a candidate who has withdrawn', async () => {
+  const account = accountOf([{ name: 'Ada', mark: 'withdrawn' }, { name: 'Bob' }, { name: 'Cyd' }], { method: 'ranked-pairs' });
+  const pairs = {
+    preferences: [
+      [0, 0, 0],
+      [0, 0, 1],
+      [0, 0, 0],
+    ],
+    paths: [],
+    locked: [],
+  };
+  await show(<CountsView account={account} working={{ rounds: [], pairs }} />, ['result']);
+  expect((await screen.findByRole('table')).textContent).not.toContain('Ada');
 });
 
 it('names the posts that were filled without a vote', async () => {

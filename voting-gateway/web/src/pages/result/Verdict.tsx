@@ -6,9 +6,9 @@ import '../../styles/voteResult.css';
 import { inLanguage } from '../../i18n/inLanguage';
 import type { Account } from './account';
 import { useBareReason } from './Decision';
-import { isPartial, neighboursOf, type Part, type QuestionOutcome } from './outcome';
+import { isBallot, isPartial, neighboursOf, type Part, type QuestionOutcome } from './outcome';
 
-/** What stands in the end. Nobody can verify a casting vote, so one is marked as the chair's word. */
+/** What stands in the end. Nobody can verify a casting vote or a show of hands, so those are marked as the chair's word. */
 export function Summary({ outcome: { summary, rounds } }: { outcome: QuestionOutcome }): ReactNode {
   const t = useTranslations('result.declared');
   const locale = useLocale();
@@ -17,7 +17,7 @@ export function Summary({ outcome: { summary, rounds } }: { outcome: QuestionOut
       <p className="vote-result-sentence">
         <strong>{inLanguage(summary, locale)}</strong>
       </p>
-      {rounds.some(({ kind, status }) => kind === 'casting-vote' && status === 'stands') && <p className="muted">{t('mark')}</p>}
+      {rounds.some((round) => !isBallot(round) && round.status === 'stands') && <p className="muted">{t('mark')}</p>}
     </div>
   );
 }

@@ -30,6 +30,12 @@ export function withTextsOf({ contests }: Election, account: Account): Account {
   return { ...account, title: texts?.title ?? account.title, options };
 }
 
+/** Returns an option's name after the newest of its vote's corrections to it, if there is one. */
+export function correctedName(corrections: Election['corrections'], question: number, option: number): string | undefined {
+  return corrections?.filter((one) => one.place === 'option' && one.question === question && one.option === option).at(-1)
+    ?.corrected;
+}
+
 /** Returns an election with its title and its questions as they were corrected. The corrections are listed beside a result. */
 export function withCorrectedTitles(election: Election): Election {
   const { corrections = [], title, contests } = election;

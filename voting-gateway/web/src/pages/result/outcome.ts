@@ -1,6 +1,6 @@
 /** What stands on a question after all its rounds. The gateway works it out and words it, and pages only show it. */
 import type { Election, Schemas } from 'voting-sdk/api/types';
-import type { Account, OptionAccount } from './account';
+import { type Account, correctedName, type OptionAccount } from './account';
 
 export type QuestionOutcome = Schemas['QuestionOutcome'];
 type Round = Schemas['OutcomeRound'];
@@ -13,7 +13,7 @@ export interface Part {
 
 const BALLOTS: Round['kind'][] = ['ballot', 'repeat', 'run-off'];
 
-const isBallot = ({ kind }: Round): boolean => BALLOTS.includes(kind);
+export const isBallot = ({ kind }: Round): boolean => BALLOTS.includes(kind);
 
 /** Returns the part that one question of a vote has in an outcome, unless its count is all that there is to say. */
 export function partOf(
@@ -58,10 +58,8 @@ export function withMarksOf(
   // A casting vote belongs to the vote that was tied. A run-off has its own table.
   const winners = part.outcome.winners.filter(({ round }) => part.outcome.rounds[round]?.vote === part.round.vote);
   const marked = (one: OptionAccount): OptionAccount => {
-    const correction = corrections
-      .filter(({ place, question, option }) => place === 'option' && question === account.contest && option === one.option)
-      .at(-1);
-    const winner = winners.find(({ name }) => name === (correction?.corrected ?? one.name));
+    const present = correctedName(corrections, account.contest, one.option) ?? one.name;
+    const winner = winners.find(({ name }) => name === present);
     return winner ? { ...one, mark: 'won', seats: winner.seats, seat: winner.seat } : one;
   };
   return { ...account, options: account.options.map(marked) };

@@ -1,6 +1,24 @@
 import { useTranslations } from 'use-intl';
+import type { Election } from 'voting-sdk/api/types';
 import type { Seated } from 'voting-sdk/bylaws/types';
-import { type Account, nameIn } from './account';
+import { type Account, correctedName, nameIn } from './account';
+
+/**
+ * Returns a function that gives an account's options their corrected names, as mails and minutes do. A name that is `translated` stays
+ * so, because only the original is corrected.
+ */
+export function useCorrectedNames(corrections: Election['corrections']): (account: Account, translated?: Account) => Account {
+  const t = useTranslations('result.own');
+  return (account, translated = account) => {
+    const options = translated.options.map((one) => {
+      const original = nameIn(account, one.option);
+      const corrected = correctedName(corrections, account.contest, one.option) ?? original;
+      if (corrected === original || one.name !== original) return one;
+      return { ...one, name: t('corrected', { corrected, original }) };
+    });
+    return { ...translated, options };
+  };
+}
 
 /** Returns a function that names somebody on a closed list, with the newest correction of their name. */
 export function usePersonName(): (account: Account, original: string) => string {

@@ -24,7 +24,6 @@ export default function VerifyEverything({ election, copy }: { election: Electio
   const [verification] = useState(() => new Verification());
   const outcome = useRef<HTMLDivElement>(null);
   useEffect(() => () => verification.cancel(), [verification]);
-  // A partner's server states no outcomes.
   const outcomes = useOutcomesOf(election, !copy && state.at === 'running');
   const isOver = state.at === 'verified' || state.at === 'failed';
   useEffect(() => {
@@ -71,7 +70,7 @@ export default function VerifyEverything({ election, copy }: { election: Electio
       {isOver && (
         <div ref={outcome} tabIndex={-1} className="outcome stack">
           {state.at === 'verified' && (
-            <StatedOutcomes value={outcomes}>
+            <StatedOutcomes value={copy?.outcomes ?? outcomes}>
               <Findings election={election} verified={state.verified} seconds={state.seconds} copy={copy} />
             </StatedOutcomes>
           )}

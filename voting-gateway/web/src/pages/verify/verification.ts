@@ -1,6 +1,6 @@
 /** The page's handle to the verifying worker. */
 import { fetchBytes } from '../../api/client';
-import type { Election } from 'voting-sdk/api/types';
+import type { Election, Schemas } from 'voting-sdk/api/types';
 import { COUNTER_PATH, runInWorker } from './messages';
 import type { Progress, AuditSummary, CopySummary } from 'voting-sdk/audit/everything';
 import { Fault } from 'voting-sdk/audit/fault';
@@ -28,6 +28,8 @@ export interface PartnerCopy {
   genesis: string;
   /** This server's organisation, if it has pinned the roll and has found no key that conflicts with it. */
   rollCheckedBy?: string;
+  /** What stands on a meeting's items, as this server has worked it out. */
+  outcomes?: Schemas['QuestionOutcome'][];
   /** Answers the verifier's requests from the copy. */
   fetchBytes: typeof fetchBytes;
 }
