@@ -265,6 +265,7 @@ it('warns in the editor of a group that proxies could leave to one or two people
   alter<Schemas['AudienceList']>(`/elections/${id}/audiences`, (list) => ({ ...list, proxy_risks: ['Rowers'] }));
   await visit(`/app/admin/${id}/edit?step=check`);
   await sees(warning);
+  await sees('This election may get no result');
 });
 
 it('does not offer to close an election whose ballots come from too few people', async () => {
@@ -274,8 +275,10 @@ it('does not offer to close an election whose ballots come from too few people',
   guard(id, { lacks_voters: true });
   await signIn('admin');
   await visit(`/app/admin/${id}`);
+  await sees('This election may get no result');
   await press('Close voting');
   await sees('Voting cannot be closed yet', 'dialog');
+  expect(shownText()).not.toContain('No more ballots will be accepted');
   expect(allByRole('button', 'Close voting', await find('dialog'))).toEqual([]);
 });
 

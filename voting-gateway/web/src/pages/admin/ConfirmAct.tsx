@@ -123,19 +123,20 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
   const [publishes, setPublishes] = useState(true);
   const shortfall = useShortfall(election, voted);
   const hasResult = shortfall === undefined || shortfall.outcome === 'paper';
+  const isRefused = shortfall?.outcome === 'refused';
   const mayTie = election.contests.some((contest) => rulesOf(contest).ties?.includes('person'));
   const instead = voted < election.roll_size && <p>{t(hasFixedDates(election) ? 'closeExtend' : 'closeWait')}</p>;
   return (
-    <ActionDialog {...dialog} title={t('closeTitle')} isRefused={shortfall?.outcome === 'refused'} run={() => closeVoting(election.id, publishes && hasResult)}>
-      <p>{t(election.paper ? 'closeBodyOnline' : 'closeBody', { voted: formatNumber(voted, region), roll: formatNumber(election.roll_size, region) })}</p>
-      {shortfall && <ShortfallNotice {...shortfall}>{shortfall.outcome !== 'refused' && instead}</ShortfallNotice>}
+    <ActionDialog {...dialog} title={t('closeTitle')} isRefused={isRefused} run={() => closeVoting(election.id, publishes && hasResult)}>
+      {!isRefused && <p>{t(election.paper ? 'closeBodyOnline' : 'closeBody', { voted: formatNumber(voted, region), roll: formatNumber(election.roll_size, region) })}</p>}
+      {shortfall && <ShortfallNotice {...shortfall}>{!isRefused && instead}</ShortfallNotice>}
       {!shortfall && election.sealing && areFewBallots(voted) && (
         <Notice tone="warning">
           <p>{t(election.paper ? 'closeFewOnline' : 'closeFew')}</p>
           {instead}
         </Notice>
       )}
-      {election.struck && <p>{t('closeStriking')}</p>}
+      {!isRefused && election.struck && <p>{t('closeStriking')}</p>}
       {hasResult && election.paper && <p>{t('closePaper')}</p>}
       {!shortfall && hasTrustees(election) && <p>{t('closeSealed')}</p>}
       {hasResult && mayTie && <p>{t('closeTie')}</p>}

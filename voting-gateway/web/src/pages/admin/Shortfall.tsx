@@ -26,6 +26,7 @@ export function useShortfall(election: Election | undefined, voted: number): Sho
     queryFn: () => getElectionDetails(id),
     enabled: hasPartner && election?.phase === 'open',
     placeholderData: keepPreviousData,
+    staleTime: 0,
     gcTime: 0,
   });
   if (!election?.sealing || election.phase !== 'open') return undefined;

@@ -11,6 +11,7 @@ import { HOME } from '../../../basePath';
 import { withTexts } from '../../../i18n/sections';
 import { CopyButton } from '../../../ui/CopyButton';
 import { GuideLink } from '../../../ui/GuideLink';
+import { Notice } from '../../../ui/Notice';
 import { FrozenRoll } from '../../elections/FrozenRoll';
 import { RollExtensions } from '../../elections/RollExtensions';
 import { allWithdrawals, WithdrawnOptions } from '../../elections/WithdrawnOptions';
@@ -26,6 +27,7 @@ import { LateRequests } from '../LateVoters';
 import { ProxyLimits } from '../ProxyLimits';
 import { ResultReaders } from '../ResultReaders';
 import { RunOffs } from '../RunOffs';
+import { useShortfall } from '../Shortfall';
 import { TaskList } from '../TaskList';
 import { WeightsWarning } from '../WeightsWarning';
 import { WithdrawalRequests } from '../Withdrawals';
@@ -56,6 +58,7 @@ function Overview({ election }: { election: Election }): ReactNode {
   const t = useTranslations();
   const { id, phase } = election;
   const isErased = useErasedAt(election) !== undefined;
+  const shortfall = useShortfall(election, election.voted ?? 0);
   const isRunning = phase === 'scheduled' || phase === 'open';
   // While the election waits for trustees, show them in the main column.
   const isAwaited = phase === 'ready' || phase === 'closed';
@@ -67,6 +70,12 @@ function Overview({ election }: { election: Election }): ReactNode {
         <div className="stack-wide">
           <Erased election={election} />
           <PartnerStatus election={election} />
+          {shortfall?.outcome === 'refused' && (
+            <Notice tone="warning" title={t('admin.statutes.audience.noResult')}>
+              <p>{t('admin.overview.shortfall.people')}</p>
+              <p>{t('admin.overview.shortfall.refused.body')}</p>
+            </Notice>
+          )}
           {isRunning && election.frozen_roll === undefined && <LateRequests id={id} />}
           {(isRunning || phase === 'closed') && <WithdrawalRequests election={election} />}
           <StrikeRequests election={election} />

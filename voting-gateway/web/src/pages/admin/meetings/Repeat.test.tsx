@@ -3,9 +3,13 @@ import { expect, it, vi } from 'vitest';
 import { show } from '../../ruled/testing';
 import { Repeat } from './Repeat';
 
-const server = vi.hoisted(() => ({ offers: [] as object[], getDifferences: vi.fn() }));
+const server = vi.hoisted(() => ({ offers: [] as object[] | Error, getDifferences: vi.fn() }));
 vi.mock('../runOffService', () => ({
-  runOffsQuery: () => ({ queryKey: ['run-offs'], queryFn: () => ({ contests: server.offers }) }),
+  runOffsQuery: () => ({
+    queryKey: ['run-offs'],
+    queryFn: () => (server.offers instanceof Error ? Promise.reject(server.offers) : { contests: server.offers }),
+    retry: false,
+  }),
 }));
 vi.mock('./service', () => ({ getDifferences: server.getDifferences, useRefresh: () => vi.fn() }));
 vi.mock('./useWarning', () => ({ useWarning: () => undefined }));
@@ -13,7 +17,7 @@ vi.mock('./agenda', () => ({ canCall: () => true }));
 
 const RUN_OFF = { contest: 0, choices: [{ keep: 'all', options: ['Ada', 'Bob'] }] };
 
-async function buttonsAfter(offers: object[], decisions: object[] = []): Promise<HTMLElement[]> {
+async function buttonsAfter(offers: object[] | Error, decisions: object[] = []): Promise<HTMLElement[]> {
   server.offers = offers;
   const item = { id: 'v', kind: 'election', votes: ['v'], amendments: [], ties: [], decisions };
   await show(<Repeat meeting={{ id: 'm', agenda: [item] } as never} vote={{ id: 'v' } as never} />, ['admin', 'chair']);
@@ -22,6 +26,10 @@ async function buttonsAfter(offers: object[], decisions: object[] = []): Promise
 
 it('does not call a run-off a repeat', async () => {
   expect((await buttonsAfter([RUN_OFF])).map(({ textContent }) => textContent)).toEqual(['Run-off: Ada and Bob']);
+});
+
+it('offers no repeat if it cannot tell whether that would be a run-off', async () => {
+  expect((await buttonsAfter(new Error('offline'))).map(({ textContent }) => textContent)).toEqual(['Try again']);
 });
 
 it('offers a run-off for a seat that the casting vote has left open', async () => {

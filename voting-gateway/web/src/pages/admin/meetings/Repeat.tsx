@@ -55,6 +55,8 @@ export function Repeat({ meeting, vote }: { meeting: Meeting; vote: MeetingVote 
   );
   // A casting vote has settled its question, except for the seats that are still open.
   const isSettled = castingVotes.length > 0 && itemOfVote(meeting, vote.id)?.kind !== 'ballot';
+  // Without the offers, there is no telling whether the next round would be a repeat or a run-off.
+  if (offered.isLoadingError) return <AdminProblem error={offered.error} onRetry={() => void offered.refetch()} />;
   if (offered.isLoading || (isSettled && offers.length === 0)) return null;
   return (
     <>
