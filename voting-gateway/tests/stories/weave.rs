@@ -4,9 +4,9 @@
 //!  notice, early voting ─▶ a first call that fails ─▶ the items that were drawn ─▶ one more item ─▶ a copy for next year
 //! ```
 //!
-//! Chance would seldom bring a tie or a sitting without its quorum, so these are arranged. The further item is made for that: it may
-//! be amended, tied or unopposed. [`desk`] then adds to any kind of story, and so does [`own_rules`]. Last, [`minds`] makes
-//! some votes close.
+//! Chance would seldom bring a tie, a sitting without its quorum, or a holder who tries to overrule an early ballot in a repeat. So
+//! these are arranged. The further item is made for that: it may be amended, tied, repeated or unopposed. [`desk`] then adds to any
+//! kind of story, and so does [`own_rules`]. Last, [`minds`] makes some votes close.
 
 mod desk;
 mod minds;
@@ -59,6 +59,8 @@ struct Loom {
     /// The further item. Its amendments follow it.
     last: usize,
     is_tied: bool,
+    /// Whether the absentee votes early on it, and that vote is then cancelled and put again.
+    is_instructed: bool,
     /// The year so far, and the proxies with which it began.
     steps: Vec<Step>,
     grants: Vec<(Who, Who)>,
@@ -95,7 +97,8 @@ impl Loom {
             let amendment = story.agenda[last].amendment(text);
             story.agenda.push(amendment);
         }
-        Self { story: sensible(story), dice, last, is_tied, steps: Vec::new(), grants: Vec::new() }
+        let is_instructed = story.procedure.has_representative && !is_tied && dice.chance(0.6);
+        Self { story: sensible(story), dice, last, is_tied, is_instructed, steps: Vec::new(), grants: Vec::new() }
     }
 
     fn weave(mut self) -> Story {
@@ -148,6 +151,11 @@ impl Loom {
         if self.dice.chance(0.4) {
             let early = self.dice.draw(Cast::of(&self.story, MOST_DEEDS).early_voting(self.last, &self.grants));
             self.steps.extend(if self.is_tied { abstaining(early) } else { early });
+        }
+        if self.is_instructed {
+            let item = self.last;
+            let mind = self.dice.draw(draw::mind());
+            self.steps.extend([Step::OpenEarly { item }, Step::Cast { item, who: ABSENTEE, caster: ABSENTEE, mind }]);
         }
         // Hardly anybody comes to the first call. The opening that was drawn then resumes the meeting.
         let has_quorum = matches!(self.story.occasion, Occasion::Meeting { quorum: Some(_) });
@@ -208,7 +216,7 @@ impl Loom {
             self.steps.push(Step::Open { item });
             return;
         }
-        if self.dice.chance(0.15) {
+        if self.is_instructed || self.dice.chance(0.15) {
             self.steps.push(Step::Open { item });
             self.abandon(item);
         }
@@ -224,8 +232,12 @@ impl Loom {
         }
     }
 
-    /// Cancels a vote that is under way. The chair may try hands, and then puts it again. The holders vote first.
+    /// Cancels a vote that is under way, perhaps after a withdrawal. The chair may try hands, and then puts it again. The holders
+    /// vote first.
     fn abandon(&mut self, item: usize) {
+        if let Some(&option) = self.story.agenda[item].questions[0].options.get(2) {
+            self.perhaps(0.3, Step::Withdraw { item, option });
+        }
         self.steps.push(Step::Cancel { item });
         if self.dice.chance(0.5) {
             self.decide(Matter::Item(item), 0.5);

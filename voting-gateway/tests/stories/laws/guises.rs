@@ -2,12 +2,14 @@
 
 use voting_client::api::{PlainVerdict, ResultAccount, TieEnding};
 use voting_core::CountMethodId;
+use voting_core::count::bylaws::TieStep;
 use voting_core::election::Precedence;
 
 use super::own_rules::effects_of;
 use crate::draw::sensible;
 use crate::fault::{Checked, ensure};
 use crate::stage::Counted;
+use crate::story::own_rules::OwnQuorum;
 use crate::story::{Caps, Desk, Hand, Item, Mind, Occasion, Procedure, Secrecy, Step, Story, Who};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,13 +31,17 @@ impl Guise {
 /// verdict may differ.
 pub(crate) fn retell(counted: &Counted<'_>, guise: Guise) -> Option<Story> {
     let (story, vote) = (counted.model.story, &counted.model.votes[counted.item]);
-    let is_chance =
-        |account: &ResultAccount| account.verdict == PlainVerdict::Withheld || account.unopened.is_some() || is_by_lot(account);
+    let is_chance = |account: &ResultAccount| account.verdict == PlainVerdict::Withheld || may_depend_on_lot(account);
     // A quota is rounded to whole votes or to a few decimals, so it does not grow in proportion.
     let has_quota = |method| matches!(method, CountMethodId::ScottishStv | CountMethodId::WigmStv | CountMethodId::MeekStv);
     let is_rounded = guise == Guise::TenTimesTheWeight && vote.rules.questions.iter().any(|question| has_quota(question.method));
     // A story withdraws people only from a first question. Others leave a later one because they have won another office.
     if vote.withdrawn.iter().skip(1).any(|names| !names.is_empty()) {
+        return None;
+    }
+    // Everybody attends the twin, including those who only voted early.
+    let needs_attendance = vote.rules.questions.iter().any(|question| question.own.quorum == Some(OwnQuorum::Attendance));
+    if needs_attendance && vote.attending != vote.entitled {
         return None;
     }
     // Only paper can be spoilt.
@@ -96,8 +102,11 @@ pub(crate) fn retell(counted: &Counted<'_>, guise: Guise) -> Option<Story> {
     (sensible(twin.clone()) == twin).then_some(twin)
 }
 
-fn is_by_lot(account: &ResultAccount) -> bool {
+/// Only the findings have the lots between open lists. Beside unopened ballots, a lot can decide whether the paper is enough.
+pub(crate) fn may_depend_on_lot(account: &ResultAccount) -> bool {
     account.ties.iter().any(|tie| tie.ended_by == TieEnding::Lot)
+        || account.findings().unwrap_or_default().ties.iter().any(|tie| tie.ended_by == TieStep::Lot)
+        || account.unopened.is_some()
 }
 
 pub(crate) fn check(guise: Guise, first: &[ResultAccount], second: &[ResultAccount]) -> Checked {

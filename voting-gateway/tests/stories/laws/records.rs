@@ -16,8 +16,8 @@ use super::{ballots, desk, outcome, own_rules, proceedings};
 use crate::draw::TITLES;
 use crate::fault::{Checked, Fault, Law, ensure};
 use crate::stage::{Corrected, Counted, Stage, Year};
-use crate::story::own_rules::employer_of;
-use crate::story::{CANDIDATES, MOTION, decimal};
+use crate::story::own_rules::{DEFAULT, employer_of};
+use crate::story::{CANDIDATES, MOTION, REOPEN, decimal};
 
 /// No row of a story's tables has more bytes after the name.
 const LONGEST_ROW: usize = 100;
@@ -42,7 +42,13 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
             continue;
         }
         let reader = if stage.story.is_members_only { office.clone() } else { stage.site.device() };
-        let text = year.corrections.iter().fold(minutes(&reader, home).await?, unwrapped);
+        let mut text = minutes(&reader, home).await?;
+        for made in &year.corrections {
+            text = unwrapped(text, &marked(&made.old, Some(made)));
+        }
+        for name in [REOPEN, DEFAULT] {
+            text = unwrapped(text, name);
+        }
         let text = without_leads("minutes", text, &rounds, &outcomes)?;
         check_text("minutes", &text, year, &rounds, &outcomes)?;
         proceedings::check_minutes(&text, &year.model)?;
@@ -300,17 +306,16 @@ fn marked(name: &str, correction: Option<&Corrected>) -> String {
     }
 }
 
-/// Puts a corrected name together again where it takes two lines of a table, so that the row's figures are read in its middle.
-fn unwrapped(mut text: String, made: &Corrected) -> String {
-    let name = marked(&made.old, Some(made));
-    for (at, _) in name.match_indices(' ').filter(|(at, _)| *at >= made.new.len()) {
+/// Puts a long name together again where it takes two lines of a table, so that the row's figures are read in its middle.
+fn unwrapped(mut text: String, name: &str) -> String {
+    for (at, _) in name.match_indices(' ') {
         let (head, tail) = name.split_at(at);
         let starts: Vec<_> = text.rmatch_indices(head).map(|(start, _)| start + head.len()).collect();
         for start in starts {
             let Some((cells, _)) = text[start..].split_once(tail) else { continue };
             let figures = cells.trim_start().trim_start_matches(employer_of(CANDIDATES[0]).unwrap()).trim_start();
             let begins_with_figure = figures.starts_with(|first: char| first.is_ascii_digit());
-            if begins_with_figure && cells.len() <= LONGEST_ROW && !cells.contains(&made.new) {
+            if begins_with_figure && cells.len() <= LONGEST_ROW && !cells.contains(head) {
                 let (end, mended) = (start + cells.len() + tail.len(), format!("{tail}{cells}"));
                 text.replace_range(start..end, &mended);
             }
@@ -367,7 +372,15 @@ pub(crate) async fn minutes(client: &Client, id: ElectionId) -> Result<String> {
         .spawn()
         .expect("pdftotext, from poppler-utils");
     reader.stdin.take().unwrap().write_all(&pdf).unwrap();
-    Ok(in_one_line(&String::from_utf8(reader.wait_with_output().unwrap().stdout).unwrap()))
+    let text = String::from_utf8(reader.wait_with_output().unwrap().stdout).unwrap();
+    // A sentence may go on after a page's footer.
+    let lines: Vec<&str> = text.lines().filter(|line| !is_footer(line)).collect();
+    Ok(in_one_line(&lines.join(" ")))
+}
+
+fn is_footer(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    matches!(words.as_slice(), [.., "Page", _, "of", _])
 }
 
 fn in_one_line(text: &str) -> String {

@@ -10,18 +10,27 @@ use crate::story::{Name, REOPEN, Who};
 /// What members have done before an item was first put.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Early {
-    /// Who cast each member's early ballot, unless a later one has replaced it in the same vote.
-    casters: BTreeMap<Who, Who>,
+    /// Each member's early ballot, unless a later one has replaced it in the same vote.
+    ballots: BTreeMap<Who, EarlyBallot>,
     /// Whether a decision or an amended wording has taken the place of their vote before it was called.
     is_overtaken: bool,
 }
 
+#[derive(Debug, Clone)]
+struct EarlyBallot {
+    caster: Who,
+    /// The options that each question offered at the time.
+    offered: Vec<Vec<Name>>,
+}
+
 impl Model<'_> {
     pub(super) fn note_ballot(&mut self, item: usize, who: Who, caster: Who) {
-        if self.votes[item].phase == Phase::Early {
-            self.early[item].casters.insert(who, caster);
+        let vote = &self.votes[item];
+        if vote.phase == Phase::Early {
+            let offered = (0..vote.rules.questions.len()).map(|place| vote.standing(place)).collect();
+            self.early[item].ballots.insert(who, EarlyBallot { caster, offered });
         } else if self.is_first_vote(item) {
-            self.early[item].casters.remove(&who);
+            self.early[item].ballots.remove(&who);
         }
     }
 
@@ -29,7 +38,7 @@ impl Model<'_> {
     pub(super) fn settle_early_ballots(&mut self, item: usize) {
         let vote = &self.votes[item];
         if self.is_first_vote(item) && vote.rules.paper == Some(Precedence::PaperWins) {
-            self.early[item].casters.retain(|who, _| !vote.paper.contains_key(who));
+            self.early[item].ballots.retain(|who, _| !vote.paper.contains_key(who));
         }
     }
 
@@ -48,7 +57,7 @@ impl Model<'_> {
     pub(crate) fn early_ballots(&self, item: usize) -> (u64, u64) {
         let early = &self.early[item];
         let is_replaced = self.rounds(item).skip(1).any(|later| later.phase != Phase::Cancelled);
-        let ballots = early.casters.len() as u64;
+        let ballots = early.ballots.len() as u64;
         if early.is_overtaken || is_replaced || self.first_round(item).phase == Phase::Cancelled {
             (0, ballots)
         } else {
@@ -66,10 +75,16 @@ impl Model<'_> {
 
     /// Returns the members who have answered this very wording themselves, if a vote still offers a question as they saw it.
     pub(super) fn instructors(&self, item: usize, later: &Vote) -> BTreeSet<Who> {
-        if self.amended_wording(item).is_some() || !offers_the_same(self.first_round(item), later) {
-            return BTreeSet::new();
+        let mut members = BTreeSet::new();
+        if self.amended_wording(item).is_some() {
+            return members;
         }
-        self.early[item].casters.iter().filter(|(who, caster)| who == caster).map(|(who, _)| *who).collect()
+        for (who, ballot) in &self.early[item].ballots {
+            if ballot.caster == *who && offers_the_same(self.first_round(item), ballot, later) {
+                members.insert(*who);
+            }
+        }
+        members
     }
 
     /// Whether a member's early ballot keeps their holder from voting in a later round.
@@ -80,7 +95,7 @@ impl Model<'_> {
     /// Whether a paper ballot would win over a member's own early ballot, in the vote in which they cast it.
     pub(super) fn would_replace_instruction(&self, item: usize, who: Who) -> bool {
         let paper_wins = self.votes[item].rules.paper == Some(Precedence::PaperWins);
-        paper_wins && self.is_first_vote(item) && self.early[item].casters.get(&who) == Some(&who)
+        paper_wins && self.is_first_vote(item) && self.early[item].ballots.get(&who).is_some_and(|ballot| ballot.caster == who)
     }
 
     pub(super) fn first_round(&self, item: usize) -> &Vote {
@@ -88,11 +103,12 @@ impl Model<'_> {
     }
 }
 
-/// Whether a question of the `later` vote has lost no candidate but those who were elected.
-fn offers_the_same(first: &Vote, later: &Vote) -> bool {
+/// Whether a question of the `later` vote has lost no candidate since an early ballot, except those who were elected.
+fn offers_the_same(first: &Vote, ballot: &EarlyBallot, later: &Vote) -> bool {
     later.rules.questions.iter().enumerate().any(|(place, question)| {
-        let asked = &first.rules.questions[first.place_of(question.title).unwrap()];
+        let first_place = first.place_of(question.title).unwrap();
+        let asked = &first.rules.questions[first_place];
         let choices = |options: &[Name]| options.iter().filter(|name| **name != REOPEN).count();
-        choices(&later.standing(place)) + usize::from(asked.seats - question.seats) >= choices(&asked.options)
+        choices(&later.standing(place)) + usize::from(asked.seats - question.seats) >= choices(&ballot.offered[first_place])
     })
 }

@@ -45,6 +45,7 @@ impl Stage<'_, '_> {
         let (result, is_held) = (self.office.client().reported_result_full(id).await?, phase == LedgerPhase::Tallied);
         let lot = result.lot_seed().unwrap().unwrap();
         let has_lot = result.contests.iter().flat_map(|contest| &contest.ties).any(|tie| tie.by == "lot")
+            || result.accounts.iter().any(laws::guises::may_depend_on_lot)
             || vote.rules.questions.iter().any(may_hide_a_lot);
         let counted = Counted {
             id,
@@ -162,9 +163,10 @@ impl Stage<'_, '_> {
     }
 }
 
-/// Under its own rules, a ranking records no lot that only orders its table. Neither does ranked pairs where ties fail.
+/// Under its own rules, a ranking records no lot that only orders its table. Neither does a pairwise count where ties fail.
 fn may_hide_a_lot(question: &Question) -> bool {
-    question.is_ranked() && (!question.own.are_none() || (question.method == CountMethodId::RankedPairs && question.ties_fail))
+    let is_pairwise = matches!(question.method, CountMethodId::RankedPairs | CountMethodId::Schulze);
+    question.is_ranked() && (!question.own.are_none() || (is_pairwise && question.ties_fail))
 }
 
 /// What honest tellers find in the envelopes.

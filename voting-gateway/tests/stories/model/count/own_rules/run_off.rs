@@ -167,7 +167,9 @@ impl Race<'_> {
         if self.contest.standing().all(|name| out.contains(&name)) {
             return None;
         }
-        let withdrawn = owned(self.contest.withdrawn.iter().chain(out).copied());
+        // Somebody who has won another office need not stand here.
+        let left_out = self.contest.standing().filter(|name| out.contains(name));
+        let withdrawn = owned(self.contest.withdrawn.iter().copied().chain(left_out));
         let mut rules = Rules { withdrawn, ..self.contest.rules() };
         // Ranked pairs takes no decision of a person. Between two options, it is a simple majority, as Schulze's method is.
         if rules.method == CountMethodId::RankedPairs && self.contest.standing().count() <= 2 {
