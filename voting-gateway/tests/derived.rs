@@ -418,7 +418,11 @@ async fn a_new_run_off_has_the_proxies_of_the_cancelled_one() {
     first.record_proxy_full("6", Some("7")).await.unwrap();
     first.cancel("A wrong date").await.unwrap();
 
-    let second = opened(&synod, &run_off(&synod, &election, 0).await).await;
+    // The proxies are looked at again when it opens, by which time the cancelled one may be gone.
+    let draft = run_off(&synod, &election, 0).await;
+    post(&synod, &format!("{}/publish", path_of(&draft)), json!({})).await;
+    post(&synod, &format!("/elections/{}/erasure", first.id()), json!({})).await;
+    let second = opened(&synod, &draft).await;
     let proxies = json!(second.proxies_full().await.unwrap()).to_string();
     assert!(proxies.contains("Member 6") && !proxies.contains("Member 4"), "{proxies}");
     synod.gateway.stop().await;
@@ -448,6 +452,57 @@ async fn a_corrected_name_wins_no_second_office() {
     synod.vote(&second, [vec![marks(&[2])]]).await;
     synod.close(&second).await;
     assert_eq!(names(&run_off(&synod, &election, 1).await["contests"][0]), ["Ada", "Bob"]);
+    synod.gateway.stop().await;
+}
+
+/// Edits a run-off's draft, so that Cid is called Cyd.
+async fn rename_cid(synod: &Synod, draft: &Value) {
+    let mut chair = needing_majority("Chair");
+    chair["options"] = json!(options(&["Ada", "Bob", "Cyd"]));
+    synod.ok(Method::PUT, &path_of(draft), open_ballots(&json!([chair]))).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_name_that_was_edited_in_a_run_offs_draft_wins_no_second_office() {
+    let synod = Synod::start().await;
+    let mut clerk = needing_majority("Clerk");
+    clerk["rules"] = json!({"one_office": true});
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair"), clerk]))).await;
+    let draft = run_off(&synod, &election, 0).await;
+    rename_cid(&synod, &draft).await;
+    let (_, refusal) = synod.ask(Method::POST, &format!("{}/publish", path_of(&draft)), json!({})).await;
+    assert!(refusal.to_string().contains("nobody called Cyd stood for `Chair`"), "{refusal}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_run_off_names_somebody_who_withdrew_under_an_edited_name() {
+    let synod = Synod::start().await;
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair")]))).await;
+    let draft = run_off(&synod, &election, 0).await;
+    rename_cid(&synod, &draft).await;
+    let first = opened(&synod, &draft).await;
+    withdraw(&synod, &someone(&synod.gateway, "olga", Role::Admin).await, &first.id().to_string(), 2).await;
+    first.cancel("A wrong date").await.unwrap();
+    let differences = run_off(&synod, &election, 0).await["differences"].to_string();
+    assert!(differences.contains("Cyd withdrew from the cancelled run-off"), "{differences}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_correction_that_was_undone_in_a_cancelled_repeat_stays_undone() {
+    let synod = Synod::start().await;
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[needing_majority("Chair")], &[1, 2]).await;
+    let rename = |name: &str| json!({"place": "option", "question": 0, "option": 2, "corrected": name});
+    let first = format!("{}/votes/{}", session.path, session.votes[0]);
+    post(&synod, &format!("{first}/open"), json!({})).await;
+    correct(&synod, &session.votes[0], rename("Cyd")).await;
+    post(&synod, &format!("{first}/close"), json!({})).await;
+    let repeat = post(&synod, &format!("{first}/repeat"), json!({"keep": "all"})).await;
+    let id = repeat["id"].as_str().unwrap();
+    correct(&synod, id, rename("Cid")).await;
+    post(&synod, &format!("/elections/{id}/cancel"), json!({"reason": "The network failed"})).await;
+    assert_eq!(names(&next_years_question(&synod, &session).await), ["Ada", "Bob", "Cid"]);
     synod.gateway.stop().await;
 }
 

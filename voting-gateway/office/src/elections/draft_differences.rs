@@ -31,6 +31,9 @@ impl Elections {
         for correction in &mended.corrections {
             sentences.push(difference("result-change-cancelled-correction", &[("text", correction.corrected())]));
         }
+        for name in &mended.withdrawn_strangers {
+            sentences.push(difference("result-change-cancelled-withdrawal", &[("name", name)]));
+        }
         if self.run_offs().last_cancelled(earlier.id(), contest).is_some() {
             sentences.push(match self.cancelled_with_roll(earlier.id(), contest).await {
                 Ok(Some(_)) => difference("result-change-cancelled-roll", &[]),

@@ -9,7 +9,7 @@ use super::held::is_held;
 use crate::agenda::{Business, Outline, office_holders_on};
 use crate::codes::Code;
 use crate::current_charter::is_withdrawn_for_office;
-use crate::elections::derive::{carried_corrections, difference, in_every_language, listed, number_of};
+use crate::elections::derive::{carried_corrections, carry_corrections, difference, in_every_language, listed, number_of};
 use crate::problem::Problem;
 
 /// Refuses to go on from a round that the meeting has left behind. That would bring back the winners and the seats of that time.
@@ -91,12 +91,8 @@ pub(super) fn all_corrections(outline: &Outline<'_>, earlier: &ElectionState, ch
     let mut corrections = carried_corrections(earlier, charter);
     let Some(business) = business_of(outline, earlier) else { return corrections };
     for later in business.votes_after(earlier.id()) {
-        if later.id() == charter.definition.id {
-            continue;
-        }
-        for correction in carried_corrections(later, charter) {
-            corrections.retain(|older| older.place() != correction.place());
-            corrections.push(correction);
+        if later.id() != charter.definition.id {
+            carry_corrections(&mut corrections, later, charter);
         }
     }
     for question in (0..=u16::MAX).take(charter.definition.contests.len()) {

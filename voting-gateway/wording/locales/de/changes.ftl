@@ -134,6 +134,7 @@ result-change-out-of-office = { $name } hat kein anderes Amt mehr und steht wied
 
 result-change-cancelled-roll = Das Verzeichnis wurde aus der abgebrochenen Stichwahl übernommen. Was dort geändert wurde, gilt also weiter.
 result-change-cancelled-roll-lost = Das Verzeichnis der abgebrochenen Stichwahl ist nicht mehr verfügbar. Falls sich dort Stimmberechtigte oder Vollmachten geändert haben, prüfen Sie, ob das auch hier berücksichtigt ist.
+result-change-cancelled-withdrawal = { $name } hat die Kandidatur in der abgebrochenen Stichwahl zurückgezogen. Prüfen Sie, ob diese Person unter einem anderen Namen auf diesem Stimmzettel steht.
 result-change-cancelled-correction = Diese Berichtigung aus der abgebrochenen Stichwahl wird übernommen: „{ $text }“.
 
 result-change-called-seats = „{ $title }“: Die Nominierung galt für { $seats } Sitze. Erhöhen Sie die Zahl, wenn Sie Kandidierende hinzufügen.

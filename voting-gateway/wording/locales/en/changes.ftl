@@ -150,6 +150,7 @@ result-change-out-of-office = { $name } no longer holds another office, and stan
 
 result-change-cancelled-roll = The roll was copied from the cancelled run-off, so any changes made there still apply.
 result-change-cancelled-roll-lost = The roll of the cancelled run-off is no longer available. If its voters or proxies were changed, check that this one has those changes.
+result-change-cancelled-withdrawal = { $name } withdrew from the cancelled run-off. Check that they are not on this ballot under another name.
 result-change-cancelled-correction = This correction from the cancelled run-off carries over: “{ $text }”.
 
 ## The draft of a replacement

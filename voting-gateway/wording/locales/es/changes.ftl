@@ -134,6 +134,7 @@ result-change-out-of-office = { $name } ya no ocupa otro cargo y vuelve a presen
 
 result-change-cancelled-roll = El censo se copió de la segunda vuelta anulada, así que se mantienen los cambios hechos en ella.
 result-change-cancelled-roll-lost = El censo de la segunda vuelta anulada ya no está disponible. Si cambiaron sus votantes o sus delegaciones de voto, compruebe que esta recoge esos cambios.
+result-change-cancelled-withdrawal = { $name } se retiró de la segunda vuelta anulada. Compruebe que no figure en esta papeleta con otro nombre.
 result-change-cancelled-correction = Se mantiene esta corrección de la segunda vuelta anulada: «{ $text }».
 
 result-change-called-seats = «{ $title }»: se convocaron candidaturas para { $seats } puestos. Aumente el número si añade candidaturas.

@@ -134,6 +134,7 @@ result-change-out-of-office = { $name } n’occupe plus d’autre poste et se pr
 
 result-change-cancelled-roll = La liste électorale a été reprise du second tour annulé, avec les modifications qui y ont été faites.
 result-change-cancelled-roll-lost = La liste électorale du second tour annulé n’est plus disponible. Si ses électeurs ou ses procurations ont changé, vérifiez que celui-ci en tient compte.
+result-change-cancelled-withdrawal = { $name } a retiré sa candidature au second tour annulé. Vérifiez que cette personne ne figure pas sur ce bulletin sous un autre nom.
 result-change-cancelled-correction = Cette correction du second tour annulé est reprise : « { $text } ».
 
 result-change-called-seats = « { $title } » : l’appel à candidatures portait sur { $seats } sièges. Augmentez ce nombre si vous ajoutez des candidatures.

@@ -37,9 +37,11 @@ pub(crate) fn gone_from_lists(source: &ElectionState, new: &Charter) -> Vec<Vote
     let mut named = Vec::new();
     for question in (0..=u16::MAX).take(source.definition().contests.len()) {
         let title = source.wording(&Wording::Question { question }).unwrap_or_default();
+        // The organiser may have put the questions in another order.
+        let at = new.definition.contests.iter().position(|contest| contest.title == title).unwrap_or(question.into());
         for person in source.determinations().withdrawn_in(question) {
             let Some(name) = source.wording(&Wording::Person { question, person }) else { continue };
-            if new.terms.bylaws(question.into()).labels_of(name).is_none() {
+            if new.terms.bylaws(at).labels_of(name).is_none() {
                 named.push(in_every_language(|language| {
                     let sentence = language.say("result-change-withdrew", &[("names", name), ("number", "one")]);
                     language.say("result-change-in-question", &[("title", title), ("sentence", &sentence)])

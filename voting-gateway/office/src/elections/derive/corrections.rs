@@ -7,7 +7,13 @@ use voting_core::state::ElectionState;
 
 /// Returns the corrections that a charter needs if it repeats questions of `earlier` in their bound words.
 pub(crate) fn carried_corrections(earlier: &ElectionState, again: &Charter) -> Vec<Correction> {
-    let mut carried: Vec<Correction> = Vec::new();
+    let mut carried = Vec::new();
+    carry_corrections(&mut carried, earlier, again);
+    carried
+}
+
+/// Like [`carried_corrections`], on top of those that were `carried` from the rounds before.
+pub(crate) fn carry_corrections(carried: &mut Vec<Correction>, earlier: &ElectionState, again: &Charter) {
     for made in earlier.corrections() {
         let correction = &made.correction;
         let Some(place) = place_in(again, earlier.definition(), *correction.place()) else { continue };
@@ -17,7 +23,6 @@ pub(crate) fn carried_corrections(earlier: &ElectionState, again: &Charter) -> V
             carried.push(Correction::new(place, correction.corrected().to_owned(), correction.note().to_owned()));
         }
     }
-    carried
 }
 
 /// Returns the round in which a vote's correction with this `index` was first made, if the vote only repeats it. `votes` are

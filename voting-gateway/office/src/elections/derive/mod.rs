@@ -22,7 +22,7 @@ use voting_core::election::Charter;
 use voting_core::state::ElectionState;
 
 pub(crate) use self::afresh::gone_from_lists;
-pub(crate) use self::corrections::{carried_corrections, carried_from};
+pub(crate) use self::corrections::{carried_corrections, carried_from, carry_corrections};
 pub use self::differences::Differences;
 pub(crate) use self::history::History;
 use self::sheet::{Sheet, with_sheets};

@@ -28,6 +28,10 @@ impl Offices {
         self.0.push(office);
     }
 
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Returns those of the `candidates` who hold one of the offices.
     pub(crate) fn barred(&self, candidates: &[Candidate]) -> Vec<Barred> {
         self.find(candidates, |office| &office.holders)

@@ -14,6 +14,8 @@ pub(in crate::elections) struct Mended {
     /// The newest one for each text.
     pub(in crate::elections) corrections: Vec<Correction>,
     pub(super) withdrawn: Vec<u16>,
+    /// Those who withdrew under a name that the earlier election does not have, because a draft was edited.
+    pub(in crate::elections) withdrawn_strangers: Vec<String>,
 }
 
 impl Mended {
@@ -31,7 +33,12 @@ impl Mended {
                 origins.push(spellings.iter().rfind(|(_, name)| *name == option.name).map(|(origin, _)| *origin));
             }
             let origin_of = |option: u16| origins.get(usize::from(option)).copied().flatten();
-            mended.withdrawn.extend(asked.withdrawn.iter().copied().filter_map(origin_of));
+            for &option in &asked.withdrawn {
+                match origin_of(option) {
+                    Some(origin) => mended.withdrawn.push(origin),
+                    None => mended.withdrawn_strangers.extend(run_off.definition().option_name(0, option).map(str::to_owned)),
+                }
+            }
             for made in run_off.corrections() {
                 let corrected = made.correction.corrected();
                 let Some(place) = earlier_place(*made.correction.place(), contest, origin_of) else { continue };

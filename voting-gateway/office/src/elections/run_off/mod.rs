@@ -110,9 +110,12 @@ impl Elections {
             return has_proxies(&replaced).then_some(replaced);
         }
         let (earlier, contest) = self.run_offs().earlier_round(run_off)?;
+        // An erasure after the announcement must not bring back the proxies of the round before.
+        let was_announced_by =
+            |time: Timestamp| run_off.acts().iter().any(|act| act.phase == Phase::Scheduled && act.timestamp <= time);
         if let Some(cancelled) = self.run_offs().last_cancelled(earlier.id(), contest)
             && has_proxies(&cancelled)
-            && self.ledgers.erased_at(cancelled.id()).is_none()
+            && self.ledgers.erased_at(cancelled.id()).is_none_or(was_announced_by)
         {
             return Some(cancelled);
         }

@@ -36,6 +36,15 @@ impl RunOffs<'_> {
         }
         let candidates = Candidate::all_in(run_off, 0);
         let offices = self.offices_against(earlier.id(), contest);
+        if !run_off.was_announced()
+            && !offices.is_empty()
+            && let Some(Candidate { name, .. }) = self.newcomer_in(run_off, &earlier, contest)
+        {
+            return Err(refused(format!(
+                "nobody called {name} stood for `{title}`, so the rule of one office could not recognise them: keep the names of \
+                 the last round, and correct a typo once the run-off is announced"
+            )));
+        }
         let seated = candidates.iter().find(|candidate| before.holders.iter().any(|holder| holder.is(candidate)));
         let seated = seated.map(|candidate| Barred { candidate: candidate.clone(), office: title.clone() });
         if let Some(Barred { candidate, office }) = seated.or_else(|| offices.barred(&candidates).into_iter().next()) {

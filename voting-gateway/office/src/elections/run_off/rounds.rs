@@ -14,7 +14,7 @@ use super::mended::Mended;
 use super::offer::Since;
 use super::spellings::Spellings;
 use crate::elections::disclosure::Memo;
-use crate::elections::outcome::{Ballot, History, Offices, Settled, exclude_each_other, unvoted};
+use crate::elections::outcome::{Ballot, Candidate, History, Offices, Settled, exclude_each_other, unvoted};
 use crate::keyring::ids::marked;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_listed;
@@ -151,6 +151,17 @@ impl<'a> RunOffs<'a> {
             }
         }
         spellings
+    }
+
+    /// Returns a candidate of a run-off who did not stand in the round before, under any name that a correction has given them.
+    pub(super) fn newcomer_in(&self, run_off: &ElectionState, earlier: &ElectionState, contest: u16) -> Option<Candidate> {
+        let mut spellings = Spellings::default();
+        for attempt in self.cancelled(earlier.id(), contest).iter().chain(&self.lineage.predecessors(run_off.id())) {
+            spellings.add(attempt, 0);
+        }
+        let mut known = Candidate::all_in(earlier, contest);
+        spellings.add_aliases(&mut known);
+        Candidate::all_in(run_off, 0).into_iter().find(|candidate| !known.iter().any(|other| other.is(candidate)))
     }
 
     /// Returns what stood on a question once a contest had been counted.
