@@ -371,7 +371,8 @@ async fn a_casting_vote_heeds_what_happened_in_a_cancelled_run_off() {
     sitting.post(&format!("decisions/{}/retract", clerk["number"]), json!({"reason": "Too early"})).await;
 
     sitting.records(0, electing("casting-vote", &["Bob"])).await;
-    assert_eq!(sitting.item(0).await["outcomes"][0]["winners"][0]["name"], "Rob");
+    let winner = sitting.item(0).await["outcomes"][0]["winners"][0].take();
+    assert_eq!((&winner["name"], &winner["option"]), (&json!("Rob"), &json!(1)));
     sitting.refuses(1, electing("hands", &["Rob"]), "already elected to `Chair`").await;
     sitting.close().await;
 }

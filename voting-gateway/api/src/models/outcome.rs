@@ -139,6 +139,9 @@ pub enum OutcomeWait {
 pub struct OutcomeWinner {
     /// The name, with its corrections.
     pub name: String,
+    /// Its index among the options of the round that gave the seat. Omitted if it was no option, like a person on a closed list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub option: Option<u16>,
     /// The number of seats won. Only a list can have more than one.
     pub seats: u16,
     /// The name of the seat, if seats have names.

@@ -76,7 +76,7 @@ impl Fold<'_, '_> {
         let step = Step::Decision(at);
         let Some((vote, question)) = history.question else {
             for name in names {
-                self.add_winner(name, 1, None, step);
+                self.add_winner(name, None, 1, None, step);
             }
             self.settled.outcome.kind = QuestionKind::Candidates;
             self.settled.outcome.seats = u16::try_from(names.len()).unwrap_or(u16::MAX);
@@ -88,7 +88,7 @@ impl Fold<'_, '_> {
             let seat = names_of_seats.next();
             match place_of(vote, question, name) {
                 Some(place) => self.add_seat(vote, &people, Seat { place, seats: 1, name: seat }, step),
-                None => self.add_winner(name, 1, seat, step),
+                None => self.add_winner(name, None, 1, seat, step),
             }
         }
         self.rule(&ruled.decision.ruling);
@@ -173,12 +173,14 @@ impl Fold<'_, '_> {
     fn add_seat(&mut self, vote: &ElectionState, people: &[(Wording, Candidate)], seat: Seat, step: Step) {
         let person = people.iter().find(|(place, _)| *place == seat.place);
         self.settled.holders.extend(person.map(|(_, candidate)| candidate.clone()));
-        self.add_winner(vote.wording(&seat.place).unwrap_or_default(), seat.seats, seat.name, step);
+        let option = if let Wording::Option { option, .. } = seat.place { Some(option) } else { None };
+        self.add_winner(vote.wording(&seat.place).unwrap_or_default(), option, seat.seats, seat.name, step);
     }
 
-    fn add_winner(&mut self, name: &str, seats: u16, seat: Option<String>, step: Step) {
+    fn add_winner(&mut self, name: &str, option: Option<u16>, seats: u16, seat: Option<String>, step: Step) {
         let mut winner = OutcomeWinner::default();
         name.clone_into(&mut winner.name);
+        winner.option = option;
         winner.seats = seats;
         winner.seat = seat;
         winner.round = (0..=u16::MAX).zip(&self.steps).find(|(_, other)| **other == step).map_or(0, |(round, _)| round);

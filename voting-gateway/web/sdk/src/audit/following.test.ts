@@ -4,12 +4,18 @@ import type { VoteReplay } from './vote.js';
 
 type Round = [id: string, follows: string | null, phase: string, questions: string[]];
 
+/** Reads a title and its options, with spaces between them. */
+function contestOf(question: string) {
+  const [title, ...names] = question.split(' ');
+  return { title, options: names.map((name) => ({ name })) };
+}
+
 /** Returns what follows each question of the first vote. */
 function laterVotes(rounds: Round[], declared: string[] = []): (string | undefined)[] {
   const votes = new Map<string, object>();
   const meeting = { votes, proceedings: { decisionOn: (id: string) => (declared.includes(id) ? {} : undefined) } };
   for (const [id, follows, phase, questions] of rounds) {
-    const defined = { title: id, contests: questions.map((title) => ({ title })) };
+    const defined = { title: id, contests: questions.map(contestOf) };
     votes.set(id, { id, phase, meeting, defined, terms: { vote: { follows } } });
   }
   const first = votes.get('first') as VoteReplay;
@@ -26,4 +32,9 @@ it('finds the last round on each question, past a cancelled one', () => {
 it('passes over a cancelled round, unless the chair has decided in its place', () => {
   expect(laterVotes([FIRST, CANCELLED])).toEqual([undefined, undefined]);
   expect(laterVotes([FIRST, CANCELLED], ['second'])).toEqual(['second', undefined]);
+});
+
+it('tells two questions with one title apart by their options', () => {
+  const first: Round = ['first', null, 'published', ['Auditor Ada Bob Eve', 'Auditor Cyd Dan']];
+  expect(laterVotes([first, ['second', 'first', 'open', ['Auditor Ada Bob']]])).toEqual(['second', undefined]);
 });

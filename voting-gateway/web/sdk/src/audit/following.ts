@@ -7,7 +7,11 @@ import type { VoteReplay } from './vote.js';
  */
 export function laterVoteOn(vote: VoteReplay, contest: number): string | undefined {
   const { votes, proceedings } = vote.meeting;
-  const question = vote.defined.contests[contest]?.title;
+  const asked = vote.defined.contests[contest];
+  if (asked === undefined) return undefined;
+  // Two questions can have one title.
+  const names = new Set(asked.options.map(({ name }) => name));
+  const asksIt = (one: typeof asked): boolean => one.title === asked.title && one.options.every(({ name }) => names.has(name));
   const rounds = new Set([vote.id]);
   let title: string | undefined;
   // A set also iterates over what is added meanwhile, and takes no id twice.
@@ -16,7 +20,7 @@ export function laterVoteOn(vote: VoteReplay, contest: number): string | undefin
       if (later.terms.vote?.follows !== earlier || later.phase === 'draft') continue;
       rounds.add(later.id);
       const hasSay = later.phase !== 'cancelled' || proceedings.decisionOn(later.id) !== undefined;
-      if (hasSay && later.defined.contests.some((one) => one.title === question)) title = later.defined.title;
+      if (hasSay && later.defined.contests.some(asksIt)) title = later.defined.title;
     }
   }
   return title;

@@ -220,7 +220,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
   const corrected = useCorrectedNames(given.corrections);
   const shown = (account: Account): Account => corrected(account, withTextsOf(election, account));
   const counted = result.accounts?.map(shown) ?? [];
-  const accounts = result.accounts?.map((account) => shown(withMarksOf(partIn(account), account, given))) ?? [];
+  const accounts = result.accounts?.map((account) => shown(withMarksOf(partIn(account), account))) ?? [];
   return (
     <>
       {election.awaits && <Ruled part="awaited" decision={election.awaits} />}

@@ -27,7 +27,7 @@ it('gives the outcome after a casting vote, and marks whom it has elected', asyn
     { verdict: 'tied' },
   );
   const outcomes = [castFor('Rob')];
-  const marked = withMarksOf(partOf(outcomes, 'e', 0), tied, { corrections });
+  const marked = withMarksOf(partOf(outcomes, 'e', 0), tied);
   await show(<SheetButton election={election} accounts={[marked]} counted={[tied]} outcomes={outcomes} contests={[]} />, [
     'result',
   ]);

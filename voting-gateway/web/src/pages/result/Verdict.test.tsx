@@ -31,7 +31,7 @@ it('leads a first round with the winner of its run-off', async () => {
     'Chair: Elected: Bob.This round: A tie could not be broken.See the run-off',
   );
   expect(screen.getByRole('link').getAttribute('href')).toBe('/app/elections/f/result');
-  expect(withMarksOf(partOf([{ ...castFor('Bob'), rounds }], 'e', 0), tied, {})).toEqual(tied);
+  expect(withMarksOf(partOf([{ ...castFor('Bob'), rounds }], 'e', 0), tied)).toEqual(tied);
 });
 
 /** The outcome of a question whose last vote is `e`. */
@@ -102,7 +102,7 @@ it('promises no pseudonyms in a vote by name', async () => {
 it('marks nobody as elected in a round that was repeated', () => {
   const outcome: QuestionOutcome = { ...castFor('Bob'), rounds: [{ kind: 'ballot', status: 'superseded', vote: 'e', contest: 0 }] };
   const won = accountOf([{ name: 'Ada', mark: 'won', seats: 1 }, { name: 'Bob' }, { name: 'Cyd', mark: 'withdrawn' }]);
-  const marks = withMarksOf(partOf([outcome], 'e', 0), won, {}).options.map(({ mark }) => mark);
+  const marks = withMarksOf(partOf([outcome], 'e', 0), won).options.map(({ mark }) => mark);
   expect(marks).toEqual([undefined, undefined, 'withdrawn']);
 });
 

@@ -1,6 +1,6 @@
 /** What stands on a question after all its rounds. The gateway works it out and words it, and pages only show it. */
-import type { Election, Schemas } from 'voting-sdk/api/types';
-import { type Account, correctedName, type OptionAccount } from './account';
+import type { Schemas } from 'voting-sdk/api/types';
+import type { Account, OptionAccount } from './account';
 
 export type QuestionOutcome = Schemas['QuestionOutcome'];
 type Round = Schemas['OutcomeRound'];
@@ -46,20 +46,15 @@ export function neighboursOf({ outcome, round }: Part): { previous?: Round; next
   return { previous: ballots[at - 1], next: ballots[at + 1] };
 }
 
-/** Returns an account whose marks say whom its vote has elected in the end. It must have the original names, and no translations. */
-export function withMarksOf(
-  part: Part | undefined,
-  account: Account,
-  { corrections = [] }: Pick<Election, 'corrections'>,
-): Account {
+/** Returns an account whose marks say whom its vote has elected in the end. */
+export function withMarksOf(part: Part | undefined, account: Account): Account {
   if (part === undefined) return account;
   if (part.round.status === 'superseded') return withoutWinners(account);
   if (account.kind === 'lists') return account;
   // A casting vote belongs to the vote that was tied. A run-off has its own table.
   const winners = part.outcome.winners.filter(({ round }) => part.outcome.rounds[round]?.vote === part.round.vote);
   const marked = (one: OptionAccount): OptionAccount => {
-    const present = correctedName(corrections, account.contest, one.option) ?? one.name;
-    const winner = winners.find(({ name }) => name === present);
+    const winner = winners.find(({ option }) => option === one.option);
     return winner ? { ...one, mark: 'won', seats: winner.seats, seat: winner.seat } : one;
   };
   return { ...account, options: account.options.map(marked) };

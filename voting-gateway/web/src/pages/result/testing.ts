@@ -28,7 +28,7 @@ export const accountOf = (options: Partial<OptionAccount>[], fields: Partial<Acc
   ...fields,
 });
 
-/** The outcome of the vote `e`, whose tie the chair has decided. */
+/** The outcome of the vote `e`, whose tie the chair has decided for its second option. */
 export const castFor = (name: string): QuestionOutcome => ({
   contest: 0,
   title: 'Chair',
@@ -36,7 +36,7 @@ export const castFor = (name: string): QuestionOutcome => ({
   verdict: 'elected',
   seats: 1,
   open_seats: 0,
-  winners: [{ name, seats: 1, round: 1 }],
+  winners: [{ name, option: 1, seats: 1, round: 1 }],
   rounds: [
     { kind: 'ballot', status: 'stands', vote: 'e', contest: 0, summary: { en: 'The ballot was tied.' } },
     { kind: 'casting-vote', status: 'stands', vote: 'e', contest: 0, decision: 3 },
