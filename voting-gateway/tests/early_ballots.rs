@@ -92,9 +92,13 @@ impl Hall {
     }
 
     async fn withdraw(&self, contest: u16, option: u16) {
-        let request = self.vote.election().request_withdrawal_full(contest, option, "Has left").await.unwrap();
+        self.withdraw_from(&self.vote, contest, option).await;
+    }
+
+    async fn withdraw_from(&self, vote: &MeetingVote, contest: u16, option: u16) {
+        let request = vote.election().request_withdrawal_full(contest, option, "Has left").await.unwrap();
         let second = someone(&self.gateway, "olga", Role::Admin).await;
-        let agree = format!("/elections/{}/withdrawals/{}/agree", self.vote.id(), request.number);
+        let agree = format!("/elections/{}/withdrawals/{}/agree", vote.id(), request.number);
         assert_eq!(self.gateway.post(&agree, Some(&second), json!({})).await.0, 200);
     }
 
@@ -348,5 +352,19 @@ async fn an_instruction_that_was_given_after_a_withdrawal_binds() {
     hall.vote.call().await.unwrap();
     hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
     assert!(!hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_withdrawal_in_a_cancelled_repeat_frees_the_holders_hand() {
+    let hall = Hall::with(VoteDraft::new(Question::choose_one("Chair", ["Kim", "Lee", "Max"])), "Kim").await;
+    hall.vote.call().await.unwrap();
+    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    let repeat = hall.vote.repeat(RunOffKeep::All).await.unwrap();
+    hall.withdraw_from(&repeat, 0, 0).await;
+    repeat.cancel_full("It failed again").await.unwrap();
+    let mut by_hands = NewDecision::on(hall.vote.id(), DecidedBy::Hands);
+    by_hands.elected = Some(vec!["Lee".to_owned()]);
+    refused(hall.meeting.decide(&by_hands).await, "early_ballots", "unless a proxy raises a hand for them");
     hall.gateway.stop().await;
 }

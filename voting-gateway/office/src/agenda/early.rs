@@ -90,8 +90,9 @@ impl<'a> Item<'a> {
         if self.wording != self.original {
             return None;
         }
-        // Whatever comes next lacks those who have withdrawn from the first vote.
-        let later = later.unwrap_or(first);
+        // Whatever comes next lacks those who have withdrawn from the first vote, or from a cancelled repeat.
+        let latest = if self.own.has_ballot() { first } else { self.own.votes.last().copied().unwrap_or(first) };
+        let later = later.unwrap_or(latest);
         let mut moments = std::iter::once(None).chain(first.withdrawals().iter().map(|made| Some(made.position)));
         let since = moments.find(|since| offers_the_same(first, *since, later))?;
         Some(Instructions { first, since })

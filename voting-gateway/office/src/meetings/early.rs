@@ -24,8 +24,8 @@ impl Meetings {
             let mut detail = format!("`{}` has {}, which this would set aside", item.title(), early_ballots(counting));
             if vote.is_called() {
                 detail.push_str(
-                    ". Those members are asked to vote again, but can only do so if they or their proxy are checked in. Unless a \
-                     candidate has dropped out since they voted, their proxies cannot vote for them, although they still count as \
+                    ". Those members are asked to vote again, but can only do so if they or their proxy are checked in. As long as \
+                     the choices are the same as when they voted, their proxies cannot vote for them, although they still count as \
                      represented",
                 );
             }
