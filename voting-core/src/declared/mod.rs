@@ -23,3 +23,7 @@ pub use judge::{Moment, judge, vote_of};
 pub use judgement::{Contradiction, Judgement, Untold};
 pub use quorum::{MissedQuorum, missed_quorum};
 pub use unopposed::is_unopposed;
+
+/// How a withdrawal's reason begins if a meeting leaves out the holder of another office. Such a withdrawal lasts only as long as
+/// that office. Ledgers have these words, so they must not change.
+pub const ELECTED_ELSEWHERE: &str = "Already elected to “";

@@ -2,6 +2,7 @@
 //! of a change.
 
 use voting_core::count::bylaws::Bylaws;
+use voting_core::declared::ELECTED_ELSEWHERE;
 use voting_core::election::{Charter, Contest, ElectionDefinition, Question};
 use voting_core::entry::{Correction, Wording};
 use voting_core::state::ElectionState;
@@ -12,9 +13,6 @@ pub fn standing(election: &ElectionState) -> Charter {
     // The people on lists are corrected already, and a withdrawal may have renumbered them.
     reworded(in_bound_words(election), corrections.filter(|correction| !matches!(correction.place(), Wording::Person { .. })))
 }
-
-/// How the reason begins with which a meeting withdraws somebody who holds another office. It is on the ledger, so it stays as it is.
-pub(crate) const ELECTED_ELSEWHERE: &str = "Already elected to “";
 
 /// Whether an option is out of a meeting's vote only because of another office. That may be over by the next round.
 pub(crate) fn is_withdrawn_for_office(vote: &ElectionState, contest: u16, option: u16) -> bool {

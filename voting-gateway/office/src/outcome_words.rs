@@ -146,8 +146,11 @@ impl Words<'_> {
 
     /// Whether a round is a casting vote that has elected nobody, but has given the ballot's winners their named seats.
     fn only_names_seats(&self, round: &OutcomeRound) -> bool {
+        // One that has rejected a candidate leaves a seat open, or is followed by a run-off.
+        let last = self.outcome.rounds.iter().rfind(|other| other.status == RoundStatus::Stands);
         round.kind == RoundKind::CastingVote
-            && round.status == RoundStatus::Stands
+            && last == Some(round)
+            && self.outcome.open_seats == 0
             && self.winners(|other| other == round).is_empty()
             && self.outcome.winners.iter().any(|winner| winner.seat.is_some())
     }
@@ -322,6 +325,16 @@ mod tests {
         board.winners[0].seat = Some("two years".to_owned());
         let summary = "Elected: Bob (two years) and Ada. The chair’s casting vote decided who gets which seat.";
         assert_eq!(said(board), [summary, "The ballot left a tie over who gets which seat.", ""]);
+    }
+
+    #[test]
+    fn a_casting_vote_against_a_candidate_has_given_out_no_seat() {
+        let mut board = outcome(QuestionKind::Candidates, OutcomeVerdict::Elected, &[(Ballot, Stands), (CastingVote, Stands)]);
+        board.winners = vec![winner("Ada", 0)];
+        board.winners[0].seat = Some("two years".to_owned());
+        board.open_seats = 1;
+        let round = "This round elected Ada (two years), and left a tie for the chair to decide.";
+        assert_eq!(said(board), ["Elected: Ada (two years). 1 seat is not filled.", round, ""]);
     }
 
     #[test]

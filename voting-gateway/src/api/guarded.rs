@@ -48,9 +48,8 @@ impl GuardedApi {
             if election.phase() == Phase::Published {
                 let mut result = result_model(election, &public.replayed().election, public.units().scale());
                 result.units = public.units();
-                if election.terms().nominations().is_some() {
-                    result.posts_without_vote = posts_without_vote(election);
-                }
+                // A replacement may have lost the term for nominations, and only home knows what it replaces.
+                result.posts_without_vote = posts_without_vote(election);
                 count.result = Some(result);
             }
         }

@@ -179,9 +179,7 @@ impl Args {
         if self.by != Manner::CastingVote || !is_held {
             return Ok(());
         }
-        out.warn(
-            "the figures are held back, but a casting vote tells everybody that they are tied, which may show how members voted",
-        );
+        out.warn("the figures are held back, but a casting vote would reveal a tie, which may show how members voted");
         self.consent.confirm(out, "Give it anyway?", "nothing was recorded")
     }
 

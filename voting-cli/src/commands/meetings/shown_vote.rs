@@ -137,7 +137,8 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
 fn warn_of_earlier_result(meeting: &full::Meeting, cancelled: &full::MeetingVote, out: &Output) {
     let Some(item) = item_of(meeting, &cancelled.id) else { return };
     for outcome in item.outcomes.iter().filter(|outcome| outcome.round_of(&cancelled.id).is_some()) {
-        if outcome.rounds.iter().any(|round| round.status == RoundStatus::Stands) {
+        let mut earlier = outcome.rounds.iter().take_while(|round| round.vote.as_ref() != Some(&cancelled.id));
+        if earlier.any(|round| round.status == RoundStatus::Stands) {
             out.warn(format!("without this round, the earlier result of `{}` stands. {}", outcome.title, outcome.summary_in("en")));
         }
         for winner in outcome.winners.iter().filter(|winner| cancelled.withdrawals.iter().any(|gone| gone.name == winner.name)) {

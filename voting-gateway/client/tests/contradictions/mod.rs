@@ -253,7 +253,7 @@ fn a_motion_is_put_as_amended_only_if_the_amendment_was_carried() {
     after(&AGAINST, &Vote::motion(2)).has(&[]);
     after(&AGAINST, &Vote::as_amended()).has_only(Wording, "as amended, although that amendment had not been carried");
     after(&FOR, &Vote::motion(2)).has_only(Wording, "in its original wording");
-    after(&FOR, &Vote::as_amended().worded("The fee doubles.")).has_only(Wording, "with different wording");
+    after(&FOR, &Vote::as_amended().worded("The fee doubles.")).has_only(Wording, "with wording that differs");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Says which questions the chair's casting vote does not reach, so that nobody relies on it there.
 
+use voting_core::count::Ties;
 use voting_core::count::bylaws::{Bylaws, TieStep};
 use voting_core::election::{Contest, CountMethodId};
 use voting_core::state::ElectionState;
@@ -13,6 +14,7 @@ pub(crate) fn exception_to_casting_vote(meeting: &ElectionState, contest: &Conte
     match bylaws.ties.last() {
         // That person may well be the chair.
         Some(TieStep::Person) => None,
+        None if contest.thresholds.ties() == Ties::Fail => Some("result-no-casting-vote"),
         Some(TieStep::Lot) | None => Some("result-no-casting-vote-but-lot"),
         Some(_) => Some("result-no-casting-vote"),
     }

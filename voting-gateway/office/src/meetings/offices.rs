@@ -1,6 +1,7 @@
 //! Withdraws from a vote those whom the meeting has [elected to another office](crate::agenda::office_holders_on).
 
 use voting_api::VoteDifference;
+use voting_core::declared::ELECTED_ELSEWHERE;
 use voting_core::election::{Charter, Phase};
 use voting_core::entry::{Act, Wording};
 use voting_core::ids::ElectionId;
@@ -9,7 +10,6 @@ use voting_core::state::ElectionState;
 use super::service::Meetings;
 use crate::agenda::office_holders_on;
 use crate::codes::Code;
-use crate::current_charter::ELECTED_ELSEWHERE;
 use crate::elections::derive::difference;
 use crate::elections::outcome::{Barred, Candidate};
 use crate::problem::Problem;
@@ -39,12 +39,12 @@ impl Meetings {
         }
         let is_renamed = |candidate: &Candidate| vote.original_wording(&place) == Some(candidate.original.as_str());
         let Some(mut candidate) = Candidate::all_in(vote, question).into_iter().find(is_renamed) else { return Ok(()) };
-        corrected.trim().clone_into(&mut candidate.name);
+        let shown = std::mem::replace(&mut candidate.name, corrected.trim().to_owned());
         let offices = self.outlined(meeting, |outline| Ok(outline.offices_against(vote, question)))?;
         let Some(Barred { candidate, office }) = offices.barred(&[candidate]).pop() else { return Ok(()) };
         let detail = format!(
-            "{} has been elected to `{office}`, and may hold only one office: withdraw `{}` from this vote instead",
-            candidate.name, candidate.original
+            "{} has been elected to `{office}`, and may hold only one office: withdraw `{shown}` from this vote instead",
+            candidate.name
         );
         Err(Problem::new(Code::InvalidCorrection, detail))
     }

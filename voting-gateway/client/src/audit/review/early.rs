@@ -52,7 +52,8 @@ fn has_proxy_ballot(vote: &ElectionState, member: &Pseudonym) -> bool {
     vote.voter(member).and_then(|voter| voter.counted).is_some_and(|ballot| vote.proxy_number(ballot.sequence) > 0)
 }
 
-/// Whether any question is the same. Once the motion is amended or a candidate is dropped, an early ballot no longer says what the member wants.
+/// Whether any question is the same. Once the motion is amended or a candidate is dropped, an early ballot no longer says what
+/// the member wants.
 fn asks_the_same(record: &MeetingRecord<'_>, first: &ElectionState, cast_at: Position, later: &ElectionState) -> bool {
     if record.amendments_to(first.id().into()).any(|amendment| Some(amendment.wording.as_str()) == wording_of(later)) {
         return false;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use voting_core::declared::ELECTED_ELSEWHERE;
 use voting_core::entry::{Determination, Wording};
 use voting_core::ids::ItemId;
 use voting_core::state::{ElectionState, Position};
@@ -9,9 +10,6 @@ use voting_core::state::{ElectionState, Position};
 use super::contradiction::{Contradiction, ContradictionKind};
 use super::record::{Business, MeetingRecord, called_at};
 use super::round::Round;
-
-/// How the reason begins with which a gateway leaves out the holder of another office. That lasts only as long as the office.
-const ELECTED_ELSEWHERE: &str = "Already elected to “";
 
 /// Somebody who has withdrawn.
 struct Withdrawn<'a> {

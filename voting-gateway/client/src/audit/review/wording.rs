@@ -108,8 +108,8 @@ impl Proposal<'_> {
         Some(match self.amendments.iter().rfind(|(amendment, _)| amendment.wording == wording) {
             Some((_, Some(business))) if was_carried(business, moment) => "without the last amendment that had been carried",
             Some(_) => "as amended, although that amendment had not been carried",
-            None if due == self.original => "with different wording from the one that was moved",
-            None => "with different wording from the one that its amendments had given it",
+            None if due == self.original => "with wording that differs from what was moved",
+            None => "with wording that differs from the amended motion",
         })
     }
 

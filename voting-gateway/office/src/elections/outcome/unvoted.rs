@@ -50,7 +50,7 @@ fn vacancies(language: Language, seats: &str) -> String {
     language.say("result-nominations-vacancies", &[("seats", seats)])
 }
 
-/// Returns the posts that an election's description has settled. The caller knows that it had nominations.
+/// Returns the posts that an election's description has settled.
 pub fn posts_without_vote(election: &ElectionState) -> Vec<PostWithoutVote> {
     let definition = election.definition();
     let description = election.wording(&Wording::Description).unwrap_or_default();
@@ -132,7 +132,6 @@ pub(crate) fn check_vacancies_are_kept(draft: &ElectionState, new: &Charter) -> 
 
 /// Returns the seats that a question had before too few nominees reduced them.
 pub(super) fn called_seats(election: &ElectionState, contest: u16) -> Option<u16> {
-    election.terms().nominations()?;
     seats_in(&election.terms().question(contest.into()).text)
 }
 

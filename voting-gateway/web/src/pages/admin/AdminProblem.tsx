@@ -28,8 +28,8 @@ export function AdminProblem({ error, onRetry, onFix, current }: AdminProblemPro
   return (
     <Notice tone="danger" title={t('common.failed')} urgent>
       <p>{problem.field === undefined || ['invalid_proceeding', 'invalid_nomination', 'no_partner'].includes(problem.code) ? t(key) : <FieldFault field={problem.field} limit={problem.limit} />}</p>
-      {/* Only the gateway knows why it refused a definition, a nomination, a strike, a correction or a step of a meeting, which authorities are outdated, and what the partner said. */}
-      {['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed'].includes(problem.code) && <p lang="en">{problem.field?.includes('.rules') ? plainReason(problem.detail ?? '') : problem.detail}</p>}
+      {/* Only the gateway knows why it refused a definition, a nomination, a strike, a correction or a step of a meeting, which authorities are outdated, what the partner said, and how to get enough people. */}
+      {['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed', 'too_few_people'].includes(problem.code) && <p lang="en">{problem.field?.includes('.rules') ? plainReason(problem.detail ?? '') : problem.detail}</p>}
       {problem.requestId && <p className="small muted">{t('common.requestId', { id: problem.requestId })}</p>}
       {onFix && step && (step !== current || problem.field !== undefined) && (
         <Button onClick={() => onFix(step, problem.field)}>
