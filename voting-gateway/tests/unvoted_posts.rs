@@ -24,6 +24,11 @@ async fn refusal(synod: &Synod, method: Method, path: &str, body: Value) -> Stri
 async fn nominated(synod: &Synod, contests: &Value, too_few: &str, posts: &[u16]) -> Election {
     let draft = post(synod, "/elections", open_ballots(contests)).await;
     let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    nominate(synod, &election, too_few, posts).await;
+    election
+}
+
+async fn nominate(synod: &Synod, election: &Election, too_few: &str, posts: &[u16]) {
     election.fill_roll(&RollSource::members([])).await.unwrap();
     let office = election.nominations();
     office.call(&from_value(json!({"deadline": "2098-01-01T00:00:00Z", "rules": {"too_few": too_few}})).unwrap()).await.unwrap();
@@ -35,7 +40,24 @@ async fn nominated(synod: &Synod, contests: &Value, too_few: &str, posts: &[u16]
         office.decide(number, &NominationDecision::admit()).await.unwrap();
     }
     office.close_early().await.unwrap();
-    election
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meetings_mail_and_minutes_have_the_post_that_nobody_stood_for() {
+    let synod = Synod::start().await;
+    let id = post(&synod, "/meetings", json!({"title": "Synod"})).await["id"].as_str().unwrap().to_owned();
+    for contest in [called("Chair", 1), called("Auditor", 1)] {
+        post(&synod, &format!("/meetings/{id}/votes"), json!({"contests": [contest], "when": "later"})).await;
+    }
+    nominate(&synod, &synod.office.meeting(id.parse().unwrap()).roll(), "elect", &[1]).await;
+    for step in ["open", "close"] {
+        post(&synod, &format!("/meetings/{id}/{step}"), json!({})).await;
+    }
+    let mail = post(&synod, &format!("/elections/{id}/mailings/preview"), json!({"kind": "result"})).await["text"].take();
+    assert!(mail.as_str().unwrap().contains("There are no candidates for “Auditor”, so it stays vacant."), "{mail}");
+    let minutes = pdf_text(&synod.gateway, &format!("/elections/{id}/minutes.pdf"), Some(&synod.admin)).await;
+    assert!(minutes.contains("Auditor") && minutes.contains("There are no candidates."), "{minutes}");
+    synod.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

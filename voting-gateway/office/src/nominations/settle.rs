@@ -60,7 +60,8 @@ impl Nominations {
             let before = ballot.charter();
             let revised = book.revise(&before, language, refreshed);
             if revised.is_empty && election.is_meeting() {
-                steps.push(if election.was_announced() { Step::Cancel(ballot) } else { Step::Delete(ballot) });
+                // Members were asked for nominations, so the minutes must say that the post stays vacant.
+                steps.push(Step::Cancel(ballot));
             } else if revised.charter != before {
                 steps.push(Step::Redefine(ballot, Box::new(revised.charter)));
             }

@@ -4,15 +4,14 @@
 
 use std::sync::Arc;
 
-use voting_api::{ServerReason, awaits_nominations};
+use voting_api::ServerReason;
 use voting_core::election::Phase;
 use voting_core::entry::{Proceeding, Topic};
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
-use voting_gateway_mail::template::Language;
 
-use crate::agenda::{audience_name, candidates};
-use crate::ledger::visibility::is_deleted;
+use crate::agenda::audience_name;
+use crate::elections::outcome::unvoted::is_vacant_post;
 
 /// A meeting before its session. One that has not opened is taken as it is now.
 pub(super) struct Announced {
@@ -98,13 +97,6 @@ impl Item {
 /// Whether one of a vote's questions is limited to the audience with this name.
 pub(super) fn is_limited_to(vote: &ElectionState, audience: &str) -> bool {
     (0..vote.definition().contests.len()).any(|contest| audience_name(vote, contest).is_some_and(|name| name == audience))
-}
-
-/// Whether a vote ended without a candidate. Closing nominations deletes such a vote from a draft, and otherwise cancels it.
-pub(super) fn is_vacant_post(vote: &ElectionState) -> bool {
-    let is_empty = vote.rules().contests.iter().all(|contest| awaits_nominations(contest) && candidates(contest).is_empty());
-    let is_for_that = |reason: &str| Language::all().any(|language| language.text("result-nominations-cancelled") == reason);
-    is_empty && (is_deleted(vote) || vote.cancel_reason().is_some_and(is_for_that))
 }
 
 fn entered(election: &ElectionState, phase: Phase) -> Option<Position> {
