@@ -241,3 +241,17 @@ async fn an_election_counts_people_too() {
     assert_eq!(closed.shown.election.model.discloses.unwrap().few, Some(2));
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn counting_by_head_is_not_advised_once_an_absent_member_has_voted_early() {
+    let hall = Hall::open(&[1, 2, 4, 8, 16], 4).await;
+    let vote = hall.meeting.ask(VoteDraft::new(motion()).when(VoteTime::Later)).await.unwrap();
+    assert!(vote.warning_before_call().await.unwrap().by_head_helps);
+    vote.open_ahead_full().await.unwrap();
+    hall.members[4].in_vote(vote.id()).cast([Choice::one("For")]).await.unwrap();
+    assert!(!vote.warning_before_call().await.unwrap().by_head_helps);
+    vote.call().await.unwrap();
+    let warning = hall.warning(&vote).await;
+    assert!(warning.weights && !warning.by_head_helps);
+    hall.gateway.stop().await;
+}

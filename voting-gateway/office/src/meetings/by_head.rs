@@ -38,7 +38,7 @@ impl Meetings {
             Phase::Draft => {
                 self.redefine(meeting, vote, keeping_origin(vote, by_head(vote.charter())), true).await.map(|()| vote.id())
             }
-            Phase::Open if call_of(vote).is_none_or(|call| call.ahead.voters > 0) => {
+            Phase::Open if may_have_absent_voters(vote) => {
                 wrong_phase("this vote was opened for early voting, and members who are not here could not vote again")
             }
             Phase::Open => {
@@ -70,4 +70,9 @@ impl Meetings {
         self.end_vote(vote.id(), CALLED_AGAIN.to_owned()).await?;
         self.call_derived(meeting, charter).await
     }
+}
+
+/// Whether members may have voted early who are neither present nor represented. They would have no say in another vote.
+pub(super) fn may_have_absent_voters(vote: &ElectionState) -> bool {
+    vote.phase() == Phase::Open && call_of(vote).is_none_or(|call| call.ahead.voters > 0)
 }

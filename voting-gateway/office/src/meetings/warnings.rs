@@ -9,6 +9,7 @@ use voting_core::ids::{Digest, Pseudonym};
 use voting_core::state::{Attendee, ElectionState, LedgerState, Voice};
 use voting_core::time::Timestamp;
 
+use super::by_head::may_have_absent_voters;
 use crate::agenda::Outline;
 use crate::elections::disclosure::{Memo, forecast, warn_of_difference};
 use crate::problem::Problem;
@@ -28,7 +29,9 @@ pub(super) fn warning_before(
     if let Some(earlier) = earlier {
         drop_instructed(&mut voices, &Outline::of(state, meeting), earlier, None);
     }
-    examine(state, meeting, charter, &voices, earlier)
+    let mut warning = examine(state, meeting, charter, &voices, earlier);
+    warning.by_head_helps &= !ahead.is_some_and(may_have_absent_voters);
+    warning
 }
 
 /// Returns what a vote may reveal, from its call to its close.
@@ -42,7 +45,9 @@ pub(super) fn warning(state: &LedgerState, vote: &ElectionState) -> Option<Secre
         if let Some(earlier) = earlier {
             drop_instructed(&mut voices, &Outline::of(state, meeting), earlier, Some(vote));
         }
-        examine(state, meeting, &vote.charter(), &voices, earlier)
+        let mut warning = examine(state, meeting, &vote.charter(), &voices, earlier);
+        warning.by_head_helps &= !may_have_absent_voters(vote);
+        warning
     };
     Some(CALLED.get(key, examine)).filter(|warning| !warning.is_empty())
 }

@@ -32,14 +32,12 @@ export function VoteWarning({ meeting, vote, warning }: VoteProps & { warning: S
   const refresh = useRefresh(id);
   const asking = useDifferences(id, vote.id);
   const leave = (): void => asking.reset();
-  // Those who voted early are not here to vote again.
-  const canChange = warning?.by_head_helps && !vote.ahead && !vote.voted_ahead?.voters;
   return (
     <>
       <OwnQuorum vote={vote} />
       <LeftOut vote={vote} />
       <SecrecyNotice warning={warning}>
-        {canChange && (
+        {warning?.by_head_helps && (
           <div>
             <Button busy={asking.isPending} onClick={() => asking.mutate({ step: 'by-head' })}>
               {t('byHead')}
