@@ -169,7 +169,8 @@ fn result_text(
         return format!("{text}This result is not published yet. Anyone can check it once it is: voting export, voting verify.\n");
     }
     // A casting vote or a further round goes beyond this count.
-    let is_all = outlook.ties.is_empty() && result.casting_votes.is_empty() && result.outcomes.iter().all(|it| !it.has_history);
+    let is_settled = result.outcomes.iter().all(|outcome| !outcome.has_history && outcome.open_seats == 0);
+    let is_all = outlook.ties.is_empty() && result.casting_votes.is_empty() && is_settled;
     let what = if is_all { "This is the final result" } else { "The count is final" };
     let when = if outlook.is_record_hidden { " once the figures of the meeting's other votes are public" } else { "" };
     format!("{text}{what}. Anyone can check it{when}: voting export, voting verify.\n{}", outlook.ties)

@@ -303,5 +303,13 @@ fn a_chair_is_warned_before_a_tie_is_given_away_or_left_undecided() {
     admin.line("meetings close-vote Spring").exits(0);
     admin.line("meetings repeat Spring").exits(0).says("To hold a run-off for open seats instead, publish the figures first.");
     admin.line("meetings cancel-vote Spring --reason Slip").exits(0);
-    admin.line("meetings close Spring").exits(0).says("`Flag` is tied, and no casting vote");
+
+    admin.line("meetings ask Spring --title Stewards --by-name --seats 2 --candidate Eve --candidate Fay --candidate Gus").exits(0);
+    ann.line("vote LINK --choice Eve").exits(0);
+    admin.line("meetings close-vote Spring").exits(0).says("The count is final.");
+    admin.line("meetings decide Spring Stewards --by hands --elected Fay").exits(3).says("hold a run-off");
+    let from_floor = admin.line("meetings decide Spring --title Steward --by hands --elected Fay").exits(0);
+    from_floor.says("`Stewards` still has a seat to fill");
+    let closed = admin.line("meetings close Spring").exits(0);
+    closed.says("`Flag` is tied, and no casting vote").says("the result of `Board` is not known yet");
 }

@@ -4,6 +4,7 @@ use clap::ValueEnum;
 use voting_client::api::full::Meeting;
 use voting_client::api::{
     AgendaItem, AgendaKind, AgendaStatus, DecidedBy, DecisionModel, DecisionOutcome, HandCount, NewDecision, QuestionOutcome,
+    RoundStatus,
 };
 use voting_client::naming::is_same_title;
 use voting_core::election::Phase;
@@ -115,6 +116,7 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     if new.subject.is_none() {
         new.title.clone_from(&args.title);
         args.confirm_namesake(&shown, &context.out)?;
+        args.confirm_open_seats(&shown, &context.out)?;
     }
     args.confirm_tie(&shown, &context.out)?;
     if let Some(subject) = &new.subject {
@@ -165,6 +167,23 @@ impl Args {
         }
         out.warn(format!("members have already voted on `{title}`: this is a separate matter, and that vote's result stands"));
         self.consent.confirm(out, "Record it under the same title?", "nothing was recorded")
+    }
+
+    /// Asks before a matter from the floor elects somebody while a vote has left a seat open, because it may be meant to fill that.
+    fn confirm_open_seats(&self, meeting: &Meeting, out: &Output) -> Result<()> {
+        let is_unfilled = |outcome: &&QuestionOutcome| {
+            let has_result = outcome.rounds.iter().any(|round| round.is_ballot() && round.status == RoundStatus::Stands);
+            has_result && outcome.open_seats > 0 && !outcome.kind.is_proposal()
+        };
+        let Some(outcome) = meeting.agenda.iter().flat_map(|item| &item.outcomes).find(is_unfilled) else { return Ok(()) };
+        if self.elected.is_empty() {
+            return Ok(());
+        }
+        out.warn(format!(
+            "`{}` still has a seat to fill, and only a ballot can fill it: this is a separate matter, outside that vote's rules",
+            outcome.title
+        ));
+        self.consent.confirm(out, "Record it as a separate matter?", "nothing was recorded")
     }
 
     /// Asks before a casting vote gives away the figures that are held back to keep the votes secret.

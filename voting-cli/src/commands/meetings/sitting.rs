@@ -11,6 +11,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::local_time::{format_relative, parse_time};
+use crate::output::Output;
 use crate::session::now;
 
 /// Adjourn a meeting, or move the date of an adjourned one (organisers).
@@ -46,9 +47,7 @@ pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting>
     let shown = meeting.show_full().await.ok();
     if let Some(shown) = &shown {
         super::early::warn_of_unused(shown, &context.out);
-        for item in shown.agenda.iter().filter(|item| !item.ties.is_empty()) {
-            context.out.warn(format!("`{}` is tied, and no casting vote can be given once the meeting is closed", item.title));
-        }
+        warn_of_lost_casting_votes(shown, &context.out);
     }
     let votes = shown.map(|shown| shown.votes).unwrap_or_default();
     for vote in votes.iter().filter(|vote| vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none()) {
@@ -58,6 +57,21 @@ pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting>
         }
     }
     Ok(args.confirmed("Close", "No further vote can be held.", context).await?.close_full().await?)
+}
+
+fn warn_of_lost_casting_votes(meeting: &Meeting, out: &Output) {
+    if meeting.rules.and_then(|rules| rules.casting_vote) != Some(true) {
+        return;
+    }
+    let consequence = "no casting vote can be given once the meeting is closed";
+    for item in meeting.agenda.iter().filter(|item| !item.ties.is_empty()) {
+        out.warn(format!("`{}` is tied, and {consequence}", item.title));
+    }
+    for vote in &meeting.votes {
+        if vote.phase() == Ok(Phase::Closed) || (vote.held.is_some() && vote.verdicts.is_none()) {
+            out.warn(format!("the result of `{}` is not known yet: if it is a tie, {consequence}", vote.title));
+        }
+    }
 }
 
 /// Opens or resumes a meeting. Being early is only a warning in a script, which may be older than that check.

@@ -198,7 +198,10 @@ impl Declaration {
             check_nobody_is_voting(outline.state, outline.meeting)?;
         }
         if self.manner != Manner::CastingVote || self.hands.is_some() {
-            return Err(out_of_order("members have voted on this by ballot: repeat that vote, or record a matter from the floor"));
+            return Err(out_of_order(
+                "members have voted on this by ballot, so only another ballot can change or complete its result: hold a run-off, \
+                 or repeat the vote",
+            ));
         }
         let mut ties =
             business.ties(outline.state).into_iter().filter(|(vote, _)| subject == business.id || subject.vote() == vote.id());

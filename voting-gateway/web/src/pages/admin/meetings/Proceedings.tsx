@@ -57,6 +57,7 @@ export function CloseMeeting({ meeting, children }: MeetingProps & { children: R
   const stopped = useQueries({ queries: uncounted.map((vote) => tieQuery(vote.id, locale)) }).filter(
     ({ data }) => data?.tie,
   ).length;
+  const unknown = meeting.rules?.casting_vote ? uncounted.length + held : 0;
   const isBusy = isVoting(meeting);
   return (
     <div className="row">
@@ -70,6 +71,7 @@ export function CloseMeeting({ meeting, children }: MeetingProps & { children: R
           <p>{t('closeBody')}</p>
           {held > 0 && <p>{secrecy('closing', { count: held })}</p>}
           {ties > 0 && <p>{t('closeTies', { count: ties })}</p>}
+          {unknown > 0 && <p>{t('closeUnknown', { count: unknown })}</p>}
           {stopped > 0 && <p>{t('closeStopped', { count: stopped })}</p>}
           {left.length > 0 && (
             <p>
