@@ -5,7 +5,9 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use serde_json::json;
-use voting_client::api::{MailPreview, OptionMark, PlainVerdict, QuestionKind, QuestionOutcome, ResultAccount, Scale};
+use voting_client::api::{
+    DecidingFigure, MailPreview, OptionMark, PlainVerdict, QuestionKind, QuestionOutcome, ResultAccount, Scale,
+};
 use voting_client::audit::{Extent, replay};
 use voting_client::minutes::MinutesOptions;
 use voting_client::{Client, Result};
@@ -346,6 +348,10 @@ fn figures(record: &str, account: &ResultAccount, correction: Option<&Corrected>
             format!("{}: left out (first preferences: {})", name(option), decimal(option.votes, account.decimals))
         }
         _ if option.mark == Some(OptionMark::Excluded) => format!("{}: ", name(option)),
+        // A limit can move somebody up whom the count had excluded.
+        _ if account.figure == DecidingFigure::FinalRound && option.votes > 0 && option.deciding.parse() == Ok(0.0) => {
+            format!("{}: votes transferred (first preferences: {})", name(option), decimal(option.votes, account.decimals))
+        }
         _ if option.deciding.contains('.') => {
             format!("{}: {} ", name(option), option.deciding.trim_end_matches('0').trim_end_matches('.'))
         }
