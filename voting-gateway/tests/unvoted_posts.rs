@@ -56,7 +56,7 @@ async fn a_meetings_mail_and_minutes_have_the_post_that_nobody_stood_for() {
     let mail = post(&synod, &format!("/elections/{id}/mailings/preview"), json!({"kind": "result"})).await["text"].take();
     assert!(mail.as_str().unwrap().contains("There are no candidates for “Auditor”, so it stays vacant."), "{mail}");
     let minutes = pdf_text(&synod.gateway, &format!("/elections/{id}/minutes.pdf"), Some(&synod.admin)).await;
-    assert!(minutes.contains("Auditor") && minutes.contains("There are no candidates."), "{minutes}");
+    assert!(minutes.contains("Not put to the vote Chair Auditor"), "{minutes}");
     synod.gateway.stop().await;
 }
 
