@@ -2739,7 +2739,8 @@ export interface paths {
          *     registered again. With fixed times, it is to open now and last as long as the earlier round. `top-two` is accepted even if it
          *     leaves nobody out. A contest has one run-off: repeating the request returns it, and another choice is refused, until it is
          *     deleted or cancelled. Under `one_office`, run-offs that share a candidate are announced one after the other, and a draft is
-         *     refused with `no_run_off` once somebody on it has won another office.
+         *     refused with `no_run_off` once somebody on it has won another office. After a cancelled run-off, the next one has its
+         *     corrections, withdrawals, roll and proxies.
          */
         post: operations["createRunOff"];
         delete?: never;
@@ -4475,7 +4476,8 @@ export interface paths {
          * @description For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous. A secret vote is `held`
          *     instead if fewer than three people voted, or if weights would reveal a vote; closing it again does not publish it. If it has
          *     to wait for paper or for trustees, `waiting_for` says so, and the gateway finishes later by itself. A secret vote in which
-         *     nobody voted is cancelled. The result is at `/elections/{vote}/results`.
+         *     nobody voted is cancelled. With a partner, closing is refused with `too_few_people` while one or two people have cast all of a
+         *     question's three or more ballots. The result is at `/elections/{vote}/results`.
          */
         post: operations["closeVote"];
         delete?: never;
@@ -7286,6 +7288,8 @@ export interface components {
              * @description When it was made.
              */
             at: string;
+            /** @description The id of the vote that it was made in, if it is listed with its meeting and only repeats a correction of that earlier round. */
+            carried_from?: string;
             /** @description How that differs from the wording before it. Long passages that stay are shortened with `…`. */
             changes: components["schemas"]["TextRun"][];
             /** @description The whole text as it should read. */
@@ -7514,9 +7518,8 @@ export interface components {
             /**
              * @description The rules that it was not checked against, as the minutes print them, for each language of the server, such as `en`. Omitted
              *     unless it is `unchecked` and there are any to state.
-             * @default {}
              */
-            unchecked_rules: {
+            unchecked_rules?: {
                 [key: string]: string[];
             };
             /** @description The wording that was decided on. It may be empty. */
@@ -8707,8 +8710,6 @@ export interface components {
          * @description An election or one vote of a meeting, as its partner has counted it.
          */
         GuardedCount: {
-            /** @description The id of the meeting's vote that this one repeats, or whose run-off it is. */
-            follows?: string;
             /** @description Its id. */
             id: string;
             /** @description Its phase. */
@@ -8751,6 +8752,8 @@ export interface components {
             is_meeting: boolean;
             /** @description Whether the roll arrived or changed after the first ballot, for example because this server was away. */
             is_roll_late: boolean;
+            /** @description What stands on a meeting's items, in the agenda's order. Amendments come before their motion. */
+            items?: components["schemas"]["GuardedItem"][];
             /** @description This server's public key as a trustee. */
             key: string;
             /** @description The organisation that operates this server. */
@@ -8779,6 +8782,22 @@ export interface components {
             telling?: components["schemas"]["GuardedTelling"];
             /** @description Its title. */
             title: string;
+        };
+        /**
+         * GuardedItem
+         * @description An item of a meeting, or an amendment to one, as its partner has worked it out.
+         */
+        GuardedItem: {
+            /** @description Present if it is an amendment: the wording that it proposes. */
+            amendment?: string;
+            /** @description Its id. */
+            id: string;
+            /** @description What stands on each question. A vote whose figures are held awaits publication, even if the chair has announced its verdict. */
+            outcomes: components["schemas"]["QuestionOutcome"][];
+            /** @description The item's title, with its corrections. */
+            title: string;
+            /** @description The ids of its votes among the meeting's `counts`, the oldest first. */
+            votes: string[];
         };
         /**
          * GuardedTelling
@@ -12880,6 +12899,11 @@ export interface components {
         OutcomeWinner: {
             /** @description The name, with its corrections. */
             name: string;
+            /**
+             * Format: uint16
+             * @description Its index among the options of the round that gave the seat. Omitted if it was no option, like a person on a closed list.
+             */
+            option?: number;
             /**
              * Format: uint16
              * @description The index of the round that gave the seat, among the outcome's `rounds`.
