@@ -25,6 +25,7 @@ mod outcomes;
 mod outline;
 mod rules;
 mod stated;
+mod vacant;
 mod venue;
 
 pub(crate) use business::Business;
@@ -46,5 +47,6 @@ pub(crate) use outline::Outline;
 pub use rules::rules;
 pub(crate) use rules::{procedure, quorum_status};
 pub use stated::stated_outcomes;
+pub(crate) use vacant::is_vacant_post;
 pub(crate) use venue::last_notice;
 pub use venue::{Venue, adjournments, venue};

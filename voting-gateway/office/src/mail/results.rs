@@ -13,7 +13,7 @@ use super::service::Mail;
 use super::template::{Caption, Draft, Figures, Language, Results, Statement};
 use crate::elections::RunOffs;
 use crate::elections::outcome::is_public;
-use crate::elections::outcome::unvoted::{describe_vacant, is_vacant_post};
+use crate::elections::outcome::unvoted::describe_vacant;
 use crate::partner_words::PartnerWords;
 use crate::{agenda, decision_words};
 
@@ -117,7 +117,7 @@ impl Report<'_> {
     /// Writes an item's amendments, and then what became of it.
     fn write_item(&self, item: &AgendaItem, results: &mut Results) {
         let language = self.language;
-        if self.single_question(item).is_some_and(is_vacant_post) {
+        if self.single_question(item).is_some_and(agenda::is_vacant_post) {
             results.add_outcome(&item.title, &describe_vacant(*language, &item.title));
         }
         for (number, amendment) in (1_u64..).zip(&item.amendments) {

@@ -5,7 +5,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, MeetingRefusal, Refusal};
 
 use super::service::Meetings;
-use super::view::call_of;
+use super::warnings::may_have_absent_voters;
 use crate::agenda::keeping_origin;
 use crate::codes::Code;
 use crate::elections::by_head::{by_head, condition_by_weight};
@@ -70,9 +70,4 @@ impl Meetings {
         self.end_vote(vote.id(), CALLED_AGAIN.to_owned()).await?;
         self.call_derived(meeting, charter).await
     }
-}
-
-/// Whether members may have voted early who are neither present nor represented. They would have no say in another vote.
-pub(super) fn may_have_absent_voters(vote: &ElectionState) -> bool {
-    vote.phase() == Phase::Open && call_of(vote).is_none_or(|call| call.ahead.voters > 0)
 }

@@ -6,10 +6,9 @@ use std::sync::LazyLock;
 use voting_api::SecrecyWarning;
 use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Phase, Question, Secrecy};
 use voting_core::ids::{Digest, Pseudonym};
-use voting_core::state::{Attendee, ElectionState, LedgerState, Voice};
+use voting_core::state::{Attendee, ElectionState, LedgerState, Voice, VoteState};
 use voting_core::time::Timestamp;
 
-use super::by_head::may_have_absent_voters;
 use crate::agenda::Outline;
 use crate::elections::disclosure::{Memo, forecast, warn_of_difference};
 use crate::problem::Problem;
@@ -50,6 +49,11 @@ pub(super) fn warning(state: &LedgerState, vote: &ElectionState) -> Option<Secre
         warning
     };
     Some(CALLED.get(key, examine)).filter(|warning| !warning.is_empty())
+}
+
+/// Whether members may have voted early who are neither present nor represented. They would have no say in another vote.
+pub(super) fn may_have_absent_voters(vote: &ElectionState) -> bool {
+    vote.phase() == Phase::Open && vote.vote().and_then(VoteState::call).is_none_or(|call| call.ahead.voters > 0)
 }
 
 /// Takes out the absent members whose holders may not vote for them in the round that follows `earlier`. Most will not vote again.

@@ -4,16 +4,14 @@
 //! are what ballots are bound to, and they follow the organiser's edits and corrections, which an earlier draft does not. Stored
 //! elections have them, so their wording must not change. A test pins it, and no edit or correction may make one unreadable.
 
-use voting_api::{OutcomeVerdict, PostWithoutVote, awaits_nominations};
+use voting_api::{OutcomeVerdict, PostWithoutVote};
 use voting_core::election::{Charter, Contest};
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 use voting_core::text::{is_same_name, tidied};
 use voting_wording::Language;
 
-use crate::agenda::candidates;
 use crate::codes::Code;
-use crate::ledger::visibility::is_deleted;
 use crate::problem::Problem;
 
 /// Stands for each value of a sentence that is to be recognised. No translation has it.
@@ -70,13 +68,6 @@ pub fn posts_without_vote(election: &ElectionState) -> Vec<PostWithoutVote> {
         all.push(model);
     }
     all
-}
-
-/// Whether a meeting's vote ended without a candidate. Closing nominations cancels it; older programs deleted it from a draft.
-pub(crate) fn is_vacant_post(vote: &ElectionState) -> bool {
-    let is_empty = vote.rules().contests.iter().all(|contest| awaits_nominations(contest) && candidates(contest).is_empty());
-    let is_for_that = |reason: &str| Language::all().any(|language| language.text("result-nominations-cancelled") == reason);
-    is_empty && (is_deleted(vote) || vote.cancel_reason().is_some_and(is_for_that))
 }
 
 fn translation<'a>(election: &'a ElectionState, title: &str, language: Language) -> Option<&'a str> {

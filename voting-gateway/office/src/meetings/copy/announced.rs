@@ -10,8 +10,7 @@ use voting_core::entry::{Proceeding, Topic};
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
 
-use crate::agenda::audience_name;
-use crate::elections::outcome::unvoted::is_vacant_post;
+use crate::agenda::{audience_name, is_vacant_post};
 
 /// A meeting before its session. One that has not opened is taken as it is now.
 pub(super) struct Announced {

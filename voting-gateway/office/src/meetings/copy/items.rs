@@ -9,11 +9,10 @@ use voting_core::state::{ElectionState, LedgerState, VoteState};
 
 use super::announced::Item;
 use super::notes::on_difference;
-use crate::agenda::{candidates, is_from_floor};
+use crate::agenda::{candidates, is_from_floor, is_vacant_post};
 use crate::codes::Code;
 use crate::current_charter::reworded;
 use crate::elections::derive::{Derived, History, Start, derive, next_years_vote};
-use crate::elections::outcome::unvoted::is_vacant_post;
 use crate::jobs;
 use crate::ledger::members::roll_id;
 use crate::meetings::service::Meetings;
