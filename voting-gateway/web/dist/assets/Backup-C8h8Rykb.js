@@ -1,1 +1,0 @@
-import{Zt as e,ut as t,vn as n}from"./application-MQF0nuiG.js";import"./index-SGIWVG1q.js";/* empty css              */import{t as r}from"./BackupSetup-D14I7KFZ.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Zt as e,ut as t,vn as n}from"./application-MQF0nuiG.js";import{t as r}from"./OrganisationForm-C546iPTu.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

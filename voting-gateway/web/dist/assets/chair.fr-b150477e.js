@@ -1,0 +1,1 @@
+export{default}from"./chair.en-b150477e.js"

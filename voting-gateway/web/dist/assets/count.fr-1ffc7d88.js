@@ -1,1 +1,0 @@
-export{default}from"./count.en-1ffc7d88.js"

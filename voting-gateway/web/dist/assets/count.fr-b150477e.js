@@ -1,0 +1,1 @@
+export{default}from"./count.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-b150477e.js"

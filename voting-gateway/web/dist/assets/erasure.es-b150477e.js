@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-b150477e.js"

@@ -1,1 +1,0 @@
-import{Kt as e,Mt as t,tn as n}from"./ballot-1Pcms0d9.js";import{h as r,m as i}from"./casting-D3Q2HhB_.js";async function a(a,o){let s=i(o),c=r(o,n(await t(`voting/key-proof/v1`,n(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-b150477e.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-1ffc7d88.js"

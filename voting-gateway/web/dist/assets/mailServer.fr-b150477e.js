@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-b150477e.js"

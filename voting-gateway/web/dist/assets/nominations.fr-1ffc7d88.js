@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-1ffc7d88.js"

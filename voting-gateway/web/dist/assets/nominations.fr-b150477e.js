@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-b150477e.js"

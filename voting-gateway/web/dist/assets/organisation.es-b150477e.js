@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-b150477e.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-1ffc7d88.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-b150477e.js"

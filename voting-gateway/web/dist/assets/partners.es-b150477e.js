@@ -1,0 +1,1 @@
+export{default}from"./partners.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-b150477e.js"

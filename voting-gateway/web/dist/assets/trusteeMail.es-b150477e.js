@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-b150477e.js"
