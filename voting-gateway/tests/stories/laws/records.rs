@@ -226,7 +226,8 @@ fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Count
         for account in &counted.accounts {
             let (title, mut figures) = (heading(counted, account), figures(record, account, correction(year, counted, account)));
             figures.extend(own_rules::reasons(account, false));
-            let shows_them = |passage: &&str| passage.starts_with(title) && figures.iter().any(|figure| passage.contains(figure));
+            let shows_them =
+                |passage: &&str| passage.starts_with(title) && figures.iter().any(|figure| has_figure(passage, figure));
             ensure!(!passages.iter().any(shows_them), StrangersLearnNothing, "The {record} has held figures: {passages:?}");
             let has_casting_vote = account.contest == 0 && year.casting_vote(counted.id).is_some();
             let is_last_word = !has_casting_vote && summary(outcomes, counted, account).is_none();
@@ -245,6 +246,11 @@ fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Count
         }
     }
     Ok(())
+}
+
+/// Whether a passage has an option's figure. The number of vacant seats may follow a winner's name too.
+fn has_figure(passage: &str, figure: &str) -> bool {
+    passage.match_indices(figure).any(|(at, _)| !passage[at + figure.len()..].starts_with("seat"))
 }
 
 /// What a record says of a question. The verdict comes first.
