@@ -122,6 +122,24 @@ fn reserved_for_cyd() -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_casting_vote_fills_a_reserved_seat_although_no_rival_could_have_it() {
+    let mut question = board("Board", &reserved_for_cyd());
+    question["majority"] = "simple".into();
+    question["rules"]["limits"][0]["if_too_few"] = "vacant".into();
+    let sitting = Sitting::open(&[question], &[1, 2]).await;
+    let vote = &sitting.session.votes[0];
+    sitting.call(vote).await;
+    for member in [1, 2] {
+        sitting.synod.cast(vote, member, vec![marks(&[0, member as u16])]).await;
+    }
+    sitting.post(&format!("votes/{vote}/close"), json!({})).await;
+    assert_eq!(sitting.item(0).await["ties"][0]["candidates"], json!(["Cyd"]));
+    sitting.records(0, electing("casting-vote", &["Cyd"])).await;
+    assert_eq!(sitting.item(0).await["outcomes"][0]["open_seats"], 0);
+    sitting.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_declaration_that_the_count_contradicts_is_refused_whichever_way_it_errs() {
     let above =
         json!({"conditions": [{"measure": "above-default", "needs": "more than 1/2"}], "default_option": "Further discussion"});

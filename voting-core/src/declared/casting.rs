@@ -219,7 +219,11 @@ impl<'a> Recount<'a> {
             endings.extend(self.ending(&[option]));
             endings.extend(self.ending(&others));
         }
-        let varies = |option: &u16| endings.iter().any(|ending| ending.seat_of(*option) != endings[0].seat_of(*option));
+        // If a vote for any rival would unseat a winner, all endings are alike. The seat is still the chair's to give.
+        let needs_vote = |option: u16| self.level.contains(&option) && endings[0].seat_of(option).is_some();
+        let varies = |option: &u16| {
+            needs_vote(*option) || endings.iter().any(|ending| ending.seat_of(*option) != endings[0].seat_of(*option))
+        };
         let was_tied = |option: &u16| endings.iter().any(|ending| ending.tied.contains(option));
         let mut contenders: Vec<u16> = standing(self.question.contest).filter(varies).collect();
         // If votes are still to be transferred, the choice may be about others than the tied, and naming a winner would misstate it.
