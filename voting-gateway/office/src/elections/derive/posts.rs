@@ -63,6 +63,7 @@ pub(super) fn for_next_year(mut charter: Charter, announced: &Charter, history: 
         }
     }
     let Some(closing) = &history.closing else { return with_sheets(charter, &sheets) };
+    let is_sealed = charter.definition.secrecy.trustees().is_some();
     // Each missing post goes after the question that it used to follow.
     let mut missing = Vec::new();
     let mut next = 0;
@@ -71,7 +72,13 @@ pub(super) fn for_next_year(mut charter: Charter, announced: &Charter, history: 
         next = found.map_or(next, |at| next.max(at + 1));
         let Some(post) = closing.post(called) else { continue };
         match found.and_then(|at| Some((at, sheets.get_mut(at)?))) {
-            Some((at, sheet)) => *sheet = post.waiting(&post.undone(sheet.clone(), &announced.terms.question(at).text)),
+            Some((at, sheet)) => {
+                *sheet = post.undone(sheet.clone(), &announced.terms.question(at).text);
+                // A sealed ballot needs the list of every option, and a kept place is on none. So these people stay.
+                if !is_sealed || !sheet.bylaws.ballot.is_for_people_on_lists() {
+                    *sheet = post.waiting(sheet);
+                }
+            }
             None if post.closed.is_none() => missing.push((next, post.waiting(&post.called))),
             None => {}
         }
