@@ -60,7 +60,7 @@ impl Nominations {
             let before = ballot.charter();
             let revised = book.revise(&before, language, refreshed);
             if revised.is_empty && election.is_meeting() {
-                // Members were asked for nominations, so the minutes must say that the post stays vacant.
+                // Members were asked for nominations, so the post must stay in the minutes and the result mail.
                 steps.push(Step::Cancel(ballot));
             } else if revised.charter != before {
                 steps.push(Step::Redefine(ballot, Box::new(revised.charter)));
