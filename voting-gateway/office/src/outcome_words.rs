@@ -81,9 +81,13 @@ impl Words<'_> {
         sentences.join(" ")
     }
 
+    fn last_standing(&self) -> Option<&OutcomeRound> {
+        self.outcome.rounds.iter().rfind(|round| round.status == RoundStatus::Stands)
+    }
+
     fn verdict(&self) -> Vec<String> {
         let outcome = self.outcome;
-        let last_round = outcome.rounds.iter().rfind(|round| round.status == RoundStatus::Stands);
+        let last_round = self.last_standing();
         let last = last_round.map(|round| round.kind);
         let id = match (outcome.verdict, last) {
             (OutcomeVerdict::Elected, _) => return self.elected(),
@@ -147,9 +151,8 @@ impl Words<'_> {
     /// Whether a round is a casting vote that has elected nobody, but has given the ballot's winners their named seats.
     fn only_names_seats(&self, round: &OutcomeRound) -> bool {
         // One that has rejected a candidate leaves a seat open, or is followed by a run-off.
-        let last = self.outcome.rounds.iter().rfind(|other| other.status == RoundStatus::Stands);
         round.kind == RoundKind::CastingVote
-            && last == Some(round)
+            && self.last_standing() == Some(round)
             && self.outcome.open_seats == 0
             && self.winners(|other| other == round).is_empty()
             && self.outcome.winners.iter().any(|winner| winner.seat.is_some())

@@ -37,8 +37,7 @@ pub(crate) fn gone_from_lists(source: &ElectionState, new: &Charter) -> Vec<Vote
     let mut named = Vec::new();
     for question in (0..=u16::MAX).take(source.definition().contests.len()) {
         let title = source.wording(&Wording::Question { question }).unwrap_or_default();
-        // The organiser may have put the questions in another order.
-        let at = new.definition.contests.iter().position(|contest| contest.title == title).unwrap_or(question.into());
+        let at = place_of_question(new, title, question.into());
         for person in source.determinations().withdrawn_in(question) {
             let Some(name) = source.wording(&Wording::Person { question, person }) else { continue };
             if new.terms.bylaws(at).labels_of(name).is_none() {
@@ -50,6 +49,15 @@ pub(crate) fn gone_from_lists(source: &ElectionState, new: &Charter) -> Vec<Vote
         }
     }
     named
+}
+
+/// Finds a question that used to be at `earlier`. Two questions may share a title, and the organiser may have reordered them.
+fn place_of_question(new: &Charter, title: &str, earlier: usize) -> usize {
+    let contests = &new.definition.contests;
+    if contests.get(earlier).is_some_and(|contest| contest.title == title) {
+        return earlier;
+    }
+    contests.iter().position(|contest| contest.title == title).unwrap_or(earlier)
 }
 
 /// Names those whom [`without_withdrawn`] could not leave out.
