@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use voting_client::api::{CannotVoteReason, InvalidField};
+use voting_client::api::{BallotFate, CannotVoteReason, InvalidField};
 use voting_client::error::{
     AddressError, BoardChange, BoardError, LinkError, ReportedRestore, SecondHistory, StorageError, TrustError, TrusteeError,
     VoteError,
@@ -296,6 +296,15 @@ fn after_restore(dir: &Path, restore: ReportedRestore) -> String {
         dir.display(),
         restore.restored_at.as_millis() / 1_000
     )
+}
+
+/// Says what to do about a fate that may be somebody's wrongdoing. It continues a sentence.
+pub(crate) const fn advice_on_fate(fate: BallotFate) -> &'static str {
+    match fate {
+        BallotFate::ReplacedElsewhere => "; if that was not you, keep your receipt and tell whoever runs the election",
+        BallotFate::ReplacedByPaper => "; if you did not vote on paper, keep your receipt and tell whoever runs the election",
+        _ => "",
+    }
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use crate::decision::Wording;
 use crate::decisions::describe_strikes;
 use crate::disclosure::revealed;
 use crate::exit::Result;
-use crate::output::{sanitize, table, table_of};
+use crate::output::{pluralize, sanitize, table, table_of};
 use crate::proceedings::{describe_decision, describe_outcome, describe_ties_of};
 use crate::question::{indented, rule_sentences};
 use crate::{mistakes, restores, units};
@@ -31,6 +31,11 @@ pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<
         + &restores::describe(&election.full.restores)
         + &mistakes::describe(&election.full);
     Ok((result, text))
+}
+
+/// Says how many voters had a ballot replaced from another device. It can begin a sentence, or continue one.
+pub(crate) fn describe_replaced_elsewhere(voters: u64) -> String {
+    format!("{} replaced from another device", pluralize(voters, "voter's ballot was", "voters' ballots were"))
 }
 
 /// Marks the corrected names wherever a result has names. `contests` are needed if any has rules of its own.
@@ -156,6 +161,7 @@ fn result_text(
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
         text.push_str(&format!("{} was left out of the count at {at}: {}\n", sanitize(name), sanitize(reason)));
     }
+    text.extend(result.replaced_elsewhere.map(|voters| describe_replaced_elsewhere(voters) + ".\n"));
     let is_unpublished = result.phase() == Ok(Phase::Tallied);
     if is_unpublished && !reasons.is_empty() {
         return format!("{text}This result is held back, so take care before you pass it on.{reasons}\n");

@@ -23,6 +23,7 @@ mod draft_files;
 mod e2e;
 mod erasure;
 mod failing_backups;
+mod fates;
 mod faults;
 mod first_run;
 mod former_results;

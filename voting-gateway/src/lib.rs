@@ -113,6 +113,8 @@ use voting_gateway_office::{
 
 pub use accounts::welcome::welcome_link;
 pub use accounts::{Account, AccountError, Accounts, PasswordRule, Role};
+#[doc(hidden)] // for the command line
+pub use agenda::ballot_fate;
 pub use agenda::successor_id;
 pub use assembly::{LocalOffice, LocalOfficeError, Notice, Server, ServerBuilder, StartError, StopError, WebSettings, local_url};
 pub use auth::policy::SignInError;

@@ -28,6 +28,7 @@ mod editions;
 mod embedding;
 mod erasure;
 mod factors;
+mod fates;
 mod fields;
 mod files;
 mod first_ballot;

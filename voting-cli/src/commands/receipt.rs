@@ -1,15 +1,14 @@
 //! `voting receipt`: lists and verifies the receipts stored on this machine.
 
+mod fates;
 mod partner;
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use clap::Subcommand;
 use serde::Serialize;
-use voting_client::api::VotingStatus;
+use voting_client::api::BallotFate;
 use voting_client::naming::Named as _;
 use voting_client::receipts::{self, BoardPosition, HeldBallot, HeldBallots, Losses, ProofError, parse_proof, parse_receipt};
 use voting_client::wallet::ServerWallet;
@@ -18,6 +17,7 @@ use voting_core::board::LogProof;
 use voting_core::receipt::{Receipt, VerifiedReceipt};
 use voting_core::{BallotHash, ElectionId, Height, PartitionId, Timestamp};
 
+use self::fates::Fates;
 use self::partner::{PartnerPart, confirmations};
 use crate::advice::{INVALID_RECEIPT, invalid_receipt};
 use crate::context::Context;
@@ -27,13 +27,10 @@ use crate::output::{describe_signers, fields, table};
 use crate::pinned::{OfflineArgs, OfflineTrust};
 use crate::state;
 
-/// How long the gateway may take to say whether an election was cancelled. Receipts must be usable without it.
-const GATEWAY_WAIT: Duration = Duration::from_secs(5);
-
 /// Show and verify the receipts of your votes.
 ///
-/// This needs no server. If the server answers, it is also asked whether it still has each ballot, because a restore from a backup
-/// can lose some. If a partner guards the election, its signed confirmation of the ballot is fetched, verified and kept too.
+/// This needs no server. But only the server can say whether each ballot still counts, so it is asked too: a later ballot may have
+/// replaced one, or a restore from a backup may have lost it. If a partner guards the election, its signed confirmation of the ballot is fetched, verified and kept too.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -57,7 +54,7 @@ Examples:
 struct ShowArgs {
     /// A ballot's code or hash, an election's title or id, or a prefix of one of these [default: all]
     which: Option<String>,
-    /// Do not ask the server whether it still has the ballots
+    /// Do not ask the server whether the ballots still count
     #[arg(long)]
     offline: bool,
 }
@@ -83,7 +80,7 @@ struct VerifyArgs {
     which: Option<String>,
     #[command(flatten)]
     trust: OfflineArgs,
-    /// Do not ask the server whether it still has the ballots; --genesis implies this
+    /// Do not ask the server whether the ballots still count; --genesis implies this
     #[arg(long)]
     offline: bool,
 }
@@ -127,6 +124,9 @@ struct BallotRow {
     recorded_at: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
+    /// Whether a recorded ballot counts, if the server has said.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fate: Option<BallotFate>,
     #[serde(skip_serializing_if = "Option::is_none")]
     partner: Option<PartnerPart>,
 }
@@ -142,6 +142,9 @@ struct ReceiptOutput {
     /// Why the ballot is no longer on the ledger.
     #[serde(skip_serializing_if = "Option::is_none")]
     lost: Option<String>,
+    /// Whether a recorded ballot counts, if the server has said.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fate: Option<BallotFate>,
     #[serde(skip_serializing_if = "Option::is_none")]
     partner: Option<PartnerPart>,
 }
@@ -176,10 +179,15 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
     let receipts = ballots.iter().filter_map(|ballot| Some((ballot.id(), ballot.hash(), ballot.stored.recorded_at()?)));
     let losses = find_missing(receipts, &held, args.offline, context).await?;
     let mut confirmed = confirmations(ballots.iter().copied(), &losses, args.offline, context).await?;
-    let lines: Vec<_> =
+    let mut lines: Vec<_> =
         ballots.iter().map(|ballot| line(ballot, losses.missing.get(&ballot.hash()), confirmed.remove(&ballot.hash()))).collect();
     if let (Some(which), true) = (&args.which, lines.is_empty()) {
         return Err(no_such_receipt(which, context));
+    }
+    let recorded = lines.iter().filter(|line| line.standing == "recorded").map(|line| (line.election, line.ballot_hash));
+    let fates = if args.offline || losses.is_unanswered { Fates::default() } else { Fates::ask(recorded.collect(), context).await };
+    for line in &mut lines {
+        line.fate = fates.of(line.ballot_hash);
     }
     context.out.result(&lines, || {
         if lines.is_empty() {
@@ -190,7 +198,9 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
                 _ if line.standing == "lost" => "lost in a restore of the server; it does not count".to_owned(),
                 _ if line.standing == "missing" => "MISSING from the server".to_owned(),
                 (Some(reason), ..) => format!("refused: {reason}"),
-                (None, Some(at), Some(height), Some(index)) => format!("recorded {at} in block {height}, entry {index}"),
+                (None, Some(at), Some(height), Some(index)) => {
+                    format!("recorded {at} in block {height}, entry {index}\ncounts: {}", fates::describe(line.fate))
+                }
                 _ => "not known yet: run the vote command again".to_owned(),
             };
             let partner = line.partner.as_ref().map(|partner| format!("\n{}", partner.describe())).unwrap_or_default();
@@ -202,26 +212,8 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
         let CliError { what, next, .. } = missing.clone().into();
         context.out.warn(format!("{what}; {next}"));
     }
-    if !args.offline && !losses.is_unanswered {
-        let recorded = lines.iter().filter(|line| line.standing == "recorded");
-        warn_of_void(recorded.map(|line| (line.election, (line.title.as_str(), line.ballot_hash))).collect(), context).await;
-    }
+    fates.warn(&held, context);
     Ok(())
-}
-
-/// A receipt stays valid when its election is cancelled or its voter is struck, so only the gateway can tell that its ballot does not
-/// count. `ballots` has the title and one ballot of each election.
-async fn warn_of_void(ballots: BTreeMap<ElectionId, (&str, BallotHash)>, context: &Context) {
-    let Ok(client) = context.client() else { return };
-    for (election, (title, ballot)) in ballots {
-        let cause = match tokio::time::timeout(GATEWAY_WAIT, client.why_void(election, ballot)).await {
-            Ok(Ok(Some(VotingStatus::Struck))) => format!("you were struck from the roll of `{title}`"),
-            Ok(Ok(Some(_))) => format!("`{title}` was cancelled"),
-            Ok(_) => continue,
-            Err(_) => return,
-        };
-        context.out.warn(format!("{cause}, so your ballot does not count (election {election})"));
-    }
 }
 
 fn line(ballot: &HeldBallot, missing: Option<&MissingBallot>, partner: Option<PartnerPart>) -> BallotRow {
@@ -243,6 +235,7 @@ fn line(ballot: &HeldBallot, missing: Option<&MissingBallot>, partner: Option<Pa
         index: stored.receipt.as_ref().map(|receipt| receipt.position.index),
         recorded_at: stored.recorded_at(),
         reason: missing.map(MissingBallot::to_string).or_else(|| stored.refused.as_ref().map(|refusal| refusal.detail.clone())),
+        fate: None,
         partner,
     }
 }
@@ -271,12 +264,17 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
     let own = proved.iter().filter_map(|proved| held.get(proved.ballot_hash));
     let mut confirmed = confirmations(own, &losses, is_offline, context).await?;
     proved.iter_mut().for_each(|proved| proved.partner = confirmed.remove(&proved.ballot_hash));
+    let recorded = proved.iter().filter(|proved| proved.lost.is_none()).map(|proved| (proved.election, proved.ballot_hash));
+    let fates = if is_offline || losses.is_unanswered { Fates::default() } else { Fates::ask(recorded.collect(), context).await };
+    for proved in &mut proved {
+        proved.fate = fates.of(proved.ballot_hash);
+    }
     context.out.result(&proved, || match proved.as_slice() {
         [] => "no receipts are held for this server".to_owned(),
         [one] => describe(one),
         several => {
             table(
-                ["election", "code", "block", "entry", "time"],
+                ["election", "code", "block", "entry", "time", "counts"],
                 several.iter().map(|proved| {
                     let VerifiedReceipt { height, index, timestamp, .. } = &proved.recorded;
                     [
@@ -285,6 +283,7 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
                         height.to_string(),
                         index.to_string(),
                         timestamp.to_string(),
+                        describe_counting(proved),
                     ]
                 }),
             ) + "\nEvery receipt holds.\n"
@@ -292,10 +291,7 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
                 + &several.iter().filter_map(describe_partner).collect::<String>()
         }
     })?;
-    if !is_offline && !losses.is_unanswered {
-        let ballots = proved.iter().map(|proved| (proved.election, (title_of(proved.ballot_hash), proved.ballot_hash))).collect();
-        warn_of_void(ballots, context).await;
-    }
+    fates.warn(&held, context);
     held.unresolved(&losses).into_iter().next().map_or(Ok(()), |missing| Err(missing.clone().into()))
 }
 
@@ -338,6 +334,7 @@ fn check(receipt: &Receipt, own: Option<&HeldBallot>, trust: &OfflineTrust<'_>, 
         code: receipt.ballot.code(),
         recorded,
         lost: None,
+        fate: None,
         partner: None,
     })
 }
@@ -349,7 +346,13 @@ fn describe(proved: &ReceiptOutput) -> String {
     } else {
         "not checked: this machine does not hold the ballot, so its hash is the issuer's word"
     };
-    let standing = if proved.lost.is_some() { "was recorded, but the server no longer has it" } else { "is recorded" };
+    let standing = if proved.lost.is_some() {
+        "was recorded, but the server no longer has it"
+    } else if proved.fate.is_some_and(|fate| fate != BallotFate::Counts) {
+        "was recorded, but does not count"
+    } else {
+        "is recorded"
+    };
     let partner = describe_partner(proved).unwrap_or_default();
     format!(
         "The receipt is valid: the ballot {standing}.\n{}{partner}",
@@ -360,8 +363,13 @@ fn describe(proved: &ReceiptOutput) -> String {
             ("time", timestamp.to_string()),
             ("signed by", describe_signers(signers)),
             ("ballot", same.to_owned()),
+            ("counts", describe_counting(proved)),
         ])
     )
+}
+
+fn describe_counting(proved: &ReceiptOutput) -> String {
+    if proved.lost.is_some() { "no: the server no longer has it".to_owned() } else { fates::describe(proved.fate) }
 }
 
 fn describe_partner(proved: &ReceiptOutput) -> Option<String> {

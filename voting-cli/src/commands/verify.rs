@@ -1,6 +1,7 @@
 //! `voting verify`: checks a bundle offline, on all cores, and trusts no server.
 
 mod counting;
+mod fates;
 mod history;
 mod meeting;
 mod own_rules;
@@ -16,7 +17,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde::Serialize;
-use voting_client::api::{DecidedTie, LevelOfSecrecy, QuestionKind, ResultAccount, Scale, StruckModel};
+use voting_client::api::{BallotFate, DecidedTie, LevelOfSecrecy, QuestionKind, ResultAccount, Scale, StruckModel};
 use voting_client::audit::{Contradiction, MeetingRecord, Replay};
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
@@ -28,6 +29,7 @@ use voting_core::verify::{CheckResult, Findings, Options, Outcome, Report, Summa
 use voting_core::{BallotHash, Canonical as _, Digest, Timestamp};
 
 use self::counting::{CountingPart, describe_edition, describe_other_results};
+use self::fates::Fates;
 use self::history::{describe_breaches, describe_contradictions, describe_history};
 use self::meeting::{Steps, VotePart, describe_votes};
 use self::own_rules::RulesPart;
@@ -35,7 +37,7 @@ use self::paper::PaperPart;
 use self::partner::PartnerPart;
 use self::proceedings::ProceedingsPart;
 use self::wording::WordingPart;
-use crate::advice::invalid_receipt;
+use crate::advice::{advice_on_fate, invalid_receipt};
 use crate::bundle::verify;
 use crate::context::Context;
 use crate::decision::Wording;
@@ -52,8 +54,8 @@ use crate::state;
 ///
 /// All checks depend on the genesis, which names the authorities. Give its published digest with --genesis. Otherwise the
 /// networks pinned on this machine are trusted. A bundle from any other network is checked for consistency, and its digest is
-/// printed for you to compare. The command also checks that the bundle contains the ballots signed on this machine,
-/// and says if the server was restored from a backup during the election. Paper ballots cannot be verified: the command says how
+/// printed for you to compare. The command also says whether the ballots signed on this machine are in the bundle and count,
+/// how many were replaced from another device, and if the server was restored from a backup during the election. Paper ballots cannot be verified: the command says how
 /// many there are, and names the tellers who counted them.
 ///
 /// It lists withdrawals, late voters, lots, the hash of the nominations, and each correction beside its original words.
@@ -120,6 +122,8 @@ struct Shown<'a> {
     wording: Option<WordingPart<'a>>,
     #[serde(flatten)]
     counting: Option<CountingPart>,
+    #[serde(flatten)]
+    fates: &'a Fates,
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
@@ -134,9 +138,11 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         (None, Some(opening)) => pinned_here(opening.genesis.digest())?,
         (None, None) => None,
     };
-    let ballots = own_ballots.hashes().collect();
-    let options = Options { genesis, ballots, ..Options::default() };
-    let Replay { report, election, votes, .. } = verify(path, options, context)?;
+    let ballots: Vec<BallotHash> = own_ballots.hashes().collect();
+    let options = Options { genesis, ballots: ballots.clone(), ..Options::default() };
+    let replay = verify(path, options, context)?;
+    let fates = Fates::read(path, &replay, &ballots)?;
+    let Replay { report, election, votes, .. } = replay;
     let findings = Findings::new(report, election.as_deref());
     let secrecy = election.as_ref().map(|election| election.definition().secrecy.level().into());
     let paper = election.as_deref().and_then(PaperPart::of);
@@ -159,6 +165,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         contradictions: &contradictions,
         wording: election.as_deref().map(WordingPart::of),
         counting: election.as_deref().filter(|election| !election.is_meeting()).map(CountingPart::of),
+        fates: &fates,
     };
     let scale = args.decimals.and_then(Scale::new).unwrap_or_default();
     let is_pdf = opening.is_none() && begins_like_pdf(path);
@@ -185,10 +192,11 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     }
     let Some((summary, opening)) = report.summary.as_ref().zip(opening.as_ref()) else { return Ok(()) };
     for (ballot, finding) in own_ballots.compare(opening, summary, &restores) {
-        context.out.note(describe_own(ballot, finding, summary)?);
-        let is_left_out = summary.ballots.iter().any(|found| found.ballot == ballot && found.position.is_some() && !found.counts);
-        if is_left_out && election.as_ref().is_some_and(|election| election.determinations().struck_ballots() > 0) {
-            context.out.note("it does not count: another ballot has replaced it, or you were struck from the roll");
+        let found = describe_own(ballot, finding, summary)?;
+        match fates.own_ballots.get(&ballot).and_then(|fate| Some((*fate, fate.reason()?))) {
+            None => context.out.note(found),
+            Some((BallotFate::Replaced, reason)) => context.out.note(format!("{found}, but does not count: {reason}")),
+            Some((fate, reason)) => context.out.warn(format!("{found}, but does not count: {reason}{}", advice_on_fate(fate))),
         }
     }
     Ok(())
@@ -334,6 +342,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
     );
     text.extend(shown.partner.as_ref().map(PartnerPart::describe));
     text.extend(election.map(describe_history));
+    text.push_str(&shown.fates.describe());
     text.extend(shown.wording.as_ref().map(WordingPart::describe));
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));

@@ -35,6 +35,8 @@ pub use election::{
     RollExtension, StrandedPaper, Voice, VoterRecord, Withdrawal,
 };
 pub(crate) use election::{ArchivedElection, ArchivedVersion2};
+#[doc(hidden)]
+pub use election::{BallotOrigins, Fate, UnreadBallot};
 pub use ledger::{ApplyError, BlockContext, BlockDraft, Equivocation, LedgerState};
 pub use limits::{
     MAX_CHALLENGES, MAX_CORRECTIONS, MAX_ELECTIONS, MAX_KEY_REPLACEMENTS, MAX_MEETING_KEY_REPLACEMENTS, MAX_MEETING_ROLL,

@@ -43,7 +43,7 @@ use crate::election::Phase;
 use crate::ids::{BallotHash, BlockHash, ChainId, Digest, ElectionId, Height, PartitionId};
 use crate::records::Disk;
 use crate::seams::Scratch;
-use crate::state::{ElectionState, Position, RollExtension, Withdrawal};
+use crate::state::{ElectionState, LedgerState, Position, RollExtension, Withdrawal};
 use crate::tally::ElectionReport;
 use crate::time::Timestamp;
 
@@ -219,18 +219,32 @@ pub fn verify_meeting(
     runner: &Runner<'_>,
     progress: &mut dyn FnMut(Progress),
 ) -> (Report, Option<Arc<ElectionState>>, Vec<Arc<ElectionState>>) {
+    let (report, state) = verify_ledger(input, options, runner, progress);
+    let election = report.summary.as_ref().zip(state.as_ref()).and_then(|(summary, state)| state.election(summary.election));
+    let votes = election.zip(state.as_ref()).map(|(meeting, state)| state.votes_of(meeting).cloned().collect());
+    let election = election.cloned();
+    (report, election, votes.unwrap_or_default())
+}
+
+/// Like [`verify_meeting`], but returns the whole state. For the crates of this workspace only.
+#[doc(hidden)]
+#[must_use]
+pub fn verify_ledger(
+    input: impl io::Read,
+    options: &Options,
+    runner: &Runner<'_>,
+    progress: &mut dyn FnMut(Progress),
+) -> (Report, Option<LedgerState>) {
     let mut checklist = check::Checklist::default();
     let disk = options.scratch.clone().map(Disk::in_place);
     let outcome = run(input, options, disk.clone(), runner, progress, &mut checklist);
     let fault = disk.as_ref().and_then(Disk::fault);
     let fault = fault.map(|fault| Failure::of_machine(Location::START, format!("the scratch disk failed: {fault}")));
     match fault.map_or(outcome, Err) {
-        Ok(Verified { summary, election, votes }) => {
-            (Report { checks: checklist.results(None), summary: Some(summary), failure: None }, Some(election), votes)
+        Ok(Verified { summary, state, .. }) => {
+            (Report { checks: checklist.results(None), summary: Some(summary), failure: None }, Some(state))
         }
-        Err(failure) => {
-            (Report { checks: checklist.results(Some(&failure)), summary: None, failure: Some(failure) }, None, Vec::new())
-        }
+        Err(failure) => (Report { checks: checklist.results(Some(&failure)), summary: None, failure: Some(failure) }, None),
     }
 }
 
@@ -238,7 +252,7 @@ pub fn verify_meeting(
 struct Verified {
     summary: Summary,
     election: Arc<ElectionState>,
-    votes: Vec<Arc<ElectionState>>,
+    state: LedgerState,
 }
 
 fn read_failure(at: Location, error: &ReadBundleError) -> Failure {

@@ -65,7 +65,7 @@ pub(super) fn finish(
         history.check((replay.chain, vote), runner, at, checklist)?;
     }
     let summary = summary(&replay, election, first, last, closing, report, options);
-    Ok(Verified { summary, election: Arc::clone(election), votes: replay.state.votes_of(election).cloned().collect() })
+    Ok(Verified { summary, election: Arc::clone(election), state: replay.state.clone() })
 }
 
 pub(super) fn check_complete(

@@ -3,6 +3,7 @@
 //! A bundle holds every act, certification and ballot of one election, with the authorities' signatures. Verifying it replays the
 //! election, so its result rests on no server's word. A meeting's bundle holds all its votes, which have none of their own.
 
+mod origins;
 mod review;
 
 use std::io::{self, BufReader, Seek as _, Write as _};
@@ -10,8 +11,8 @@ use std::sync::Arc;
 
 use http::Method;
 use rayon::iter::{IntoParallelIterator as _, ParallelIterator as _};
-use voting_core::state::ElectionState;
-use voting_core::verify::{Options, Progress, Report, Summary, verify_meeting};
+use voting_core::state::{ElectionState, LedgerState};
+use voting_core::verify::{Options, Progress, Report, Summary, verify_ledger};
 use voting_core::{Canonical as _, Digest, ElectionId};
 
 pub use self::review::{Contradiction, ContradictionKind};
@@ -52,6 +53,9 @@ pub struct Replay {
     pub election: Option<Arc<ElectionState>>,
     /// A meeting's votes, in the order in which they were set up.
     pub votes: Vec<Arc<ElectionState>>,
+    /// The ledger's state that has them. For the crates of this workspace only.
+    #[doc(hidden)]
+    pub state: Option<LedgerState>,
 }
 
 impl Client {
@@ -102,7 +106,7 @@ impl Replay {
 
     /// Returns the election, meeting or vote with this id, if every check has passed and the bundle holds it.
     pub fn accept(self, id: ElectionId) -> Result<VerifiedElection> {
-        let Self { report, election, votes } = self;
+        let Self { report, election, votes, .. } = self;
         let Some((meeting, vote)) = election.clone().zip(votes.iter().find(|vote| vote.id() == id).cloned()) else {
             return Ok(VerifiedElection { votes, ..VerifiedElection::new(id, report, election)? });
         };
@@ -174,6 +178,13 @@ pub fn replay(bundle: impl io::Read, options: Options, mut progress: impl FnMut(
     let options = Options { randomness: Some(*random_seed()?), ..options };
     let all_cores = |jobs: usize, job: &(dyn Fn(usize) + Sync)| (0..jobs).into_par_iter().for_each(job);
     let bundle = BufReader::with_capacity(BUFFER_BYTES, bundle);
-    let (report, election, votes) = verify_meeting(bundle, &options, &all_cores, &mut progress);
-    Ok(Replay { report, election, votes })
+    let (report, state) = verify_ledger(bundle, &options, &all_cores, &mut progress);
+    let mut replay = Replay { report, election: None, votes: Vec::new(), state };
+    if let Some((summary, state)) = replay.report.summary.as_ref().zip(replay.state.as_ref())
+        && let Some(election) = state.election(summary.election)
+    {
+        replay.votes = state.votes_of(election).cloned().collect();
+        replay.election = Some(Arc::clone(election));
+    }
+    Ok(replay)
 }

@@ -142,7 +142,9 @@ impl HeldBallots {
     }
 
     /// Whether the wallet has a receipt for a later ballot of the same voter.
-    fn has_voted_again(&self, ballot: BallotHash) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_voted_again(&self, ballot: BallotHash) -> bool {
         let Some(earlier) = self.get(ballot) else { return false };
         let sequence = |held: &HeldBallot| held.stored.ballot.ballot.sequence;
         let mut same_voter = self.0.iter().filter(|other| other.wallet.place() == earlier.wallet.place());

@@ -18,6 +18,7 @@ mod booth;
 mod called;
 mod cast;
 mod choice;
+mod fate;
 mod key;
 mod marked;
 mod meeting;

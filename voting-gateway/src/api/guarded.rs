@@ -48,6 +48,7 @@ impl GuardedApi {
             if election.phase() == Phase::Published {
                 let mut result = result_model(election, &public.replayed().election, public.units().scale());
                 result.units = public.units();
+                result.replaced_elsewhere = Some(public.replaced_elsewhere(election).await?).filter(|voters| *voters > 0);
                 // A replacement may have lost the term for nominations, and only home knows what it replaces.
                 result.posts_without_vote = posts_without_vote(election);
                 count.result = Some(result);

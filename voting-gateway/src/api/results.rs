@@ -17,7 +17,7 @@ use voting_core::count::{Outcome, Tie, TieBreak, TiePurpose, Verdict, share};
 use voting_core::election::Phase;
 use voting_core::entry::Entry;
 use voting_core::ids::ElectionId;
-use voting_core::state::{ElectionState, Position};
+use voting_core::state::{ElectionState, Fate, Position};
 use voting_core::tally::ContestReport;
 use voting_core::time::Timestamp;
 
@@ -78,6 +78,7 @@ impl ResultsApi {
             tokio::task::spawn_blocking(describe).await.map_err(Problem::internal)?
         };
         result.units = units;
+        result.replaced_elsewhere = Some(self.0.ledgers.replaced_elsewhere(&election).await?).filter(|voters| *voters > 0);
         let limit = votes.unwrap_or(0).min(MAX_PAGE_LEN);
         if limit > 0 {
             let scan = self
@@ -177,11 +178,10 @@ impl ResultsApi {
                 ballots.push(ballot);
             }
         }
-        let replaced = self.0.ledgers.replaced_by_paper(id, &positions).await?;
-        let struck = self.0.ledgers.struck_ballots(id, &positions).await?;
-        for (position, ballot) in positions.iter().zip(ballots) {
-            ballot.replaced_by_paper = replaced.contains(position).then_some(true);
-            ballot.struck = struck.contains(position).then_some(true);
+        let fates = self.0.ledgers.taken_out(id, &positions).await?;
+        for (fate, ballot) in fates.into_iter().zip(ballots) {
+            ballot.replaced_by_paper = (fate == Some(Fate::ReplacedByPaper)).then_some(true);
+            ballot.struck = (fate == Some(Fate::Struck)).then_some(true);
         }
         Ok(())
     }

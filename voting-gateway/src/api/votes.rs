@@ -14,11 +14,11 @@ use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::codec::Canonical;
 use voting_core::election::RevoteRule;
 use voting_core::ids::{BallotHash, ElectionId};
-use voting_core::state::{ElectionState, Position};
+use voting_core::state::{ElectionState, Fate, Position};
 
-use super::models::{CastBallot, PendingBallot};
+use super::models::{BallotFate, CastBallot, PendingBallot};
 use super::voters::{Enrolled, enrolled, revoke_key_if_signed_out};
-use crate::agenda::Instructions;
+use crate::agenda::{Instructions, ballot_fate};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::elections::Cast;
@@ -87,6 +87,8 @@ impl VotesApi {
     ///
     /// Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code. If `pending` turns into
     /// `unknown`, the ballot was lost in a crash: send it again.
+    ///
+    /// `final` means that the ballot is recorded. Only `fate` says whether it counts: a later one may have replaced it, for example.
     #[oai(path = "/ballots/:hash", method = "get", operation_id = "getBallot")]
     async fn status(&self, hash: Path<String>) -> Result<Json<BallotStatus>, Problem> {
         let hash = self.0.ledgers.resolve_ballot(&hash)?;
@@ -107,8 +109,11 @@ impl VotesApi {
         };
         status.status = stage.to_owned();
         if let Some((election, position)) = self.0.ledgers.chains().find_ballot(hash) {
-            status.replaced_by_paper = self.is_replaced(election, position).await?.then_some(true);
-            status.struck = self.is_struck(election, position).await?.then_some(true);
+            (status.replaced_by_paper, status.struck) = self.paper_and_strike(election, position).await?;
+            // A ballot that still waits for the continuous copy must not look like a success.
+            if stage == "final" {
+                status.fate = Some(self.fate(election, position).await?);
+            }
         }
         Ok(Json(status))
     }
@@ -235,18 +240,22 @@ impl VotesApi {
         model.index = position.index;
         model.recorded_at = recorded_at.to_string();
         model.proof = STANDARD.encode(receipt.to_canonical());
-        model.replaced_by_paper = self.is_replaced(election, position).await?.then_some(true);
-        model.struck = self.is_struck(election, position).await?.then_some(true);
+        (model.replaced_by_paper, model.struck) = self.paper_and_strike(election, position).await?;
         Ok(Json(model))
     }
 
-    async fn is_struck(&self, election: ElectionId, position: Position) -> Result<bool, Problem> {
-        Ok(self.0.ledgers.struck_ballots(election, &[position]).await?.contains(&position))
+    async fn fate(&self, id: ElectionId, ballot: Position) -> Result<BallotFate, Problem> {
+        let state = self.0.ledgers.chains().of(id).replica.state();
+        let election = state.election(id).ok_or_else(|| Problem::no_election(id))?;
+        let origins = self.0.ledgers.ballot_origins(election, &[ballot]).await?;
+        ballot_fate(&state, election, ballot, &origins).map_err(Problem::internal)
     }
 
-    async fn is_replaced(&self, election: ElectionId, position: Position) -> Result<bool, Problem> {
-        let replaced = self.0.ledgers.replaced_by_paper(election, &[position]).await?;
-        Ok(replaced.contains(&position))
+    /// Returns a ballot's fields `replaced_by_paper` and `struck`.
+    async fn paper_and_strike(&self, election: ElectionId, ballot: Position) -> Result<(Option<bool>, Option<bool>), Problem> {
+        let fates = self.0.ledgers.taken_out(election, &[ballot]).await?;
+        let is = |fate: Fate| fates.contains(&Some(fate)).then_some(true);
+        Ok((is(Fate::ReplacedByPaper), is(Fate::Struck)))
     }
 }
 

@@ -9,7 +9,7 @@ use voting_client::partner::Confirmation;
 use voting_client::receipts::{HeldBallot, Losses};
 use voting_core::{BallotHash, Timestamp};
 
-use super::GATEWAY_WAIT;
+use super::fates::GATEWAY_WAIT;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::partner::stop_for_voter;

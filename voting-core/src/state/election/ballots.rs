@@ -4,6 +4,7 @@ use super::ElectionState;
 use super::records::{BallotContent, CountedBallot, VoterRecord};
 use super::votes::Member;
 use crate::ballot::{Ballot, split_sequence};
+use crate::crypto::PublicKey;
 use crate::election::{Entitlement, Phase, Precedence, RevoteRule};
 use crate::entry::{Challenge, Entry, VerifiedEntry};
 use crate::ids::{BallotHash, EntryHash, Pseudonym};
@@ -221,8 +222,12 @@ impl ElectionState {
     /// [`LedgerState::meeting_of`](crate::LedgerState::meeting_of) this election.
     #[must_use]
     pub fn voter_of_ballot(&self, meeting: &Self, ballot: &Ballot) -> Option<(Pseudonym, VoterRecord)> {
-        let member = match self.proxy_number(ballot.sequence) {
-            0 => self.keys.get(&ballot.voter).or_else(|| meeting.keys.get(&ballot.voter)),
+        self.voter_behind(meeting, &ballot.voter, ballot.sequence)
+    }
+
+    pub(super) fn voter_behind(&self, meeting: &Self, signer: &PublicKey, sequence: u32) -> Option<(Pseudonym, VoterRecord)> {
+        let member = match self.proxy_number(sequence) {
+            0 => self.keys.get(signer).or_else(|| meeting.keys.get(signer)),
             number => meeting.attendance.grantor(number),
         }?;
         Some((member, self.voters.get(&member)?))

@@ -44,7 +44,7 @@ impl ElectionState {
         !paper.counts_alone() && self.are_too_few(self.voted)
     }
 
-    fn are_too_few(&self, ballots: u64) -> bool {
+    pub(super) fn are_too_few(&self, ballots: u64) -> bool {
         self.definition.secrecy.trustees().is_some_and(|trustees| ballots < trustees.min_ballots)
     }
 

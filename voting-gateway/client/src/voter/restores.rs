@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use http::Method;
 use voting_api::full::{BallotStatus, Election};
-use voting_api::{BallotStage, ParsedElection, RestoreList, RestoreModel, VotingStatus};
+use voting_api::{BallotFate, BallotStage, ParsedElection, RestoreList, RestoreModel, VotingStatus};
 use voting_core::{BallotHash, ElectionId, Timestamp};
 
 use crate::client::Client;
@@ -61,7 +61,7 @@ impl Client {
     }
 
     /// Says why a recorded ballot does not count, if its election was cancelled or its voter was struck from the roll. It asks like
-    /// [`Self::is_cancelled`].
+    /// [`Self::is_cancelled`]. [`Self::fate`] knows all the other causes too.
     pub async fn why_void(&self, election: ElectionId, ballot: BallotHash) -> Result<Option<VotingStatus>> {
         let shown: ParsedElection = self.anonymous(Method::GET, format!("/elections/{election}")).send_once().await?.json()?;
         if shown.standing().status == VotingStatus::Cancelled {
@@ -70,9 +70,7 @@ impl Client {
         if shown.full.struck.is_none_or(|struck| struck.ballots == 0) {
             return Ok(None);
         }
-        let status: voting_api::full::BallotStatus =
-            self.anonymous(Method::GET, format!("/ballots/{ballot}")).send_once().await?.json()?;
-        Ok((status.struck == Some(true)).then_some(VotingStatus::Struck))
+        Ok((self.fate(ballot).await? == Some(BallotFate::Struck)).then_some(VotingStatus::Struck))
     }
 
     async fn has_ballot(&self, ballot: BallotHash) -> Result<bool> {

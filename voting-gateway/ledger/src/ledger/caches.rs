@@ -1,4 +1,4 @@
-//! In-memory caches of ledger data: submitted ballots, receipts and vacant keys.
+//! In-memory caches of ledger data: submitted ballots, receipts, counts of replacements and vacant keys.
 
 use std::num::NonZeroUsize;
 use std::sync::{Arc, LazyLock};
@@ -11,7 +11,7 @@ use voting_cluster::EntryStatus;
 use voting_cluster::embedded::QUEUE_CAPACITY;
 use voting_cluster::replica::REMEMBERED_ENTRIES;
 use voting_core::crypto::PublicKey;
-use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height, PartitionId, Pseudonym};
+use voting_core::ids::{BallotHash, Digest, ElectionId, EntryHash, Height, PartitionId, Pseudonym};
 use voting_core::receipt::BlockReceipts;
 
 use super::confirm::Submission;
@@ -25,6 +25,8 @@ const MAX_UNRECORDED_BALLOTS: NonZeroUsize = NonZeroUsize::new(QUEUE_CAPACITY).e
 const UNDECIDED_FOR: Duration = Duration::from_secs(60);
 /// Voters ask for receipts right after their block is final, so a few blocks for each busy chain are enough.
 const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(64).expect("not zero");
+/// Far more results than anybody reads at one time.
+const MAX_REPLACEMENT_COUNTS: NonZeroUsize = NonZeroUsize::new(1_024).expect("not zero");
 /// Several full halls, in about 2 MB.
 const MAX_VACANT_KEYS: NonZeroUsize = NonZeroUsize::new(16_384).expect("not zero");
 
@@ -120,6 +122,15 @@ impl ReceiptCache {
 
     pub(super) fn get(&self, chain: PartitionId, height: Height) -> Option<Arc<BlockReceipts>> {
         self.0.lock().peek(&(chain, height)).cloned()
+    }
+}
+
+/// How many voters had a ballot replaced from elsewhere, by the digest of a counted election.
+pub(crate) struct ReplacementCounts(pub(super) tokio::sync::Mutex<LruCache<Digest, u64>>);
+
+impl ReplacementCounts {
+    pub(super) fn new() -> Self {
+        Self(tokio::sync::Mutex::new(LruCache::sparse(MAX_REPLACEMENT_COUNTS)))
     }
 }
 

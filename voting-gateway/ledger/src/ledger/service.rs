@@ -14,7 +14,7 @@ use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::seams::Clock;
 use voting_core::state::ElectionState;
 
-use super::caches::{ReceiptCache, SubmittedBallots, UnrecordedBallots};
+use super::caches::{ReceiptCache, ReplacementCounts, SubmittedBallots, UnrecordedBallots};
 use super::chains::Chains;
 use super::copy_progress::CopyProgress;
 use super::privacy::Privacy;
@@ -36,6 +36,7 @@ pub struct Ledgers {
     pub(super) unrecorded_ballots: UnrecordedBallots,
     /// Receipts of the newest blocks.
     pub(super) receipts: ReceiptCache,
+    pub(super) replacement_counts: ReplacementCounts,
     /// Serialises this gateway's acts on each chain, so that they do not compete for a sequence number.
     pub(super) act_locks: Mutex<BTreeMap<PartitionId, Arc<tokio::sync::Mutex<()>>>>,
     /// The continuous copy, if this server has one.
@@ -77,6 +78,7 @@ impl Ledgers {
             submitted_ballots: SubmittedBallots::new(),
             unrecorded_ballots: UnrecordedBallots::new(),
             receipts: ReceiptCache::new(),
+            replacement_counts: ReplacementCounts::new(),
             act_locks: Mutex::default(),
             copy: parking_lot::RwLock::default(),
             privacy: Arc::new(privacy),

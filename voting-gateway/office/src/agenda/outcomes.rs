@@ -115,6 +115,12 @@ impl<'a> Business<'a> {
         later.any(|round| round.vote.phase() != Phase::Cancelled)
     }
 
+    /// Whether a repeat or a decision has taken a vote's place on all of its questions.
+    pub(super) fn has_superseded(&self, state: &LedgerState, vote: &ElectionState) -> bool {
+        let mut contests = (0..=u16::MAX).take(vote.definition().contests.len());
+        contests.all(|contest| self.history(state, "", None, self.question_of(vote, contest)).has_superseded(vote.id()))
+    }
+
     /// Whether the meeting has put a vote's question again by going on from an earlier round. A cancelled vote is also left
     /// behind once its own repeat is over, because that may have had other rules.
     pub(crate) fn has_gone_past(&self, vote: &ElectionState) -> bool {

@@ -98,6 +98,7 @@ impl Issuer<'_> {
     ) -> Result<Vec<u8>, Problem> {
         review::prepare(self.ledgers, election.id()).await;
         let (subject, mut particulars) = self.contents(election, personal, reader)?;
+        particulars.remarks.extend(self.replacements(election, reader).await?);
         let texts = template::with_corrected_titles(election, reader.language.tag());
         // A vote is verified with its meeting.
         let id = election.meeting_id().unwrap_or_else(|| election.id());
@@ -164,6 +165,25 @@ impl Issuer<'_> {
         particulars.held = reader.held(&state, &votes);
         particulars.majorities_include_absent = votes.iter().any(|vote| includes_absent(vote));
         Ok((Subject::Meeting(recorded), particulars))
+    }
+
+    /// Says how many ballots were replaced from another device, in an election or in each vote of a meeting.
+    async fn replacements(&self, election: &ElectionState, reader: Reader) -> Result<Vec<String>, Problem> {
+        let words = reader.words();
+        let sentence = |voters: u64| words.say("result-replaced-elsewhere", &[("voters", &words.number(voters))]);
+        let mut remarks = Vec::new();
+        let voters = self.ledgers.replaced_elsewhere(election).await?;
+        if voters > 0 {
+            remarks.push(sentence(voters));
+        }
+        for vote in self.ledgers.votes_of(election) {
+            let voters = self.ledgers.replaced_elsewhere(&vote).await?;
+            if voters > 0 {
+                let title = template::with_corrected_titles(&vote, reader.language.tag()).title;
+                remarks.push(words.say("result-change-in-question", &[("title", &title), ("sentence", &sentence(voters))]));
+            }
+        }
+        Ok(remarks)
     }
 
     async fn letterhead(&self) -> Result<voting_minutes::Organisation, Problem> {

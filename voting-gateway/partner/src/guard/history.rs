@@ -11,7 +11,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Determination, Entry, PaperStep};
 use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
-use voting_core::state::{ElectionState, LedgerState};
+use voting_core::state::{BallotOrigins, ElectionState, LedgerState};
 use voting_core::time::Timestamp;
 use voting_core::verify::{Follower, Options};
 
@@ -48,6 +48,7 @@ pub(super) struct Seen {
     pub(super) claims: BTreeSet<(Pseudonym, u64)>,
     pub(super) boards: BTreeMap<ElectionId, BoardTree>,
     deeds: Deeds,
+    origins: BallotOrigins,
     times: imbl::OrdMap<Height, Timestamp>,
 }
 
@@ -130,6 +131,7 @@ impl History {
             closing,
             branch,
             deeds: self.seen.deeds.clone(),
+            origins: self.seen.origins.clone(),
             times: self.seen.times.clone(),
         })
     }
@@ -156,7 +158,10 @@ impl Seen {
 
     fn note_entry(&mut self, entry: &Entry, bytes: &EntryBytes, election: &ElectionState) {
         match entry {
-            Entry::Cast(_) => {
+            Entry::Cast(signed) => {
+                if let Some(position) = election.ballot_position(signed.hash()) {
+                    self.origins.note(position, &signed.ballot);
+                }
                 self.boards.entry(election.id()).or_default().push(bytes.as_slice());
             }
             Entry::Certify(signed) => self.claims.extend(signed.content.voters.iter().map(|voter| (voter.pseudonym, voter.weight))),
@@ -201,6 +206,8 @@ pub struct Replayed {
     pub(super) closing: Closing,
     pub(super) branch: Branch,
     pub(super) deeds: Deeds,
+    /// Those of all its ballots.
+    pub(super) origins: BallotOrigins,
     /// The times of the blocks that have its entries.
     pub(super) times: imbl::OrdMap<Height, Timestamp>,
 }

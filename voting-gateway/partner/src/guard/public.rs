@@ -5,9 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::stream::BoxStream;
-use voting_api::{GuardedBallot, GuardedCount, GuardedElection, GuardedItem, RollExtensionModel, RollUnits, StruckModel};
+use voting_api::{
+    BallotFate, GuardedBallot, GuardedCount, GuardedElection, GuardedItem, RollExtensionModel, RollUnits, StruckModel,
+};
 use voting_core::codec::Canonical as _;
-use voting_core::ids::{BallotHash, ElectionId};
+use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_gateway_base::buckets::{Buckets, per_minute};
 use voting_gateway_office::agenda;
@@ -109,8 +111,18 @@ impl PublicElection {
         ballot.election = election.id().to_string();
         ballot.title.clone_from(&election.definition().title);
         ballot.recorded_at = recorded_at.to_string();
-        ballot.counts = tokio::task::spawn_blocking(move || is_current(&election, hash)).await.map_err(Problem::internal)?;
+        let fate = agenda::ballot_fate(&self.replayed.state, &election, position, &self.replayed.origins);
+        ballot.fate = Some(fate.map_err(Problem::internal)?);
+        ballot.counts = ballot.fate == Some(BallotFate::Counts);
         Ok(ballot)
+    }
+
+    /// Counts the voters of one of its [counts](Self::counts) who had a ballot replaced by one from another key.
+    pub async fn replaced_elsewhere(&self, election: &Arc<ElectionState>) -> Result<u64, Problem> {
+        let election = Arc::clone(election);
+        let replayed = Arc::clone(&self.replayed);
+        let count = move || election.replaced_elsewhere(&replayed.election, &election.uncounted_ballots(), &replayed.origins);
+        tokio::task::spawn_blocking(count).await.map_err(Problem::internal)?.map_err(Problem::internal)
     }
 
     fn all(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
@@ -120,14 +132,6 @@ impl PublicElection {
     fn check_bundle(&self) -> Result<(), Problem> {
         check_bundle_is_public(&self.replayed.election, &self.replayed.votes)
     }
-}
-
-/// Whether neither a later ballot nor one on paper has replaced this one. It visits every voter.
-fn is_current(election: &ElectionState, ballot: BallotHash) -> bool {
-    election.online_voices().any(|voice| {
-        election.voter(&voice.member).and_then(|voter| voter.counted).is_some_and(|counted| counted.hash == ballot)
-            && !election.paper().is_some_and(|paper| paper.is_settled() && paper.has_replaced_ballot(&voice.member))
-    })
 }
 
 impl Guard {

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use voting_api::full::ElectionResult;
+use voting_api::{BallotFate, RoundStatus};
+use voting_client::Client;
 use voting_core::bundle::{BundleReader, ballots_that_count};
 use voting_core::state::ElectionState;
 
@@ -19,6 +22,33 @@ pub(crate) async fn check_told_of_loss(lost: &[Confirmed]) -> Checked {
             "{} learns: {missing:?}",
             Person(*caster)
         );
+    }
+    Ok(())
+}
+
+/// The server says that a ballot counts exactly if the verifier counts it, in a round that is not superseded.
+pub(crate) async fn check_fates(
+    client: &Client,
+    confirmed: &[Confirmed],
+    result: &ElectionResult,
+    bundle: &[u8],
+    verified: &ElectionState,
+) -> Checked {
+    let mut counted = Vec::new();
+    ballots_that_count(BundleReader::open(bundle).unwrap(), verified, |ballot, _| counted.push(ballot)).unwrap();
+    let mut rounds = result.outcomes.iter().map(|outcome| outcome.round_of(&result.election_id));
+    let is_superseded =
+        !result.outcomes.is_empty() && rounds.all(|round| round.is_some_and(|round| round.status == RoundStatus::Superseded));
+    for Confirmed { who, ballot, .. } in confirmed.iter().filter(|confirmed| confirmed.ballot.election == verified.id()) {
+        let fate = client.fate(ballot.hash()).await?;
+        let is_right = match fate {
+            Some(BallotFate::Counts) => counted.contains(ballot) && !is_superseded,
+            Some(BallotFate::LeftSealed) => counted.contains(ballot) && !is_superseded && !result.unopened.is_empty(),
+            Some(BallotFate::SetAside) => counted.contains(ballot) && is_superseded,
+            Some(_) => !counted.contains(ballot),
+            None => false,
+        };
+        ensure!(is_right, AllRecordsAgree, "A ballot of {} is said to have the fate {fate:?}.", Person(*who));
     }
     Ok(())
 }

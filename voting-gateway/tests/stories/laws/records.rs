@@ -102,10 +102,11 @@ async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds:
         proceedings::check_casting_vote(&result.casting_votes, stage.year.casting_vote(counted.id))?;
         let asked = &counted.model.votes[counted.item].rules.questions;
         outcome::check("result", &result.outcomes, &stage.year.model, counted.item, asked)?;
+        let verified = replayed.clone().accept(counted.id)?;
+        ballots::check_fates(office, &stage.year.confirmed, &result, &bundle, verified.state()).await?;
         outcomes.insert(counted.id, result.outcomes);
         let now = result.accounts;
         ensure!(same(&now, &counted.accounts), AllRecordsAgree, "The result was\n  {:?}, and is now\n  {now:?}.", counted.accounts);
-        let verified = replayed.clone().accept(counted.id)?;
         let recounted = ResultAccount::of_election(verified.state(), Scale::new(counted.model.decimals).unwrap());
         ensure!(json!(recounted) == json!(now), AllRecordsAgree, "The API has\n  {now:?}, and the verifier\n  {recounted:?}.");
         desk::check_corrections(stage, verified.state()).await?;

@@ -8,6 +8,7 @@ import type { ReceiptCheck } from './ballot/receipt.js';
 import { Member } from './meeting/member.js';
 import type { Booth } from './vote/booth.js';
 import { enterWith } from './vote/enter.js';
+import { type Fate, fateOf } from './vote/fate.js';
 import { fetchGenesis, Gateway } from './vote/gateway.js';
 import { parseLink } from './vote/link.js';
 import { LinkSession } from './vote/linkSession.js';
@@ -82,6 +83,14 @@ export class Client {
     const check = await checkSavedReceipt(new Gateway(this.api, this.api, () => this.genesis()), receipt);
     if (check.verdict === 'recorded') return check;
     throw new Problem({ code: 'receipt_invalid', status: 422, detail: `the receipt is invalid: ${check.reason}` });
+  }
+
+  /**
+   * Asks whether a recorded ballot counts, and if not, why. The answer is the gateway's word. It is undefined if the gateway does
+   * not have the ballot, or is too old to say.
+   */
+  async fate({ ballot_hash: hash }: Pick<Receipt, 'ballot_hash'>): Promise<Fate | undefined> {
+    return fateOf(await new Gateway(this.api, this.api, () => this.genesis()).status(hash));
   }
 
   /**

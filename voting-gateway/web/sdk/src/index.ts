@@ -15,6 +15,7 @@ export type { Member } from './meeting/member.js';
 export { distinguished, type Holder, type Mandate, type NewRepresentative, type Standing } from './meeting/standing.js';
 export { type PartnerStatement, verifyConfirmation } from './vote/confirmation.js';
 export { type FallbackWallet, fallbackWallet } from './vote/fallbackWallet.js';
+export type { Fate } from './vote/fate.js';
 export { parseReceipt } from './vote/receipts.js';
 export type { CheckedSeal } from './vote/sealed/check.js';
 export { type TextStore, textWallet } from './vote/textWallet.js';

@@ -18,6 +18,7 @@ export interface Sections {
   desk: typeof import('../locales/en/desk.json');
   erased: typeof import('../locales/en/erased.json');
   erasure: typeof import('../locales/en/erasure.json');
+  fate: typeof import('../locales/en/fate.json');
   files: typeof import('../locales/en/files.json');
   guarded: typeof import('../locales/en/guarded.json');
   keyboard: typeof import('../locales/en/keyboard.json');

@@ -8,17 +8,21 @@ import { partnerOf } from 'voting-sdk/api/partner';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { useLive } from '../app/live';
 import { canVote, electionQuery } from '../services/elections';
+import { fateQuery } from '../services/fate';
 import { reduceMe } from '../services/live';
 import { ownReceipt } from '../services/ownReceipt';
+import { isFresh } from '../services/receipts';
 import { useAccount } from '../session';
 import { browserStorage } from '../storage';
 import { ButtonLink } from '../ui/Button';
 import { LoadedPage } from '../ui/Loaded';
 import { Notice } from '../ui/Notice';
 import { Page } from '../ui/Page';
+import { ProblemNotice } from '../ui/problems';
 import { Skeleton } from '../ui/Skeleton';
 import { TimeText } from '../ui/TimeText';
 import { CancelReason } from './cancelled';
+import { FateNotice, isVoid } from './check/FateNotice';
 import { Stub } from './check/Stub';
 import { NoStorage } from './elections/Access';
 import { Extra, Remarks, Ruled } from './elections/Extras';
@@ -35,7 +39,7 @@ export default function Receipt() {
   const t = useTranslations('receipt');
   const about = useTranslations('election');
   const account = useAccount();
-  const { data, error } = useQuery(electionQuery(id));
+  const { data, error, isLoading } = useQuery(electionQuery(id));
   const election = useTranslated(data);
   const live = useLive('me', reduceMe);
   const hash = live.data?.find((own) => own.election_id === id)?.ballot_hash;
@@ -44,8 +48,12 @@ export default function Receipt() {
     queryKey: ['receipt', accountId, id, hash],
     queryFn: () => ownReceipt(accountId, id, hash),
     // The stored receipt stays on the page when the gateway names the same ballot.
-    placeholderData: (shown) => (shown?.ballot_hash === hash ? shown : undefined),
+    placeholderData: (shown) => (shown?.receipt.ballot_hash === hash ? shown : undefined),
   });
+  const own = receipt.data?.receipt;
+  // Otherwise only a strike or a cancellation can undo a ballot, and the standing tells of those.
+  const canBeUndone = election?.revote === 'last-counts' || !!election?.paper;
+  const fate = useQuery(fateQuery(canBeUndone ? own?.ballot_hash : undefined, [hash, election?.phase, election?.standing?.paper]));
   const path = `/app/elections/${id}`;
   const back = { to: path, label: election?.title ?? t('election') };
   const { missing, isChecking, isReplaced } = useOwnMissing(election);
@@ -78,7 +86,7 @@ export default function Receipt() {
       <Page key="cancelled" title={about('reasons.cancelled.title')} lead={about('reasons.cancelled.body')} back={back} narrow>
         <CancelReason of={election?.cancel_reason}>{(reason) => about('cancelReason', { reason })}</CancelReason>
         <Remarks of={{ id, replaced_by: election?.replaced_by }} />
-        {receipt.data && <Stub receipt={receipt.data} election={election} />}
+        {own && <Stub receipt={own} election={election} />}
         <WayBack />
       </Page>
     );
@@ -87,20 +95,44 @@ export default function Receipt() {
     return (
       <Page key="struck" title={election?.title ?? t('election')} back={back} narrow>
         <Ruled part="struck" election={election} />
-        {receipt.data && <Stub receipt={receipt.data} election={election} />}
+        {own && <Stub receipt={own} election={election} />}
         {toResult}
         <WayBack />
       </Page>
     );
   }
+  if (own && !isFresh(own) && (isLoading || fate.isLoading)) return <Skeleton />;
+  // Somebody who has voted on paper has still voted, and is told below which ballot counts.
+  if (own && isVoid(fate.data) && fate.data !== 'replaced-by-paper') {
+    return (
+      <Page key="void" title={t('voidTitle')} mark="danger" back={back} narrow>
+        <FateNotice fate={fate.data} />
+        {mayVote && (
+          <div>
+            <ButtonLink to={`${path}/vote`}>{t('toVote')}</ButtonLink>
+          </div>
+        )}
+        <Stub receipt={own} election={election} />
+        {toResult}
+        <WayBack />
+      </Page>
+    );
+  }
+  const counts = !isVoid(fate.data);
   // The gateway may be about to name a ballot that was cast on another device.
   if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (
     <LoadedPage query={receipt} title={t('title')}>
       {(found) =>
         found ? (
-          <Page title={t('title')} lead={!onPaper && standing?.proxies_left === 0 && t('lead')} mark="success" narrow>
-            {onPaper}
+          <Page
+            title={t('title')}
+            lead={found.isFromElsewhere ? t('notFromHere') : counts && !onPaper && standing?.proxies_left === 0 && t('lead')}
+            mark={counts ? 'success' : undefined}
+            narrow
+          >
+            {onPaper || <FateNotice fate={fate.data} />}
+            {fate.error && <ProblemNotice error={fate.error} onRetry={() => void fate.refetch()} />}
             {election?.proxies && <Extra part="proxies" election={election} brief isAfterOwn />}
             {election?.phase === 'open' && (
               <div className="no-print">
@@ -120,13 +152,13 @@ export default function Receipt() {
             <WayBack isMain={!standing?.proxies_left} />
             <Suspense>{!browserStorage.works() && <NoStorage of="receipt" />}</Suspense>
             <Stub
-              receipt={found}
+              receipt={found.receipt}
               election={election}
               confirmation={
                 election &&
                 partnerOf(election.sealing) && (
                   <Suspense>
-                    <Confirmation election={election} receipt={found} />
+                    <Confirmation election={election} receipt={found.receipt} />
                   </Suspense>
                 )
               }

@@ -1,18 +1,37 @@
-/** Finds the user's own receipt: in local storage, or by the hash of their ballot. */
-import { pending } from 'voting-sdk/ballot';
+/** Finds the user's receipt. One from this browser is never given up for a ballot that was cast somewhere else. */
 import type { Receipt } from 'voting-sdk/api/types';
-import { storeReceipt, loadReceipt } from './receipts';
+import { pending } from 'voting-sdk/ballot';
 import { gateway } from './gateway';
+import { loadReceipt, storeReceipt } from './receipts';
 
-/** Returns null if this browser does not know the user's ballot. */
-export async function ownReceipt(accountId: string, electionId: string, hash: string | undefined): Promise<Receipt | null> {
+export interface OwnReceipt {
+  receipt: Receipt;
+  /** Whether this browser knows of the ballot only because the server names it as the user's. */
+  isFromElsewhere: boolean;
+}
+
+/** `named` is the hash of the ballot that counts for the user, according to the server. Returns null if no ballot is known. */
+export async function ownReceipt(accountId: string, electionId: string, named: string | undefined): Promise<OwnReceipt | null> {
   const stored = loadReceipt(accountId, electionId);
-  if (stored && (hash === undefined || stored.ballot_hash === hash)) return stored;
+  const own = stored && { receipt: stored, isFromElsewhere: false };
+  if (stored && (named === undefined || stored.ballot_hash === named)) return own;
+
   // The user may have left the page before the response arrived.
-  const sent = hash ?? (await pending.load(accountId, electionId).catch(() => null))?.hash;
-  if (sent === undefined) return null;
-  const receipt = await gateway.receipt(sent);
-  storeReceipt(accountId, receipt);
-  void pending.clear(accountId, electionId).catch(() => undefined);
-  return receipt;
+  const sent = (await pending.load(accountId, electionId).catch(() => null))?.hash;
+  if (sent !== undefined && (named === undefined || named === sent)) {
+    const receipt = await gateway.receipt(sent);
+    storeReceipt(accountId, receipt);
+    void pending.clear(accountId, electionId).catch(() => undefined);
+    return { receipt, isFromElsewhere: false };
+  }
+  if (named === undefined) return null;
+  if (stored && (await gateway.status(stored.ballot_hash)).status !== 'unknown') return own;
+
+  const receipt = await gateway.receipt(named);
+  if (stored) {
+    if (Date.parse(receipt.recorded_at) <= Date.parse(stored.recorded_at)) return own;
+    // The server has lost this browser's ballot. Its receipt is kept as evidence, and this one shows that the user has voted since.
+    storeReceipt(accountId, receipt);
+  }
+  return { receipt, isFromElsewhere: true };
 }

@@ -12,9 +12,15 @@ const earlierKeyOf = (accountId: string, electionId: string): string => `voting.
 /** The key of the query that verifies a receipt. */
 export const verifiedKey = ({ ballot_hash, proof }: Receipt) => ['verified', ballot_hash, proof.length];
 
+/** The proofs of the receipts that have arrived since the page was loaded. */
+const fresh = new Set<string>();
+
+export const isFresh = ({ proof }: Receipt): boolean => fresh.has(proof);
+
 /** Stores a receipt, and keeps the one before it: if the server has lost that ballot, its receipt is the only evidence. */
 export function storeReceipt(accountId: string, receipt: Receipt): void {
   const { election_id: id } = receipt;
+  fresh.add(receipt.proof);
   const earlier = allReceipts(accountId, id).filter(({ proof }) => proof !== receipt.proof);
   if (earlier.length > 0) browserStorage.set(earlierKeyOf(accountId, id), JSON.stringify(earlier.slice(-MAX_EARLIER)));
   browserStorage.set(keyOf(accountId, id), JSON.stringify(receipt));

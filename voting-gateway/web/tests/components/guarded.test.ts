@@ -67,10 +67,10 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
   await sees('Rowing Club has no ballot with this code');
   stop();
   intercept('GET', /\/ballots\//, () =>
-    Response.json({ code: BALLOT, election: 'b', title: 'Chair', recorded_at: AT, counts: true }),
+    Response.json({ code: BALLOT, election: 'b', title: 'Chair', recorded_at: AT, counts: false, fate: 'cancelled' }),
   );
   await press('Check');
-  await sees('It does not count, because that vote was cancelled.');
+  await sees('None of its ballots count.');
 
   guarded.counts = [{ id: 'b', title: 'Chair', phase: 'closed', voted: 2 }];
   guarded.standing.erased_at = AT;

@@ -367,6 +367,7 @@ describe('a gateway that is not what it claims', () => {
     const client = new sdk.Client(gateway.url).pin(genesis);
     const { code, height } = await client.verify(sdk.parseReceipt(JSON.stringify(receipt)));
     assert.deepEqual([receipt.code, receipt.height], [code, height]);
+    assert.equal(await client.fate(receipt), 'counts');
     await assert.rejects(client.verify({ proof: receipt.proof.slice(4) }), { code: 'receipt_invalid' });
 
     const voter = await voterAt(links[1], { fetch: altering(isBallot, () => receipt) });

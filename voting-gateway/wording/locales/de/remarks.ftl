@@ -15,3 +15,5 @@ result-replaced-reason = Grund für den Abbruch: { $reason }
 
 result-roll-repaired = Der Server hatte Änderungen am Wählerverzeichnis verloren; manche konnten deshalb womöglich zeitweise nicht abstimmen. Zwei Personen der Wahlleitung haben es am { $at } wiederhergestellt. Grund: { $reason }
 result-roll-outdated = Der Server hat Änderungen am Wählerverzeichnis verloren, und es wurde nicht wiederhergestellt. Manche konnten deshalb womöglich nicht abstimmen.
+
+result-replaced-elsewhere = Zahl der Stimmberechtigten, deren Stimmzettel von einem anderen Gerät aus ersetzt wurde: { $voters }.

@@ -17,3 +17,5 @@ result-replaced-reason = Reason for the cancellation: { $reason }
 
 result-roll-repaired = The server lost recent changes to the roll, and some voters may have been unable to vote for a while. Two organisers repaired it on { $at }. Reason: { $reason }
 result-roll-outdated = The server has lost recent changes to the roll, which has not been repaired. Some voters may have been unable to vote.
+
+result-replaced-elsewhere = Number of voters whose ballot was replaced from another device: { $voters }.

@@ -15,3 +15,5 @@ result-replaced-reason = Motivo de la cancelación: { $reason }
 
 result-roll-repaired = El servidor perdió cambios recientes del censo, y puede que algunas personas no pudieran votar durante un tiempo. Dos organizadores lo repararon el { $at }. Motivo: { $reason }
 result-roll-outdated = El servidor ha perdido cambios recientes del censo, que no se ha reparado. Puede que algunas personas no hayan podido votar.
+
+result-replaced-elsewhere = Número de votantes cuya papeleta se sustituyó desde otro dispositivo: { $voters }.

@@ -15,3 +15,5 @@ result-replaced-reason = Motif de l’annulation : { $reason }
 
 result-roll-repaired = Le serveur a perdu des modifications récentes de la liste électorale, et certains inscrits ont pu être empêchés de voter pendant un temps. Deux organisateurs l’ont rétablie le { $at }. Motif : { $reason }
 result-roll-outdated = Le serveur a perdu des modifications récentes de la liste électorale, qui n’a pas été rétablie. Certains inscrits ont pu être empêchés de voter.
+
+result-replaced-elsewhere = Nombre de votants dont le bulletin a été remplacé depuis un autre appareil : { $voters }.

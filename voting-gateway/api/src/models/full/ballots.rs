@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use voting_core::receipt::Receipt;
 use voting_core::{BallotHash, ElectionId, Timestamp};
 
-use crate::models::fields::{InvalidField, decode, parse, valid};
-use crate::models::{BallotStage, PaperCount, PaperRule, PaperStage, UnopenedBallots};
+use crate::models::fields::{InvalidField, decode, invalid_as_default, parse, valid};
+use crate::models::{BallotFate, BallotStage, PaperCount, PaperRule, PaperStage, UnopenedBallots};
 
 /// Proof that a ballot is recorded.
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -70,6 +70,9 @@ pub struct BallotStatus {
     pub reason: Option<String>,
     /// The URL of the receipt.
     pub receipt_url: Option<String>,
+    /// Whether a recorded ballot counts, and if not, why. Omitted by older gateways.
+    #[serde(default, deserialize_with = "invalid_as_default")]
+    pub fate: Option<BallotFate>,
     /// Present if the ballot does not count, because its voter also voted on paper and paper wins. That is settled after the close.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaced_by_paper: Option<bool>,

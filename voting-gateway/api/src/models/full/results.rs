@@ -75,6 +75,10 @@ pub struct ElectionResult {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
     pub casting_votes: Vec<DecisionModel>,
+    /// The number of voters who had a ballot replaced by one from another device. Omitted if there are none, before the count is
+    /// certified, and on the live channel.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaced_elsewhere: Option<u64>,
     /// What the weights stand for. In JSON, its fields stand beside the others.
     #[cfg_attr(feature = "openapi", oai(flatten))]
     #[serde(flatten)]

@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::GuardStanding;
+use crate::models::fields::invalid_as_default;
 use crate::models::full::ElectionResult;
-use crate::models::{QuestionOutcome, RollExtensionModel, StruckModel};
+use crate::models::{BallotFate, QuestionOutcome, RollExtensionModel, StruckModel};
 
 /// Another organisation's election or meeting that this server guards.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -135,6 +136,10 @@ pub struct GuardedBallot {
     pub title: String,
     /// When it was recorded.
     pub recorded_at: String,
-    /// False if a later ballot, or one on paper, has replaced it.
+    /// Whether it counts. If not, `fate` says why.
     pub counts: bool,
+    /// What has become of it. Omitted by older servers.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]
+    pub fate: Option<BallotFate>,
 }

@@ -3,6 +3,7 @@
 use voting_api::{RoundKind, RoundStatus};
 use voting_core::election::{ElectionDefinition, Phase};
 use voting_core::entry::{Decision, Manner};
+use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState, Minuted, Record, VoteState};
 
 use super::counted::Counted;
@@ -85,6 +86,12 @@ impl<'a> History<'a> {
         }
         counting.reverse();
         counting
+    }
+
+    /// Whether a vote is one of its rounds, and another round or a decision has taken its place.
+    pub(crate) fn has_superseded(&self, vote: ElectionId) -> bool {
+        let round = self.ballots.iter().position(|ballot| ballot.vote.id() == vote);
+        round.is_some_and(|at| self.status(Step::Ballot(at), &self.counting()) == RoundStatus::Superseded)
     }
 
     /// `counting` is what [`Self::counting`] returns.

@@ -6,6 +6,7 @@ import { useLocation, useSearch } from 'wouter';
 import '../../styles/receipt.css';
 import { problemFrom } from 'voting-sdk/api/problem';
 import type { Receipt } from 'voting-sdk/api/types';
+import { type Fate, fateOf } from 'voting-sdk/vote/fate';
 import { withTexts } from '../../i18n/sections';
 import { findMissing, type MissingBallot } from '../../services/missingBallots';
 import { lastReceipts } from '../../services/receipts';
@@ -24,10 +25,17 @@ type Lookup = { ballot: string } | { file: Receipt };
 const MissingVerdict = lazy(() => withTexts('restore', () => import('../restore/MissingVerdict')));
 
 /** A valid receipt shows that the ballot was recorded once. So a receipt that this browser holds is also compared with the server. */
-async function lookUp(lookup: Lookup): Promise<CheckedReceipt | MissingBallot> {
+async function findReceipt(lookup: Lookup): Promise<CheckedReceipt | MissingBallot> {
   if ('file' in lookup) return (await findMissing(lookup.file).catch(() => null)) ?? verifyReceipt(lookup.file);
   const held = lastReceipts(null, () => true).find(({ code, ballot_hash: hash }) => [normalizeBallot(code), hash].includes(lookup.ballot));
   return (held && (await findMissing(held))) ?? verifyReceipt(await gateway.receipt(lookup.ballot));
+}
+
+/** A failure to learn the fate leaves the receipt valid, and the page says that it could not ask. */
+async function lookUp(lookup: Lookup): Promise<(CheckedReceipt & { fate?: Fate }) | MissingBallot> {
+  const found = await findReceipt(lookup);
+  if (!('check' in found) || found.check.verdict !== 'recorded') return found;
+  return { ...found, fate: await gateway.status(found.check.ballotHash).then(fateOf, () => undefined) };
 }
 
 export default function Check() {
@@ -41,6 +49,8 @@ export default function Check() {
     queryFn: () => (lookup ? lookUp(lookup) : null),
     enabled: lookup !== null,
     retry: false,
+    // A ballot that counted a minute ago may have been replaced since.
+    gcTime: 0,
   });
 
   if (lookup && query.data) {

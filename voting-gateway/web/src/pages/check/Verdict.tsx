@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
+import type { Fate } from 'voting-sdk/vote/fate';
 import { Link } from 'wouter';
 import type { CheckedReceipt } from '../../services/verifyReceipt';
 import { electionQuery } from '../../services/elections';
@@ -11,21 +12,24 @@ import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { BothZones, TimeText } from '../../ui/TimeText';
 import { useTranslated } from '../elections/useTranslated';
+import { FateNotice, isVoid } from './FateNotice';
 import { Operators } from './Operators';
 
 interface VerdictProps {
-  checked: CheckedReceipt;
+  checked: CheckedReceipt & { fate?: Fate };
   onAgain: () => void;
 }
 
 /** Shows the outcome of verifying a receipt. */
-export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: VerdictProps) {
+export function Verdict({ checked: { check, receipt, knownNetwork, fate }, onAgain }: VerdictProps) {
   const t = useTranslations('check');
   const holds = check.verdict === 'recorded';
   const election = useTranslated(useQuery({ ...electionQuery(check.electionId), enabled: holds }).data);
+  const title = !holds ? 'invalidTitle' : isVoid(fate) ? 'voidTitle' : 'listedTitle';
   return (
-    <Page title={t(holds ? 'listedTitle' : 'invalidTitle')} mark={!holds ? 'danger' : receipt.struck ? undefined : 'success'} narrow>
+    <Page title={t(title)} mark={title !== 'listedTitle' ? 'danger' : fate && 'success'} narrow>
       {!holds && <p>{t('invalidBody')}</p>}
+      <FateNotice fate={fate} />
       {holds && (
         <dl className="facts">
           {election && (
@@ -40,20 +44,8 @@ export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: 
           </dd>
         </dl>
       )}
-      {holds && receipt.struck ? (
-        <Notice tone="warning" title={t('struckTitle')}>
-          <p>{t('struckBody')}</p>
-        </Notice>
-      ) : holds && receipt.replaced_by_paper ? (
-        <Notice title={t('replacedTitle')}>
-          <p>{t('replacedBody')}</p>
-        </Notice>
-      ) : (
-        // Before the settlement, or from a saved receipt, it is not known whether paper replaces this ballot.
-        holds && election?.paper === 'paper-wins' && <p>{t('unlessPaper')}</p>
-      )}
-      {/* A saved receipt does not know of a later strike. */}
-      {holds && !receipt.struck && (election?.struck?.ballots ?? 0) > 0 && <p>{t('unlessStruck')}</p>}
+      {holds && !isVoid(fate) && <p>{t(fate ? 'counts' : 'notAsked')}</p>}
+      {fate === 'counts' && election?.paper === 'paper-wins' && election.phase !== 'published' && <p>{t('unlessPaper')}</p>}
       {holds && !knownNetwork && (
         <Notice tone="warning" title={t('otherNetworkTitle')}>
           <p>{t('otherNetworkBody')}</p>

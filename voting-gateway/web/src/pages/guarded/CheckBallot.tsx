@@ -2,7 +2,6 @@
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { isCancelled } from 'voting-sdk/api/phases';
 import { problemFrom } from 'voting-sdk/api/problem';
 import type { Schemas } from 'voting-sdk/api/types';
 import '../../styles/receipt.css';
@@ -11,6 +10,7 @@ import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { TimeText } from '../../ui/TimeText';
 import { CodeForm } from '../check/CodeForm';
+import { FateNotice } from '../check/FateNotice';
 import { type GuardedElection, getBallot } from './service';
 
 export function CheckBallot({ guarded }: { guarded: GuardedElection }): ReactNode {
@@ -30,13 +30,14 @@ export function CheckBallot({ guarded }: { guarded: GuardedElection }): ReactNod
 
 function Recorded({ ballot, guarded }: { ballot: Schemas['GuardedBallot']; guarded: GuardedElection }): ReactNode {
   const t = useTranslations('guarded.ballot');
-  const isVoid = guarded.counts.some(({ id, phase }) => id === ballot.election && isCancelled(phase));
   return (
-    <Notice tone={ballot.counts && !isVoid ? 'success' : 'warning'} title={t('found', { partner: guarded.partner_name })} urgent>
-      <BallotCode code={ballot.code} />
-      <p>{t.rich('recorded', { title: ballot.title, time: () => <TimeText iso={ballot.recorded_at} /> })}</p>
-      {isVoid ? <p>{t('cancelled')}</p> : !ballot.counts && <p>{t('replaced')}</p>}
-    </Notice>
+    <>
+      <Notice tone={ballot.counts ? 'success' : undefined} title={t('found', { partner: guarded.partner_name })} urgent>
+        <BallotCode code={ballot.code} />
+        <p>{t.rich('recorded', { title: ballot.title, time: () => <TimeText iso={ballot.recorded_at} /> })}</p>
+      </Notice>
+      <FateNotice fate={ballot.fate} />
+    </>
   );
 }
 

@@ -14,6 +14,7 @@ import { reasonIn } from '../result/Decision';
 import { Explanations } from '../result/Explanations';
 import { OtherResult } from '../result/OtherResult';
 import { isPartial, partOf, type QuestionOutcome, withoutWinners } from '../result/outcome';
+import { ReplacedElsewhere } from '../result/ReplacedElsewhere';
 import { PostsWithoutVote, Sentences, useSentence } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
 import { useCorrectedNames } from '../result/useNames';
@@ -40,6 +41,7 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
         {result ? <Sentences accounts={accounts} /> : <NoResult count={count} guarded={guarded} />}
         {accounts.some(leavesOpen) && <p>{t('runOffElsewhere')}</p>}
         {result && election && <UnitsNote election={election} />}
+        <ReplacedElsewhere voters={result?.replaced_elsewhere} />
         {election && allWithdrawals(election).length > 0 && (
           <dl className="facts">
             <WithdrawnOptions withdrawals={allWithdrawals(election)} />

@@ -38,6 +38,7 @@ import { ContestView } from './ContestView';
 import { Level } from './Level';
 import { MinutesButton } from './MinutesButton';
 import { isPartial, partOf, withMarksOf } from './outcome';
+import { ReplacedElsewhere, useReplacedElsewhere } from './ReplacedElsewhere';
 import { PostsWithoutVote, Sentences } from './Sentences';
 import { SheetButton } from './SheetButton';
 import { UnitsNote } from './UnitsNote';
@@ -215,6 +216,7 @@ function Hidden({ election }: { election: Election }) {
 function Body({ election: given, result }: { election: Election; result: ElectionResult }) {
   const t = useTranslations('result');
   const election = useTranslated(given);
+  const replacedElsewhere = useReplacedElsewhere(given, result);
   const { outcomes } = result;
   const partIn = ({ contest }: Account) => partOf(outcomes, election.id, contest);
   const corrected = useCorrectedNames(given.corrections);
@@ -230,6 +232,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
       <PartnerNote election={election} parts={['alarms', 'objections']} />
       <Restores election={election} />
       <Remarks of={election} />
+      <ReplacedElsewhere voters={replacedElsewhere} />
       {election.struck && <Ruled part="strikes" election={election} />}
       {allWithdrawals(election).length > 0 && (
         <dl className="facts">

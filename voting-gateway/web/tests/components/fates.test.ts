@@ -1,0 +1,95 @@
+// Whatever happens to a ballot after its receipt, the voter's checks tell of it.
+import { expect, it } from 'vitest';
+import { lastReceipts } from '../../src/services/receipts';
+import {
+  api,
+  cast,
+  closeElection,
+  finalResult,
+  find,
+  intercept,
+  openElection,
+  review,
+  sees,
+  shownText,
+  signIn,
+  signOut,
+  user,
+  visit,
+  voting,
+  votingLink,
+} from './kit';
+
+const receiptsIn = (id: string) => lastReceipts(null, (election) => election === id);
+const looksLikeSuccess = (): boolean => document.querySelector('.mark-success') !== null;
+
+async function follow(link: string): Promise<void> {
+  const { pathname, hash } = new URL(link);
+  await visit(pathname + hash);
+}
+
+async function voteForAda(link: string): Promise<void> {
+  await follow(link);
+  await user.click(await find('radio', 'Ada'));
+  await review();
+  await cast();
+}
+
+it('keeps the receipt of a ballot that another device has replaced, and says so on every page', async () => {
+  const id = await openElection('Overridden', { revote: 'last-counts' });
+  const link = await votingLink(id);
+  await voteForAda(link);
+  const kept = receiptsIn(id);
+  const code = kept[0]?.code;
+  voting(['vote', link, '--choice', '2']);
+
+  await visit(`/app/elections/${id}/receipt`);
+  await sees('It was replaced from another device');
+  expect(document.querySelector('main [data-code]')?.getAttribute('data-code')).toBe(code);
+  expect(shownText()).not.toContain('You have voted');
+  expect(looksLikeSuccess()).toBe(false);
+  expect(receiptsIn(id)).toEqual(kept);
+
+  await visit(`/app/check?ballot=${code}`);
+  await find('heading', 'This ballot does not count');
+  await sees('It was replaced from another device');
+  expect(looksLikeSuccess()).toBe(false);
+
+  await closeElection(id);
+  await finalResult(id);
+  await signIn('admin');
+  await visit(`/app/elections/${id}/result`);
+  await sees('1 voter’s ballot was replaced from another device.');
+});
+
+it('does not pass off a ballot from elsewhere as one from this browser', async () => {
+  const id = await openElection('Voted for me', { revote: 'last-counts' });
+  const link = await votingLink(id);
+  voting(['vote', link, '--choice', '2']);
+  await follow(link);
+  await visit(`/app/elections/${id}/receipt`);
+  await sees('This browser has no record of casting this ballot.');
+  expect(shownText()).not.toContain('There is nothing more to do.');
+  expect(receiptsIn(id)).toEqual([]);
+});
+
+it('calls a ballot good only if the server says that it counts', async () => {
+  const id = await openElection('Called off');
+  await voteForAda(await votingLink(id));
+  const [receipt] = receiptsIn(id);
+  const check = `/app/check?ballot=${receipt?.code}`;
+  await visit(check);
+  await sees('As things stand, it counts.');
+  expect(looksLikeSuccess()).toBe(true);
+
+  const stop = intercept('GET', /\/ballots\/[^/]+$/, () => Response.json({ ...receipt, status: 'final' }));
+  await visit(check);
+  await sees('The server has not said whether it still counts.');
+  expect(looksLikeSuccess()).toBe(false);
+  stop();
+
+  await api('POST', `/elections/${id}/cancel`, { reason: 'The list was wrong' });
+  signOut();
+  await visit(check);
+  await sees('The vote was cancelled');
+});
