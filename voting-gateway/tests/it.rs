@@ -35,6 +35,7 @@ mod first_ballot;
 mod fuzz;
 mod generators;
 mod hall;
+mod held;
 mod holders;
 mod idempotency;
 mod invitations;

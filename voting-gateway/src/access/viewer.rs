@@ -23,7 +23,7 @@ use crate::access::pseudonym_in;
 use crate::accounts::{Account, Role};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
-use crate::elections::disclosure::{Disclosure, has_public_sealed_ballots};
+use crate::elections::disclosure::{Disclosure, has_public_bundle, has_public_sealed_ballots, has_unpublished_result};
 use crate::keyring::KnownSecrets;
 use crate::ledger::members::roll_id;
 use crate::ledger::visibility::is_visible;
@@ -47,7 +47,7 @@ impl Access {
         Viewer::new(account, Arc::clone(&self.teams))
     }
 
-    /// Whether the caller may see a part of an election. `sees` is [`Viewer::sees_results`] or [`Viewer::sees_ballots`].
+    /// Whether the caller may see a part of an election. `sees` is a method such as [`Viewer::sees_results`].
     pub(crate) async fn shows(
         &self,
         caller: Option<Caller>,
@@ -225,6 +225,14 @@ impl Viewer {
     /// or its tally would reveal individual votes.
     pub(crate) fn sees_ballots(&self, secrets: &KnownSecrets, election: &ElectionState) -> bool {
         has_public_sealed_ballots(election) || self.sees_results(secrets, election)
+    }
+
+    /// Whether they may read an election's bundle. Once that gives the result away, it is as visible as the result. Those who run a
+    /// sealed election keep it while the count waits for them.
+    pub(crate) fn sees_bundle(&self, secrets: &KnownSecrets, election: &ElectionState) -> bool {
+        has_public_bundle(election)
+            || self.sees_results(secrets, election)
+            || (has_unpublished_result(election) && self.runs(election))
     }
 
     /// Whether they may see the tally or the result.

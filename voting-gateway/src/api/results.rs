@@ -125,12 +125,13 @@ impl ResultsApi {
     /// Download an election's bundle
     ///
     /// The file lets `voting verify` check the election offline; docs/SPEC.md defines it. The bundle of a sealed election is
-    /// public. That of an open election reveals the result, so it needs the same permission. It ends at the newest block. With
-    /// `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
+    /// public until its decryption. From then on it reveals the result, as that of an open election always does, so it needs the same
+    /// permission. It ends at the newest block. With `short=true`, the bundle of an archived election ends soon after its result, and
+    /// does not grow with the ledger.
     ///
     /// A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
-    /// While the figures of a vote are held, it is only for those who run the meeting and for its trustees. The same holds for
-    /// any secret vote from a teller's first figures until its count. Others get `results_hidden`.
+    /// From the decryption of a secret vote until its result is published, it is only for those who run the meeting and for its
+    /// trustees. The same holds for any secret vote from a teller's first figures until its count. Others get `results_hidden`.
     #[oai(path = "/elections/:id/bundle", method = "get", operation_id = "getBundle")]
     async fn bundle(
         &self,
@@ -166,7 +167,7 @@ impl ResultsApi {
         if meeting.is_meeting() || (is_for_roll && is_unused) {
             return Ok(meeting);
         }
-        self.visible(headers, id, Viewer::sees_ballots).await
+        self.visible(headers, id, Viewer::sees_bundle).await
     }
 
     /// Marks the ballots that have given way to paper ones, or whose voters have been struck.

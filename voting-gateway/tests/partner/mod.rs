@@ -2,6 +2,7 @@
 
 mod counts;
 mod follower;
+mod held;
 mod notices;
 mod pair;
 mod pairing;

@@ -8,7 +8,7 @@ use voting_core::state::ElectionState;
 
 use super::view::obstacle;
 use crate::codes::Code;
-use crate::elections::disclosure::{Disclosure, has_public_sealed_ballots, has_unexamined_figures, why_hidden};
+use crate::elections::disclosure::{Disclosure, has_public_bundle, has_unexamined_figures, has_unpublished_result, why_hidden};
 use crate::problem::Problem;
 
 /// Something in a bundle that the public must not learn yet.
@@ -20,16 +20,20 @@ pub enum Withheld {
     RunningVote(String),
     /// The decryption of the held vote with this title.
     HeldVote(String),
+    /// The decryption of the vote with this title, whose result is not out yet. It may wait for the decision of a tie.
+    UnpublishedVote(String),
 }
 
 impl Withheld {
     /// Examines an election, or a meeting and its `votes`. Whether an election's own ballots are public is a separate question.
     pub fn in_bundle(root: &ElectionState, votes: &[Arc<ElectionState>]) -> Vec<Self> {
         let has_figures = has_unexamined_figures(root) || votes.iter().any(|vote| has_unexamined_figures(vote));
+        let unpublished = votes.iter().find(|vote| has_unpublished_result(vote));
         let found = [
             has_figures.then_some(Self::TellersFigures),
             running_title(root, votes).map(Self::RunningVote),
             held_title(votes).map(Self::HeldVote),
+            unpublished.map(|vote| Self::UnpublishedVote(vote.definition().title.clone())),
         ];
         found.into_iter().flatten().collect()
     }
@@ -49,6 +53,7 @@ impl Withheld {
             Self::HeldVote(title) => {
                 format!("the record has the figures of `{title}`, which are held back because they would show how members voted")
             }
+            Self::UnpublishedVote(title) => format!("the record has the figures of `{title}`: wait for its result"),
         };
         Problem::new(Code::ResultsHidden, detail)
     }
@@ -58,7 +63,7 @@ impl Withheld {
 pub fn check_bundle_is_public(root: &ElectionState, votes: &[Arc<ElectionState>]) -> Result<(), Problem> {
     match Withheld::in_bundle(root, votes).first() {
         Some(withheld) => Err(withheld.problem()),
-        None if root.is_meeting() || has_public_sealed_ballots(root) => Ok(()),
+        None if root.is_meeting() || has_public_bundle(root) => Ok(()),
         None => Err(why_hidden(root)),
     }
 }
