@@ -7,12 +7,12 @@
 //! They follow from where the election is, so a step that was taken in the browser is not suggested again.
 
 use voting_client::api::full::Mailings;
-use voting_client::api::{AwaitedPaper, MailKind, ParsedElection};
+use voting_client::api::{AwaitedPaper, MailKind, OutcomeWait, ParsedElection};
 use voting_client::office::Election;
 use voting_core::election::{Phase, Timing};
 
 use crate::decisions::awaited_step;
-use crate::exit::CliError;
+use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::partner;
 
@@ -45,6 +45,28 @@ pub(crate) async fn wind_up(handle: &Election, out: &Output) {
     let mut steps = Vec::from_iter(is_untold.then(|| format!("email the result: voting voters mail-result {id}")));
     steps.push(format!("save the minutes: voting export {id} --format pdf -o minutes.pdf"));
     out.next(&steps);
+}
+
+/// Warns that an email with the result will lack a meeting's votes, or an election's later rounds, that are still held.
+pub(crate) async fn warn_of_held_results(handle: &Election, is_meeting: bool, out: &Output) -> Result<()> {
+    let mut titles = Vec::new();
+    if is_meeting {
+        for vote in handle.client().meeting_full(handle.id()).await?.votes {
+            if vote.held.is_some() && vote.phase() == Ok(Phase::Tallied) {
+                titles.push(vote.title);
+            }
+        }
+    } else {
+        for outcome in handle.client().reported_result_full(handle.id()).await?.outcomes {
+            if outcome.awaits == Some(OutcomeWait::Publication) {
+                titles.push(outcome.title);
+            }
+        }
+    }
+    for title in titles {
+        out.warn(format!("the latest result of `{title}` is still held back, so the email will not have its figures"));
+    }
+    Ok(())
 }
 
 /// Names the step that is missing, if a command that needs the phase `needed` was refused as too early.

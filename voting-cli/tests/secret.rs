@@ -49,6 +49,7 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     secretary.run(&["elections", "close", "Board"]).exits(0).says("is tallied").says("could reveal how individuals voted");
     secretary.run(&["elections", "close", "Board", "--hold-revealing"]).exits(0).says("is tallied").says("publish-result");
     secretary.run(&["elections", "results", "Board"]).exits(0).says("is held back").says("Only 3 people voted");
+    secretary.run(&["voters", "mail-result", "Board"]).exits(3).says("its result is still held back").says("publish-result");
     secretary.run(&["elections", "publish-result", "Board"]).exits(0).says("is published");
     assert_eq!(secretary.json(&["elections", "results", "Board"])["contests"][0]["options"][0]["name"], "Cyd");
     secretary.run(&["export", "Board", "-o", &bundle]).exits(0);

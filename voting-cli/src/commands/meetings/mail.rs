@@ -10,6 +10,7 @@ use super::MeetingArg;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::journey;
 use crate::local_time::format_field;
 use crate::output::{pluralize, table};
 
@@ -41,6 +42,9 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     if !args.notice && !args.results {
         let all = meeting.roll().mailings().await?.mailings;
         return context.out.result(&all.iter().map(to_json).collect::<Vec<_>>(), || describe(&all));
+    }
+    if args.results {
+        journey::warn_of_held_results(&meeting.roll(), true, &context.out).await?;
     }
     let what = if args.notice { "the notice" } else { "the results" };
     if args.consent.needs_prompt(&context.out) {

@@ -137,6 +137,9 @@ impl Purpose {
             phase if phase < first && is_meeting && self == Self::Result => {
                 (too_early, "email the result after the meeting".to_owned())
             }
+            Phase::Tallied if self == Self::Result && !is_meeting => {
+                ("is counted, but its result is still held back", journey::missing_step(election))
+            }
             phase if phase < first => (too_early, journey::missing_step(election)),
             Phase::Cancelled => ("was cancelled", format!("see why: voting elections show {}", election.id)),
             Phase::Closed | Phase::Tallied if !is_meeting => {
@@ -176,6 +179,10 @@ pub(super) async fn run(args: &MailArgs, purpose: Purpose, context: &Context) ->
     let (handle, out) = (managed(&context.client()?, &args.election).await?, &context.out);
     let (election, all) = (handle.show().await?.election, handle.mailings().await?);
     if !all.can_send {
+        // The advice to pass on the minutes would give a held result away.
+        if purpose == Purpose::Result && election.phase == Phase::Tallied {
+            purpose.check(&election)?;
+        }
         return Err(no_mail_server(&handle, purpose));
     }
     let mailing = args.mailing(purpose, all.settings.language)?;
@@ -185,7 +192,9 @@ pub(super) async fn run(args: &MailArgs, purpose: Purpose, context: &Context) ->
     }
     match purpose.check(&election) {
         Err(error) if args.dry_run => out.warn(format!("{error}, so this cannot be sent now")),
-        checked => checked?,
+        Err(error) => return Err(error),
+        Ok(()) if purpose == Purpose::Result => journey::warn_of_held_results(&handle, journey::is_meeting(&election), out).await?,
+        Ok(()) => {}
     }
     if purpose == Purpose::Reminder && !all.mailings.iter().any(|earlier| earlier.kind == MailKind::Invitation) {
         out.warn(format!("the invitation has not been emailed yet: voting voters invite {}", handle.id()));
