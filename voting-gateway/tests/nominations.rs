@@ -124,6 +124,8 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     assert!(call.contains("Chair (1 seat)") && call.contains("or stand yourself"), "{call}");
     let letters = office.letters().await.unwrap();
     assert!(letters.len() == 1 && letters[0].name == "Hal Lee" && letters[0].text.contains(&letters[0].code), "{letters:?}");
+    let log = crate::organisers::audit_log(&club.gateway).await;
+    assert!(log.iter().any(|line| line["what"] == format!("GET {path}/nominations/letters")), "the letters have links: {log:?}");
 
     let ben = club.client().nominations_by_link(link_in(&call)).await.unwrap();
     let session = json!({"code": link_in(&call).rsplit('#').next(), "election_id": election.id().to_string()});

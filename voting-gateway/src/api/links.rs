@@ -10,7 +10,7 @@ use super::models::{HandOutLink, LettersOut, ResendLink, VoterReach, VotingLink,
 use super::representatives::link_of_representative;
 use super::sender::Sender;
 use crate::accounts::{AccountError, normalize_email};
-use crate::audit::note_voter;
+use crate::audit::{note_links, note_voter};
 use crate::ledger::visibility::unknown_election;
 use crate::limits::page_len;
 use crate::problem::Problem;
@@ -33,7 +33,7 @@ impl LinksApi {
     /// List voting links
     ///
     /// For those who run the election. Paged. Keep the links secret: anyone with a link can vote in that voter's place. Voters
-    /// whose keys were generated offline have no link, nor do those who have been struck from the roll.
+    /// whose keys were generated offline have no link, nor do those who have been struck from the roll. Each call is in the audit log.
     #[oai(path = "/elections/:id/links", method = "get", operation_id = "listLinks")]
     async fn list(
         &self,
@@ -53,6 +53,7 @@ impl LinksApi {
                 links.push(link_model(&self.0, election.id(), voter, &home)?);
             }
         }
+        note_links(&format!("links shown: {}", links.len()));
         Ok(Json(VotingLinkPage { links, next }))
     }
 

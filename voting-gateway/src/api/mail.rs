@@ -18,6 +18,7 @@ use super::models::{
     OutboxList, SendAgain, Unreached, UsualWords,
 };
 use crate::accounts::{Role, is_placeholder, normalize_email};
+use crate::audit::note_links;
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::limits::{MAX_PAGE_LEN, page_len};
@@ -335,6 +336,7 @@ impl MailApi {
     async fn read(&self, headers: &HeaderMap, mail: Path<String>) -> Result<Json<OutboxMail>, Problem> {
         let found = self.require_outbox(headers).await?.find(&mail).await?;
         let stored = found.ok_or(Code::UnknownMail)?;
+        note_links("an email, which may have a link");
         let Letter { name, address: to, reply_to, subject, text, html, .. } = stored.letter;
         let mut mail = OutboxMail::default();
         (mail.name, mail.to, mail.reply_to, mail.subject, mail.text, mail.html) = (name, to, reply_to, subject, text, html);

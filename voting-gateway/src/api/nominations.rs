@@ -14,6 +14,7 @@ use super::models::{
 };
 use super::nominating::log_only_if;
 use super::session::EmptyResponse;
+use crate::audit::note_links;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -110,7 +111,8 @@ impl NominationsApi {
     /// List the call for nominations as letters
     ///
     /// For those who run the election. Paged. There is one for each member whom mail does not reach, or for everybody if the server
-    /// sends no mail. Keep them secret: anyone with a member's link can nominate and vote in their place.
+    /// sends no mail. Keep them secret: anyone with a member's link can nominate and vote in their place. Each call is in the
+    /// audit log.
     #[oai(path = "/elections/:id/nominations/letters", method = "get", operation_id = "listNominationLetters")]
     async fn letters(
         &self,
@@ -120,7 +122,9 @@ impl NominationsApi {
     ) -> Result<Json<NominationLetters>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         let home = self.0.organisation.profile().await?.country;
-        Ok(Json(self.0.nominations.letters(&election, after.0.as_deref(), &home).await?))
+        let page = self.0.nominations.letters(&election, after.0.as_deref(), &home).await?;
+        note_links(&format!("links shown: {}", page.letters.len()));
+        Ok(Json(page))
     }
 
     /// Close nominations

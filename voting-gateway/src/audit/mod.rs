@@ -1,4 +1,5 @@
-//! The audit log of a gateway: administrative requests, refusals and network events.
+//! The audit log of a gateway: administrative requests, refusals and network events. Of the requests that only read, it has those that
+//! show voting links.
 //!
 //! ```text
 //!  administrative requests ─────┐

@@ -1,4 +1,5 @@
-//! Logs requests that change something: administrative ones individually, and others only if refused, as totals per minute.
+//! Logs requests that change something or show voting links: administrative ones individually, and others only if refused, as
+//! totals per minute.
 
 use poem::Response;
 use poem::http::Method;
@@ -16,11 +17,12 @@ const PREVIEWS: [&str; 5] = ["/voters/preview", "/fill/preview", "/members/previ
 
 /// Runs a request, and logs it before the response is sent.
 pub(crate) async fn audited(log: &AuditLog, method: &Method, path: &str, request: impl Future<Output = Response>) -> Response {
-    if !matches!(*method, Method::POST | Method::PUT | Method::DELETE) {
-        return request.await; // other methods are read-only
+    let (response, Notes { officer, about, refused, shows_links }) = notes::collect(request).await;
+    let only_reads = !matches!(*method, Method::POST | Method::PUT | Method::DELETE);
+    if only_reads && !shows_links {
+        return response;
     }
     let what = || request_line(method, path);
-    let (response, Notes { officer, about, refused }) = notes::collect(request).await;
     let refused = refused.filter(|_| response.status().is_client_error() || response.status().is_server_error());
     match (officer.filter(|_| !is_voter_action(path)), refused) {
         // Skip noise: browsers refresh every few minutes, and a preview changes nothing.

@@ -17,7 +17,7 @@ use crate::state;
 /// Print each voter's voting link, or save the links for a mail merge (organisers).
 ///
 /// Keep the links secret: anyone who has one can vote in that voter's place. Voters whose keys were generated offline are left out;
-/// they get theirs from `voting voters send`.
+/// they get theirs from `voting voters send`. The audit log records that you listed the links.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

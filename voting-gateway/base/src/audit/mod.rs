@@ -10,7 +10,7 @@ mod voters;
 pub use chain::is_last_line;
 pub use chain::{Chain, ChainError, Record, Summary};
 pub(crate) use notes::note_refusal;
-pub use notes::{note_about, note_caller};
+pub use notes::{note_about, note_caller, note_links};
 pub use service::AuditLog;
 pub use trail::Page;
 pub use trail::{Trail, TrailError, head_of};

@@ -9,6 +9,8 @@ pub struct Notes {
     pub officer: Option<String>,
     pub about: Option<String>,
     pub refused: Option<String>,
+    /// Whether the response has voting links. The request is then logged even if it only reads.
+    pub shows_links: bool,
 }
 
 tokio::task_local! {
@@ -28,6 +30,12 @@ pub fn note_caller(id: Option<&str>) {
 /// Notes the request's subject, if its path does not name it.
 pub fn note_about(id: &str) {
     note(|notes| notes.about = Some(id.to_owned()));
+}
+
+/// Notes that the response has voting links, with which its reader could vote. `about` says which.
+pub fn note_links(about: &str) {
+    note_about(about);
+    note(|notes| notes.shows_links = true);
 }
 
 /// Notes the error code with which the request is refused.
