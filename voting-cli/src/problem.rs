@@ -117,6 +117,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("not_in_account", "see `voting account sessions` or `voting tokens list`"),
     ("not_witnessed", "ask for the copy without --witness, or wait until a witness has looked"),
     ("out_of_order", "see the meeting's rules and where each item stands: voting meetings show MEETING"),
+    ("outside_duty", "ask an organiser to do it, or to give you all rights: voting elections helpers ELECTION --add EMAIL"),
     ("own_key", "whoever made the keys can send this voter theirs, with `voting voters send`"),
     ("paper_unfinished", "two tellers must enter the same figures first; `voting paper --help` shows how"),
     (

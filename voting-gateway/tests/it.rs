@@ -23,6 +23,7 @@ mod decided_ties;
 mod declarations;
 mod derived;
 mod disclosure;
+mod duties;
 mod early_ballots;
 mod editions;
 mod embedding;

@@ -8,8 +8,9 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use voting_gateway::Role;
 
+use crate::duties::Staffed;
 use crate::members_only::{announce_hidden, assert_discreet, without_request_id};
-use crate::organisers::someone;
+use crate::organisers::{audit_log, someone};
 use crate::support::{Gateway, new_election};
 
 /// The callers, in the order of the symbols below. The organiser and the helper run the elections under test.
@@ -524,5 +525,87 @@ async fn a_members_only_election_does_not_exist_for_outsiders() {
             assert_eq!(letter(status, &answer), expected, "{name}, {}: {answer}", WHO[at]);
         }
     }
+    gateway.stop().await;
+}
+
+/// All that a helper with one duty may do beyond what members may.
+const DOOR: &[&str] =
+    &["listMeetingMembers", "getAttendanceSheet", "checkIn", "checkOut", "listProxies", "setProxy", "getProxyChair"];
+const TELLER: &[&str] = &["getPaper", "readBallotFile", "countPaper"];
+
+/// Returns the method, the path and the description of each row's operation, with `id` for its election.
+async fn requests_about(gateway: &Gateway, id: &str) -> Vec<(&'static Row, Method, String, Value)> {
+    let spec: Value = gateway.http.get(gateway.url("/openapi.json")).send().await.unwrap().json().await.unwrap();
+    let mut requests = Vec::new();
+    for (template, methods) in spec["paths"].as_object().unwrap() {
+        let mut path = template.replace("{hash}", &"0".repeat(64)).replace("{number}", "1").replace("{contest}", "0");
+        for parameter in ["{id}", "{election_id}", "{vote}", "{item}"] {
+            path = path.replace(parameter, id);
+        }
+        let path = path.replace("{label}", "ann@example.org").replace("/entitlement", "/entitlement?key=00");
+        let path = path.replace("/card", &format!("/card?election={id}"));
+        for (method, operation) in methods.as_object().unwrap() {
+            let row = TABLE.iter().find(|row| operation["operationId"] == row.0).unwrap();
+            requests.push((row, method.to_uppercase().parse().unwrap(), path.clone(), operation.clone()));
+        }
+    }
+    requests
+}
+
+/// Every operation that is for those who run an election is closed to each duty, unless the lists above have it.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_helper_with_one_duty_gets_its_operations_and_no_others() {
+    let Staffed { gateway, meeting, dora, theo, .. } = Staffed::start().await;
+    meeting.open_full().await.unwrap();
+    let id = meeting.id().to_string();
+    let links = meeting.roll().invitations().await.unwrap();
+    let mut wrong = Vec::new();
+    for (&(name, _, expected, body), method, path, operation) in requests_about(&gateway, &id).await {
+        if method != Method::GET && !path.contains(&id) {
+            continue;
+        }
+        for (duty, token, own) in [("door", &dora, DOOR), ("teller", &theo, TELLER)] {
+            let is_own = own.contains(&name);
+            assert_eq!(operation["x-helper-duty"] == duty, is_own, "{name}");
+            let (_, answer) = gateway.ask(method.clone(), &path, Some(token), Some(body()).filter(|body| !body.is_null())).await;
+            let is_for_managers = expected == WHO_RUNS_IT || name == "getMemberCard";
+            let is_right = if is_own {
+                answer["code"] != "outside_duty" && answer["code"] != "unknown_election"
+            } else {
+                is_for_managers == (answer["code"] == "outside_duty")
+            };
+            let text = answer.to_string();
+            if !is_right || links.iter().any(|link| text.contains(&link.code)) {
+                wrong.push(format!("{duty}, {name}: {text}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    gateway.stop().await;
+}
+
+/// Requests that change something are logged anyway.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn whoever_reads_a_voting_link_is_in_the_audit_log() {
+    let Staffed { gateway, meeting, .. } = Staffed::start().await;
+    meeting.open_full().await.unwrap();
+    let admin = gateway.login("admin").await;
+    let link = meeting.roll().hand_out_link("ann@example.org").await.unwrap();
+    let mut showing = Vec::new();
+    for (_, method, path, _) in requests_about(&gateway, &meeting.id().to_string()).await {
+        if method == Method::GET && gateway.send(method, &path, Some(&admin), None).await.text().await.unwrap().contains(&link.code)
+        {
+            showing.push(format!("GET {path}"));
+        }
+    }
+    let mut logged = Vec::new();
+    for line in audit_log(&gateway).await {
+        if let Some(what) = line["what"].as_str().filter(|what| what.starts_with("GET ")) {
+            assert!(line["who"].is_string() && line["about"] == "links shown: 3", "{line}");
+            logged.push(what.to_owned());
+        }
+    }
+    assert!(!showing.is_empty());
+    assert_eq!(logged, showing);
     gateway.stop().await;
 }

@@ -5,3 +5,4 @@ mod commands;
 mod holders;
 mod proceedings;
 mod recount;
+mod staff;

@@ -181,6 +181,8 @@ codes! {
     CommonPassword = "common_password", 422, "the password is among the most common ones",
         detail: "many people use this password, so it is easy to guess: choose another";
     NotAnOrganiser = "not_an_organiser", 422, "a helper needs an account with the role `organiser`";
+    OutsideDuty = "outside_duty", 403, "the caller helps with one duty, which does not include this";
+    InvalidDuty = "invalid_duty", 422, "a helper cannot be limited to this duty; `field` says which";
     TooManyHelpers = "too_many_helpers", 422, "the election would have too many helpers";
 
     // The organisation

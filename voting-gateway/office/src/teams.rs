@@ -11,6 +11,7 @@ use parking_lot::RwLock;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 use tokio::time::Instant;
+use voting_api::HelperDuty;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Store, StoreError};
 
@@ -30,6 +31,9 @@ pub struct Team {
     /// Further organisers who run it.
     #[serde(default)]
     pub helpers: BTreeSet<String>,
+    /// Helpers who have one duty, and do not run it. They are kept apart, so that an older gateway gives them no rights at all.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub duties: BTreeMap<String, HelperDuty>,
     /// Whether the election is hidden from outsiders, if somebody has chosen that.
     #[serde(default, rename = "members_only", skip_serializing_if = "Option::is_none")]
     pub is_members_only: Option<bool>,
@@ -61,12 +65,21 @@ pub struct Creation {
 impl Team {
     /// Returns a hash of the members, for `If-Match`.
     pub fn version(&self) -> String {
-        let content = [self.organiser.as_slice(), &self.helpers.iter().cloned().collect::<Vec<_>>()].concat();
+        let mut content: Vec<String> = self.organiser.iter().chain(&self.helpers).cloned().collect();
+        for (email, duty) in &self.duties {
+            content.push(format!("{email} {duty:?}"));
+        }
         sha256_hex(&content.join("\n"))[..16].to_owned()
     }
 
+    /// Whether this person runs the election. A helper with one duty does not.
     pub fn has(&self, email: &str) -> bool {
         self.organiser.as_deref() == Some(email) || self.helpers.contains(email)
+    }
+
+    /// Returns the addresses of the helpers who have this duty.
+    pub fn on_duty(&self, duty: HelperDuty) -> Vec<String> {
+        self.duties.iter().filter(|(_, own)| **own == duty).map(|(email, _)| email.clone()).collect()
     }
 }
 

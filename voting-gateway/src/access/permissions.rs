@@ -1,12 +1,14 @@
 //! Decides who runs an election: its team, and all administrators.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use poem::http::HeaderMap;
+use voting_api::HelperDuty;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, Record};
 
+use super::duties::outside_duty;
 use super::service::Access;
 use super::teams::{self, Team};
 use crate::accounts::Role;
@@ -16,6 +18,16 @@ use crate::ledger::members::roll_id;
 use crate::ledger::privacy::Setting;
 use crate::ledger::visibility::{is_visible, unknown_election};
 use crate::problem::Problem;
+
+/// The helpers that a request gives an election.
+#[derive(Default)]
+pub(crate) struct NewHelpers {
+    /// Those who have all rights.
+    pub(crate) helpers: BTreeSet<String>,
+    pub(crate) duties: BTreeMap<String, HelperDuty>,
+    /// The duties that the request does not mention. Their helpers stay.
+    pub(crate) kept: Vec<HelperDuty>,
+}
 
 impl Access {
     /// Reads an election's team from the store. A vote has that of its meeting.
@@ -54,6 +66,7 @@ impl Access {
         let is_members_only = self.settings.hides(from, &earlier);
         let change = |team: &mut Team| {
             (team.organiser, team.helpers) = (earlier.organiser.clone(), earlier.helpers.clone());
+            team.duties.clone_from(&earlier.duties);
             team.is_members_only = is_members_only.then_some(true);
             true
         };
@@ -66,11 +79,13 @@ impl Access {
         &self,
         election: ElectionId,
         expected: Option<&str>,
-        helpers: &BTreeSet<String>,
+        new: &NewHelpers,
     ) -> Result<Team, Problem> {
         let change = |team: &mut Team| {
             let is_expected = expected.is_none_or(|expected| expected == team.version());
-            team.helpers.clone_from(helpers);
+            team.helpers.clone_from(&new.helpers);
+            team.duties.retain(|email, duty| new.kept.contains(duty) && !new.helpers.contains(email));
+            team.duties.extend(new.duties.clone());
             is_expected
         };
         let changed = self.teams.change(self.store.as_ref(), self.team_owner(election), change).await?;
@@ -107,7 +122,11 @@ impl Access {
     pub(super) async fn check_not_outdated(&self, caller: &Caller, election: ElectionId) -> Result<(), Problem> {
         caller.check_not_outdated(&[Role::Admin])?;
         let is_organiser = caller.is(Role::Organiser) || caller.outdated_roles.contains(&Role::Organiser);
-        if is_organiser && self.team(election).await?.has(&caller.account.email) {
+        if !is_organiser {
+            return Ok(());
+        }
+        let team = self.team(election).await?;
+        if team.has(&caller.account.email) || team.duties.contains_key(&caller.account.email) {
             caller.check_not_outdated(&[Role::Organiser])?;
             Box::pin(self.rolls.check_team(self.team_owner(election))).await?;
         }
@@ -134,14 +153,16 @@ impl Access {
         }
     }
 
-    /// Requires that the caller runs the election, and returns both. Other organisers get 404.
+    /// Requires that the caller runs the election, or that their [duty](super::duties) includes the request. Returns both. Other
+    /// organisers get 404.
     pub(crate) async fn require_manager(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
         let caller = self.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let election = self.ledgers.election(id, true)?;
         self.rolls.keyring().load(roll_id(&election)).await?;
-        if !self.runs(&caller, election.id()).await? {
+        if !self.runs_or_is_on_duty(&caller, &election).await? {
             self.check_not_outdated(&caller, election.id()).await?;
-            return Err(unknown_election(id));
+            let duty = Box::pin(self.duty(&caller.account, &election)).await?;
+            return Err(duty.map_or_else(|| unknown_election(id), outside_duty));
         }
         Ok((caller, election))
     }

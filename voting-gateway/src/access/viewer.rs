@@ -1,8 +1,8 @@
 //! Read permissions: which elections, drafts, ballots and results a person may see.
 //!
-//! A members-only election admits those who run it, the voters on its roll, and whoever has a pass: its own, the code of a
-//! trustee's link, or a trustee's key proof. [`Access::admission`] decides that for requests, and [`Viewer::sees`] for live updates,
-//! which cannot wait for the store. Whoever is admitted sees as much as they would of a public election.
+//! A members-only election admits those who run it or help with it, the voters on its roll, and whoever has a pass: its own, the code
+//! of a trustee's link, or a trustee's key proof. [`Access::admission`] decides that for requests, and [`Viewer::sees`] for live
+//! updates, which cannot wait for the store. Whoever is admitted sees as much as they would of a public election.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -120,13 +120,18 @@ impl Access {
         Ok(found)
     }
 
-    /// Whether an election is public, or the caller runs it or is on its roll.
+    /// Whether an election is public, or the caller runs it or takes part in it.
     pub(crate) async fn admits(&self, caller: Option<&Caller>, election: &Arc<ElectionState>) -> Result<bool, Problem> {
         if !self.settings.is_members_only(election).await? {
             return Ok(true);
         }
         let Some(caller) = caller else { return Ok(false) };
-        Ok(self.runs(caller, election.id()).await? || self.is_on_roll(&caller.account, election).await?)
+        Ok(self.runs(caller, election.id()).await? || self.takes_part(&caller.account, election).await?)
+    }
+
+    /// Whether a person is on an election's roll, or has a duty in it.
+    pub(crate) async fn takes_part(&self, account: &Account, election: &ElectionState) -> Result<bool, Problem> {
+        Ok(self.is_on_roll(account, election).await? || Box::pin(self.duty(account, election)).await?.is_some())
     }
 
     /// Whether a person is a voter of an election, or a member of a vote's meeting.
@@ -177,7 +182,7 @@ impl Access {
 pub(crate) struct Viewer {
     account: Option<Account>,
     teams: Arc<Teams>,
-    /// The members-only elections and meetings on whose rolls they were found.
+    /// The members-only elections and meetings on whose rolls they were found, or in which they have a duty.
     rolls: BTreeSet<ElectionId>,
 }
 

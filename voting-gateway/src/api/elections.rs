@@ -545,6 +545,9 @@ impl ElectionsApi {
         for election in page {
             let mut item = list_item(&election, self.status(caller, &election).await?);
             item.managed = run.has(election.id());
+            if let Some(helper) = caller.filter(|_| !item.managed) {
+                item.duty = Box::pin(self.0.access.duty(&helper.account, &election)).await?;
+            }
             let newest = self.0.rolls.lineage().successors(&election).last().map(|newest| newest.id());
             item.replaced_by = newest.filter(|id| ids.contains(id)).map(|id| id.to_string());
             items.push(item);
@@ -589,6 +592,9 @@ impl ElectionsApi {
         shown.has_voted = status.standing.online;
         shown.eligible = status.is_eligible();
         shown.managed = managed;
+        if let Some(helper) = caller.filter(|_| !managed) {
+            shown.duty = Box::pin(self.0.access.duty(&helper.account, election)).await?;
+        }
         shown.my_weight = status.weight;
         shown.my_key = status.key.map(|key| key.to_string());
         shown.my_sequence = status.sequence;

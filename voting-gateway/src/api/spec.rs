@@ -9,6 +9,7 @@ use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
 
 use super::{errors, untyped};
+use crate::access::duties::duty_of;
 use crate::auth::scopes::scope_of;
 use crate::jobs::LONG_OPERATIONS;
 
@@ -169,11 +170,12 @@ const WITH_LATER_FIELDS: &[&str] = &[
     "PracticeModel",
     "SecrecyWarning",
     "StrikeRequest",
+    "Team",
     "WithdrawalRequest",
     "Standing",
 ];
 
-/// Adds the `extra` schemas, security requirements, token scopes, and missing responses and their descriptions.
+/// Adds the `extra` schemas, security requirements, token scopes, duties, and missing responses and their descriptions.
 ///
 /// An operation needs a session unless it is listed above.
 pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
@@ -201,6 +203,7 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
     for operation in spec["paths"].as_object_mut().into_iter().flat_map(|paths| paths.values_mut()).flat_map(methods) {
         let id = operation["operationId"].as_str().unwrap_or_default();
         let (scope, is_long) = (scope_of(id), LONG_OPERATIONS.contains(&id));
+        let duty = duty_of(id);
         operation["security"] = if WITHOUT_SESSION.contains(&id) {
             json!([])
         } else if SESSION_OPTIONAL.contains(&id) {
@@ -210,6 +213,9 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
         };
         if let Some(scope) = scope {
             operation["x-token-scope"] = scope.as_str().into();
+        }
+        if let Some(duty) = duty {
+            operation["x-helper-duty"] = json!(duty);
         }
         if is_long {
             describe_job(operation);

@@ -266,7 +266,7 @@ impl Connection {
         Ok(())
     }
 
-    /// Returns the members-only elections on whose rolls a person is. It searches each roll once, and with `rereads` again while
+    /// Returns the members-only elections in which a person takes part. It searches each roll once, and with `rereads` again while
     /// voters may be added to it.
     async fn hidden_rolls_with(&mut self, account: &Account, rereads: bool) -> BTreeSet<ElectionId> {
         let (access, ledger) = (&self.state.access, self.state.ledgers.chains().snapshot());
@@ -278,10 +278,10 @@ impl Connection {
         let due: Vec<_> = ledger.elections().filter(is_due).collect();
         for election in due {
             // While the store is down, the known rolls stay.
-            let Ok(is_on_roll) = access.is_on_roll(account, election).await else { break };
-            self.searched.insert(election.id(), is_on_roll);
+            let Ok(takes_part) = access.takes_part(account, election).await else { break };
+            self.searched.insert(election.id(), takes_part);
         }
-        self.searched.iter().filter(|(_, is_on_roll)| **is_on_roll).map(|(id, _)| *id).collect()
+        self.searched.iter().filter(|(_, takes_part)| **takes_part).map(|(id, _)| *id).collect()
     }
 
     /// Prepares the hub to decide on a channel. What the store cannot tell now stays hidden.

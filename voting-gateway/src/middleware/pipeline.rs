@@ -25,6 +25,7 @@ use super::prefix::Prefix;
 use super::schemas::Schemas;
 use super::{body, catch_up, headers, idempotency, members_only};
 use crate::access::bearer_token;
+use crate::access::duties::{REQUIRED_DUTY, duty_of};
 use crate::accounts::Role;
 use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope, scope_of};
 use crate::auth::tokens;
@@ -197,6 +198,7 @@ impl Pipeline {
             }
         }
         let handled = pin!(self.call_handler(request, (method, path), body, scope, is_private));
+        let handled = pin!(REQUIRED_DUTY.scope(operation.and_then(duty_of), handled));
         match claim {
             Some(claim) => Box::pin(idempotency::run(claim, operation.unwrap_or_default(), handled)).await,
             None => handled.await,

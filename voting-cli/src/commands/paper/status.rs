@@ -50,8 +50,10 @@ pub(super) async fn run(election: &Election, args: &StatusArgs, context: &Contex
 /// Prints the state, the envelopes to set aside and the next step.
 pub(super) async fn print(election: &Election, status: &PaperStatus, context: &Context) -> Result<()> {
     let shown = election.show().await?.election;
+    // Whoever only counts may not list the voters.
+    let lists_voters = shown.full.duty.is_none();
     let (units, terms, contests) = (shown.full.units, shown.full.terms()?, shown.contests);
-    let sets_aside = status.both_ways > 0 && status.precedence != PaperRule::PaperWins;
+    let sets_aside = lists_voters && status.both_ways > 0 && status.precedence != PaperRule::PaperWins;
     let set_aside = if sets_aside { election.paper_voters(PaperFilter::SetAside, None).await? } else { Vec::new() };
     context.out.result(&Shown { status, units, set_aside: &set_aside }, || {
         let mut parts = vec![summary(status)];

@@ -130,7 +130,21 @@ pub struct TeamMember {
     pub name: String,
 }
 
+/// The one job to which a helper is limited.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "lowercase"))]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum HelperDuty {
+    /// Checks people in and out of a meeting, and records written proxies.
+    Door,
+    /// Enters the figures of the paper ballots.
+    Teller,
+}
+
 /// The people who run an election, apart from administrators.
+///
+/// Deprecated: use [`full::Team`](crate::full::Team), which has every field.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct Team {
@@ -143,6 +157,8 @@ pub struct Team {
 }
 
 /// A request to set the helpers of an election.
+///
+/// Deprecated: use [`full::Helpers`](crate::full::Helpers), which has every field.
 #[derive(Debug, Clone, Serialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 pub struct Helpers {

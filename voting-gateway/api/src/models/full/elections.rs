@@ -10,9 +10,9 @@ use voting_core::{Digest, Timestamp};
 use super::ContestModel;
 use crate::models::fields::{InvalidField, invalid_as_default, parse, valid, valid_option};
 use crate::models::{
-    AwaitedDecision, AwaitedPaper, CorrectionModel, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, ReplacedElection,
-    RestoreModel, RollExtensionModel, RollRepair, RollUnits, SealingModel, StruckModel, VoteDifference, VoterStanding,
-    WithdrawalModel,
+    AwaitedDecision, AwaitedPaper, CorrectionModel, HelperDuty, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule,
+    ReplacedElection, RestoreModel, RollExtensionModel, RollRepair, RollUnits, SealingModel, StruckModel, VoteDifference,
+    VoterStanding, WithdrawalModel,
 };
 
 /// An election with all its details.
@@ -112,6 +112,9 @@ pub struct Election {
     /// Whether the caller runs the election.
     #[serde(default, skip_serializing)]
     pub managed: bool,
+    /// Present if the caller does not run the election, but helps with this one duty.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]
+    pub duty: Option<HelperDuty>,
     /// The caller's certified key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub my_key: Option<String>,
@@ -308,6 +311,10 @@ pub struct ElectionListItem {
     /// Whether the caller runs the election.
     #[serde(default, skip_serializing)]
     pub managed: bool,
+    /// Present if the caller does not run the election, but helps with this one duty.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]
+    pub duty: Option<HelperDuty>,
     /// Number of voters on the roll.
     #[serde(default)]
     pub roll_size: u64,

@@ -35,6 +35,7 @@ mod results;
 mod roll;
 mod run_off;
 mod server;
+mod teams;
 #[cfg(test)]
 mod tests;
 mod views;
@@ -57,4 +58,5 @@ pub use results::*;
 pub use roll::*;
 pub use run_off::*;
 pub use server::*;
+pub use teams::*;
 pub use withdrawals::*;

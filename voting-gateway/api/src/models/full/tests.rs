@@ -76,7 +76,7 @@ fn a_complete_model_has_the_fields_of_its_view_and_requires_no_others() {
         MeetingMember MeetingMembers Standing PaperStatus SecrecyModel ErasureStatus MemberErased NewElection NewContest NewVote
         NewCopySetup CopySetupState ReceiptModel BallotStatus BallotEvent Events Network StandingVote StandingBallot
         HeldProxy Holder Holders MemberChanges MemberReview MemberExport
-        VotersAdded ListReview RollFilled VotersRemoved LateRequest LateRequests AudienceList
+        VotersAdded ListReview RollFilled VotersRemoved LateRequest LateRequests AudienceList Team Helpers
     );
     for (name, released, complete) in pairs {
         assert_eq!(released.required, complete.required, "{name}");

@@ -37,6 +37,9 @@ convert!(it: full::DisclosureModel => view::DisclosureModel {
 convert!(it: full::ElectionListItem => view::ElectionListItem {
     id title description start_date end_date has_voted phase eligible managed roll_size voted secrecy;
 });
+convert!(it: full::Team => view::Team {
+    organiser helpers version;
+});
 convert!(it: full::ElectionProofModel => view::ElectionProofModel {
     election_id proof;
 });
@@ -233,6 +236,10 @@ convert!(it: view::DisclosureModel => full::DisclosureModel {
 });
 convert!(it: view::ElectionListItem => full::ElectionListItem {
     id title description start_date end_date has_voted phase eligible managed roll_size voted secrecy;
+    ..Self::default()
+});
+convert!(it: view::Helpers => full::Helpers {
+    helpers;
     ..Self::default()
 });
 convert!(it: view::NewElection => full::NewElection {
