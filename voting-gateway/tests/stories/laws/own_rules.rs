@@ -10,6 +10,7 @@ use crate::fault::{Checked, ensure};
 use crate::model::count::Effects;
 use crate::site::Site;
 use crate::stage::Counted;
+use crate::story::REOPEN;
 use crate::story::own_rules::DEFAULT;
 
 /// What the findings say that the rules have done.
@@ -46,7 +47,9 @@ pub(crate) fn check_account(account: &ResultAccount) -> Checked {
         let mut seat = effects.seated.get(name);
         // The findings seat the default option like a person. But it is the decision only if it wins alone, and has no named seat.
         if name == DEFAULT && seat.is_some() {
-            seat = if effects.seated.len() == 1 { Some(&None) } else { None };
+            // They do not list "Re-open nominations", which can win beside it.
+            let has_reopened = account.options.iter().any(|other| other.name == REOPEN && other.seats > 0);
+            seat = if effects.seated.len() == 1 && !has_reopened { Some(&None) } else { None };
         }
         let mut substitutes = findings.substitutes.iter().filter(|other| other.list == option.list);
         let substitute = substitutes.position(|other| other.who.name == *name).map(|place| place as u16 + 1);
