@@ -39,6 +39,6 @@ fn every_check_tells_a_member_that_another_device_has_replaced_their_ballot() {
     let bundle = secretary.path("board.bundle").display().to_string();
     secretary.run(&["export", &id, "-o", &bundle]).exits(0);
     ann.run(&["verify", &bundle]).exits(0).says(count).says(&format!("is in the bundle, but does not count: {replaced}"));
-    let verified = ben.run(&["verify", &bundle]).exits(0).says("a later ballot with the same key has replaced it");
+    let verified = ben.run(&["verify", &bundle]).exits(0).says("a later ballot from the same device has replaced it");
     assert!(!verified.stderr.contains("warning"), "{verified:?}");
 }

@@ -79,7 +79,9 @@ async fn a_repeat_sets_ballots_aside_until_it_is_cancelled_and_a_run_off_does_no
     assert_eq!(fates(&synod, first).await, all("set-aside"));
     post(&synod, &format!("/elections/{}/cancel", again.as_str().unwrap()), json!({"reason": "A mistake"})).await;
     assert_eq!(fates(&synod, first).await, all("counts"));
-    post(&synod, &repeat, json!({"keep": "top-two"})).await;
-    assert_eq!(fates(&synod, first).await, all("counts"));
+    let run_off = post(&synod, &repeat, json!({"keep": "top-two"})).await["id"].take();
+    let run_off = run_off.as_str().unwrap();
+    session.hold(&synod, run_off, &[0, 0, 0, 1]).await;
+    assert_eq!([fates(&synod, first).await, fates(&synod, run_off).await], [all("counts"), all("counts")]);
     synod.gateway.stop().await;
 }

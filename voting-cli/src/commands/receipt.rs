@@ -369,7 +369,7 @@ fn describe(proved: &ReceiptOutput) -> String {
 }
 
 fn describe_counting(proved: &ReceiptOutput) -> String {
-    if proved.lost.is_some() { "no: the server no longer has it".to_owned() } else { fates::describe(proved.fate) }
+    if proved.lost.is_some() { "no, because the server no longer has it".to_owned() } else { fates::describe(proved.fate) }
 }
 
 fn describe_partner(proved: &ReceiptOutput) -> Option<String> {
@@ -417,6 +417,7 @@ fn describe_position(found: &BoardPosition) -> String {
             ("election", found.election.to_string()),
             ("place", format!("{} of {}", found.index + 1, found.size)),
             ("signed by", describe_signers(&found.signers)),
+            ("counts", "not checked: a proof cannot show whether its ballot was replaced or set aside later".to_owned()),
         ])
     )
 }

@@ -55,7 +55,7 @@ use crate::state;
 /// All checks depend on the genesis, which names the authorities. Give its published digest with --genesis. Otherwise the
 /// networks pinned on this machine are trusted. A bundle from any other network is checked for consistency, and its digest is
 /// printed for you to compare. The command also says whether the ballots signed on this machine are in the bundle and count,
-/// how many were replaced from another device, and if the server was restored from a backup during the election. Paper ballots cannot be verified: the command says how
+/// how many voters had a ballot replaced from another device, and if the server was restored from a backup during the election. Paper ballots cannot be verified: the command says how
 /// many there are, and names the tellers who counted them.
 ///
 /// It lists withdrawals, late voters, lots, the hash of the nominations, and each correction beside its original words.

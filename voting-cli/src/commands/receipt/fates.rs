@@ -70,6 +70,6 @@ pub(super) fn describe(fate: Option<BallotFate>) -> String {
     match fate.map(BallotFate::reason) {
         None => NOT_CHECKED.to_owned(),
         Some(None) => "yes, according to the server".to_owned(),
-        Some(Some(reason)) => format!("no: {reason}"),
+        Some(Some(reason)) => format!("no, because {reason}"),
     }
 }

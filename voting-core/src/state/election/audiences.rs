@@ -22,7 +22,7 @@ pub(super) struct Headcounts {
     /// Per contest and further sum, the online ballots that count.
     turnouts: Vec<Headcount>,
     /// The contests with too few ballots to be decrypted, once the ballots are fixed.
-    skipped: Vec<usize>,
+    pub(super) skipped: Vec<usize>,
 }
 
 impl Headcounts {

@@ -11,9 +11,9 @@ use super::ElectionState;
 use super::records::VoterRecord;
 use crate::ballot::Ballot;
 use crate::crypto::PublicKey;
-use crate::election::{Phase, Precedence};
+use crate::election::{MAX_CONTESTS, Phase, Precedence};
 use crate::ids::Pseudonym;
-use crate::state::{PaperState, Position};
+use crate::state::Position;
 
 /// What the ledger says of a recorded ballot. For the crates of this workspace only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,11 +24,11 @@ pub enum Fate {
     Replaced,
     /// Another key has signed the ballot that is counted instead.
     ReplacedElsewhere,
-    /// A holder cast it, and the member has voted since.
-    ReplacedInPerson,
+    /// A holder cast it, and the member has voted since, in person or through another holder.
+    Overruled,
     /// Its voter is marked as having voted on paper, and paper wins.
     ReplacedByPaper,
-    /// The paper is counted alone, because the online ballots are too few to be decrypted.
+    /// None of its answers is decrypted, because there are too few like them.
     LeftSealed,
     /// Its voter has been struck from the roll.
     Struck,
@@ -45,7 +45,11 @@ struct Origin {
     signer: PublicKey,
     /// It names the proxy, if there is one.
     sequence: u32,
+    /// A bit for each contest that it leaves out, as it must where its voter is not in the audience.
+    absent: u64,
 }
+
+const _: () = assert!(MAX_CONTESTS <= u64::BITS as usize);
 
 /// A fate depends on the ballot at this position. For the crates of this workspace only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
@@ -55,7 +59,11 @@ pub struct UnreadBallot(pub Position);
 impl BallotOrigins {
     /// Notes the ballot that is recorded at a position.
     pub fn note(&mut self, position: Position, ballot: &Ballot) {
-        self.0.insert(position, Origin { signer: ballot.voter, sequence: ballot.sequence });
+        let mut absent = 0;
+        for (contest, selection) in (0..u64::BITS).zip(&ballot.selections) {
+            absent |= u64::from(selection.is_absent()) << contest;
+        }
+        self.0.insert(position, Origin { signer: ballot.voter, sequence: ballot.sequence, absent });
     }
 
     /// Whether that ballot has been noted.
@@ -80,12 +88,9 @@ impl ElectionState {
         if self.phase == Phase::Cancelled {
             return Ok(Fate::Cancelled);
         }
-        let paper = self.paper.as_ref();
-        let is_left_sealed = paper.is_some_and(PaperState::counts_alone) && self.are_too_few(self.voted);
-        let unreplaced = if is_left_sealed { Fate::LeftSealed } else { Fate::Counts };
-        let winning_paper = paper.filter(|paper| paper.precedence() == Precedence::PaperWins && paper.marked() > 0);
+        let winning_paper = self.paper.as_ref().filter(|paper| paper.precedence() == Precedence::PaperWins && paper.marked() > 0);
         if self.ballots() == self.voted && winning_paper.is_none() {
-            return Ok(unreplaced);
+            return self.fate_in_count(ballot, origins);
         }
         let (voter, record) = self.voter_at(meeting, ballot, origins)?;
         if self.determinations.is_struck(&voter) {
@@ -97,14 +102,29 @@ impl ElectionState {
         // Only a strike and paper leave a voter without a ballot.
         let counted = record.counted.ok_or(UnreadBallot(ballot))?;
         if counted.position == ballot {
-            return Ok(unreplaced);
+            return self.fate_in_count(ballot, origins);
         }
         let own = origins.at(ballot)?;
-        if self.proxy_number(own.sequence) > 0 && self.proxy_number(counted.sequence) == 0 {
-            return Ok(Fate::ReplacedInPerson);
+        if origins.at(counted.position)?.signer == own.signer {
+            return Ok(Fate::Replaced);
         }
-        let is_same_key = origins.at(counted.position)?.signer == own.signer;
-        Ok(if is_same_key { Fate::Replaced } else { Fate::ReplacedElsewhere })
+        let is_same_person = self.proxy_number(own.sequence) == self.proxy_number(counted.sequence);
+        Ok(if is_same_person { Fate::ReplacedElsewhere } else { Fate::Overruled })
+    }
+
+    /// Returns the fate of a ballot that is its voter's in the count.
+    fn fate_in_count(&self, ballot: Position, origins: &BallotOrigins) -> Result<Fate, UnreadBallot> {
+        if self.phase >= Phase::Closed && self.are_too_few(self.voted) {
+            return Ok(Fate::LeftSealed);
+        }
+        let skipped = &self.headcounts.skipped;
+        let contests = 0..self.definition.contests.len();
+        if !contests.clone().any(|contest| skipped.contains(&contest)) {
+            return Ok(Fate::Counts);
+        }
+        let absent = origins.at(ballot)?.absent;
+        let mut answered = contests.filter(|contest| (absent >> contest) & 1 == 0);
+        Ok(if answered.all(|contest| skipped.contains(&contest)) { Fate::LeftSealed } else { Fate::Counts })
     }
 
     /// Lists the recorded ballots that are not their voter's in the count. If there are any, this takes a pass over all.
@@ -138,7 +158,7 @@ impl ElectionState {
         ballot: Position,
         origins: &BallotOrigins,
     ) -> Result<(Pseudonym, VoterRecord), UnreadBallot> {
-        let Origin { signer, sequence } = origins.at(ballot)?;
+        let Origin { signer, sequence, .. } = origins.at(ballot)?;
         self.voter_behind(meeting, &signer, sequence).ok_or(UnreadBallot(ballot))
     }
 }

@@ -15,11 +15,11 @@ pub enum BallotFate {
     Replaced,
     /// A later ballot with another key has replaced it. That was cast on another device, and perhaps by somebody else.
     ReplacedElsewhere,
-    /// It was cast by proxy, and the member has since voted in person.
-    ReplacedInPerson,
+    /// It was cast by proxy, and the member has since voted in person or through somebody else.
+    Overruled,
     /// Its voter is marked as having voted on paper, and paper wins.
     ReplacedByPaper,
-    /// Too few voted online for their ballots to be decrypted, so the paper ballots are counted alone.
+    /// It is never decrypted, because too few voted online, or on its questions, to keep their votes secret.
     LeftSealed,
     /// The meeting has amended the motion, repeated the vote, or decided the item without a ballot.
     SetAside,
@@ -35,13 +35,13 @@ impl BallotFate {
     pub const fn reason(self) -> Option<&'static str> {
         Some(match self {
             Self::Counts => return None,
-            Self::Replaced => "a later ballot with the same key has replaced it",
+            Self::Replaced => "a later ballot from the same device has replaced it",
             Self::ReplacedElsewhere => "a later ballot from another device has replaced it",
-            Self::ReplacedInPerson => "it was cast by proxy, and the member has since voted in person",
+            Self::Overruled => "it was cast by proxy, and the member has since voted in person or through somebody else",
             Self::ReplacedByPaper => "the office has recorded a paper ballot for the same voter, which replaces it",
-            Self::LeftSealed => "too few people voted online to keep their votes secret, so only the paper ballots are counted",
+            Self::LeftSealed => "there are too few ballots like it to keep them secret, so it stays sealed",
             Self::SetAside => "the meeting has since amended the motion, repeated the vote or decided without a ballot",
-            Self::Struck => "its voter was struck from the roll",
+            Self::Struck => "the voter was struck from the roll",
             Self::Cancelled => "the vote was cancelled",
         })
     }
@@ -54,7 +54,7 @@ impl From<Fate> for BallotFate {
             Fate::Counts => Self::Counts,
             Fate::Replaced => Self::Replaced,
             Fate::ReplacedElsewhere => Self::ReplacedElsewhere,
-            Fate::ReplacedInPerson => Self::ReplacedInPerson,
+            Fate::Overruled => Self::Overruled,
             Fate::ReplacedByPaper => Self::ReplacedByPaper,
             Fate::LeftSealed => Self::LeftSealed,
             Fate::Struck => Self::Struck,

@@ -1,6 +1,6 @@
 //! Gives a ballot's fate: what the ledger says of it, unless its meeting has set the whole vote aside.
 
-use voting_api::BallotFate;
+use voting_api::{BallotFate, ServerReason};
 use voting_core::election::Phase;
 use voting_core::entry::Proceeding;
 use voting_core::state::{BallotOrigins, ElectionState, Fate, LedgerState, Position, UnreadBallot};
@@ -21,6 +21,10 @@ pub fn ballot_fate(
         return Ok(election.fate_of(election, ballot, origins)?.into());
     };
     let fate = election.fate_of(meeting, ballot, origins)?;
+    let reason = election.cancel_reason().and_then(ServerReason::of);
+    if matches!(reason, Some(ServerReason::Amended | ServerReason::DecidedWithoutBallot)) {
+        return Ok(BallotFate::SetAside);
+    }
     let would_count = matches!(fate, Fate::Counts | Fate::LeftSealed);
     Ok(if would_count && is_set_aside(state, meeting, election) { BallotFate::SetAside } else { fate.into() })
 }
@@ -50,5 +54,8 @@ fn may_be_set_aside(state: &LedgerState, meeting: &ElectionState, vote: &Electio
         other.id() == vote.id().successor() || other.terms().vote().is_some_and(|term| term.follows == Some(vote.id()))
     };
     let is_followed = state.votes_of(meeting).any(|other| other.phase() != Phase::Draft && follows_it(other));
-    is_followed || meeting.proceedings().iter().any(|minuted| is_about_it(&minuted.proceeding))
+    // A repeat of the first round takes the place of its run-offs too.
+    let is_later_round = vote.terms().vote().is_some_and(|term| term.follows.is_some());
+    let may_be_passed_over = is_later_round && meeting.votes().last() != Some(&vote.id());
+    is_followed || may_be_passed_over || meeting.proceedings().iter().any(|minuted| is_about_it(&minuted.proceeding))
 }

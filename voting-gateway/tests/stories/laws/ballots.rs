@@ -39,11 +39,12 @@ pub(crate) async fn check_fates(
     let mut rounds = result.outcomes.iter().map(|outcome| outcome.round_of(&result.election_id));
     let is_superseded =
         !result.outcomes.is_empty() && rounds.all(|round| round.is_some_and(|round| round.status == RoundStatus::Superseded));
+    let has_sealed_contest = !result.unopened.is_empty() || result.contests.iter().any(|contest| contest.withheld == Some(true));
     for Confirmed { who, ballot, .. } in confirmed.iter().filter(|confirmed| confirmed.ballot.election == verified.id()) {
         let fate = client.fate(ballot.hash()).await?;
         let is_right = match fate {
             Some(BallotFate::Counts) => counted.contains(ballot) && !is_superseded,
-            Some(BallotFate::LeftSealed) => counted.contains(ballot) && !is_superseded && !result.unopened.is_empty(),
+            Some(BallotFate::LeftSealed) => counted.contains(ballot) && !is_superseded && has_sealed_contest,
             Some(BallotFate::SetAside) => counted.contains(ballot) && is_superseded,
             Some(_) => !counted.contains(ballot),
             None => false,

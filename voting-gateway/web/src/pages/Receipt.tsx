@@ -118,7 +118,8 @@ export default function Receipt() {
       </Page>
     );
   }
-  const counts = !isVoid(fate.data);
+  const isContradicted = own !== undefined && !isFresh(own) && hash !== undefined && hash !== own.ballot_hash;
+  const counts = fate.data ? fate.data === 'counts' : !fate.error && !isContradicted;
   // The gateway may be about to name a ballot that was cast on another device.
   if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (
@@ -128,7 +129,7 @@ export default function Receipt() {
           <Page
             title={t('title')}
             lead={found.isFromElsewhere ? t('notFromHere') : counts && !onPaper && standing?.proxies_left === 0 && t('lead')}
-            mark={counts ? 'success' : undefined}
+            mark={counts && !found.isFromElsewhere ? 'success' : undefined}
             narrow
           >
             {onPaper || <FateNotice fate={fate.data} />}

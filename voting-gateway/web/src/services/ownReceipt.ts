@@ -2,7 +2,7 @@
 import type { Receipt } from 'voting-sdk/api/types';
 import { pending } from 'voting-sdk/ballot';
 import { gateway } from './gateway';
-import { loadReceipt, storeReceipt } from './receipts';
+import { isForeign, loadReceipt, storeForeignReceipt, storeReceipt } from './receipts';
 
 export interface OwnReceipt {
   receipt: Receipt;
@@ -13,7 +13,7 @@ export interface OwnReceipt {
 /** `named` is the hash of the ballot that counts for the user, according to the server. Returns null if no ballot is known. */
 export async function ownReceipt(accountId: string, electionId: string, named: string | undefined): Promise<OwnReceipt | null> {
   const stored = loadReceipt(accountId, electionId);
-  const own = stored && { receipt: stored, isFromElsewhere: false };
+  const own = stored && { receipt: stored, isFromElsewhere: isForeign(stored) };
   if (stored && (named === undefined || stored.ballot_hash === named)) return own;
 
   // The user may have left the page before the response arrived.
@@ -31,7 +31,7 @@ export async function ownReceipt(accountId: string, electionId: string, named: s
   if (stored) {
     if (Date.parse(receipt.recorded_at) <= Date.parse(stored.recorded_at)) return own;
     // The server has lost this browser's ballot. Its receipt is kept as evidence, and this one shows that the user has voted since.
-    storeReceipt(accountId, receipt);
+    storeForeignReceipt(accountId, receipt);
   }
   return { receipt, isFromElsewhere: true };
 }

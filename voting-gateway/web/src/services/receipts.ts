@@ -26,6 +26,16 @@ export function storeReceipt(accountId: string, receipt: Receipt): void {
   browserStorage.set(keyOf(accountId, id), JSON.stringify(receipt));
 }
 
+const foreignKeyOf = ({ ballot_hash: hash }: Receipt): string => `voting.foreign-receipt.${hash}`;
+
+/** Stores the receipt of a ballot that was cast somewhere else, and remembers that it was. */
+export function storeForeignReceipt(accountId: string, receipt: Receipt): void {
+  browserStorage.set(foreignKeyOf(receipt), 'true');
+  storeReceipt(accountId, receipt);
+}
+
+export const isForeign = (receipt: Receipt): boolean => browserStorage.getJson<boolean>(foreignKeyOf(receipt)) === true;
+
 export function loadReceipt(accountId: string, electionId: string): Receipt | null {
   return browserStorage.getJson<Receipt>(keyOf(accountId, electionId));
 }

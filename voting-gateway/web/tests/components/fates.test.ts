@@ -70,6 +70,7 @@ it('does not pass off a ballot from elsewhere as one from this browser', async (
   await visit(`/app/elections/${id}/receipt`);
   await sees('This browser has no record of casting this ballot.');
   expect(shownText()).not.toContain('There is nothing more to do.');
+  expect(looksLikeSuccess()).toBe(false);
   expect(receiptsIn(id)).toEqual([]);
 });
 

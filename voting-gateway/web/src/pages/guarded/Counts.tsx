@@ -141,6 +141,7 @@ function Vote({ count, guarded, corrections, outcomes }: CountProps & { outcomes
           </Fragment>
         );
       })}
+      <ReplacedElsewhere voters={count.result.replaced_elsewhere} />
       <Details title={t('figures')}>
         <Figures accounts={accounts} count={count} outcomes={outcomes} />
       </Details>
