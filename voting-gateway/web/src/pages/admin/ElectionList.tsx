@@ -1,4 +1,4 @@
-/** The elections that the user runs. */
+/** The elections that the user runs or helps with. */
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
@@ -34,7 +34,7 @@ export default function ElectionList(): ReactNode {
           <Listing
             kind="elections"
             all={withLive(list, live.data)
-              .filter(({ managed }) => managed)
+              .filter(({ managed, duty }) => managed || duty)
               .map(listed)}
           />
         )}

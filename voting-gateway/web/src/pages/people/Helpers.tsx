@@ -7,9 +7,17 @@ import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
 import { AdminProblem } from '../admin/AdminProblem';
-import { helpersQuery, setHelpers, type Team } from './service';
+import { SelectField } from '../admin/fields';
+import { HELPER_LISTS, type HelperList, helpersQuery, placeHelper, type Team } from './service';
 
-export default function Helpers({ id, title }: { id: string; title?: string }) {
+interface HelpersProps {
+  id: string;
+  title?: string;
+  /** The duties that there are. They are offered before all rights. */
+  duties: readonly HelperList[];
+}
+
+export default function Helpers({ id, title, duties }: HelpersProps) {
   const t = useTranslations('people.helpers');
   const query = useQuery(helpersQuery(id));
   return (
@@ -18,19 +26,22 @@ export default function Helpers({ id, title }: { id: string; title?: string }) {
         {title ?? t('title')}
       </h2>
       <Loaded query={query} blocks={1}>
-        {(team) => <Members id={id} team={team} />}
+        {(team) => <Members id={id} team={team} duties={duties} />}
       </Loaded>
     </section>
   );
 }
 
-function Members({ id, team }: { id: string; team: Team }) {
-  const { organiser, helpers } = team;
+function Members({ id, team, duties }: HelpersProps & { team: Team }) {
+  const { organiser } = team;
+  const helpers = HELPER_LISTS.flatMap((list) => (team[list] ?? []).map((helper) => ({ ...helper, list })));
+  const offered: HelperList[] = [...duties, 'helpers'];
+  const [place, setPlace] = useState<HelperList>(duties[0] ?? 'helpers');
   const t = useTranslations('people');
   const queries = useQueryClient();
   const [email, change] = useState('');
   const setting = useMutation({
-    mutationFn: (emails: string[]) => setHelpers(id, team, emails),
+    mutationFn: (move: { email: string; to: HelperList | null }) => placeHelper(id, team, move.email, move.to),
     onSuccess: (changed) => {
       queries.setQueryData(helpersQuery(id).queryKey, changed);
       change('');
@@ -38,10 +49,9 @@ function Members({ id, team }: { id: string; team: Team }) {
     // Refetch, because someone else may have changed the team.
     onError: () => void queries.invalidateQueries({ queryKey: helpersQuery(id).queryKey }),
   });
-  const emails = helpers.map((helper) => helper.email);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!setting.isPending) setting.mutate([...emails, email.trim()]);
+    if (!setting.isPending) setting.mutate({ email: email.trim(), to: place });
   };
   return (
     <>
@@ -51,12 +61,14 @@ function Members({ id, team }: { id: string; team: Team }) {
           <li key={helper.email} className="row">
             <span>
               {helper.name} <span className="muted small">{realAddress(helper.email)}</span>
+              <br />
+              <span className="small">{t(`helpers.duties.${helper.list}.name`)}</span>
             </span>
             <Button
               variant="quiet"
               aria-label={t('helpers.removeOf', { name: helper.name })}
               busy={setting.isPending}
-              onClick={() => setting.mutate(emails.filter((other) => other !== helper.email))}
+              onClick={() => setting.mutate({ email: helper.email, to: null })}
             >
               {t('remove')}
             </Button>
@@ -65,11 +77,14 @@ function Members({ id, team }: { id: string; team: Team }) {
       </ul>
       <form className="stack-tight" onSubmit={submit}>
         <Field label={t('helpers.add')} hint={t('helpers.emailHint')} type="email" autoComplete="off" required value={email} onChange={(event) => change(event.target.value)} />
+        {duties.length > 0 && (
+          <SelectField label={t('helpers.duty')} hint={t(`helpers.duties.${place}.hint`)} value={place} options={offered.map((list) => ({ value: list, label: t(`helpers.duties.${list}.name`) }))} onChange={setPlace} />
+        )}
         <Button type="submit" busy={setting.isPending}>
           {t('helpers.add')}
         </Button>
       </form>
-      <p className="small muted">{t('helpers.lead')}</p>
+      {duties.length === 0 && <p className="small muted">{t('helpers.duties.helpers.hint')}</p>}
       {setting.error && <AdminProblem error={setting.error} />}
     </>
   );

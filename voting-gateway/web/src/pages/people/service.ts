@@ -33,6 +33,20 @@ export const setPassword = (token: string, password: string) => responseBody(pub
 
 export const helpersQuery = (id: string) =>
   queryOptions({ queryKey: ['helpers', id], queryFn: () => responseBody(api.GET('/elections/{id}/helpers', path(id))) });
-/** Replaces a team's helpers, unless its version has changed. */
-export const setHelpers = (id: string, { version }: Team, helpers: string[]): Promise<Team> =>
-  responseBody(api.PUT('/elections/{id}/helpers', { params: { path: { id }, header: { 'If-Match': `"${version}"` } }, body: { helpers } }));
+
+/** The lists of a team. Those in `helpers` have all rights, and the others one duty. */
+export const HELPER_LISTS = ['helpers', 'door', 'tellers'] as const;
+export type HelperList = (typeof HELPER_LISTS)[number];
+
+/** Moves somebody into a list, or out of the team, unless its version has changed. */
+export function placeHelper(id: string, team: Team, email: string, place: HelperList | null): Promise<Team> {
+  const body: Schemas['Helpers'] = { helpers: [] };
+  for (const list of HELPER_LISTS) {
+    const before = (team[list] ?? []).map((helper) => helper.email);
+    const after = before.filter((other) => other !== email.toLowerCase());
+    if (list === place) after.push(email);
+    // An older gateway refuses the lists of duties.
+    if (before.length > 0 || after.length > 0) body[list] = after;
+  }
+  return responseBody(api.PUT('/elections/{id}/helpers', { params: { path: { id }, header: { 'If-Match': `"${team.version}"` } }, body }));
+}

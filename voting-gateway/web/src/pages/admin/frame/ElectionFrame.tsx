@@ -19,6 +19,7 @@ import { PractiseButton } from '../../practice/PractiseButton';
 import { pollInterval } from '../../sealed/sealing';
 import { ActButton, Acts } from '../ActButton';
 import { BackupWarning } from '../BackupWarning';
+import type { TellerProps } from '../duty/Teller';
 import { RemedyNotices } from '../remedies';
 import { useTurnout } from '../useTasks';
 import { Frame } from './Frame';
@@ -27,6 +28,7 @@ import type { MeetingPartProps } from './MeetingPart';
 import { MoreMenu } from './MoreMenu';
 
 const MeetingPart = lazy(() => withTexts<MeetingPartProps>('chair', () => import('./MeetingPart')));
+const Teller = lazy(() => withTexts<TellerProps>('paper', () => import('../duty/Teller')));
 
 /** Each tab's path below the election. */
 const TABS = { overview: '', ballot: '/ballot', voters: '/voters', messages: '/mail', result: '/result' } as const;
@@ -49,10 +51,11 @@ export function ElectionFrame({ id, tab, hasOwnAction = false, servesMeetings = 
   return (
     <LoadedPage query={query} title={t('title')}>
       {(election) => {
+        if (election.duty === 'teller' && election.meeting !== election.id) return <Teller election={election} />;
         if (election.meeting) {
           return (
             <MeetingPart election={election} meeting={election.meeting} tab={tab} hasOwnAction={hasOwnAction}>
-              {servesMeetings ? children(election) : undefined}
+              {servesMeetings && !election.duty ? children(election) : undefined}
             </MeetingPart>
           );
         }

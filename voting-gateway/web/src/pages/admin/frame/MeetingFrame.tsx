@@ -1,9 +1,10 @@
 /** What surrounds every page of a meeting, except the chair's in session: its title, its next step, the More menu and the tabs. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { isDraft, isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
+import { withTexts } from '../../../i18n/sections';
 import { getElectionDetails } from '../../../services/elections';
 import { ButtonLink } from '../../../ui/Button';
 import { LoadedPage } from '../../../ui/Loaded';
@@ -16,12 +17,15 @@ import { useMeeting } from '../../meeting/useMeeting';
 import { PractiseButton } from '../../practice/PractiseButton';
 import { pollInterval } from '../../sealed/sealing';
 import { ActButton, Acts } from '../ActButton';
+import type { MeetingDutyProps } from '../duty/MeetingDuty';
 import { MeetingAction } from '../meetings/Advance';
 import { CancelMeeting } from '../meetings/Cancel';
 import { MeetingChip } from '../meetings/MeetingChip';
 import { RemedyNotices } from '../remedies';
 import { Frame } from './Frame';
 import { MoreMenu } from './MoreMenu';
+
+const MeetingDuty = lazy(() => withTexts<MeetingDutyProps>('paper', () => import('../duty/MeetingDuty')));
 
 export interface LoadedMeeting {
   meeting: Meeting;
@@ -31,7 +35,7 @@ export interface LoadedMeeting {
   isLost: boolean;
 }
 
-/** Follows a meeting that the user runs. */
+/** Follows a meeting that the user runs. A helper with one duty gets the page for that instead. */
 export function MeetingLoader({ id, children }: { id: string; children: (loaded: LoadedMeeting) => ReactNode }): ReactNode {
   const t = useTranslations('chair');
   const { query, isLost } = useMeeting(id, { turnout: true });
@@ -46,7 +50,10 @@ export function MeetingLoader({ id, children }: { id: string; children: (loaded:
     <LoadedPage query={query} title={t('title')}>
       {(meeting) => (
         <LoadedPage query={details} title={t('title')}>
-          {(election) => (election.managed ? children({ meeting, election, isLost }) : <Forbidden />)}
+          {(election) => {
+            if (election.duty) return <MeetingDuty meeting={meeting} duty={election.duty} isLost={isLost} />;
+            return election.managed ? children({ meeting, election, isLost }) : <Forbidden />;
+          }}
         </LoadedPage>
       )}
     </LoadedPage>

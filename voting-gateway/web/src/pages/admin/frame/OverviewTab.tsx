@@ -88,7 +88,7 @@ function Overview({ election }: { election: Election }): ReactNode {
           <Facts election={election} />
           {isRunning && <CopyButton text={`${HOME}/app/elections/${id}`} label={t('admin.overview.copyLink')} />}
           {!isAwaited && hasTrustees(election) && <SealingCard election={election} />}
-          <Helpers id={id} />
+          <Helpers id={id} duties={election.paper ? ['tellers'] : []} />
           <p className="small">
             <GuideLink reader="organiser" />
           </p>

@@ -37,7 +37,7 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
       {!isDraft(phase) && !isOver(phase) && <MeetingPages meeting={meeting} hasTabs={phase !== 'open'} />}
       {isOver(phase) && <NominationsLink election={election} />}
       {!isOver(phase) && <p className="small muted">{t('chair.takeOver')}</p>}
-      <Helpers id={id} title={t('chair.team')} />
+      <Helpers id={id} title={t('chair.team')} duties={['door', 'tellers']} />
     </aside>
   );
   const notices = (

@@ -1,45 +1,11 @@
-/** The door's page: checks people in and out by code or by name, helps those who cannot get in, and records written proxies. */
-import { useTranslations } from 'use-intl';
-import { isDraft, isOver } from 'voting-sdk/api/phases';
-import { formatDateTime } from '../../../ui/format';
-import { useRegion } from '../../../ui/hooks';
-import { Notice } from '../../../ui/Notice';
-import type { Meeting } from '../../meeting/api';
-import { adjournmentOf } from '../../meeting/business';
-import { Restored } from '../../meeting/Restored';
+/** The door's tab, for those who run the meeting. */
 import { type LoadedMeeting, MeetingFrame } from '../frame/MeetingFrame';
-import { Attendance } from './Attendance';
-import { DoorScanner } from './DoorScanner';
-import { Search } from './door/Search';
-import { Proxies } from './Proxies';
+import { DoorDesk } from './DoorDesk';
 
 export function Door(loaded: LoadedMeeting) {
-  const { meeting } = loaded;
-  const { id, phase } = meeting;
-  const isInSession = phase === 'open' && !adjournmentOf(meeting);
   return (
-    <MeetingFrame {...loaded} tab="door" hasOwnAction={phase === 'open'}>
-      <div className="stack-wide page-narrow">
-        <Restored meeting={meeting} reader="door" />
-        {isInSession ? <Attendance meeting={meeting} /> : <NoSitting meeting={meeting} />}
-        {isInSession && <DoorScanner id={id} />}
-        {!isDraft(phase) && !isOver(phase) && <Search meeting={meeting} isInSession={isInSession} />}
-        {meeting.proxies && !isDraft(phase) && <Proxies id={id} />}
-      </div>
+    <MeetingFrame {...loaded} tab="door" hasOwnAction={loaded.meeting.phase === 'open'}>
+      <DoorDesk meeting={loaded.meeting} />
     </MeetingFrame>
-  );
-}
-
-/** Says why nobody can check in. */
-function NoSitting({ meeting }: { meeting: Meeting }) {
-  const t = useTranslations('chair.door');
-  const region = useRegion();
-  const adjournment = adjournmentOf(meeting);
-  if (!adjournment) return <Notice>{t(isOver(meeting.phase) ? 'over' : 'notOpen')}</Notice>;
-  return (
-    <Notice tone="warning" title={t('adjourned.title', { until: formatDateTime(adjournment.until, region) })} urgent>
-      {meeting.place && <p>{t('adjourned.place', { place: meeting.place })}</p>}
-      <p>{t('adjourned.body')}</p>
-    </Notice>
   );
 }

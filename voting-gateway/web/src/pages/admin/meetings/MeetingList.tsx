@@ -1,4 +1,4 @@
-/** The meetings that the user runs. */
+/** The meetings that the user runs or helps with. */
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
@@ -38,7 +38,7 @@ function OwnMeetings({ all }: { all: Schemas['Meeting'][] }): ReactNode {
   const t = useTranslations('admin.meetings');
   const isAdmin = useAccount()?.roles.includes('admin') === true;
   const details = useQueries({ queries: isAdmin ? [] : all.map(({ id }) => electionQuery(id)) });
-  const own = all.filter((_, place) => isAdmin || details[place]?.data?.managed);
+  const own = all.filter((_, place) => isAdmin || details[place]?.data?.managed || details[place]?.data?.duty);
   if (own.length === 0 && details.some(({ isPending }) => isPending)) return <Skeleton />;
   // A refusal means that the meeting is somebody else's. After any other failure, "No meetings yet" might be untrue.
   const failed = details.filter(({ data, error }) => !data && error && ![403, 404].includes(problemFrom(error).status));

@@ -1,5 +1,6 @@
 /** A member or a representative in the door's list. */
 import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import { announce } from '../../../../ui/announcer';
@@ -11,6 +12,7 @@ import { AdminProblem } from '../../AdminProblem';
 import { declinedBy, fullNameOf, nameOf } from '../names';
 import { type Direction, passDoor } from '../service';
 import { HandOut } from './HandOut';
+import { OnlyDoor } from './onlyDoor';
 import { useFacts } from './useFacts';
 
 interface PersonRowProps {
@@ -24,6 +26,7 @@ export function PersonRow({ meeting, person, isInSession, hasNamesake = false }:
   const t = useTranslations('chair.door');
   const queries = useQueryClient();
   const factsOf = useFacts();
+  const isOnlyDoor = useContext(OnlyDoor);
   const { label, status, holder } = person;
   const name = hasNamesake ? fullNameOf(person) : nameOf(person);
   const passing = useMutation({
@@ -44,14 +47,16 @@ export function PersonRow({ meeting, person, isInSession, hasNamesake = false }:
         <div>
           <p>{name}</p>
           <p className="small muted">{facts}</p>
-          <div className="row">
-            <HandOut meeting={meeting} person={person} />
-            {!person.representative && (
-              <Link className="small" href={cardPath(label, meeting.id)} aria-label={`${t('card')}: ${fullNameOf(person)}`}>
-                {t('card')}
-              </Link>
-            )}
-          </div>
+          {!isOnlyDoor && (
+            <div className="row">
+              <HandOut meeting={meeting} person={person} />
+              {!person.representative && (
+                <Link className="small" href={cardPath(label, meeting.id)} aria-label={`${t('card')}: ${fullNameOf(person)}`}>
+                  {t('card')}
+                </Link>
+              )}
+            </div>
+          )}
         </div>
         {isInSession && (
           <Button

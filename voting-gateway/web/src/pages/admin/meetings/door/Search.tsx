@@ -1,6 +1,6 @@
 /** Finds members and representatives by name, and offers to add somebody who is missing. */
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
+import { useContext, useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../../ui/Button';
 import { Field } from '../../../../ui/Field';
@@ -12,6 +12,7 @@ import { namesakesAmong } from '../names';
 import { membersQuery } from '../service';
 import { Answered } from './Answered';
 import { MissingMember } from './MissingMember';
+import { OnlyDoor } from './onlyDoor';
 import { PersonRow } from './PersonRow';
 
 /** The pause in typing after which to search. */
@@ -24,6 +25,7 @@ const POLL_MS = 5_000;
 export function Search({ meeting, isInSession }: { meeting: Meeting; isInSession: boolean }) {
   const t = useTranslations('chair.door');
   const { id, roll } = meeting;
+  const isOnlyDoor = useContext(OnlyDoor);
   const [typed, setTyped] = useState('');
   const [search, setSearch] = useState('');
   const [isAsking, setIsAsking] = useState(false);
@@ -44,7 +46,7 @@ export function Search({ meeting, isInSession }: { meeting: Meeting; isInSession
       <h2 id="by-name" className="h3">
         {t(isInSession ? 'byName' : 'find')}
       </h2>
-      <LateRequests id={id} />
+      {isOnlyDoor ? <p className="muted">{t('fetchOrganiser')}</p> : <LateRequests id={id} />}
       {asked.map((number) => (
         <Answered
           key={number}
@@ -61,7 +63,7 @@ export function Search({ meeting, isInSession }: { meeting: Meeting; isInSession
         </Loaded>
       )}
       {/* A namesake, or somebody with a similar name, must not stand in the way. */}
-      {search !== '' && query.data && (
+      {search !== '' && query.data && !isOnlyDoor && (
         <div>
           <Button variant={query.data.members.length === 0 ? 'secondary' : 'quiet'} onClick={() => setIsAsking(true)}>
             {t('missing.action')}

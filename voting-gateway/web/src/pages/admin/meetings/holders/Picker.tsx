@@ -1,10 +1,11 @@
-import { useQuery } from '@tanstack/react-query';
-import { useDeferredValue, useState } from 'react';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { useContext, useDeferredValue, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../../ui/Button';
 import { Field } from '../../../../ui/Field';
 import { Loaded } from '../../../../ui/Loaded';
 import { votersQuery } from '../../service';
+import { OnlyDoor } from '../door/onlyDoor';
 import { fullNameOf, type Person } from '../names';
 import { membersQuery } from '../service';
 
@@ -27,10 +28,14 @@ export function Picker({ id, label, value, other, withOutsiders = false, onChang
   const t = useTranslations('admin.statutes.audience');
   const [search, setSearch] = useState('');
   const words = useDeferredValue(search.trim());
-  const query = useQuery({ ...votersQuery(id, null, words), enabled: words !== '' });
-  const others = useQuery({ ...membersQuery(id, words), enabled: words !== '' && withOutsiders });
+  const isOnlyDoor = useContext(OnlyDoor);
+  const roll = useQuery({ ...votersQuery(id, null, words), enabled: words !== '' && !isOnlyDoor });
+  const attendance = useQuery({ ...membersQuery(id, words), enabled: words !== '' && (withOutsiders || isOnlyDoor) });
+  const query: UseQueryResult<unknown> = isOnlyDoor ? attendance : roll;
+  const members = isOnlyDoor ? attendance.data?.members : roll.data?.voters;
+  const outsiders = withOutsiders ? attendance.data?.representatives : undefined;
   // Outsiders are few, and would otherwise be lost among many members.
-  const found: Person[] = [...(others.data?.representatives ?? []), ...(query.data?.voters ?? [])];
+  const found: Person[] = [...(outsiders ?? []), ...(members ?? [])];
   const matches = found.filter((person) => person.label !== other?.label);
   const type = (text: string): void => {
     setSearch(text);
