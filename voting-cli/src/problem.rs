@@ -138,6 +138,10 @@ const ADVICE: &[(&str, &str)] = &[
         "use fewer options or questions, or let the office read the ballots with --open (in a file: `\"secrecy\": \"open\"`)",
     ),
     (
+        "support_would_be_lost",
+        "leave the wording as it is, or first give the supporters more time: voting nominations call ELECTION --support-deadline TIME",
+    ),
+    (
         "too_early",
         "nothing to do: with fixed times an election opens and closes by itself; `voting elections cancel` ends it without a result",
     ),

@@ -3,6 +3,7 @@
 //! ```text
 //!  $VOTING_STATE_DIR, else $XDG_STATE_HOME/voting, else ~/.local/state/voting
 //!  ├── server                                    address of the last login
+//!  ├── nominations/<election>.json               the revisions that `voting nominations show` has shown
 //!  ├── decrypted/  servers/                      the wallet: see `voting_client::wallet`
 //!  └── servers/<server>/imports/<hash of the file>/       seed, progress, receipts of an import
 //! ```

@@ -1,5 +1,6 @@
 //! Nominations, from the call to the checked record.
 
+use crate::support::Person;
 use crate::support::server::Server;
 
 #[test]
@@ -36,4 +37,36 @@ fn a_member_stands_and_the_record_can_be_checked() {
 
     let seats = secretary.line("elections create --title Council --open --nominated --seats 2").exits(0);
     seats.says("waiting for nominations; 2 seats").says("--max 2").says("voting nominations call");
+}
+
+#[test]
+fn nobody_supports_or_admits_a_wording_that_has_changed_since_they_read_it() {
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    secretary.line("elections create --title Board --open --nominated").exits(0);
+    secretary.with_stdin("Member no;Name\n17;Ann Lee\n18;Bo Lind\n", &["voters", "add", "Board", "-"]).exits(0);
+    secretary.line("nominations call Board --deadline +14d --motions true --supporters 2").exits(0);
+    let letters = secretary.json(&["nominations", "letters", "Board"]);
+    let as_member = |place: usize| {
+        let person = Person::at(&crate::support::nobody());
+        let link = letters[place]["url"].as_str().unwrap().to_owned();
+        move |command: &str, rest: &[&str]| person.run(&[&["nominations", command, link.as_str()][..], rest].concat())
+    };
+    let ann = as_member(0);
+    let bo = as_member(1);
+    ann("propose", &["--motion", "Dues", "--text", "They rise to 60."]).exits(0);
+    bo("show", &["1"]).exits(0).says("to 60.");
+    bo("support", &["1"]).exits(0);
+    secretary.line("nominations show Board 1").exits(0).says("to 60.");
+
+    ann("edit", &["1", "--text", "They rise to 600."]).exits(0).says("warning: it has lost 1 supporter");
+    bo("support", &["1"]).exits(3).says("voting nominations show ELECTION 1");
+    bo("show", &["1"]).exits(0).says("to 600.");
+    bo("support", &["1"]).exits(0);
+
+    // The table does not show the wording.
+    secretary.line("nominations show Board").exits(0);
+    secretary.line("nominations admit Board 1").exits(3).says("has changed");
+    secretary.line("nominations show Board 1").exits(0).says("to 600.");
+    secretary.line("nominations admit Board 1").exits(0);
 }

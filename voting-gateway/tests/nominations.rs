@@ -2,15 +2,20 @@
 
 use std::fmt::Write as _;
 use std::sync::Arc;
+use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, from_value, json};
-use voting_api::{NewNomination, NewPractice, NominationDecision, NominationStatus, NominationSupport, NomineeConsent, RollSource};
+use voting_api::{
+    NewNomination, NewPractice, NominationDecision, NominationStatus, NominationSupport, NominationWords, NomineeConsent,
+    RollSource,
+};
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
 use voting_core::Canonical as _;
-use voting_core::seams::{Condition, KeyClass};
+use voting_core::seams::{Clock as _, Condition, KeyClass, ManualClock};
 use voting_core::testing::key;
+use voting_gateway::Backend;
 use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::mail::Post;
 
@@ -18,6 +23,7 @@ use crate::support::mailing::{PUBLIC_URL, until};
 use crate::support::{Gateway, PATIENCE, roomy};
 
 const DEADLINE: &str = "2098-01-01T00:00:00Z";
+const PAST_THE_DEADLINE: Duration = Duration::from_secs(2);
 /// Members 1 to 8. Ben and Cem have one employer, and Hal has no email address.
 const NAMES: [&str; 8] = ["Ada", "Ben", "Cem", "Dee", "Eli", "Fay", "Gus", "Hal"];
 
@@ -29,12 +35,13 @@ struct Club {
 
 impl Club {
     async fn start() -> Self {
-        let gateway = Gateway::with_post_on(
-            roomy(),
-            |_| {},
-            |backend| Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock)),
-        )
-        .await;
+        Self::start_with(|_| {}).await
+    }
+
+    async fn start_with(change: impl FnOnce(&mut Backend)) -> Self {
+        let post =
+            |backend: &Backend| Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
+        let gateway = Gateway::with_post_on(roomy(), change, post).await;
         let admin = gateway.login("admin").await;
         let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
         let mut list = "Member no;Name;Email;Employer\n".to_owned();
@@ -210,6 +217,84 @@ async fn a_supporter_who_has_left_the_roll_does_not_count() {
     election.remove_voters(["2"]).await.unwrap();
     assert_eq!(office.show().await.unwrap().nominations[0].support, 0);
     assert!(office.decide(number, &NominationDecision::admit()).await.unwrap_err().has_code("nomination_incomplete"));
+    club.gateway.stop().await;
+}
+
+/// Calls for motions that need a seconder, until a moment that the returned clock passes with [`PAST_THE_DEADLINE`].
+async fn motions_with_a_clock() -> (Club, Election, Arc<ManualClock>) {
+    let mut clock = Arc::<ManualClock>::default();
+    let club = Club::start_with(|backend| {
+        clock = Arc::new(ManualClock::new(backend.clock.now()));
+        backend.clock = Arc::clone(&clock) as _;
+    })
+    .await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    let deadline = clock.now().saturating_add(Duration::from_secs(1)).to_string();
+    let call = json!({"deadline": deadline, "motions": true, "rules": {"supporters": 2}});
+    election.nominations().call(&from_value(call).unwrap()).await.unwrap();
+    (club, election, clock)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rewording_is_told_to_the_supporters_and_refused_once_they_cannot_return() {
+    let (club, election, clock) = motions_with_a_clock().await;
+    let office = election.nominations();
+    let ada = club.member(&election, "Ada").await;
+    let ben = club.member(&election, "Ben").await;
+    let words = |text: &str| from_value::<NominationWords>(json!({"text": text})).unwrap();
+    ada.propose(&NewNomination::motion("Dues", "They rise to 60")).await.unwrap();
+    ben.support(1, &NominationSupport::new(true)).await.unwrap();
+    assert_eq!(ada.reword(1, &words("They rise to 70")).await.unwrap().support, 1);
+    let mail = club.mail("ben@example.org", "your support no longer counts").await;
+    assert!(mail.contains("The motion “Dues”") && mail.contains("support it again by"), "{mail}");
+    assert!(!club.get("/outbox").await.to_string().contains("ada@example.org"), "her own support still counts");
+    ben.support(1, &NominationSupport::new(true)).await.unwrap();
+
+    clock.advance(PAST_THE_DEADLINE);
+    assert!(office.reword(1, &words("They rise to 70.")).await.unwrap_err().has_code("support_would_be_lost"));
+    assert_eq!(office.show().await.unwrap().nominations[0].support, 2);
+    let on_paper = json!({"name": "Boat", "text": "We buy one", "proposer": "4"});
+    let on_paper = office.propose(&from_value(on_paper).unwrap()).await.unwrap().number;
+    assert_eq!(office.reword(on_paper, &words("We buy one.")).await.unwrap().support, 0, "paper can be recorded again");
+
+    let mut call = office.show().await.unwrap().call;
+    call.support_deadline = Some(DEADLINE.to_owned());
+    office.call(&call).await.unwrap();
+    assert_eq!(office.reword(1, &words("They rise to 70.")).await.unwrap().support, 0);
+    club.mail("ada@example.org", "your support no longer counts").await;
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_request_whose_answer_was_lost_can_be_repeated_even_after_the_deadline() {
+    let (club, election, clock) = motions_with_a_clock().await;
+    let ada = club.member(&election, "Ada").await;
+    let ben = club.member(&election, "Ben").await;
+    let motion = NewNomination::motion("Dues", "They rise.");
+    let cem = ada.find_members("cem").await.unwrap().members.remove(0);
+    let candidate: NewNomination = from_value(json!({"post": 1, "member": cem.id})).unwrap();
+    let given = NominationSupport::new(true);
+    let send_all = async || {
+        assert_eq!(ada.propose(&motion).await.unwrap().number, 1);
+        assert_eq!(ada.propose(&candidate).await.unwrap().number, 2);
+        assert_eq!(ben.support(1, &given).await.unwrap().support, 2);
+    };
+    send_all().await;
+    send_all().await;
+    assert!(ben.propose(&motion).await.unwrap_err().has_code("already_nominated"));
+    assert!(ada.propose(&NewNomination::motion("Dues", "They fall.")).await.unwrap_err().has_code("already_nominated"));
+
+    clock.advance(PAST_THE_DEADLINE);
+    send_all().await;
+    assert!(ada.propose(&NewNomination::motion("Boat", "We buy one.")).await.unwrap_err().has_code("nominations_over"));
+    assert!(ben.support(1, &NominationSupport::new(false)).await.unwrap_err().has_code("nominations_over"));
+
+    // Mails leave in order, so a second request to Cem would be there before this one.
+    clock.advance(Duration::from_secs(1));
+    election.nominations().decide(1, &NominationDecision::refuse("Out of order")).await.unwrap();
+    club.mail("ada@example.org", "not been admitted").await;
+    let outbox = club.get("/outbox").await;
+    assert_eq!(outbox["mails"].as_array().unwrap().iter().filter(|mail| mail["to"] == "cem@example.org").count(), 1);
     club.gateway.stop().await;
 }
 

@@ -386,6 +386,7 @@ codes! {
     NominationNotAllowed = "nomination_not_allowed", 403, "the rules do not let this person propose, stand, or change the nomination";
     AlreadyNominated = "already_nominated", 409, "this candidate or motion has been proposed already, or the ballot has its name";
     SupportRefused = "support_refused", 409, "the rules do not let this member support the nomination";
+    SupportWouldBeLost = "support_would_be_lost", 409, "a change would void support that can no longer be given again";
     NominationSettled = "nomination_settled", 409, "the nomination has been admitted, refused, declined or withdrawn, which rules this out";
     NominationIncomplete = "nomination_incomplete", 409, "the nomination lacks its nominee's consent, or supporters";
     TooManyNominations = "too_many_nominations", 422, "a limit on nominations or supporters is reached";

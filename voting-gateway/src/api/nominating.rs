@@ -47,7 +47,8 @@ impl NominatingApi {
 
     /// Change a nomination's words
     ///
-    /// For its nominee, the proposer of a motion, and those who run the election. Any change to a motion voids its support.
+    /// For its nominee, the proposer of a motion, and those who run the election. Any change to a motion voids its support, and
+    /// its supporters get a mail. After the deadline for support, such a change is refused, unless all of it came on paper.
     #[oai(path = "/elections/:id/nominations/:number", method = "put", operation_id = "rewordNomination")]
     async fn reword(
         &self,

@@ -89,7 +89,8 @@ impl NominationsApi {
     /// Propose a candidate or a motion
     ///
     /// For members until the deadline, and for those who run the election until nominations are closed. A nominee who has yet to
-    /// accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute.
+    /// accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute. It is safe to repeat: the
+    /// same proposal from the same proposer returns the first one.
     #[oai(path = "/elections/:id/nominations", method = "post", operation_id = "proposeNomination")]
     async fn propose(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewNomination>) -> Result<ProposeResponse, Problem> {
         let (election, visitor) = self.0.access.acting_visitor(headers, &id).await?;

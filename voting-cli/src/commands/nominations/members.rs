@@ -3,13 +3,17 @@
 use std::path::{Path, PathBuf};
 
 use voting_client::Nominations;
-use voting_client::api::{FoundMember, NewNomination, NominationSupport, NominationWords, NomineeConsent, distinguished};
+use voting_client::api::{
+    FoundMember, NewNomination, Nomination, NominationSupport, NominationWords, NomineeConsent, distinguished,
+};
 
+use super::seen::{Seen, advise};
 use super::show::report;
 use super::{One, Which};
+use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::sanitize;
+use crate::output::{pluralize, sanitize};
 use crate::state;
 
 /// Propose yourself, somebody else, or a motion (members).
@@ -61,7 +65,8 @@ struct TextArgs {
 
 /// Change a statement, a photo or a motion (nominees, a motion's proposer, organisers).
 ///
-/// Any change to a motion voids its support, and so does a nominee's change of their name.
+/// Any change to a motion voids its support, and so does a nominee's change of their name. The supporters get a mail, and can
+/// support it again. Once the deadline for that has passed, such a change is refused.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "Examples:\n  voting nominations edit LINK 3 --text-file statement.txt --photo me.jpg")]
 pub(super) struct EditArgs {
@@ -78,6 +83,8 @@ pub(super) struct EditArgs {
     /// Remove the photo
     #[arg(long, conflicts_with = "photo")]
     no_photo: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 #[derive(Debug, clap::Args)]
@@ -160,13 +167,37 @@ pub(super) async fn edit(args: EditArgs, context: &Context) -> Result<()> {
     let read = |path: &Path| std::fs::read(path).map_err(|error| state::io_error("read", path, &error));
     let (picture, mut words) = (args.photo.as_deref().map(read).transpose()?, NominationWords::default());
     (words.name, words.text) = (args.name, args.text.read()?);
+    let list = nominations.show().await?;
+    let before = list.nominations.iter().find(|nomination| nomination.number == number);
+    if before.is_some_and(|before| may_void_support(before, &words, list.managed)) {
+        args.consent.confirm(&context.out, "Its supporters will have to support it again. Change it?", "nothing was changed")?;
+    }
     let reworded = nominations.reword(number, &words).await?;
+    let lost = before.map_or(0, |before| before.support.saturating_sub(reworded.support));
+    if lost > 0 {
+        let supporters = pluralize(lost, "supporter", "supporters");
+        context.out.warn(format!("it has lost {supporters}, who must support it again: tell any whom mail does not reach"));
+    }
     let changed = match picture {
         Some(picture) => nominations.set_photo(number, picture).await?,
         None if args.no_photo => nominations.remove_photo(number).await?,
         None => reworded,
     };
+    if let Some(before) = before {
+        Seen::note_edited(&list, before, &changed, context);
+    }
     report(&changed, context)
+}
+
+/// Whether to ask before sending new words. The gateway decides which support is void.
+fn may_void_support(nomination: &Nomination, words: &NominationWords, is_office: bool) -> bool {
+    let is_renamed = words.name.as_ref().is_some_and(|name| *name != nomination.name);
+    let is_rewritten = words.text.as_ref().is_some_and(|text| text.trim() != nomination.text);
+    if nomination.post.is_some() {
+        return is_renamed && !is_office && nomination.support > 0;
+    }
+    let kept = u32::from(nomination.mine.supports && !is_office);
+    (is_renamed || is_rewritten) && nomination.support > kept
 }
 
 pub(super) async fn answer(args: &AnswerArgs, accepted: bool, context: &Context) -> Result<()> {
@@ -176,9 +207,14 @@ pub(super) async fn answer(args: &AnswerArgs, accepted: bool, context: &Context)
 }
 
 pub(super) async fn support(args: SupportArgs, context: &Context) -> Result<()> {
+    let nominations = args.one.which.open(context).await?;
+    let number = args.one.number;
     let mut support = NominationSupport::new(!args.withdraw);
     support.label = args.member;
-    report(&args.one.which.open(context).await?.support(args.one.number, &support).await?, context)
+    if support.given {
+        support.revision = Seen::revision(&nominations, number, context).await?;
+    }
+    report(&nominations.support(number, &support).await.map_err(|error| advise(error, number))?, context)
 }
 
 pub(super) async fn withdraw(one: &One, context: &Context) -> Result<()> {

@@ -3,6 +3,7 @@
 mod call;
 mod members;
 mod office;
+mod seen;
 mod show;
 
 use clap::Subcommand;
@@ -43,6 +44,8 @@ enum Command {
     #[command(after_long_help = "Examples:\n  voting nominations withdraw LINK 3")]
     Withdraw(One),
     /// Put a candidate or a motion on the ballot (organisers).
+    ///
+    /// This is refused if the nomination has changed since `voting nominations show` showed it to you.
     #[command(after_long_help = "Examples:\n  voting nominations admit \"Board 2031\" 3")]
     Admit(One),
     Refuse(office::RefuseArgs),

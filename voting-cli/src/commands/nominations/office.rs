@@ -6,6 +6,7 @@ use serde_json::json;
 use voting_client::api::{NominationDecision, NominationLetter, NominationRecord};
 use voting_core::Digest;
 
+use super::seen::{Seen, advise};
 use super::show::{describe, report};
 use super::{One, Which};
 use crate::consent::Consent;
@@ -133,12 +134,18 @@ pub(super) async fn letters(args: &LettersArgs, context: &Context) -> Result<()>
 }
 
 pub(super) async fn admit(one: &One, context: &Context) -> Result<()> {
-    report(&one.which.open(context).await?.decide(one.number, &NominationDecision::admit()).await?, context)
+    decide(one, NominationDecision::admit(), context).await
 }
 
 pub(super) async fn refuse(args: &RefuseArgs, context: &Context) -> Result<()> {
-    let decision = NominationDecision::refuse(args.reason.as_str());
-    report(&args.one.which.open(context).await?.decide(args.one.number, &decision).await?, context)
+    decide(&args.one, NominationDecision::refuse(args.reason.as_str()), context).await
+}
+
+async fn decide(one: &One, mut decision: NominationDecision, context: &Context) -> Result<()> {
+    let nominations = one.which.open(context).await?;
+    decision.revision = Seen::revision(&nominations, one.number, context).await?;
+    let decided = nominations.decide(one.number, &decision).await.map_err(|error| advise(error, one.number))?;
+    report(&decided, context)
 }
 
 pub(super) async fn link(one: &One, context: &Context) -> Result<()> {

@@ -3,10 +3,11 @@
 use voting_client::api::{Nomination, NominationList, NominationParty, NominationStage, NominationStatus, PostOutcome};
 
 use super::Which;
+use super::seen::Seen;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::local_time::format_field;
-use crate::output::{fields, pluralize, table};
+use crate::output::{Format, fields, pluralize, table};
 
 /// Show the call and the nominations.
 #[derive(Debug, clap::Args)]
@@ -23,10 +24,18 @@ pub(super) struct Args {
 
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let list = args.which.open(context).await?.show().await?;
-    let Some(number) = args.number else { return context.out.result(&list, || describe(&list)) };
+    let Some(number) = args.number else {
+        if context.out.format() == Format::Json {
+            Seen::note_read(&list, &list.nominations, context);
+        } else {
+            Seen::note_listed(&list, context);
+        }
+        return context.out.result(&list, || describe(&list));
+    };
     let found = list.nominations.iter().find(|nomination| nomination.number == number);
     let found = found
         .ok_or_else(|| CliError::usage(format!("there is no nomination {number} that you may see"), "leave out the number"))?;
+    Seen::note_read(&list, std::slice::from_ref(found), context);
     context.out.result(found, || describe_in_full(found))
 }
 

@@ -114,6 +114,7 @@ kinds! {
     LinkMail         "resent-links"              "single:{name}"                      Never       WithMail;
     ProxyMail        "proxy-mails"               "single:{name}"                      Never       WithMail;
     NominationMail   "nomination-mails"          "single:{name}"                      Never       WithMail;
+    RewordingMail    "rewording-mails"           "single:{name}"                      Never       WithMail;
     StrikeMail       "strike-mails"              "single:{name}"                      Never       WithMail;
     SetAsideMail     "set-aside-mails"           "single:{name}"                      Never       WithMail;
     TrusteeMail      "trustee-mail"              "single:{name}"                      Never       WithMail;

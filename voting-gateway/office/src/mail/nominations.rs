@@ -1,4 +1,4 @@
-//! The call for nominations, and the mails to nominees and proposers.
+//! The call for nominations, and the mails to nominees, proposers and supporters.
 //!
 //! The call is a mailing whose templates state its deadlines and posts. So it is queued, retried, backed up and erased like any
 //! other, and a call that has changed is told from one that has not.
@@ -21,6 +21,8 @@ use crate::store::RecordKind;
 
 /// The tag of queued mails to nominees and proposers. During an upgrade, an older gateway would stop at one in its own queue.
 pub(super) const TAG: &str = RecordKind::NominationMail.tag();
+/// The tag of queued mails about a rewording, which a gateway that reads [`TAG`] may not know either.
+pub(super) const REWORDING_TAG: &str = RecordKind::RewordingMail.tag();
 
 /// What the call tells the members.
 pub(crate) struct CallNews {
@@ -72,6 +74,8 @@ pub(crate) enum NominationNews {
     Proposed { proposer: String, deadline: Timestamp },
     /// Without a refusal, it is admitted.
     Decided { refusal: Option<String> },
+    /// The reader's support no longer counts. Members can give it again until the deadline.
+    Reworded { deadline: Timestamp },
 }
 
 impl Mail {
@@ -236,7 +240,7 @@ impl NominationMail {
     }
 
     fn draft(&self, mail: &Mail, mut values: Values, language: Language) -> Draft {
-        let (name, post) = (self.name.as_str(), self.post.as_deref().unwrap_or_default());
+        let post = self.post.as_deref().unwrap_or_default();
         let section = match &self.news {
             NominationNews::Proposed { proposer, deadline } => {
                 values.insert("post", post.to_owned());
@@ -251,15 +255,31 @@ impl NominationMail {
                 "mail-nomination-standing"
             }
             NominationNews::Decided { refusal } => {
-                let subject = match self.post {
-                    Some(_) => language.say("mail-nomination-of-candidate", &[("name", name), ("post", post)]),
-                    None => language.say("mail-nomination-of-motion", &[("name", name)]),
-                };
-                values.insert("nomination", subject);
+                values.insert("nomination", self.subject(language));
                 values.extend(refusal.clone().map(|reason| ("reason", reason)));
                 if refusal.is_some() { "mail-nomination-refused" } else { "mail-nomination-admitted" }
             }
+            NominationNews::Reworded { deadline } => {
+                let again = if mail.clock.now() <= *deadline {
+                    let time = format_time(*deadline, mail.post().zone(), language);
+                    language.say("mail-nomination-support-again", &[("time", time.as_str())])
+                } else {
+                    language.text("mail-nomination-support-late")
+                };
+                values.insert("nomination", self.subject(language));
+                values.insert("again", again);
+                "mail-nomination-reworded"
+            }
         };
         Draft::new(section, language, values)
+    }
+
+    /// Names the candidate with their post, or the motion.
+    fn subject(&self, language: Language) -> String {
+        let name = self.name.as_str();
+        match self.post.as_deref() {
+            Some(post) => language.say("mail-nomination-of-candidate", &[("name", name), ("post", post)]),
+            None => language.say("mail-nomination-of-motion", &[("name", name)]),
+        }
     }
 }

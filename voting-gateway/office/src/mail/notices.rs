@@ -141,6 +141,23 @@ impl Mail {
         self.queue_notice(Notice::Nomination(mail)).await
     }
 
+    /// Queues the mails to a reworded nomination's former supporters, of whom there may be thousands.
+    pub(crate) async fn tell_of_rewording(&self, mails: &[NominationMail]) -> Result<(), Problem> {
+        if mails.is_empty() || !self.can_send().await? {
+            return Ok(());
+        }
+        for some in mails.chunks(BATCH_LEN) {
+            let mut ops = Vec::new();
+            for mail in some {
+                let id = data_encoding::HEXLOWER.encode(&random_bytes::<12>().map_err(Problem::internal)?);
+                let waiting = QueuedNotice { notice: Notice::Nomination(mail.clone()), tries: 0, claim: None };
+                ops.push(single(nominations::REWORDING_TAG, self.clock.now(), &id, &waiting)?);
+            }
+            self.store.batch(ops).await?;
+        }
+        Ok(())
+    }
+
     /// Queues a mail to each voter who has been struck. With the same time `at`, a repetition adds none that is still waiting.
     pub(crate) async fn tell_of_strike(&self, election: ElectionId, labels: &[&str], at: Timestamp) -> Result<(), Problem> {
         if !self.can_send().await? {
@@ -251,6 +268,7 @@ impl Sender {
         has_sent |= self.send_due(proxy_mail::SET_ASIDE_TAG, stop).await?;
         has_sent |= self.send_due(proxy_mail::TAG, stop).await?;
         has_sent |= self.send_due(nominations::TAG, stop).await?;
+        has_sent |= self.send_due(nominations::REWORDING_TAG, stop).await?;
         has_sent |= self.send_due(strike_mail::TAG, stop).await?;
         has_sent |= self.send_due(trustees::record::TAG, stop).await?;
         let state = self.mail.ledgers.chains().snapshot();

@@ -72,6 +72,23 @@ fn refused_support(obstacle: SupportObstacle) -> Problem {
     Problem::new(Code::SupportRefused, detail)
 }
 
+/// Whether the same proposer sends the same nomination again, as they do when the answer to the first was lost.
+fn is_repeated_by(known: &Nomination, new: &Nomination) -> bool {
+    let has_same_proposer = match (&known.proposer, &new.proposer) {
+        (Some(first), Some(second)) => first.is(&second.label),
+        (None, None) => true,
+        _ => false,
+    };
+    let has_same_subject = match (&known.nominee, &new.nominee) {
+        // The nominee may have written their statement meanwhile.
+        (Some(first), Some(second)) => {
+            first.label == second.label && first.email == second.email && (new.text.is_empty() || known.text == new.text)
+        }
+        _ => known.text == new.text,
+    };
+    known.is_alive() && known.post == new.post && known.name == new.name && has_same_proposer && has_same_subject
+}
+
 impl Book {
     pub(super) fn propose(
         &self,
@@ -111,6 +128,9 @@ impl Book {
         };
         if !nomination.text.is_empty() && !nomination.has_consent() && !actor.is_office {
             return Err(invalid("text", "the nominee writes their own statement"));
+        }
+        if let Some(known) = self.nominations.iter().find(|known| is_repeated_by(known, &nomination)) {
+            return Ok(known.clone());
         }
         self.check_is_new(&nomination)?;
         self.check_room(actor)?;
@@ -203,11 +223,23 @@ impl Book {
         if known.post.is_none() || (is_renamed && !actor.is_office) {
             changed.reworded_in = changed.revision;
             changed.supports.retain(|support| !actor.is_office && actor.has_signed(&support.by));
+            self.check_support_can_return(known, &changed, at.now)?;
         }
         if is_renamed && known.is_admitted() {
             changed.ballot_names.push(changed.name.clone());
         }
         Ok(changed)
+    }
+
+    /// Once members can no longer support a motion, a corrected full stop would end it. What came on paper can be recorded again.
+    fn check_support_can_return(&self, before: &Nomination, after: &Nomination, now: Timestamp) -> Result<(), Problem> {
+        let lost = before.supporters_lost_in(after).filter(|supporter| !supporter.on_paper).count();
+        if lost == 0 || now <= self.call.support_deadline {
+            return Ok(());
+        }
+        let supporters = pluralize(lost as u64, "supporter", "supporters");
+        let detail = format!("this change would cost the motion {supporters}, and the deadline for supporting it again has passed");
+        Err(Problem::new(Code::SupportWouldBeLost, detail))
     }
 
     pub(super) fn set_photo(

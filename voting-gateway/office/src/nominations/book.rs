@@ -263,6 +263,12 @@ impl Nomination {
         self.nominee.as_ref()?.label.as_deref()
     }
 
+    /// Returns the members who support it, but not the `later` version of it.
+    pub(super) fn supporters_lost_in<'a>(&'a self, later: &'a Self) -> impl Iterator<Item = &'a Signed> {
+        let supporters = self.supports.iter().map(|support| &support.by).filter(|supporter| supporter.erased.is_none());
+        supporters.filter(move |supporter| !later.supports.iter().any(|kept| kept.by.is(&supporter.label)))
+    }
+
     /// The hash by which a charter names the statement.
     pub(super) fn statement(&self) -> Option<Digest> {
         (!self.text.is_empty()).then(|| Digest(Sha256::digest(self.text.as_bytes()).into()))

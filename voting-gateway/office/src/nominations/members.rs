@@ -104,12 +104,17 @@ impl Nominations {
         if let Some(typed) = new.proposer.as_deref().filter(|typed| !typed.is_empty()) {
             actor.member = Some(self.named(election, &book.call, typed).await?);
         }
-        // This comes before the candidate is looked up, whose refusal would say something about the roll.
-        book.check_may_propose(&actor, new.post, self.clock.now())?;
-        let candidate = self.candidate(election, &book.call, new, actor.is_office).await?;
+        let candidate = match self.candidate(election, &book.call, new, actor.is_office).await {
+            Ok(candidate) => candidate,
+            Err(problem) => {
+                // This refusal says something about the roll, so only those who may propose get it.
+                book.check_may_propose(&actor, new.post, self.clock.now())?;
+                return Err(problem);
+            }
+        };
         let act = |book: &Book, at: &Moment| book.propose(&actor, new, &candidate, at);
         let changed = self.change(election.id(), &act, None).await?;
-        if !changed.nomination.has_consent() {
+        if changed.is_new && !changed.nomination.has_consent() {
             let proposer = changed.nomination.proposer.as_ref().map(|proposer| proposer.name.clone()).unwrap_or_default();
             self.tell(&changed, NominationNews::Proposed { proposer, deadline: changed.book.call.support_deadline }).await?;
         }
@@ -164,6 +169,7 @@ impl Nominations {
         let (_, viewer) = self.enter(id, visitor).await?;
         let act = |book: &Book, at: &Moment| book.reword(&viewer, number, words, at);
         let changed = self.change(id, &act, None).await?;
+        self.tell_former_supporters(&changed).await?;
         self.follow(&changed, &viewer).await
     }
 
@@ -267,6 +273,24 @@ impl Nominations {
         link.token = NomineePass { number, salt: nomination.salt }.token(&secret);
         link.url = self.rolls.nominations_link(id, &link.token);
         Ok(link)
+    }
+
+    /// Mails those whose support a rewording has voided. They know the nomination by its previous name.
+    async fn tell_former_supporters(&self, changed: &Changed) -> Result<(), Problem> {
+        let Changed { book, nomination, previous: Some(previous), .. } = changed else { return Ok(()) };
+        let post = nomination.post.and_then(|number| book.call.post(number)).map(|post| post.title.clone());
+        let mut mails = Vec::new();
+        for supporter in previous.supporters_lost_in(nomination) {
+            mails.push(NominationMail {
+                election: book.election,
+                to: NominationReader::Member(supporter.label.clone()),
+                is_to_nominee: false,
+                name: previous.name.clone(),
+                post: post.clone(),
+                news: NominationNews::Reworded { deadline: book.call.support_deadline },
+            });
+        }
+        self.mail.tell_of_rewording(&mails).await
     }
 
     /// Mails the nominee. The proposer hears of a decision too.

@@ -57,6 +57,8 @@ pub struct Nominations {
 pub(super) struct Changed {
     pub(super) book: Book,
     pub(super) nomination: Nomination,
+    /// The nomination before the act, unless the act has made it.
+    pub(super) previous: Option<Nomination>,
     /// False if the act was a repetition.
     pub(super) is_new: bool,
 }
@@ -67,6 +69,17 @@ pub(crate) fn is_over(election: &ElectionState) -> bool {
         Phase::Draft => false,
         Phase::Ready | Phase::Scheduled | Phase::Open => !election.is_meeting(),
         _ => true,
+    }
+}
+
+/// Applies an act. One that changes nothing is never late: it may repeat a request that arrived in time, but whose answer was lost.
+fn apply(act: &Act<'_>, book: &Book, at: &Moment) -> Result<Nomination, Problem> {
+    match act(book, at) {
+        Err(late) if late.is(Code::NominationsOver) => match act(book, &Moment { now: book.call.called_at, seed: at.seed }) {
+            Ok(nomination) if book.find(nomination.number) == Some(&nomination) => Ok(nomination),
+            _ => Err(late),
+        },
+        outcome => outcome,
     }
 }
 
@@ -229,15 +242,16 @@ impl Nominations {
         let _one_at_a_time = self.lock.lock().await;
         for _ in 0..storage::MAX_ATTEMPTS {
             let (before, unchanged) = self.book(id).await?;
-            let nomination = act(&before, &self.moment()?)?;
-            if before.find(nomination.number) == Some(&nomination) {
-                return Ok(Changed { book: before, nomination, is_new: false });
+            let nomination = apply(act, &before, &self.moment()?)?;
+            let previous = before.find(nomination.number).cloned();
+            if previous.as_ref() == Some(&nomination) {
+                return Ok(Changed { book: before, nomination, previous, is_new: false });
             }
             let mut book = before.clone();
             book.put(nomination.clone());
             self.check_ballot_can_follow((&before, &book), &nomination, language)?;
             if storage::write(self.store.as_ref(), (id, &book.call), unchanged, std::slice::from_ref(&nomination), photo).await? {
-                return Ok(Changed { book, nomination, is_new: true });
+                return Ok(Changed { book, nomination, previous, is_new: true });
             }
         }
         Err(Code::ChangedMeanwhile.into())

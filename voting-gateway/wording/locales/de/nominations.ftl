@@ -104,9 +104,33 @@ mail-nomination-refused-text =
 
     { $organiser }
 
+mail-nomination-reworded-subject = { $title }: Ihre Unterstützung zählt nicht mehr
+mail-nomination-reworded-heading = { $title }
+mail-nomination-reworded-button = Zu den Vorschlägen
+mail-nomination-reworded-text =
+    Guten Tag { $name },
+
+    Sie haben diesen Vorschlag für „{ $title }“ unterstützt:
+
+    { $nomination }
+
+    Er wurde inzwischen geändert. Ihre Unterstützung zählt deshalb nicht mehr.
+
+    { $again }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
 mail-nomination-proposer = Der Vorschlag kommt von { $name }.
 mail-nomination-of-candidate = { $name }, für „{ $post }“
 mail-nomination-of-motion = Der Antrag „{ $name }“
+mail-nomination-support-again = Bitte lesen Sie die neue Fassung. Wenn Sie einverstanden sind, unterstützen Sie den Vorschlag bis { $time } erneut.
+mail-nomination-support-late = Bitte lesen Sie die neue Fassung. Wenn Sie einverstanden sind, teilen Sie das der Wahlleitung mit, denn online ist die Frist abgelaufen.
 mail-nomination-own-link = Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link kennt, kann an Ihrer Stelle antworten.
 
 result-nominations-motions = Anträge von Mitgliedern

@@ -107,9 +107,33 @@ mail-nomination-refused-text =
 
     { $organiser }
 
+mail-nomination-reworded-subject = { $title }: your support no longer counts
+mail-nomination-reworded-heading = { $title }
+mail-nomination-reworded-button = Go to the nominations
+mail-nomination-reworded-text =
+    Hello { $name },
+
+    You supported this nomination for “{ $title }”:
+
+    { $nomination }
+
+    It has been changed since then, so your support no longer counts.
+
+    { $again }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
 mail-nomination-proposer = { $name } proposed you.
 mail-nomination-of-candidate = { $name }, for “{ $post }”
 mail-nomination-of-motion = The motion “{ $name }”
+mail-nomination-support-again = Please read the new version. If you agree with it, support it again by { $time }.
+mail-nomination-support-late = Please read the new version. If you agree with it, tell the organisers, because the deadline for supporting it online has passed.
 mail-nomination-own-link = Please do not forward this email. Anyone who has the link can answer in your place.
 
 result-nominations-motions = Motions from members

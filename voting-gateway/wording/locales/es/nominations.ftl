@@ -104,9 +104,33 @@ mail-nomination-refused-text =
 
     { $organiser }
 
+mail-nomination-reworded-subject = { $title }: su aval ya no cuenta
+mail-nomination-reworded-heading = { $title }
+mail-nomination-reworded-button = Ver las propuestas
+mail-nomination-reworded-text =
+    Hola, { $name }:
+
+    Usted avaló esta propuesta para «{ $title }»:
+
+    { $nomination }
+
+    Desde entonces se ha modificado, por lo que su aval ya no cuenta.
+
+    { $again }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
 mail-nomination-proposer = La propuesta es de { $name }.
 mail-nomination-of-candidate = { $name }, para «{ $post }»
 mail-nomination-of-motion = La moción «{ $name }»
+mail-nomination-support-again = Lea la nueva versión. Si está de acuerdo, vuelva a avalarla a más tardar el { $time }.
+mail-nomination-support-late = Lea la nueva versión. Si está de acuerdo, comuníqueselo a los organizadores, porque el plazo para avalarla en línea ha terminado.
 mail-nomination-own-link = No reenvíe este correo: cualquier persona que tenga el enlace puede responder en su lugar.
 
 result-nominations-motions = Mociones de los miembros

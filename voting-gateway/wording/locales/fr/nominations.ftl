@@ -104,9 +104,33 @@ mail-nomination-refused-text =
 
     { $organiser }
 
+mail-nomination-reworded-subject = { $title } : votre soutien ne compte plus
+mail-nomination-reworded-heading = { $title }
+mail-nomination-reworded-button = Voir les propositions
+mail-nomination-reworded-text =
+    Bonjour { $name },
+
+    Vous avez soutenu cette proposition pour « { $title } » :
+
+    { $nomination }
+
+    Elle a été modifiée depuis, et votre soutien ne compte donc plus.
+
+    { $again }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
 mail-nomination-proposer = La proposition vient de { $name }.
 mail-nomination-of-candidate = { $name }, pour « { $post } »
 mail-nomination-of-motion = La motion « { $name } »
+mail-nomination-support-again = Merci de lire la nouvelle version. Si elle vous convient, renouvelez votre soutien au plus tard le { $time }.
+mail-nomination-support-late = Merci de lire la nouvelle version. Si elle vous convient, prévenez les organisateurs, car le délai pour la soutenir en ligne est passé.
 mail-nomination-own-link = Merci de ne pas transférer cet e-mail : toute personne disposant du lien peut répondre à votre place.
 
 result-nominations-motions = Motions des membres
