@@ -8,6 +8,8 @@ import { sessionOf } from './step';
 const LOCK = scopedName('voting-session');
 const HINT = scopedName('voting.signed-in');
 const LINK = scopedName('voting.link');
+/** Where the tab keeps the link of a nominee who is no member, until anybody signs in. */
+export const NOMINEE = scopedName('voting.nominee');
 
 const api: AuthApi = {
   login: (email, password) => responseBody(publicApi.POST('/auth/sign-in', { body: { email, password } })).then(sessionOf),
@@ -44,6 +46,7 @@ function linkOfTab(): SessionSeams['link'] {
     get: () => link,
     set: (value) => {
       link = value;
+      tabStorage.remove(NOMINEE);
       if (value) tabStorage.set(LINK, JSON.stringify(value));
       else tabStorage.remove(LINK);
     },

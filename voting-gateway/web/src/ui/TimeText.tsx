@@ -1,10 +1,11 @@
+import { serverNow } from '../api/http';
 import { useNow, useRegion } from './hooks';
-import { formatDateTime, formatRelative, formatTime, localZone, sameDay } from './format';
+import { formatDateTime, formatRelative, formatTime, formatWithZone, localZone, sameDay } from './format';
 
 /** A time in the user's time zone. */
 export function TimeText({ iso }: { iso: string }) {
   const locale = useRegion();
-  return <time dateTime={iso}>{formatDateTime(iso, locale)}</time>;
+  return <time dateTime={iso}>{formatWithZone(iso, locale)}</time>;
 }
 
 /** A time in the user's time zone and in UTC, which the ledger uses. */
@@ -20,9 +21,9 @@ export function BothZones({ iso }: { iso: string }) {
   );
 }
 
-/** A relative time that updates itself. */
+/** A relative time that updates itself. It goes by the gateway's clock, as deadlines do. */
 export function RelativeTime({ iso }: { iso: string }) {
   const locale = useRegion();
-  const now = useNow(30_000);
-  return <>{formatRelative(iso, now, locale)}</>;
+  useNow(30_000);
+  return <>{formatRelative(iso, serverNow(), locale)}</>;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatDateTime, formatDecimal, formatRelative, formatShare, sameDay, shortHash } from './format';
+import { formatDateTime, formatDecimal, formatRelative, formatShare, isolate, sameDay, shortHash } from './format';
 
 describe('format', () => {
   it('keeps every digit of a decimal', () => {
@@ -21,6 +21,10 @@ describe('format', () => {
     expect(formatRelative('2030-01-04T13:00:00Z', now, 'en')).toBe('in 3 days');
     expect(formatRelative('2030-01-01T10:00:00Z', now, 'en')).toBe('2 hours ago');
     expect(formatRelative('2030-01-01T12:00:20Z', now, 'en')).toBe('this minute');
+  });
+
+  it('isolates only names that run from right to left', () => {
+    expect(['Zoë', 'ليلى', 'Dr דנה'].map(isolate)).toEqual(['Zoë', '\u2068ليلى\u2069', '\u2068Dr דנה\u2069']);
   });
 
   it('knows when the zones disagree about the day', () => {

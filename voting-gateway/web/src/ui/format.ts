@@ -1,4 +1,4 @@
-/** Formats numbers and times for a locale. */
+/** Formats numbers, names and times for a locale. */
 
 export const formatNumber = (value: number, locale: string): string => new Intl.NumberFormat(locale).format(value);
 
@@ -22,11 +22,18 @@ export const formatDigits = (digits: string): string => digits.match(/.{1,4}/g)?
 /** Joins names, as in "A, B and C". Safari 14.0 has only commas. */
 export const formatList = (names: string[], locale: string): string => (Intl.ListFormat ? new Intl.ListFormat(locale).format(names) : names.join(', '));
 
+/** Keeps a name in Arabic or Hebrew script from drawing the numbers beside it into its own direction. Only for display. */
+export const isolate = (name: string): string => (/[\u0590-\u08ff]/.test(name) ? `\u2068${name}\u2069` : name);
+
 const DATE_TIME = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric', hour: '2-digit', minute: '2-digit' } as const;
 
 export function formatDateTime(iso: string, locale: string, timeZone?: string): string {
   return new Intl.DateTimeFormat(locale, { ...DATE_TIME, timeZone }).format(new Date(iso));
 }
+
+/** Names the user's zone too: a traveller's device may have another than they think, and one hour occurs twice each autumn. */
+export const formatWithZone = (iso: string, locale: string): string =>
+  new Intl.DateTimeFormat(locale, { ...DATE_TIME, timeZoneName: 'short' }).format(new Date(iso));
 
 /** Formats the time of day, with seconds. */
 export function formatClock(at: number, locale: string): string {

@@ -46,7 +46,8 @@ export function ProblemNotice({ error, onRetry, urgent = false }: ProblemNoticeP
   const offline = problem.isUnanswered && !online;
   return (
     <Notice tone={problem.isUnanswered ? 'warning' : 'danger'} title={t(offline ? 'offline.title' : 'common.failed')} urgent={urgent}>
-      <p>{offline ? t('offline.body') : text(problem)}</p>
+      {/* Nothing repeats a change by itself, so this promises nothing. */}
+      <p>{offline ? t('offline.again') : text(problem)}</p>
       {/* The request id only helps with server errors. */}
       {problem.requestId && problem.status >= 500 && <p className="small muted">{t('common.requestId', { id: problem.requestId })}</p>}
       {problem.code === 'client_fault' && <p className="small muted">{problem.detail}</p>}

@@ -1,6 +1,7 @@
 // Calling for nominations, proposing, seconding, accepting, deciding and closing.
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Election, Schemas } from 'voting-sdk/api/types';
+import { session } from '../../src/session';
 import {
   all,
   allByLabel,
@@ -20,6 +21,7 @@ import {
   follow,
   gone,
   heading,
+  intercept,
   openTab,
   options,
   type Person,
@@ -363,4 +365,136 @@ it('after the deadline, the task list asks for closing', async () => {
   await follow('Finish the nominations');
   await settled();
   await eventually(() => expect(all('main .button-primary').map((one) => shownText(one))).toEqual(['Close nominations']));
+});
+
+/** Takes the network away, and returns the function that brings it back. */
+function goOffline(): () => void {
+  const online = vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false);
+  onTestFinished(() => online.mockRestore());
+  const mends = ['POST', 'PUT'].map((method) => intercept(method, /nominations/, () => Promise.reject(new TypeError('offline'))));
+  dispatchEvent(new Event('offline'));
+  return () => {
+    online.mockReturnValue(true);
+    for (const mend of mends) mend();
+    dispatchEvent(new Event('online'));
+  };
+}
+
+const warnsOfClosing = (): boolean => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
+
+async function writeMotion(id: string): Promise<void> {
+  await open('alice', id);
+  await follow('Propose a motion');
+  await fill('Title of the motion', 'Dues');
+  await fill('Wording', 'The dues rise.');
+}
+
+it('a motion that is sent offline says so, warns before leaving, and goes when the network is back', async () => {
+  const id = await called('Tunnel', { motions: true });
+  await writeMotion(id);
+  const comeBack = goOffline();
+  await press('Send the motion');
+  await sees('This has not been sent yet');
+  expect(warnsOfClosing()).toBe(true);
+  await follow('Nominations');
+  await answer('Stay on this page');
+  comeBack();
+  await sees('Your motion has been sent.');
+  expect(warnsOfClosing()).toBe(false);
+  expect((await listOf(id)).nominations).toHaveLength(1);
+});
+
+it('a motion whose answer was lost is not refused as a second one', async () => {
+  const id = await called('Lost answer', { motions: true });
+  await writeMotion(id);
+  const mend = intercept('POST', route(id), (request, send) => send(request).then(() => Promise.reject(new TypeError('lost'))));
+  await press('Send the motion');
+  await sees('We don’t know yet whether this has arrived');
+  mend();
+  dispatchEvent(new Event('online'));
+  await sees('Your motion has been sent.');
+  expect((await listOf(id)).nominations).toHaveLength(1);
+});
+
+it('support that waits for the network is for the wording that was read, and its refusal outlasts the motion', async () => {
+  const id = await called('Waiting', { motions: true, rules: { supporters: 2 } });
+  const { number } = await propose(id, { name: 'Fees', text: 'Raise them to 60.' }, 'alice');
+  await open('bob', id);
+  const comeBack = goOffline();
+  await press('Second this motion: Fees');
+  await sees('This has not been sent yet');
+  await api('PUT', route(id, `/${number}`), { text: 'Raise them to 600.' }, 'alice');
+  comeBack();
+  await sees('This nomination has just changed.');
+  await sees('Raise them to 600.');
+  expect((await listOf(id)).nominations[0]?.support).toBe(1);
+
+  await api('POST', route(id, `/${number}/withdraw`), {}, 'alice');
+  await press('Second this motion: Fees');
+  await sees('No motions so far.');
+  await sees('This nomination is no longer available.');
+  await press('Dismiss');
+  await gone(() => all('[role=alert]'));
+});
+
+it('what waits for the network is not sent in the name of the next person', async () => {
+  const id = await called('Next person', { motions: true });
+  const code = await codeOfDora(id);
+  await writeMotion(id);
+  const comeBack = goOffline();
+  await press('Send the motion');
+  await sees('This has not been sent yet');
+  await session.enter({ code });
+  await gone(() => allByText('This has not been sent yet'));
+  comeBack();
+  await fill('Title of the motion', 'Boat');
+  await fill('Wording', 'We buy one.');
+  await press('Send the motion');
+  await sees('Your motion has been sent.');
+  expect((await listOf(id)).nominations.map(({ name }) => name)).toEqual(['Boat']);
+});
+
+it('a change that fails offline promises nothing', async () => {
+  const id = await called('No promise');
+  await propose(id, { post: 1 }, 'alice');
+  await open('admin', id);
+  goOffline();
+  await press('Admit: Alice Archer');
+  await sees('Try again when you are back online.');
+  expect(allByText('It will load')).toEqual([]);
+});
+
+it('the page of a nominee who is no member names them, and ends when somebody signs in', async () => {
+  const id = await called('Shared tab', { rules: { outsiders: true } });
+  const code = await codeOfDora(id);
+  const { number } = await propose(id, { post: 1, name: 'Zoe Park', email: 'zoe@example.net' }, 'alice');
+  const { token } = await api<Schemas['NomineeLink']>('POST', route(id, `/${number}/link`), {});
+  const page = `/vote/${id}/nominations`;
+  const openHerLink = async (): Promise<void> => {
+    await visit(`${page}#${token}`);
+    await sees('This page is for Zoe Park.');
+    await find('button', 'Yes, I will stand');
+  };
+  const expectMembersPage = async (): Promise<void> => {
+    await visit(page);
+    await find('link', 'Propose a candidate: Chair');
+    expect(allByText('Will you stand?')).toEqual([]);
+  };
+  signOut();
+  await openHerLink();
+  await session.enter({ code });
+  await expectMembersPage();
+
+  await openHerLink();
+  expect(session.current().status, 'the member’s link has left the tab').toBe('anonymous');
+  await session.enter({ code });
+  session.abandon();
+  await visit(page);
+  await arrivesAt(`/vote/${id}`);
+
+  await signIn('bob');
+  await openHerLink();
+  await follow('Elections');
+  await settled();
+  await expectMembersPage();
 });

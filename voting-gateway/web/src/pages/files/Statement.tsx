@@ -15,7 +15,7 @@ export default function Statement({ sha256, name }: { sha256: string; name: stri
       {error ? (
         <FileProblem error={error} kind="statement" />
       ) : (
-        <p style={{ whiteSpace: 'pre-line' }}>
+        <p style={{ whiteSpace: 'pre-line', unicodeBidi: 'plaintext' }}>
           {bytes ? <LinkedText text={new TextDecoder().decode(bytes)} /> : t('common.loading')}
         </p>
       )}

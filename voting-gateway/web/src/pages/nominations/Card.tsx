@@ -8,9 +8,9 @@ import { Icon } from '../../ui/Icon';
 import { toast } from '../../ui/toasts';
 import { editPath } from './addresses';
 import { hasEnded, isMotion, kindOf, lackOf, needsOf } from './facts';
-import { NominationProblem } from './NominationProblem';
 import { NomineePhoto } from './NomineePhoto';
-import { consent, type Nomination, type NominationList, support, useChange, withdraw } from './service';
+import { useSending } from './sending';
+import { consent, type Nomination, type NominationList, support, withdraw } from './service';
 import { Prose } from './Words';
 
 /** A motion up to this many characters is shown at once. */
@@ -37,7 +37,7 @@ export function Card({ list, nomination }: CardProps): ReactNode {
       <div className="row" style={{ flexWrap: 'nowrap' }}>
         <NomineePhoto nomination={nomination} />
         <div>
-          <h3 ref={heading} className="field-legend" tabIndex={-1}>
+          <h3 ref={heading} className="field-legend" tabIndex={-1} dir="auto">
             {name}
           </h3>
           <p className="muted small">
@@ -81,8 +81,7 @@ function Actions({ list, nomination, onEnded }: CardProps & { onEnded: () => voi
   const { number, name, text, photo, status, revision, mine } = nomination;
   const kind = kindOf(nomination);
   const needed = needsOf(list, nomination).supporters;
-  const supporting = useChange((access, given: boolean) => support(access, number, { given, revision }));
-  const accepting = useChange((access) => consent(access, number, { accepted: true }));
+  const { send, isBusy } = useSending();
   const edit = editPath(list.election, number);
   // A proposer takes back the whole nomination, rather than their support.
   const canSupport = mine.may_support && needed > 0 && !(mine.proposer && mine.supports);
@@ -90,25 +89,31 @@ function Actions({ list, nomination, onEnded }: CardProps & { onEnded: () => voi
   const obstacle = needed > 0 && !mine.nominee && !hasEnded(nomination) && list.stage !== 'closed' && mine.obstacle;
   const supportLabel = t(mine.supports ? 'card.takeBack' : isSeconded(list, nomination) ? 'card.second' : 'card.support', { kind });
   const toggleSupport = (): void =>
-    supporting.mutate(!mine.supports, { onSuccess: ({ mine }) => toast(t(mine.supports ? 'said.supported' : 'said.tookBack')) });
+    send(
+      `${supportLabel}: ${name}`,
+      (access) => support(access, number, { given: !mine.supports, revision }),
+      ({ mine }) => toast(t(mine.supports ? 'said.supported' : 'said.tookBack')),
+    );
+  const standAfterAll = (): void =>
+    send(
+      t('card.standAfterAll'),
+      (access) => consent(access, number, { accepted: true }),
+      () => navigate(edit),
+    );
   const buttons = [
     canSupport && (
       <Button
         key="support"
         variant={mine.supports ? 'quiet' : 'secondary'}
         aria-label={`${supportLabel}: ${name}`}
-        busy={supporting.isPending}
+        busy={isBusy}
         onClick={toggleSupport}
       >
         {supportLabel}
       </Button>
     ),
     mine.may_accept && status === 'declined' && (
-      <Button
-        key="accept"
-        busy={accepting.isPending}
-        onClick={() => accepting.mutate(undefined, { onSuccess: () => navigate(edit) })}
-      >
+      <Button key="accept" busy={isBusy} onClick={standAfterAll}>
         {t('card.standAfterAll')}
       </Button>
     ),
@@ -125,7 +130,6 @@ function Actions({ list, nomination, onEnded }: CardProps & { onEnded: () => voi
     <>
       {obstacle && <p className="small muted">{t(`obstacles.${obstacle}`, { kind })}</p>}
       {buttons.length > 0 && <div className="row">{buttons}</div>}
-      <NominationProblem error={supporting.error ?? accepting.error} />
     </>
   );
 }
@@ -143,16 +147,23 @@ export function EndButton({ nomination, act, onEnded }: EndButtonProps): ReactNo
   const { number, name } = nomination;
   const values = { name, kind: kindOf(nomination) };
   const close = (): void => setIsAsking(false);
-  const ending = useChange(async (access) => {
-    await (act === 'withdraw' ? withdraw(access, number) : consent(access, number, { accepted: false }));
-    close();
-    toast(t(`nominate.end.${act}.said`));
-    setTimeout(() => onEnded?.());
-  });
+  const { send, isBusy } = useSending();
   const action = t(`nominate.end.${act}.action`);
+  const label = act === 'withdraw' ? `${action}: ${name}` : action;
+  const end = (): void => {
+    close();
+    send(
+      label,
+      (access) => (act === 'withdraw' ? withdraw(access, number) : consent(access, number, { accepted: false })),
+      () => {
+        toast(t(`nominate.end.${act}.said`));
+        setTimeout(() => onEnded?.());
+      },
+    );
+  };
   return (
     <>
-      <Button variant="quiet" aria-label={act === 'withdraw' ? `${action}: ${name}` : undefined} onClick={() => setIsAsking(true)}>
+      <Button variant="quiet" aria-label={label} busy={isBusy} onClick={() => setIsAsking(true)}>
         {action}
       </Button>
       <Dialog
@@ -161,7 +172,7 @@ export function EndButton({ nomination, act, onEnded }: EndButtonProps): ReactNo
         onDismiss={close}
         actions={
           <>
-            <Button variant="primary" busy={ending.isPending} onClick={() => ending.mutate()}>
+            <Button variant="primary" onClick={end}>
               {action}
             </Button>
             <Button onClick={close}>{t('common.cancel')}</Button>
@@ -169,7 +180,6 @@ export function EndButton({ nomination, act, onEnded }: EndButtonProps): ReactNo
         }
       >
         <p>{t(`nominate.end.${act}.body`, values)}</p>
-        <NominationProblem error={ending.error} />
       </Dialog>
     </>
   );

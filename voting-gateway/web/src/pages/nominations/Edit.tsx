@@ -7,7 +7,8 @@ import { listPath } from './addresses';
 import { isMotion, kindOf, needsOf } from './facts';
 import { NomineePhotoInput } from './NomineePhoto';
 import { Step } from './Step';
-import { type Nomination, type NominationList, reword, useChange } from './service';
+import { useSending } from './sending';
+import { type Nomination, type NominationList, reword } from './service';
 import { useWords, WordsFields } from './Words';
 
 /** A nominee's statement and photo, or a motion's new wording. */
@@ -18,21 +19,21 @@ export function Edit({ list, nomination }: { list: NominationList; nomination: N
   const kind = kindOf(nomination);
   const { word_limit: limit, supporters: needed } = needsOf(list, nomination);
   const state = useWords(String(number), kind, limit, nomination);
-  const sending = useChange((access) => reword(access, number, state.words));
-  const onSuccess = (): void => {
+  const { send } = useSending();
+  const title = t('edit.title', { kind });
+  const onSent = (): void => {
     state.forget();
     toast(t('said.saved'));
     navigate(listPath(list.election), { replace: true });
   };
-  const losesSupport =
-    needed > 0 && (isMotion(nomination) ? support > 1 : support > 0 && state.words.name.trim() !== nomination.name);
+  const others = support - Number(nomination.mine.supports);
+  const losesSupport = needed > 0 && others > 0 && (isMotion(nomination) || state.words.name.trim() !== nomination.name);
   return (
     <Step
-      title={t('edit.title', { kind })}
+      title={title}
       lead={list.posts.find((one) => one.number === post)?.title}
       action={t('edit.save')}
-      sending={sending}
-      onSubmit={() => state.check() && sending.mutate(undefined, { onSuccess })}
+      onSubmit={() => state.check() && send(title, (access) => reword(access, number, state.words), onSent)}
     >
       {!isMotion(nomination) && <p>{t('edit.lead')}</p>}
       {!isMotion(nomination) && <NomineePhotoInput nomination={nomination} />}

@@ -6,21 +6,21 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import { secretOfLink } from 'voting-sdk/vote/link';
 import { Redirect, useLocation, useParams } from 'wouter';
 import { session, useAccount } from '../../session';
-import { tabStorage } from '../../storage';
 import { LoadedPage } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { Skeleton } from '../../ui/Skeleton';
 import { ballotPath, editPath, listPath, proposePath } from './addresses';
 import { Edit } from './Edit';
 import { isOpen } from './facts';
+import { forgetNomineeToken, keepNomineeToken, useNomineeToken } from './nomineeToken';
 import { Overview } from './Overview';
 import { ProposeCandidate, ProposeMotion } from './Propose';
-import { type Access, AccessContext, type NominationList, nominationsQuery } from './service';
+import { LeaveQuestion, SendingNotice } from './SendingNotice';
+import { SendingContext, useSender } from './sending';
+import { AccessContext, type NominationList, nominationsQuery, useAccess } from './service';
 
 /** Seconders often stand side by side, and watch the number. */
 const POLL_MS = 30_000;
-
-const tokenKey = (id: string): string => `voting.nominee.${id}`;
 
 /** `#main` is the target of the link that skips to the content. */
 const currentSecret = (): string => (location.hash === '#main' ? '' : secretOfLink(location.hash));
@@ -51,32 +51,47 @@ export default function Nominations(): ReactNode {
   // A sign-in empties the cache of responses after this render, so the page starts afresh in the next one.
   const [shownTo, setShownTo] = useState(account?.id);
   useEffect(() => setShownTo(account?.id), [account?.id]);
-  const token = tabStorage.get(tokenKey(id)) ?? undefined;
+  const token = useNomineeToken(id);
   const access = useMemo(() => ({ id, token }), [id, token]);
   if (secret !== '' || shownTo !== account?.id) return <Skeleton />;
   if (!token && (!account || (account.election_id ?? id) !== id)) return <Redirect to={`/vote/${id}`} replace />;
-  return <Loader access={access} isByLink={isByLink} />;
+  return (
+    <AccessContext value={access}>
+      <Loader key={token} isByLink={isByLink} />
+    </AccessContext>
+  );
 }
 
 async function enter(id: string, secret: string): Promise<void> {
-  if (secret.startsWith('nominee.')) return tabStorage.set(tokenKey(id), secret);
-  tabStorage.remove(tokenKey(id));
+  if (secret.startsWith('nominee.')) return keepNomineeToken(id, secret);
+  forgetNomineeToken();
   await session.enter({ electionId: id, code: secret });
 }
 
-function Loader({ access, isByLink }: { access: Access; isByLink: boolean }): ReactNode {
+function Loader({ isByLink }: { isByLink: boolean }): ReactNode {
   const t = useTranslations('nominate');
+  const access = useAccess();
+  const sending = useSender();
   const query = useQuery({ ...nominationsQuery(access), refetchInterval: ({ state }) => (state.data ? POLL_MS : false) });
   const isRefused = query.error !== null && [401, 403].includes(problemFrom(query.error).status);
   if (access.token && (isRefused || query.data === null)) return <Page title={t('dead.title')} lead={t('dead.body')} narrow />;
+  const pageFor = (list: NominationList | null): ReactNode => {
+    if (list !== null && !(isByLink && isForVoting(list))) return <View list={list} />;
+    if (sending.state.at === 'idle') return <Redirect to={ballotPath(access.id)} replace />;
+    // They must first learn what has become of their last step.
+    return (
+      <Page title={t('title')} narrow>
+        <SendingNotice />
+      </Page>
+    );
+  };
   return (
-    <AccessContext value={access}>
+    <SendingContext value={sending}>
       <LoadedPage query={query} title={t('title')}>
-        {(list) =>
-          list === null || (isByLink && isForVoting(list)) ? <Redirect to={ballotPath(access.id)} replace /> : <View list={list} />
-        }
+        {pageFor}
       </LoadedPage>
-    </AccessContext>
+      <LeaveQuestion />
+    </SendingContext>
   );
 }
 

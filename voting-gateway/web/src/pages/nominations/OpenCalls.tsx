@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Schemas } from 'voting-sdk/api/types';
 import { ButtonLink } from '../../ui/Button';
-import { formatDateTime } from '../../ui/format';
+import { formatWithZone } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { listPath } from './addresses';
 
@@ -20,7 +20,7 @@ export default function OpenCalls({ calls }: { calls: Schemas['OpenCall'][] }): 
           <li key={election} className="card spread spread-centred">
             <div>
               <h3>{title}</h3>
-              <p className="small muted">{t('until', { at: formatDateTime(deadline, region) })}</p>
+              <p className="small muted">{t('until', { at: formatWithZone(deadline, region) })}</p>
             </div>
             <ButtonLink to={listPath(election)} label={`${t('go')}: ${title}`}>
               {t('go')}

@@ -2,6 +2,7 @@
 import { type ReactNode, useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';
+import { serverNow } from '../../api/http';
 import { useAccount } from '../../session';
 import { Button, ButtonLink } from '../../ui/Button';
 import { Details } from '../../ui/Details';
@@ -14,8 +15,9 @@ import { ballotPath, editPath, proposePath } from './addresses';
 import { CallRules, useStageText } from './CallWords';
 import { Card, EndButton } from './Card';
 import { isOpen, kindOf, needsOf, type Part, partsOf } from './facts';
-import { NominationProblem } from './NominationProblem';
-import { consent, type Nomination, type NominationList, useChange } from './service';
+import { SendingNotice } from './SendingNotice';
+import { useSending } from './sending';
+import { consent, type Nomination, type NominationList } from './service';
 import { Prose } from './Words';
 
 export function Overview({ list }: { list: NominationList }): ReactNode {
@@ -28,6 +30,9 @@ export function Overview({ list }: { list: NominationList }): ReactNode {
   const next = isMember && <WhatNext list={list} />;
   return (
     <Page title={t('title')} over={<p className="muted">{list.title}</p>} lead={stage} narrow>
+      <SendingNotice />
+      {/* The header names only those who have signed in. */}
+      {list.me && !isMember && <p className="field-legend">{t('forNominee', { name: list.me.name })}</p>}
       {asked.map((nomination, place) => (
         <Asked key={nomination.number} list={list} nomination={nomination} isMain={place === 0} />
       ))}
@@ -58,11 +63,14 @@ function Asked({ list, nomination, isMain }: { list: NominationList; nomination:
   const id = useId();
   const [, navigate] = useLocation();
   const { number, post, proposer } = nomination;
-  const accepting = useChange(async (access) => {
-    await consent(access, number, { accepted: true });
-    navigate(editPath(access.id, number));
-  });
+  const { send, isBusy } = useSending();
   const title = list.posts.find((one) => one.number === post)?.title ?? '';
+  const accept = (): void =>
+    send(
+      `${t('accept')}: ${title}`,
+      (access) => consent(access, number, { accepted: true }),
+      () => navigate(editPath(list.election, number)),
+    );
   return (
     <section className="card stack election-toVote" aria-labelledby={id}>
       <h2 id={id} className="h3">
@@ -71,18 +79,11 @@ function Asked({ list, nomination, isMain }: { list: NominationList; nomination:
       <p>{proposer?.name ? t('by', { name: proposer.name, title }) : t('for', { title })}</p>
       <p>{t('consent')}</p>
       <div className="row">
-        <Button
-          variant={isMain ? 'primary' : 'secondary'}
-          large
-          className="stretch"
-          busy={accepting.isPending}
-          onClick={() => accepting.mutate()}
-        >
+        <Button variant={isMain ? 'primary' : 'secondary'} large className="stretch" busy={isBusy} onClick={accept}>
           {t('accept')}
         </Button>
         <EndButton nomination={nomination} act="decline" onEnded={() => document.querySelector('h1')?.focus()} />
       </div>
-      <NominationProblem error={accepting.error} />
     </section>
   );
 }
@@ -155,7 +156,7 @@ function WhatNext({ list }: { list: NominationList }): ReactNode {
   const hasLink = useAccount()?.election_id !== undefined;
   const { election, opens_at: opens, announced } = list;
   const meeting = String(list.meeting);
-  const isAhead = opens !== undefined && Date.parse(opens) > Date.now();
+  const isAhead = opens !== undefined && Date.parse(opens) > serverNow();
   const when = isAhead ? t('opens', { meeting, at: inFull(opens, region) }) : !announced && t('later', { meeting });
   return (
     <section className="stack-tight" aria-labelledby={id}>

@@ -9,7 +9,8 @@ import { editPath, listPath } from './addresses';
 import { hasEnded, needsOf } from './facts';
 import { MemberSearch } from './MemberSearch';
 import { Step } from './Step';
-import { type FoundMember, type NewNomination, type NominationList, type NominationPost, propose, useChange } from './service';
+import { useSending } from './sending';
+import { type FoundMember, type Nomination, type NominationList, type NominationPost, propose } from './service';
 import { focusError, useWords, WordsFields } from './Words';
 
 type Who = 'self' | 'member' | 'outsider';
@@ -31,7 +32,7 @@ export function ProposeCandidate({
   const [member, setMember] = useState<FoundMember | null>(null);
   const [[name, email], setOutsider] = useState(['', '']);
   const [isTried, setIsTried] = useState(false);
-  const sending = useChange((access, body: NewNomination) => propose(access, body));
+  const { send } = useSending();
   const asksName = who === 'outsider' || (who === 'self' && !list.me?.name);
   const lacks = {
     member: who === 'member' && !member,
@@ -50,19 +51,17 @@ export function ProposeCandidate({
       name: asksName ? name.trim() : undefined,
       email: who === 'outsider' ? email.trim() : undefined,
     };
-    sending.mutate(body, {
-      onSuccess: ({ number, name, mine }) => {
-        if (!mine.nominee) toast(t('said.proposed', { name }));
-        navigate(mine.nominee ? editPath(list.election, number) : listPath(list.election), { replace: true });
-      },
-    });
+    const onSent = ({ number, name, mine }: Nomination): void => {
+      if (!mine.nominee) toast(t('said.proposed', { name }));
+      navigate(mine.nominee ? editPath(list.election, number) : listPath(list.election), { replace: true });
+    };
+    send(t('sending.candidate', { title }), (access) => propose(access, body), onSent);
   };
   return (
     <Step
       title={t('propose.begin', { kind: 'candidate' })}
       lead={title}
       action={t(who === 'self' ? 'propose.submit.self' : 'propose.submit.other')}
-      sending={sending}
       onSubmit={submit}
     >
       {choices.length > 1 && <WhoField choices={choices} value={who} onChange={setWho} />}
@@ -123,8 +122,9 @@ export function ProposeMotion({ list }: { list: NominationList }): ReactNode {
   const t = useTranslations('nominate');
   const [, navigate] = useLocation();
   const state = useWords('motion', 'motion', needsOf(list, {}).word_limit, { name: '', text: '' });
-  const sending = useChange((access) => propose(access, state.words));
-  const onSuccess = (): void => {
+  const { send } = useSending();
+  const what = t('sending.motion', { name: state.words.name.trim() });
+  const onSent = (): void => {
     state.forget();
     toast(t('said.moved'));
     navigate(listPath(list.election), { replace: true });
@@ -134,8 +134,7 @@ export function ProposeMotion({ list }: { list: NominationList }): ReactNode {
       title={t('propose.begin', { kind: 'motion' })}
       lead={list.title}
       action={t('propose.submit.motion')}
-      sending={sending}
-      onSubmit={() => state.check() && sending.mutate(undefined, { onSuccess })}
+      onSubmit={() => state.check() && send(what, (access) => propose(access, state.words), onSent)}
     >
       <WordsFields state={state} />
     </Step>

@@ -3,7 +3,8 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { Page } from '../../ui/Page';
 import { listPath } from './addresses';
-import { NominationProblem } from './NominationProblem';
+import { SendingNotice } from './SendingNotice';
+import { isInDoubt, useSending } from './sending';
 import { useAccess } from './service';
 
 interface StepProps {
@@ -11,26 +12,29 @@ interface StepProps {
   lead?: string;
   /** The label of the one button. */
   action: string;
-  sending: { isPending: boolean; error: unknown };
   onSubmit: () => void;
   children: ReactNode;
 }
 
 /** A page with one form, between two visits to the list of nominations. */
-export function Step({ title, lead, action, sending, onSubmit, children }: StepProps): ReactNode {
+export function Step({ title, lead, action, onSubmit, children }: StepProps): ReactNode {
   const t = useTranslations('nominate');
   const { id } = useAccess();
+  const { state, isBusy } = useSending();
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!sending.isPending) onSubmit();
+    if (!isBusy) onSubmit();
   };
   return (
     <Page title={title} lead={lead} back={{ to: listPath(id), label: t('title') }} narrow>
       <form className="stack" noValidate onSubmit={submit}>
-        {children}
-        <NominationProblem error={sending.error} />
+        {/* What is typed now would not be what is being sent. */}
+        <fieldset className="stack" disabled={isInDoubt(state)}>
+          {children}
+        </fieldset>
+        <SendingNotice />
         <div>
-          <Button type="submit" variant="primary" large className="stretch" busy={sending.isPending}>
+          <Button type="submit" variant="primary" large className="stretch" busy={isBusy}>
             {action}
           </Button>
         </div>

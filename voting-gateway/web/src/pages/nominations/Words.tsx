@@ -71,6 +71,7 @@ export function WordsFields({ state }: { state: WordsState }): ReactNode {
         label={t('name', { kind })}
         error={isTried && words.name.trim() === '' ? t('noName', { kind }) : undefined}
         autoComplete="off"
+        dir="auto"
         value={words.name}
         onChange={({ target }) => change({ name: target.value })}
       />
@@ -83,6 +84,7 @@ export function WordsFields({ state }: { state: WordsState }): ReactNode {
           id={id}
           className="input"
           rows={8}
+          dir="auto"
           aria-describedby={`${id}-hint ${id}-count`}
           aria-invalid={error ? true : undefined}
           value={words.text}
@@ -102,7 +104,7 @@ export function WordsFields({ state }: { state: WordsState }): ReactNode {
 
 /** A statement or a motion, with its line breaks and links. */
 export const Prose = ({ text }: { text: string }): ReactNode => (
-  <p style={{ whiteSpace: 'pre-line' }}>
+  <p style={{ whiteSpace: 'pre-line', unicodeBidi: 'plaintext' }}>
     <LinkedText text={text} />
   </p>
 );

@@ -109,7 +109,7 @@ export function useRefresh(): () => Promise<unknown> {
   };
 }
 
-/** Runs a change, and loads the nominations again. A refusal does that too, because it often means that the page was out of date. */
+/** Tries a change once, and loads the nominations again. A refusal does that too, because it often means that the page was out of date. */
 export function useChange<Input = void, Output = unknown>(
   change: (access: Access, input: Input) => Promise<Output>,
 ): UseMutationResult<Output, Error, Input> {

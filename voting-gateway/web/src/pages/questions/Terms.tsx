@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Scale } from 'voting-sdk/api/scale';
 import type { Contest, Election } from 'voting-sdk/api/types';
+import { isolate } from '../../ui/format';
 import { useVotes } from '../../ui/votes';
 import { Attachments, LinkedText } from '../files';
 import { weightIn } from './weight';
@@ -31,7 +32,7 @@ export function Terms({ election, contest, isAsked }: TermsProps & { isAsked: bo
     <>
       {audience && (
         <p className="small">
-          {t('audience', { name: audience.name, count: audience.voters })} {least > 1 && t('least', { least })}
+          {t('audience', { name: isolate(audience.name), count: audience.voters })} {least > 1 && t('least', { least })}
         </p>
       )}
       <Weight election={election} contest={contest} isAsked={isAsked} />
@@ -44,7 +45,7 @@ export function Wording({ contest: { text, attachments } }: { contest: Contest }
   return (
     <div className="stack">
       {text && (
-        <p style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+        <p style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere', unicodeBidi: 'plaintext' }}>
           <LinkedText text={text} />
         </p>
       )}

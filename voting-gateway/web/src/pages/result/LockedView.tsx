@@ -1,5 +1,6 @@
 import { useTranslations } from 'use-intl';
 import type { Pairs } from 'voting-sdk/api/types';
+import { isolate } from '../../ui/format';
 import { useVotes } from '../../ui/votes';
 import { skippedPairs, lockedPairs, type Pair } from './pairs';
 import { More } from './More';
@@ -13,8 +14,8 @@ export function LockedView({ pairs, nameOf }: { pairs: Pairs; nameOf: (place: nu
     list.map(([winner, loser]) => (
       <li key={`${winner}-${loser}`}>
         {t('beats', {
-          winner: nameOf(winner),
-          loser: nameOf(loser),
+          winner: isolate(nameOf(winner)),
+          loser: isolate(nameOf(loser)),
           won: votes(pairs.preferences[winner]?.[loser] ?? 0),
           lost: votes(pairs.preferences[loser]?.[winner] ?? 0),
         })}

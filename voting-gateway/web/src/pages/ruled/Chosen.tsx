@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { isYesNo, rulesOf } from 'voting-sdk/bylaws/cells';
+import { isolate } from '../../ui/format';
 import { type Draft, placesOf } from '../vote/selection';
 import { pointsLeft, pointsOf, struckOn } from './marking';
 import { listIn, listsIn } from './people';
@@ -18,10 +19,10 @@ function useLines({ contest, draft }: ChosenProps): string[] {
   const rules = rulesOf(contest);
   const { marks } = draft;
   const places = placesOf(contest);
-  const name = (option: number): string => contest.options[option]?.name ?? '';
+  const name = (option: number): string => isolate(contest.options[option]?.name ?? '');
   const withList = (option: number): string => {
     const list = listIn(contest, option);
-    return list === undefined ? name(option) : `${name(option)} (${list})`;
+    return list === undefined ? name(option) : `${name(option)} (${isolate(list)})`;
   };
   const withdrawn = (option: number): string => t('line', { name: name(option), choice: base('withdrawn') });
   if (isYesNo(rules)) {

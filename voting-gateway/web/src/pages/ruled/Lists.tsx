@@ -2,6 +2,7 @@
 import { type ComponentType, type ReactNode, useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { rulesOf } from 'voting-sdk/bylaws/cells';
+import { isolate } from '../../ui/format';
 import { optionClass } from '../../ui/option';
 import { Candidate, type CandidateProps } from '../elections/Extras';
 import { OptionWords } from '../vote/OptionWords';
@@ -17,11 +18,11 @@ function People({ list, people, isOpen }: { list: string; people: Person[]; isOp
   const vote = useTranslations('vote');
   return (
     <details className="more" open={isOpen}>
-      <summary>{t('people', { list, count: people.filter(({ gone }) => gone === undefined).length })}</summary>
+      <summary>{t('people', { list: isolate(list), count: people.filter(({ gone }) => gone === undefined).length })}</summary>
       <ol style={{ listStyle: 'decimal inside', padding: '0 var(--s16) var(--s8)' }}>
         {people.map(({ name, labels, was, gone }) => (
           <li key={name}>
-            {gone === undefined ? name : <s>{name}</s>} <span className="small muted">{labels}</span>
+            {gone === undefined ? isolate(name) : <s dir="auto">{name}</s>} <span className="small muted">{labels}</span>
             {was !== undefined && <div className="small muted">{t('was', { name: was })}</div>}
             {gone !== undefined && <div className="small muted">{vote('leftOut', { reason: gone })}</div>}
           </li>
@@ -55,7 +56,7 @@ export function GroupedOptions({ Options, ...props }: OptionsProps & { Options: 
     const own = { ...contest, shown: options };
     return (
       <details key={name} className="more" aria-label={name} open={isOpen} hidden={options.every(isHidden)}>
-        <summary>{t('group', { list: name, count: options.length, chosen })}</summary>
+        <summary>{t('group', { list: isolate(name), count: options.length, chosen })}</summary>
         <Options {...props} contest={own} />
       </details>
     );

@@ -32,7 +32,7 @@ export function Instruction({ contest, usual }: { contest: Contest; usual: strin
   return [...sentences, rules.ballot === 'people' && t('lists.alsoForList')].filter(Boolean).join(' ');
 }
 
-/** What the voter has left. It stays in view while they scroll through many names. */
+/** What the voter has left. If the window has room, it stays in view while they scroll through many names. */
 function Remainder({ contest, draft }: { contest: Contest; draft: Draft }): ReactNode {
   const t = useTranslations('ruled');
   const base = useTranslations('vote');
@@ -44,16 +44,7 @@ function Remainder({ contest, draft }: { contest: Contest; draft: Draft }): Reac
   const text = total === undefined ? yes || marks : t('points.left', { left: pointsLeft(contest, draft), total });
   return (
     text && (
-      <p
-        style={{
-          position: 'sticky',
-          top: 0,
-          zIndex: 2,
-          maxWidth: 'none',
-          padding: 'var(--s8) var(--s16)',
-          background: 'var(--sunken)',
-        }}
-      >
+      <p className="remainder" style={{ maxWidth: 'none', padding: 'var(--s8) var(--s16)', background: 'var(--sunken)' }}>
         <strong>{text}</strong>
       </p>
     )

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { Fragment, useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
@@ -94,22 +94,18 @@ export function RankOptions({ contest, draft, onChange, isHidden }: OptionsProps
                     className="select"
                     aria-label={t('rankOf', { name: nameOf(option) })}
                     data-focus={`select-${option}`}
-                    value={`own:${index + 1}`}
+                    value={tier.length > 1 ? `with:${tier.find((other) => other !== option)}` : `own:${index + 1}`}
                     onChange={(event) => choose(option, event.target.value)}
                   >
-                    {draft.ranking.map((_, other) => (
-                      <option key={other} value={`own:${other + 1}`}>
-                        {other + 1}
-                      </option>
+                    {/* Best first, because each arrow key chooses the next one at once. */}
+                    {[...unrank(draft, option).ranking, []].map(([other], at) => (
+                      <Fragment key={at}>
+                        <option value={`own:${at + 1}`}>{at + 1}</option>
+                        {other !== undefined && mayShareRanks(contest.method) && (
+                          <option value={`with:${other}`}>{t('with', { rank: at + 1, name: nameOf(other) })}</option>
+                        )}
+                      </Fragment>
                     ))}
-                    {mayShareRanks(contest.method) &&
-                      draft.ranking.map((names, other) =>
-                        names.includes(option) ? null : (
-                          <option key={`with-${other}`} value={`with:${names[0] ?? 0}`}>
-                            {t('with', { rank: other + 1, name: nameOf(names[0] ?? 0) })}
-                          </option>
-                        ),
-                      )}
                   </select>
                   <Button
                     className="button-icon"

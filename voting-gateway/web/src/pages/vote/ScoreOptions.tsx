@@ -33,6 +33,8 @@ export function ScoreOptions({ contest, draft, onChange, isHidden }: OptionsProp
                   max={contest.max_score}
                   disabled={withdrawn}
                   value={scoreOf(place) ?? ''}
+                  // The wheel would change the number that has the focus, instead of scrolling.
+                  onWheel={(event) => event.currentTarget.blur()}
                   onChange={(event) => {
                     const value = event.target.valueAsNumber;
                     change(place, Number.isNaN(value) ? null : Math.min(contest.max_score, Math.max(0, Math.trunc(value))));

@@ -2,6 +2,7 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { formOf, mayShareRanks } from 'voting-sdk/ballot/form';
+import { isolate } from '../../ui/format';
 import { type Draft, placesOf } from './selection';
 
 /** How to mark this contest, in a sentence or two. `options` is how many there are to choose from. */
@@ -28,7 +29,7 @@ export function linesOf(
   rankWord: (rank: number) => string,
   scoreWord: (score: number) => string,
 ): string[] {
-  const name = (option: number): string => contest.options[option]?.name ?? '';
+  const name = (option: number): string => isolate(contest.options[option]?.name ?? '');
   const places = placesOf(contest);
   if (draft.blank) return [];
   switch (formOf(contest.method)) {

@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Field, FieldError } from '../../../ui/Field';
+import { Notice } from '../../../ui/Notice';
 import { isMotion, kindOf, needsOf, partsOf } from '../../nominations/facts';
 import { NomineePhotoInput } from '../../nominations/NomineePhoto';
 import { type Access, consent, type Nomination, type NominationList, propose, reword, support } from '../../nominations/service';
@@ -123,7 +124,7 @@ export function PaperWords({ list, nomination, ...dialog }: OfOneProps): ReactNo
     <ChangeDialog {...dialog} title={name} action={t('nominate.edit.save')} run={run} isReady={state.check}>
       {kind === 'candidate' && <NomineePhotoInput nomination={nomination} />}
       <WordsFields state={state} />
-      {kind === 'motion' && nomination.support > 1 && <p>{t('nominate.edit.losesSupport', { kind })}</p>}
+      {kind === 'motion' && nomination.support > 0 && <Notice tone="warning">{t('nominate.edit.losesSupport', { kind })}</Notice>}
     </ChangeDialog>
   );
 }

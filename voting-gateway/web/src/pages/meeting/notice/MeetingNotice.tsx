@@ -99,7 +99,7 @@ function Shown({ part, isFirst }: { part: Part; isFirst: boolean }) {
       return <p>{part.text}</p>;
     case 'text':
       return (
-        <p style={{ whiteSpace: 'pre-wrap' }}>
+        <p style={{ whiteSpace: 'pre-wrap', unicodeBidi: 'plaintext' }}>
           <LinkedText text={part.text} />
         </p>
       );
