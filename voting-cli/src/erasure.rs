@@ -18,7 +18,8 @@ pub(crate) async fn note(election: &Election) -> String {
 pub(crate) fn describe_partner(status: &ErasureStatus) -> Option<String> {
     let name = sanitize(status.awaited_partner.as_ref()?);
     Some(format!(
-        "The partner, {name}, has not yet confirmed that it has erased its data. It does so by itself when it is connected."
+        "The partner, {name}, has not yet confirmed that it has erased its data. It does so by itself when it is connected, \
+         once any time that the members have to object is over."
     ))
 }
 

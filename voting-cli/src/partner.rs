@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 use voting_client::Client;
-use voting_client::api::{ElectionPartner, GuardAlarm, GuardLosses, GuardStanding, GuardWait, ParsedElection};
+use voting_client::api::{ElectionPartner, ExposingSum, GuardAlarm, GuardLosses, GuardStanding, GuardWait, ParsedElection};
 use voting_client::office::Election;
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
@@ -105,12 +105,15 @@ pub(crate) fn describe(status: &Status, phase: Phase) -> String {
 /// Returns a sentence for each thing that a partner reports.
 pub(crate) fn describe_standing(standing: &GuardStanding, titles: &Titles) -> Vec<String> {
     let wait = standing.waits_for.map(|wait| format!("Before it decrypts, the partner is waiting for {}.", describe_wait(wait)));
-    let objections = standing.objections.map(|number| match number {
-        0 => "No member has objected to what was recorded in their name.".to_owned(),
-        _ => format!(
+    let is_nobody_told = standing.notices.as_ref().is_some_and(|notices| notices.told == 0);
+    let told = standing.objections.map(|_| describe_reach(standing));
+    let objections = standing.objections.and_then(|number| match number {
+        0 if is_nobody_told => None,
+        0 => Some("No member has objected to what was recorded in their name.".to_owned()),
+        _ => Some(format!(
             "{} objected to what was recorded in their name. An objection does not remove a ballot.",
             pluralize(number, "member has", "members have")
-        ),
+        )),
     });
     let untold = standing.awaits_scrutineer.then(|| {
         "The members have not been told what was recorded in their name, because the scrutineer has not approved their addresses."
@@ -124,19 +127,61 @@ pub(crate) fn describe_standing(standing: &GuardStanding, titles: &Titles) -> Ve
         .map(|alarm| describe_alarm(alarm, titles))
         .chain(wait)
         .chain(struck)
+        .chain(told)
         .chain(objections)
         .chain(untold)
         .collect()
 }
 
-/// Describes an alarm with its losses.
+/// Says how many members were told, and until when they can object.
+fn describe_reach(standing: &GuardStanding) -> String {
+    let told = match &standing.notices {
+        Some(notices) => format!("Members told by email: {} of {}.", notices.told, notices.members),
+        None => "The partner has not reported how many members it reached.".to_owned(),
+    };
+    let until = standing.notices.as_ref().and_then(|notices| notices.objections_until.as_ref()).or(standing.erased_at.as_ref());
+    match (until, &standing.notices) {
+        (Some(until), _) => format!("{told} Deadline for objections: {}.", time(until)),
+        (None, Some(notices)) => {
+            format!("{told} They can object until at least {} days after voting ends.", notices.objection_days)
+        }
+        (None, None) => format!("{told} They can object until the personal data is erased."),
+    }
+}
+
+fn describe_sum(sum: &ExposingSum) -> String {
+    let quoted = |names: &[String]| join_with_and(&names.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>());
+    let mut subject = sum.question.as_ref().map_or_else(|| "All online ballots".to_owned(), |title| format!("`{title}`"));
+    if !sum.within.is_empty() {
+        subject += &format!(", in {}", quoted(&sum.within));
+    }
+    if !sum.outside.is_empty() {
+        subject += &format!(", outside {}", quoted(&sum.outside));
+    }
+    let mut facts = vec![format!("{} to count", pluralize(sum.ballots, "ballot", "ballots"))];
+    if let Some(people) = sum.people {
+        facts.push(format!("cast by {}", pluralize(people, "person", "people")));
+    }
+    if sum.struck > 0 {
+        facts.push(format!("{} struck", sum.struck));
+    }
+    if sum.replaced > 0 {
+        facts.push(format!("{} replaced by paper", sum.replaced));
+    }
+    format!("{subject}: {}.", facts.join(", "))
+}
+
+/// Describes an alarm with its losses, or with its sums and the reasons for the strikes in them.
 pub(crate) fn describe_alarm(alarm: &GuardAlarm, titles: &Titles) -> String {
     let named =
         |id: &String| titles.get(id).map_or_else(|| format!(" in the vote {id}"), |title| format!(" in the vote `{title}`"));
     let vote = alarm.vote.as_ref().map(named).unwrap_or_default();
     let losses = alarm.losses.as_ref().map(|losses| format!(" {}", describe_losses(losses))).unwrap_or_default();
     let accepted = alarm.accepted_at.as_deref().map(|at| format!(" The partner's administrator accepted this at {}.", time(at)));
-    format!("ALARM{vote} at {}: {}{losses}{}", time(&alarm.at), alarm.detail, accepted.unwrap_or_default())
+    let mut sentences = vec![format!("ALARM{vote} at {}: {}{losses}", time(&alarm.at), alarm.detail)];
+    sentences.extend(alarm.sums.iter().map(describe_sum));
+    sentences.extend(alarm.strike_reasons.iter().map(|reason| format!("Reason for striking: “{reason}”.")));
+    sentences.join(" ") + &accepted.unwrap_or_default()
 }
 
 /// Completes "it is …" for another server.
@@ -182,33 +227,42 @@ pub(crate) async fn warn_of_proxy_risks(handle: &Election, election: &ParsedElec
     if election.partner().is_none() || election.full.proxies.is_none() {
         return;
     }
-    let (lost, safer) = if election.full.quorum_rule.is_some() {
+    let (held_up, safer) = if election.full.quorum_rule.is_some() {
         ("that vote", "take it by name")
     } else {
-        ("the whole election, with all its questions,", "put this question in an election of its own")
+        ("the whole election, with all its questions", "put this question in an election of its own")
     };
     let groups = out.checked("whether proxies could keep the partner from counting", handle.proxy_risks().await);
     for group in groups.unwrap_or_default() {
         if only.is_none_or(|only| only == group) {
             out.warn(format!(
                 "`{group}` is a small group, and proxies are allowed. If only one or two people cast all its ballots on a secret \
-                 question, the partner decrypts nothing, and {lost} has to be cancelled. To be safe, allow no proxies, or {safer}"
+                 question, the partner raises an alarm, and may refuse to count {held_up}. To be safe, allow no proxies, or {safer}"
             ));
         }
     }
 }
 
-/// Warns if closing an election or a vote now would leave its partner too few ballots to count, and returns whether it did. If
-/// there are enough ballots but too few people, the server refuses to close.
+/// Warns if closing an election or a vote now would leave its partner too few ballots to count, or raise an alarm. Returns whether
+/// it did. If nobody could accept that alarm, the server refuses to close.
 pub(crate) async fn warn_of_few_ballots(handle: &Election, out: &Output) -> bool {
     let Some(shown) = out.checked("whether enough people have voted", handle.show().await) else { return false };
     let full = &shown.election.full;
-    let has_too_few =
-        full.lacks_voters == Some(true) && full.sealing.as_ref().is_some_and(|sealing| full.voted < sealing.min_ballots);
-    if has_too_few {
-        out.warn("too few people have voted online: if voting closes now, the partner will not count their ballots");
+    if full.lacks_voters != Some(true) {
+        return false;
     }
-    has_too_few
+    if full.sealing.as_ref().is_some_and(|sealing| full.voted < sealing.min_ballots) {
+        out.warn("too few people have voted online: if voting closes now, the partner will not count their ballots");
+        return true;
+    }
+    if full.partner_can_accept == Some(true) {
+        out.warn(
+            "only one or two people have cast the ballots on a question, so its result would show how they voted. If voting closes \
+             now, the partner raises an alarm, and counts nothing unless its administrator accepts it",
+        );
+        return true;
+    }
+    false
 }
 
 /// Formats a time of the API for use after "at".

@@ -174,10 +174,32 @@ fn the_organiser_is_told_what_the_partner_would_not_count_and_what_could_not_be_
     holder.run(&["vote", link, "--for-all", "--choice", "Ada", "--yes"]).exits(0);
     election.vote(2);
     secretary.line("today").exits(0).says("needs a third person");
-    secretary.line("elections close Shed").exits(3).says("too_few_people");
     election.vote(3);
     secretary.line("elections close Shed").exits(0);
     secretary.run(&["paper", "mark", "Shed", "--voter", label(3)]).exits(0).says("check them before you settle");
+}
+
+#[test]
+fn voters_and_the_organiser_are_warned_of_a_count_of_two_people_and_the_partner_can_accept_it() {
+    let pair = Pair::start();
+    let secretary = &pair.home.secretary;
+    secretary.line("elections create --title Shed --candidate Ada --candidate Bob --partner --proxies 1").exits(0);
+    secretary.with_stdin("Member no;Name\n1;Ann\n2;Ben\n3;Cyd\n", &["voters", "import", "-", "--election", "Shed"]).exits(0);
+    let id = secretary.json(&["elections", "show", "Shed"])["id"].as_str().unwrap().to_owned();
+    secretary.json(&["elections", "open", &id]);
+    secretary.run(&["meetings", "proxy", &id, "2", "--holder", "1"]).exits(0);
+    let links = pair.home.ask(&format!("GET /elections/{id}/links"));
+    for link in links["links"].as_array().unwrap().iter().filter(|link| link["label"] != "2") {
+        let vote = ["vote", link["url"].as_str().unwrap(), "--for-all", "--choice", "Ada", "--yes"];
+        Person::at(&pair.home.server.url).run(&vote).exits(0).says("your vote may not stay secret: only 2 people can vote");
+    }
+    secretary.line("elections close Shed --hold-result").says("counts nothing unless its administrator accepts it");
+    let guardian = &pair.partner.secretary;
+    eventually("the partner says why it waits", || {
+        guardian.line("partner show").exits(0).stdout.contains("All online ballots: 3 ballots to count, cast by 2 people.")
+    });
+    guardian.line("partner accept-alarm --yes").exits(0);
+    eventually("the count finishes", || pair.public(&id, "")["phase"] == "tallied");
 }
 
 #[test]

@@ -82,14 +82,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Mark(args) => {
             let election = managed(&client, &args.election).await?;
             let marks = election.mark_paper(&args.voters()?).await?;
-            // Only a hint: the marks stand, and settling them is refused.
+            // Only a hint: the marks stand.
             if let Ok(shown) = election.show().await
                 && shown.election.phase == Phase::Closed
                 && shown.election.full.lacks_voters == Some(true)
             {
                 context.out.warn(
-                    "these marks leave the online ballots of only one or two people on a question, so the partner would count \
-                     nothing: check them before you settle",
+                    "these marks leave the online ballots of only one or two people on a question, so the partner would raise \
+                     an alarm: check them before you settle",
                 );
             }
             context.out.result(&marks, || describe(&marks, "Marked"))

@@ -545,7 +545,7 @@ codes! {
     PartnerAway = "partner_away", 409, "the partner is not responding; repeat the request when it is back";
     PartnerRefuses = "partner_refuses", 409, "the partner will not guard this election; `detail` says why";
     PartnerOutdated = "partner_outdated", 409, "the partner runs an older version, which could not follow this change";
-    TooFewPeople = "too_few_people", 409, "closing now would lose the result, because one or two people cast all ballots on a question";
+    TooFewPeople = "too_few_people", 409, "one or two people cast all ballots on a question, and a partner of release 0.1.3 would never count it";
     CannotPair = "cannot_pair", 409, "this server cannot pair now; `detail` says why";
     InvalidPartnerLink = "invalid_partner_link", 422, "the link is malformed, used, expired or out of reach; `detail` says which";
     InvalidPairing = "invalid_pairing", 422, "the pairing cannot be changed in this way; `detail` says why";
@@ -553,6 +553,7 @@ codes! {
     UnknownAlarm = "unknown_alarm", 404, "the election has no alarm with this id, or no longer";
     AlarmIsFinal = "alarm_is_final", 409, "nobody can accept this alarm";
     UnknownNotice = "unknown_notice", 404, "the link is not that of a notice, or the election was erased";
+    ObjectionsClosed = "objections_closed", 409, "the time for objections has passed";
     NotConfirmedYet = "not_confirmed_yet", 404, "the partner has not signed a history with this ballot yet";
 
     // Ledger entries

@@ -32,7 +32,11 @@ impl PartnerWords<'_> {
         if earlier > 0 {
             paragraphs.push(self.language.say("result-partner-alarm-earlier", &[("count", &self.language.number(earlier as u64))]));
         }
-        paragraphs.extend(self.partner.standing.objections.filter(|count| *count > 0).map(|count| self.objections(count, now)));
+        match self.partner.standing.objections {
+            Some(0) if self.is_nobody_told() => paragraphs.push(self.reach(now)),
+            None | Some(0) => {}
+            Some(count) => paragraphs.push(format!("{} {}", self.objections(count, now), self.reach(now))),
+        }
         if self.partner.standing.awaits_scrutineer {
             let at = format_time(now, self.zone, self.language);
             paragraphs.push(self.language.say("result-partner-not-told", &[("partner", self.name()), ("at", &at)]));
@@ -40,11 +44,14 @@ impl PartnerWords<'_> {
         paragraphs
     }
 
-    /// Says that nobody has objected, if members could. That can wait until after the result.
+    /// Says how many members could object, and that none has. That can wait until after the result.
     pub(crate) fn no_objections(&self, now: Timestamp) -> Option<String> {
+        if self.partner.standing.objections != Some(0) || self.is_nobody_told() {
+            return None;
+        }
         let at = format_time(now, self.zone, self.language);
-        let say = || self.language.say("result-partner-objections-none", &[("partner", self.name()), ("at", &at)]);
-        (self.partner.standing.objections == Some(0)).then(say)
+        let none = self.language.say("result-partner-objections-none", &[("partner", self.name()), ("at", &at)]);
+        Some(format!("{} {none}", self.reach(now)))
     }
 
     /// Says who held the key, and introduces the address of the partner's page.
@@ -62,6 +69,41 @@ impl PartnerWords<'_> {
 
     fn name(&self) -> &str {
         &self.partner.partner.name
+    }
+
+    fn is_nobody_told(&self) -> bool {
+        self.partner.standing.notices.as_ref().is_some_and(|notices| notices.told == 0)
+    }
+
+    /// Says how many members were told, and until when they can object.
+    fn reach(&self, now: Timestamp) -> String {
+        let words = self.language;
+        let Some(notices) = &self.partner.standing.notices else {
+            let uncounted = words.say("result-partner-told-unknown", &[("partner", self.name())]);
+            return format!("{uncounted} {}", self.period(now));
+        };
+        let at = format_time(now, self.zone, words);
+        let told = words.number(notices.told);
+        let members = words.number(notices.members);
+        let count =
+            words.say("result-partner-told", &[("partner", self.name()), ("at", &at), ("told", &told), ("members", &members)]);
+        format!("{count} {}", self.period(now))
+    }
+
+    fn period(&self, now: Timestamp) -> String {
+        let words = self.language;
+        let standing = &self.partner.standing;
+        let until = standing.notices.as_ref().and_then(|notices| notices.objections_until.as_deref());
+        match (until, standing.erased_at.as_deref(), &standing.notices) {
+            (Some(until), ..) if until.parse::<Timestamp>().is_ok_and(|until| until > now) => {
+                words.say("result-partner-period-until", &[("until", &self.time(until))])
+            }
+            (Some(until), ..) | (None, Some(until), _) => words.say("result-partner-period-over", &[("until", &self.time(until))]),
+            (None, None, Some(notices)) => {
+                words.say("result-partner-period-days", &[("days", &words.number(u64::from(notices.objection_days)))])
+            }
+            (None, None, None) => words.text("result-partner-period-until-erased"),
+        }
     }
 
     fn alarm(&self, alarm: &GuardAlarm) -> String {
@@ -119,6 +161,7 @@ const fn cause(kind: GuardAlarmKind) -> &'static str {
         GuardAlarmKind::PartnerRestored => "result-partner-cause-partner-restored",
         GuardAlarmKind::CountDropped => "result-partner-cause-count-dropped",
         GuardAlarmKind::KeyMissing => "result-partner-cause-key-missing",
+        GuardAlarmKind::ExposingSum => "result-partner-cause-exposing-sum",
         _ => "result-partner-cause-other",
     }
 }
@@ -166,6 +209,15 @@ mod tests {
     fn a_result_says_if_the_members_were_not_told() {
         let (reservations, _) = worded(json!({ "awaits_scrutineer": true }));
         assert!(reservations.concat().contains("Riverside had not told the members"), "{reservations:?}");
+    }
+
+    #[test]
+    fn objections_come_with_the_number_of_members_who_could_make_one_and_their_time() {
+        let said = |notices: Value| worded(json!({ "objections": 2, "notices": notices, "erased_at": AT })).0.concat();
+        let open = said(json!({ "told": 4, "members": 5, "objections_until": "2027-01-29T17:00:00Z" }));
+        assert!(open.contains("4 of 5 members") && open.contains("are taken until Friday, 29 January"), "{open}");
+        let released = said(Value::Null);
+        assert!(released.contains("has not reported how many") && released.contains("ended on Friday, 15 January"), "{released}");
     }
 
     #[test]

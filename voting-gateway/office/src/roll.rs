@@ -68,6 +68,7 @@ use crate::store::{BUCKETS, Pager, RecordKind, Stored, from_json, was_written};
 use voter::is_default;
 
 pub use self::directory::stamp;
+pub use self::weights::are_weights_telling;
 pub use assign::{CountedAudience, min_audience};
 pub use audience::{Audience, AudienceBuilder};
 pub(crate) use audience::{ListedGroups, MemberGroups};

@@ -1,10 +1,32 @@
 //! The names and sentences that two servers exchange. Each shows the other's on pages, in mails and in terminals.
 
-use voting_api::PartnerName;
+use voting_api::{GuardAlarm, PartnerName};
 use voting_core::text::{check_line, tidied};
 
 use crate::organisation::Organisation;
 use crate::problem::Problem;
+
+/// The most sums, reasons and groups that an alarm lists, of each.
+const MAX_CAUSES: usize = 5;
+/// Enough to recognise a title or a group's name.
+const MAX_NAME_BYTES: usize = 100;
+const MAX_REASON_BYTES: usize = 300;
+
+/// Cuts an alarm's sums and reasons to size. The partner quotes home's text there, and home the partner's.
+pub(crate) fn bound_causes(alarm: &mut GuardAlarm) {
+    alarm.sums.truncate(MAX_CAUSES);
+    for sum in &mut alarm.sums {
+        sum.within.truncate(MAX_CAUSES);
+        sum.outside.truncate(MAX_CAUSES);
+        for name in sum.question.iter_mut().chain(&mut sum.within).chain(&mut sum.outside) {
+            *name = line(name, MAX_NAME_BYTES);
+        }
+    }
+    alarm.strike_reasons.truncate(MAX_CAUSES);
+    for reason in &mut alarm.strike_reasons {
+        *reason = line(reason, MAX_REASON_BYTES);
+    }
+}
 
 /// Returns a text as one line of at most `max_bytes`, without control characters or invisible ones.
 pub(crate) fn line(text: &str, max_bytes: usize) -> String {

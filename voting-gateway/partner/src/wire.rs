@@ -59,6 +59,10 @@ pub struct Watch {
     pub has_copy: bool,
     /// The newest format of elections that the partner understands. Releases up to 0.1.3 do not say.
     pub format: Option<u8>,
+    /// Whether the partner tests every sum, and lets its administrator accept those that fail. Release 0.1.3 does not.
+    pub tests_sums: bool,
+    /// How many days it gives members to object. Release 0.1.3 has no such period.
+    pub objection_days: Option<u16>,
     /// The scrutineer's name, if the partner tells members.
     pub scrutineer: Option<String>,
     /// The answers to [`Work::keys_wanted`].
@@ -82,6 +86,8 @@ pub struct Work {
     pub is_confirmed: bool,
     pub is_ending: bool,
     pub shares_addresses: bool,
+    /// Whether home counts the ballots of too few people once the partner has done its part. Release 0.1.3 does not.
+    pub decrypts_second: bool,
     /// The drafts that somebody is announcing now, each with the size of its roll.
     pub keys_wanted: BTreeMap<ElectionId, u64>,
     /// The elections and meetings that name the partner and are past their draft, unless it is [done](Follow::is_done) with

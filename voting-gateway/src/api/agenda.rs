@@ -124,8 +124,8 @@ impl AgendaApi {
     /// For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous. A secret vote is `held`
     /// instead if fewer than three people voted, or if weights would reveal a vote; closing it again does not publish it. If it has
     /// to wait for paper or for trustees, `waiting_for` says so, and the gateway finishes later by itself. A secret vote in which
-    /// nobody voted is cancelled. With a partner, closing is refused with `too_few_people` while one or two people have cast all of a
-    /// question's three or more ballots. The result is at `/elections/{vote}/results`.
+    /// nobody voted is cancelled. With a partner of release 0.1.3, closing is refused with `too_few_people` while one or two people
+    /// have cast all of a question's three or more ballots. The result is at `/elections/{vote}/results`.
     #[oai(path = "/meetings/:id/votes/:vote/close", method = "post", operation_id = "closeVote")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;

@@ -11,14 +11,14 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest, NewElection};
 use voting_api::motions::put_in_order;
-use voting_api::{ServerReason, VotingStatus};
+use voting_api::{SecrecyWarning, ServerReason, VotingStatus};
 use voting_core::codec::Canonical as _;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::crypto::PublicKey;
 use voting_core::election::{
-    Charter, CountMethodId, ElectionDefinition, Phase, ResultVisibility, RevoteRule, Secrecy, Timing, Trustees,
+    Charter, CountMethodId, ElectionDefinition, Entitlement, Phase, ResultVisibility, RevoteRule, Secrecy, Timing, Trustees,
 };
-use voting_core::ids::{Digest, ElectionId};
+use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
@@ -41,6 +41,7 @@ use crate::elections::motions::check_sides;
 use crate::elections::partnered::lacks_voters;
 use crate::elections::phases::Publish;
 use crate::elections::preconditions::check_draft;
+use crate::elections::small_sums::{may_have_small_sums, small_sums};
 use crate::elections::translations;
 use crate::idempotency::{Key, is_resumed};
 use crate::ledger::members::{own_ballot, own_key};
@@ -91,6 +92,8 @@ struct VoterStatus {
     /// The sequence of their counted ballot, if they have cast it themselves.
     sequence: Option<u32>,
     standing: VoterStanding,
+    /// Who they are on the ledger, with their weight and audiences.
+    voter: Option<(Pseudonym, Entitlement)>,
 }
 
 impl VoterStatus {
@@ -524,7 +527,7 @@ impl ElectionsApi {
                 instructions.restrict(&mut standing, election, &meeting, holder);
             }
         }
-        Ok(VoterStatus { weight, key, sequence, standing })
+        Ok(VoterStatus { weight, key, sequence, standing, voter: pseudonym.zip(entitlement) })
     }
 
     async fn page(&self, caller: Option<&Caller>, wanted: Listed, paging: Paging) -> Result<ListResponse, Problem> {
@@ -601,7 +604,11 @@ impl ElectionsApi {
         shown.reason = status.standing.reason(election.phase()).map(word);
         shown.standing = (!election.is_meeting()).then_some(status.standing);
         shown.weights_may_reveal = self.weights_may_reveal(election).await.then_some(true);
-        shown.lacks_voters = (managed && lacks_voters(election)).then_some(true);
+        shown.small_sums = Box::pin(self.small_sums(election, status.voter)).await?;
+        if managed && lacks_voters(election) {
+            shown.lacks_voters = Some(true);
+            shown.partner_can_accept = self.0.elections.partner_can_accept(election).await?.then_some(true);
+        }
         shown.lacks_backup = (managed && lacks_backup(&self.0, election).await?).then_some(true);
         let roll = crate::ledger::members::roll_id(election);
         shown.roll_outdated = self.0.rolls.seems_outdated(roll).then_some(true);
@@ -637,6 +644,21 @@ impl ElectionsApi {
         } else {
             self.0.rolls.weights_may_reveal(election).await
         }
+    }
+
+    /// A vote that is called has a warning of its own, which knows who is entitled.
+    async fn small_sums(
+        &self,
+        election: &Arc<ElectionState>,
+        reader: Option<(Pseudonym, Entitlement)>,
+    ) -> Result<Option<SecrecyWarning>, Problem> {
+        let home = self.0.ledgers.meeting_of(election);
+        let takes_ballots = matches!(election.phase(), Phase::Scheduled | Phase::Open) && !election.is_meeting();
+        if !takes_ballots || election.is_called() || !may_have_small_sums(election, &home) {
+            return Ok(None);
+        }
+        let roll = self.0.rolls.entitlements(&home).await?;
+        Ok(Some(small_sums(election, &home, &roll, reader)).filter(|warning| !warning.is_empty()))
     }
 
     /// Returns the charter that a request asks for, without a term for the key, and its audiences. `earlier` are those of `before`.

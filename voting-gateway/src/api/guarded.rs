@@ -42,6 +42,9 @@ impl GuardedApi {
         let public = self.public(headers, &sender, &id).await?;
         let mut shown = self.0.guard.describe(&public).await?;
         shown.items = public.items().await?;
+        for (count, warning) in shown.counts.iter_mut().zip(public.warnings().await?) {
+            count.warning = warning;
+        }
         let published = public.counts().filter(|election| election.phase() == Phase::Published).cloned().collect();
         review::prepare_each(published).await;
         for (count, election) in shown.counts.iter_mut().zip(public.counts()) {
@@ -130,7 +133,7 @@ impl GuardedApi {
     /// Read what is recorded in a member's name
     ///
     /// The code from the member's mail is the only authority. It is in the body so that no log has it. A wrong one gets
-    /// `unknown_notice`, as does any code after the election's erasure.
+    /// `unknown_notice`, as does any code once this server has erased the election's addresses.
     #[oai(path = "/guarded/:id/notice", method = "post", operation_id = "getMemberNotice")]
     async fn notice(&self, sender: Sender, id: Path<String>, body: Json<GuardCode>) -> Result<Json<MemberNotice>, Problem> {
         let id = self.0.guard.admit_code(&id, &sender.address).await?;
@@ -140,7 +143,7 @@ impl GuardedApi {
     /// Say "That was not me", or take it back
     ///
     /// The code from the member's mail is the only authority. The scrutineer learns the member's name, and the public only the
-    /// number of objections. No objection removes a ballot.
+    /// number of objections. No objection removes a ballot. After the agreed period, a new one gets `objections_closed`.
     #[oai(path = "/guarded/:id/objection", method = "put", operation_id = "setObjection")]
     async fn object(&self, sender: Sender, id: Path<String>, body: Json<MemberObjection>) -> Result<Json<MemberNotice>, Problem> {
         let id = self.0.guard.admit_code(&id, &sender.address).await?;

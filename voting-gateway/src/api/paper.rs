@@ -92,6 +92,7 @@ impl PaperApi {
     #[oai(path = "/elections/:id/paper/settle", method = "post", operation_id = "settlePaper")]
     async fn settle(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewSettlement>) -> Result<Json<PaperStatus>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        self.0.elections.check_partner_can_count_rest(&election).await?;
         self.0.paper.settle(election.id(), body.marked).await?;
         self.status(&caller, self.0.paper.election(election.id())?.as_ref())
     }

@@ -140,6 +140,8 @@ fn active_pairing(state: &GatewayState, key: &SigningKey) -> PairingRecord {
         scrutineer: None,
         has_copy: true,
         format: None,
+        tests_sums: false,
+        objection_days: None,
     }
 }
 

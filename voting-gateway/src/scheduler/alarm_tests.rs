@@ -266,6 +266,8 @@ async fn a_partners_administrator_hears_once_that_it_is_away_and_once_that_it_is
         scrutineer: None,
         has_copy: true,
         format: None,
+        tests_sums: false,
+        objection_days: None,
     };
     state.partners.insert(&pairing).await.unwrap();
     let (away, nobody) = (BTreeMap::from([(pairing.id.clone(), pairing)]), BTreeMap::new());

@@ -11,3 +11,4 @@ mod refusals;
 mod restores;
 mod site;
 mod striking;
+mod sums;

@@ -1,12 +1,18 @@
-//! The partner tells members what is recorded in their name, and forgets them when home does.
+//! The partner tells members what is recorded in their name, takes their objections for a time, and then forgets them if home has.
 
-use voting_api::{PairingChange, PairingList, Scrutineer, ScrutinyMember};
-use voting_client::Choice;
-use voting_core::ElectionId;
+use std::time::Duration;
 
-use super::pair::{MEMBERS, Pair, assert_refused, board, member, members, votes};
+use voting_api::{GuardNotices, GuardStanding, PairingChange, PairingList, PairingState, Scrutineer, ScrutinyMember};
+use voting_client::minutes::MinutesOptions;
+use voting_client::{Choice, Question};
+use voting_core::seams::Clock as _;
+use voting_core::{ElectionId, Phase, Timestamp};
+
+use super::pair::{Hall, MEMBERS, PARTNER, Pair, assert_refused, board, member, members, votes};
 use super::site::seen;
+use crate::minutes::{assert_has, text_of_pdf};
 
+const DAY: Duration = Duration::from_hours(24);
 const SCRUTINEER: &str = "sue@example.org";
 const NEW_ADDRESS: &str = "zebedee.w@example.net";
 
@@ -25,6 +31,36 @@ async fn code_in_mail(pair: &Pair, to: &str, id: ElectionId, page: &str, words: 
     let link = format!("{}/app/guarded/{id}/{page}#", pair.partner.url);
     let text = pair.partner.mail(to, &[&link, words]).await;
     text.split_once(&link).unwrap().1.split_whitespace().next().unwrap().to_owned()
+}
+
+/// Has the scrutineer approve the first list.
+async fn approve(pair: &Pair, id: ElectionId) {
+    let code = code_in_mail(pair, SCRUTINEER, id, "list", "until you approve").await;
+    let public = pair.partner.client().guarded(id);
+    public.approve(&code, &public.scrutiny(&code).await.unwrap().version).await.unwrap();
+}
+
+/// Carries a motion in a meeting whose members are told. Member 4 has no ballot.
+async fn carry_motion(pair: &Pair) -> Hall {
+    tell_members(pair).await;
+    let hall = pair.convene().await;
+    approve(pair, hall.meeting.id()).await;
+    let vote = hall.meeting.ask(Question::motion("Sell the boathouse")).await.unwrap();
+    hall.vote(&vote, &["For", "For", "Against"]).await;
+    vote.close_full().await.unwrap();
+    pair.home.reaches(vote.id(), Phase::Published).await;
+    hall
+}
+
+/// Waits until home has heard that voting has ended, and that so many members were told.
+async fn told(pair: &Pair, id: ElectionId, members: u64) -> GuardNotices {
+    let holds =
+        |standing: &GuardStanding| standing.notices.as_ref().is_some_and(|it| it.told == members && it.objections_until.is_some());
+    pair.heard(id, holds).await.notices.unwrap()
+}
+
+async fn minutes(pair: &Pair, id: ElectionId) -> String {
+    text_of_pdf(&pair.home.office().client().minutes(id, &MinutesOptions::default()).await.unwrap())
 }
 
 fn names(members: &[ScrutinyMember]) -> Vec<&str> {
@@ -84,10 +120,15 @@ async fn a_member_in_whose_name_the_office_has_voted_is_told_and_objects_and_an_
     for site in [&pair.home, &pair.partner] {
         assert_eq!(site.files_contain(&traces), traces, "the search can read the files");
     }
+    told(&pair, id, 5).await;
     for id in [id, next] {
         pair.home.election(id).erase_full().await.unwrap();
-        pair.heard(id, |standing| standing.erased_at.is_some()).await;
     }
+    pair.heard(next, |standing| standing.erased_at.is_some()).await;
+    assert!(public.notice(&code).await.unwrap().has_objected, "only an election in which nobody has voted is erased at once");
+    // The period for objections, and the scrutineer's week.
+    pair.partner.clock.advance(DAY * 22);
+    pair.heard(id, |standing| standing.erased_at.is_some()).await;
     traces.extend(keys.iter().map(String::as_str));
     for site in [&pair.home, &pair.partner] {
         let left = site.files_contain(&traces);
@@ -96,5 +137,83 @@ async fn a_member_in_whose_name_the_office_has_voted_is_told_and_objects_and_an_
     assert_refused(public.notice(&code).await, "unknown_notice", "");
     let page = public.show().await.unwrap();
     assert_eq!((page.counts[0].result.is_some(), page.standing.objections), (true, Some(1)), "the figures stay");
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn cancelling_a_meeting_erasing_it_and_ending_the_pairing_leave_the_members_the_agreed_time_to_object() {
+    let pair = Pair::start().await;
+    let mut period = PairingChange::default();
+    period.objection_days = Some(2);
+    assert_refused(pair.partner.partners().change(&pair.id, &period).await, "invalid_pairing", "from 3 to 90 days");
+    period.objection_days = Some(30);
+    assert_refused(pair.home.partners().change(&pair.id, &period).await, "invalid_pairing", "partner's administrator");
+    pair.partner.partners().change(&pair.id, &period).await.unwrap();
+    let id = carry_motion(&pair).await.meeting.id();
+    assert_eq!(pair.home.partners().list().await.unwrap().pairings[0].objection_days, Some(30));
+
+    let cancelled_at = pair.partner.clock.now();
+    pair.home.election(id).cancel("The rest of the agenda is dropped").await.unwrap();
+    pair.home.election(id).erase_full().await.unwrap();
+    pair.home.partners().end(&pair.id).await.unwrap();
+    let voter = code_in_mail(&pair, MEMBERS[1].1, id, "notice", "Sell the boathouse").await;
+    let silent = code_in_mail(&pair, MEMBERS[3].1, id, "notice", "at least 30 days to object").await;
+    let until: Timestamp = told(&pair, id, 5).await.objections_until.unwrap().parse().unwrap();
+    assert!(until.since(cancelled_at) >= DAY * 30);
+    assert_has(&minutes(&pair, id).await, &["had told 5 of 5 members", "Objections are taken until", "no objections"]);
+
+    let public = pair.partner.client().guarded(id);
+    pair.partner.clock.advance(DAY * 29);
+    assert!(public.set_objection(&voter, true).await.unwrap().has_objected);
+    pair.heard(id, |standing| standing.objections == Some(1) && standing.erased_at.is_none()).await;
+    pair.partner.clock.advance(DAY * 2);
+    assert_refused(public.set_objection(&silent, true).await, "objections_closed", "");
+    assert_eq!(public.notice(&silent).await.unwrap().is_too_late, Some(true));
+
+    pair.partner.clock.advance(DAY * 7);
+    pair.heard(id, |standing| standing.erased_at.is_some()).await;
+    seen(async || pair.home.partners().list().await.unwrap(), |list: &PairingList| list.pairings[0].state == PairingState::Ended)
+        .await;
+    assert_refused(public.notice(&voter).await, "unknown_notice", "");
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meeting_that_is_left_open_is_told_by_the_partners_clock() {
+    let pair = Pair::start().await;
+    let id = carry_motion(&pair).await.meeting.id();
+    let address = MEMBERS[1].1;
+    pair.page(id, |page| page.counts.iter().any(|count| count.phase == "published")).await;
+    assert!(pair.partner.mails_to(address).is_empty());
+    // The hours count from when the teller first sees the vote closed, which nothing shows.
+    let a_minute_later = async || {
+        pair.partner.clock.advance(Duration::from_mins(1));
+        pair.partner.mails_to(address)
+    };
+    pair.partner.clock.advance(Duration::from_hours(4));
+    seen(a_minute_later, |mails: &Vec<String>| !mails.is_empty()).await;
+    let code = code_in_mail(&pair, address, id, "notice", "Sell the boathouse").await;
+    code_in_mail(&pair, MEMBERS[3].1, id, "notice", "So far, no ballot is recorded").await;
+    assert!(pair.partner.client().guarded(id).set_objection(&code, true).await.unwrap().has_objected);
+    let standing = pair.heard(id, |standing| standing.notices.as_ref().is_some_and(|notices| notices.told == 5)).await;
+    assert_eq!(standing.notices.unwrap().objections_until, None);
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_member_whose_notice_the_mail_server_refuses_does_not_count_as_told() {
+    let pair = Pair::start().await;
+    tell_members(&pair).await;
+    for (_, address) in &MEMBERS[..3] {
+        pair.partner.refuse_mail_to(address);
+    }
+    let id = pair.open(board(), members(3)).await;
+    approve(&pair, id).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    pair.finish(id).await;
+    assert_eq!(told(&pair, id, 0).await.members, 3);
+    let text = minutes(&pair, id).await;
+    assert_has(&text, &[&format!("{PARTNER} had told 0 of 3 members")]);
+    assert!(!text.contains("no objections"), "{text}");
     pair.stop().await;
 }

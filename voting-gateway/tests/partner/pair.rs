@@ -9,6 +9,7 @@ use voting_client::office::{Meeting, MeetingVote, Member};
 use voting_client::partner::Confirmation;
 use voting_client::{Choice, Draft, MeetingDraft, ProxyRules, Question, Voter};
 use voting_core::codec::Canonical as _;
+use voting_core::seams::{Condition, KeyClass, StoreKey};
 use voting_core::{ElectionId, Phase};
 
 use super::site::{Site, StoredKey, seen};
@@ -37,7 +38,7 @@ pub(super) struct Pair {
 /// A meeting in session. Members 1 to 4 are present, and the first holds the proxy of member 5.
 pub(super) struct Hall {
     pub(super) meeting: Meeting,
-    present: Vec<Voter>,
+    pub(super) present: Vec<Voter>,
 }
 
 impl Pair {
@@ -75,6 +76,19 @@ impl Pair {
     pub(super) async fn stop_partner(&mut self) {
         self.partner.stop().await;
         self.home.restart().await;
+    }
+
+    /// Stops the partner, and leaves home with the record that a partner of release 0.1.3 leads to.
+    pub(super) async fn stop_partner_as_released(&mut self) {
+        self.stop_partner().await;
+        let path = format!("pairing:{}", self.id);
+        let mut record: Value = serde_json::from_slice(&self.home.record("partner", path.clone()).await).unwrap();
+        for field in ["tests_sums", "objection_days"] {
+            record.as_object_mut().unwrap().remove(field).unwrap();
+        }
+        let key = StoreKey::new("partner", KeyClass::Account, path).unwrap();
+        let store = &self.home.gateway().backend().store;
+        store.put(key, serde_json::to_vec(&record).unwrap(), Condition::Any, None).await.unwrap();
     }
 
     pub(super) async fn draft(&self, draft: Draft, roll: impl IntoIterator<Item = Member>) -> ElectionId {

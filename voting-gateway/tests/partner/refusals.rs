@@ -7,7 +7,7 @@ use voting_api::{GuardAlarmKind, GuardWait};
 use voting_client::error::VoteError;
 use voting_client::{Choice, Error, Question, RevoteRule};
 use voting_core::crypto::HashRng;
-use voting_core::entry::{Act, Certification, CertifiedVoter, OfficerAct, TrusteeAct};
+use voting_core::entry::{Certification, CertifiedVoter, TrusteeAct};
 use voting_core::ids::Pseudonym;
 use voting_core::seams::{Clock as _, Condition, KeyClass, StoreKey};
 use voting_core::{ElectionId, Entry, Phase};
@@ -30,15 +30,6 @@ async fn absent_member(pair: &Pair, id: ElectionId) -> Pseudonym {
     let (roll, election) = (pair.partner.record("guard", path).await, pair.home.state(id));
     let mut pseudonyms = roll[4..].chunks(40).map(|voter| Pseudonym(voter[..32].try_into().unwrap()));
     pseudonyms.find(|pseudonym| election.voter(pseudonym).is_none()).unwrap()
-}
-
-/// Closes a vote without the office's checks.
-async fn close_on_ledger(pair: &Pair, election: ElectionId) {
-    let backend = pair.home.gateway().backend();
-    let chain = backend.replica.state().chain();
-    let sequence = pair.home.state(election).acts().len() as u32 + 1;
-    let act = OfficerAct { chain, election, sequence, act: Act::Advance { to: Phase::Closed }, officer: backend.officer.public() };
-    pair.home.submit(&Entry::act(act, &backend.officer)).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -93,10 +84,9 @@ async fn three_ballots_from_two_people_are_not_decrypted_and_the_meeting_goes_on
     let hall = pair.convene().await;
     let vote = hall.meeting.ask(Question::motion("Buy a boat")).await.unwrap();
     assert_eq!(hall.vote(&vote, &["For", "Against"]).await.len(), 3);
-    assert_refused(vote.close_full().await, "too_few_people", "cancel this vote");
-    close_on_ledger(&pair, vote.id()).await;
-    let alarm = pair.alarm(hall.meeting.id(), GuardAlarmKind::TooFewVoters).await;
-    assert_eq!((alarm.vote, alarm.can_accept), (Some(vote.id().to_string()), false));
+    vote.close_full().await.unwrap();
+    let alarm = pair.alarm(hall.meeting.id(), GuardAlarmKind::ExposingSum).await;
+    assert_eq!((alarm.vote, alarm.can_accept), (Some(vote.id().to_string()), true));
     assert!(pair.parts(vote.id()).is_empty(), "an honest home does not begin either");
 
     let (key, chain) = (pair.homes_key(hall.meeting.id()).await.key, pair.home.gateway().backend().replica.state().chain());
@@ -126,6 +116,18 @@ async fn cancelling_after_the_partner_has_sent_its_part_leaves_an_alarm() {
 
     pair.home.election(id).cancel("The wrong date").await.unwrap();
     assert!(!pair.alarm(id, GuardAlarmKind::CountDropped).await.can_accept);
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn cancelling_a_result_that_was_decrypted_and_never_published_leaves_an_alarm() {
+    let pair = Pair::start().await;
+    let id = pair.open(board(), members(3)).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    pair.home.election(id).close().await.unwrap();
+    pair.home.reaches(id, Phase::Tallied).await;
+    pair.home.election(id).cancel("The wrong date").await.unwrap();
+    pair.alarm(id, GuardAlarmKind::CountDropped).await;
     pair.stop().await;
 }
 

@@ -56,7 +56,10 @@ pub(super) struct HandClock {
 }
 
 #[derive(Default)]
-struct Mailbox(Mutex<Vec<Letter>>);
+struct Mailbox {
+    letters: Mutex<Vec<Letter>>,
+    refused: Mutex<Vec<String>>,
+}
 
 impl Site {
     /// Describes a server without a continuous copy.
@@ -170,8 +173,13 @@ impl Site {
         texts.into_iter().find(is_wanted).unwrap()
     }
 
+    /// Has the mail server refuse this address for good.
+    pub(super) fn refuse_mail_to(&self, address: &str) {
+        self.mailbox.refused.lock().push(address.to_owned());
+    }
+
     pub(super) fn mails_to(&self, address: &str) -> Vec<String> {
-        self.mailbox.0.lock().iter().filter(|letter| letter.address == address).map(|letter| letter.text.clone()).collect()
+        self.mailbox.letters.lock().iter().filter(|letter| letter.address == address).map(|letter| letter.text.clone()).collect()
     }
 }
 
@@ -203,7 +211,10 @@ impl Clock for HandClock {
 #[async_trait]
 impl Postman for Mailbox {
     async fn send(&self, letter: &Letter) -> Result<(), PostError> {
-        self.0.lock().push(letter.clone());
+        if self.refused.lock().contains(&letter.address) {
+            return Err(PostError::Undeliverable("550 5.1.1 no such user".to_owned()));
+        }
+        self.letters.lock().push(letter.clone());
         Ok(())
     }
 }

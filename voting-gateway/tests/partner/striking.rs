@@ -8,7 +8,7 @@ use voting_gateway::{PasswordRule, Role};
 use super::pair::{HOMES_PART, Pair, board, members, votes};
 
 /// Has two organisers strike the members with these numbers.
-async fn strike(pair: &Pair, id: ElectionId, numbers: &[&str]) {
+pub(super) async fn strike(pair: &Pair, id: ElectionId, numbers: &[&str]) {
     let asked = pair.home.election(id).request_strike(numbers.iter().copied(), "Left in May").await.unwrap();
     pair.home.gateway().create_account("olga@example.org", "Olga", "olgapass", &[Role::Admin], PasswordRule::Demo).await.unwrap();
     let olga = pair.home.client();
@@ -49,6 +49,8 @@ async fn the_partner_decrypts_what_is_left_of_a_minority_only_if_its_administrat
     pair.home.election(id).declare_roll_final().await.unwrap();
 
     let alarm = pair.alarm(id, GuardAlarmKind::MostStruck).await;
+    assert_eq!((alarm.sums[0].ballots, alarm.sums[0].struck), (3, 4));
+    assert_eq!(alarm.strike_reasons, ["Left in May"]);
     assert!(pair.parts(id).iter().all(|trustee| *trustee == HOMES_PART));
     pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap();
     pair.home.reaches(id, Phase::Tallied).await;

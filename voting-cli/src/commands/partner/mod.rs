@@ -81,7 +81,8 @@ Examples:
     },
     /// End a pairing, or reject one whose words differ
     ///
-    /// No new election is guarded. Those that are under way stay guarded until they are over.
+    /// No new election is guarded. Those that are under way stay guarded until they are over, and their members have had their time
+    /// to object.
     #[command(after_long_help = "Examples:\n  voting partner end Riverside")]
     End(StepArgs),
     /// Remove a pairing that has ended
@@ -108,6 +109,7 @@ struct StepArgs {
 Examples:
   voting partner tell-members                                                    on the server that runs the elections
   voting partner tell-members --scrutineer \"Ann Lee\" --email ann@example.org     on the partner's server
+  voting partner tell-members --objection-days 30                                on the partner's server
   voting partner tell-members --off")]
 struct TellArgs {
     #[command(flatten)]
@@ -118,8 +120,11 @@ struct TellArgs {
     /// The scrutineer's address
     #[arg(long, value_name = "ADDRESS", requires = "scrutineer")]
     email: Option<String>,
+    /// On the partner's server: how many days members have to object, from 3 to 90. It is 14 until you set it
+    #[arg(long, value_name = "DAYS")]
+    objection_days: Option<u16>,
     /// Stop telling members
-    #[arg(long, conflicts_with_all = ["scrutineer", "email"])]
+    #[arg(long, conflicts_with_all = ["scrutineer", "email", "objection_days"])]
     off: bool,
 }
 
@@ -196,12 +201,16 @@ fn question(pairing: &Pairing) -> String {
 }
 
 async fn tell_members(partners: &Partners, args: TellArgs, out: &Output) -> Result<()> {
-    let TellArgs { step, scrutineer, email, off } = args;
+    let TellArgs { step, scrutineer, email, objection_days, off } = args;
     let names_scrutineer = scrutineer.is_some();
-    let fits = |one: &Pairing| one.state != PairingState::Ended && (off || names_scrutineer == (one.role == PairingRole::Home));
+    let is_for_partner = names_scrutineer || objection_days.is_some();
+    let fits = |one: &Pairing| one.state != PairingState::Ended && (off || is_for_partner == (one.role == PairingRole::Home));
     let pairing = step.which.find_or_any(partners, fits).await?;
     let (name, mut change) = (&pairing.name, PairingChange::default());
+    change.objection_days = objection_days;
     match (pairing.role == PairingRole::Home, names_scrutineer) {
+        // At home, the server refuses this, and says who can do it.
+        (_, false) if objection_days.is_some() => {}
         (true, false) if !off => {
             let what = format!("to tell the members of {name}, this server needs a scrutineer");
             return Err(CliError::usage(what, "add --scrutineer NAME --email ADDRESS"));

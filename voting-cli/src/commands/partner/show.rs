@@ -94,6 +94,9 @@ fn describe(pairing: &Pairing, titles: &Titles, is_listed: impl Fn(&PairedElecti
     if pairing.state != PairingState::Ended {
         rows.push(("server", presence(pairing.is_present, pairing.last_seen_at.as_deref())));
         rows.push(("members", describe_telling(pairing)));
+        if let Some(days) = pairing.objection_days {
+            rows.push(("objections", format!("members who are told have {days} days")));
+        }
     }
     rows.extend(pairing.problem.clone().map(|problem| ("problem", problem)));
     let mut text = fields(&rows);
@@ -156,7 +159,7 @@ fn next_steps(pairing: &Pairing) -> Vec<String> {
         PairingState::Active => steps.push("create elections and meetings on this server with --partner".to_owned()),
         PairingState::Ending => {
             let server = if is_guard { format!("the server of {name}") } else { "this server".to_owned() };
-            steps.push(format!("the pairing ends by itself once its elections are finished or cancelled, on {server}"));
+            steps.push(format!("the pairing ends by itself once its elections are finished or cancelled, on {server}, and any time for objections is over"));
         }
         PairingState::Ended => steps.push(format!("when you no longer need it, on this server: voting partner remove {id}")),
         _ => {}
@@ -172,7 +175,7 @@ fn alarm_steps(pairing: &Pairing) -> Vec<String> {
     };
     // Accepting one alarm is no help beside another that nobody can accept.
     let can_go_on =
-        |election: &&PairedElection| Stop::of(&election.standing, &election.id).is_some_and(|stop| stop.remedy == Remedy::Accept);
+        |election: &&PairedElection| Stop::anywhere(&election.standing).is_some_and(|stop| stop.remedy == Remedy::Accept);
     let stopped = pairing.elections.iter().filter(can_go_on);
     stopped
         .map(|election| format!("to let `{}` go on, {who}: voting partner accept-alarm {}", election.title, election.id))

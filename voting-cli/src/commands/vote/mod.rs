@@ -301,6 +301,9 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
             if weights_may_reveal {
                 out.warn(REVEALING_WEIGHTS);
             }
+            for reason in election.full.small_sums.iter().flat_map(crate::disclosure::warnings) {
+                out.warn(format!("your vote may not stay secret: {reason}"));
+            }
             if is_on_paper {
                 out.warn("you have also voted on paper; this ballot will count instead");
             }

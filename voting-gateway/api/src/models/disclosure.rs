@@ -14,7 +14,7 @@ pub struct SecrecyWarning {
     /// The number of people who can vote. Present if they are fewer than three. A holder of proxies is one person.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub few: Option<u64>,
-    /// Present with `few` if a partner guards the vote. It decrypts nothing that so few people have voted on.
+    /// Present with `few` if a partner guards the vote. It raises an alarm before it decrypts what so few people have voted on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub uncountable: Option<bool>,
     /// Whether the totals are likely to add up in only one way. A holder's ballots count as one weight.

@@ -33,7 +33,7 @@ pub enum ProxyLapse {
     FromNextVote,
     /// The proxy of the earlier round does not apply in this run-off.
     NotCarriedOver,
-    /// The proxy works, but with it fewer than three people would answer a question. A partner would then count no question.
+    /// The proxy works, but with it fewer than three people would answer a question. A partner would then raise an alarm.
     TooFewPeople,
     /// A reason that this version does not know. Show the message.
     #[serde(other)]
@@ -58,8 +58,8 @@ impl ProxyWarning {
                 format!("{holder} held the proxy of {member} in the last round, but it could not be carried over to this one.")
             }
             ProxyLapse::TooFewPeople => format!(
-                "If all proxies are used, fewer than three people will answer one of the questions, and then no question can be \
-                 counted. It helps if {member} votes in person instead of through {holder}."
+                "If all proxies are used, fewer than three people will answer one of the questions. That could show how they voted, \
+                 so the partner may refuse to count. It helps if {member} votes in person instead of through {holder}."
             ),
             ProxyLapse::Other => format!("{holder} cannot vote for {member}."),
         };

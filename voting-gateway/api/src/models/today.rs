@@ -78,7 +78,7 @@ pub enum TodayKind {
     /// The partner has raised an alarm, and will not help to count.
     PartnerStopped,
     /// Voting is open, and one or two people have cast all the ballots on a question, with proxies. Unless a third person votes on
-    /// it, the partner will count no question.
+    /// it, the partner will raise an alarm before the count.
     TooFewPeople,
     /// A meeting is in session.
     MeetingInSession,

@@ -1,18 +1,19 @@
-//! Keeps proxies from costing an election with a partner its result.
+//! Warns of proxies that leave a question of an election with a partner to one or two people.
 //!
 //! ```text
 //!  a question has    fewer than three ballots            it is left out, and the others are counted
 //!                    enough, from three people or more   it is counted
-//!                    enough, from one or two people      no question is counted
+//!                    enough, from one or two people      the partner raises an alarm, and every question waits
 //! ```
 //!
-//! The ledger counts ballots, a partner counts people, and a decryption is for all questions or none. So nothing helps after the
-//! close. Until then, one more person's ballot does, and every step on the way says so.
+//! The ledger counts ballots, a partner counts people, and a decryption is for all questions or none. Until the close, one more
+//! person's ballot avoids the alarm, and every step on the way says so. Nobody can accept it at a partner of release 0.1.3, so with
+//! such a partner the step that leads there is refused.
 
 use std::collections::BTreeSet;
 
 use voting_api::PartnerName;
-use voting_core::election::{Phase, Precedence, Trustees};
+use voting_core::election::{Entitlement, Phase, Precedence, Trustees};
 use voting_core::entry::Wording;
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
@@ -53,14 +54,22 @@ pub(crate) fn questions_left_to_few(election: &ElectionState) -> Vec<usize> {
     if election.is_meeting() || min_ballots_with_proxies(election).is_none() {
         return Vec::new();
     }
-    (0..election.definition().contests.len()).filter(|contest| people_with_all_proxies(election, *contest) < MIN_PEOPLE).collect()
+    let people = |contest: usize| {
+        let may_answer = |voter: Entitlement| election.terms().may_answer(contest, voter);
+        people_with_all_proxies(election, election, election.entitled_in(contest).voters, &may_answer)
+    };
+    (0..election.definition().contests.len()).filter(|contest| people(*contest) < MIN_PEOPLE).collect()
 }
 
-fn people_with_all_proxies(election: &ElectionState, contest: usize) -> u64 {
-    let attendance = election.attendance();
-    let may_answer = |member: &Pseudonym| {
-        attendance.member(member).is_some_and(|attendee| election.terms().may_answer(contest, attendee.entitlement))
-    };
+/// Counts the people who would cast the ballots of the `voters` who are in a sum. `home` has the proxies.
+pub(super) fn people_with_all_proxies(
+    election: &ElectionState,
+    home: &ElectionState,
+    voters: u64,
+    is_in: &dyn Fn(Entitlement) -> bool,
+) -> u64 {
+    let attendance = home.attendance();
+    let may_answer = |member: &Pseudonym| attendance.member(member).is_some_and(|attendee| is_in(attendee.entitlement));
     let mut represented = BTreeSet::new();
     let mut holders = BTreeSet::new();
     for (member, attendee) in attendance.members() {
@@ -72,7 +81,7 @@ fn people_with_all_proxies(election: &ElectionState, contest: usize) -> u64 {
             holders.insert(proxy.holder);
         }
     }
-    let in_person = election.entitled_in(contest).voters.saturating_sub(represented.len() as u64);
+    let in_person = voters.saturating_sub(represented.len() as u64);
     // A holder who answers it in person is among those already.
     holders.retain(|holder| !may_answer(holder) || represented.contains(holder));
     in_person + holders.len() as u64
@@ -84,7 +93,7 @@ pub(crate) fn has_voted_in_person(election: &ElectionState, member: &Pseudonym) 
     ballot.is_some_and(|ballot| election.proxy_number(ballot.sequence) == 0)
 }
 
-/// Returns the first question that would keep an open election or vote from being counted if it closed now.
+/// Returns the first question that would raise an alarm in an open election or vote if it closed now.
 pub(crate) fn question_with_too_few_people(election: &ElectionState) -> Option<u16> {
     let min_ballots = min_ballots_with_proxies(election)?;
     if election.phase() != Phase::Open {
@@ -114,7 +123,7 @@ fn has_ballots_of_few_people(election: &ElectionState, contest: usize, min_ballo
 }
 
 /// Refuses to settle paper marks that would take out so many online ballots that those of too few people are left.
-pub(crate) fn check_marks_leave_enough_people(election: &ElectionState) -> Result<(), Problem> {
+pub(super) fn check_marks_leave_enough_people(election: &ElectionState) -> Result<(), Problem> {
     let Some(min_ballots) = min_ballots_with_proxies(election) else { return Ok(()) };
     if election.terms().paper() != Some(Precedence::PaperWins) || election.phase() != Phase::Closed {
         return Ok(());

@@ -10,9 +10,9 @@ use voting_api::{ElectionPartner, PairingState, PartnerName};
 use voting_core::crypto::PublicKey;
 use voting_core::election::{ElectionDefinition, Phase, Secrecy, SecrecyLevel, Trustee, Trustees};
 use voting_core::sealed::SealedContest;
-use voting_core::state::ElectionState;
+use voting_core::state::{Duty, ElectionState};
 
-use super::few_people::{check_marks_leave_enough_people, question_with_too_few_people};
+use super::few_people::{check_enough_people, check_marks_leave_enough_people, question_with_too_few_people};
 use super::service::Elections;
 use crate::codes::Code;
 use crate::partner::{MAX_HISTORY_BYTES, PairingRecord, refusal};
@@ -127,6 +127,26 @@ impl Elections {
         Ok(pairing.filter(|pairing| !pairing.reads(format)).map(|_| partner.name))
     }
 
+    /// Whether the partner of an election or a vote lets its administrator accept a count of too few people.
+    pub async fn partner_can_accept(&self, election: &ElectionState) -> Result<bool, Problem> {
+        let id = election.meeting_id().unwrap_or_else(|| election.id());
+        let root = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        let pairing = self.partners.guard_of(&root).await?.and_then(|(_, pairing)| pairing);
+        Ok(pairing.is_some_and(|pairing| pairing.tests_sums))
+    }
+
+    /// Refuses to close by hand if the partner would never count the ballots.
+    pub(super) async fn check_partner_can_count(&self, election: &ElectionState) -> Result<(), Problem> {
+        let Err(refusal) = check_enough_people(election) else { return Ok(()) };
+        if self.partner_can_accept(election).await? { Ok(()) } else { Err(refusal) }
+    }
+
+    /// Refuses to settle paper marks if the partner would never count the online ballots that are left.
+    pub async fn check_partner_can_count_rest(&self, election: &ElectionState) -> Result<(), Problem> {
+        let Err(refusal) = check_marks_leave_enough_people(election) else { return Ok(()) };
+        if self.partner_can_accept(election).await? { Ok(()) } else { Err(refusal) }
+    }
+
     /// Describes the partner of an election, of a meeting, or of a vote's meeting.
     pub(crate) async fn partner_of(&self, election: &Arc<ElectionState>) -> Result<Option<ElectionPartner>, Problem> {
         self.partners.of_election(election).await
@@ -166,15 +186,24 @@ pub(crate) fn awaits_partner(election: &ElectionState) -> bool {
         && matches!(election.duties().as_slice(), [(PARTNER, _)])
 }
 
+/// Whether the partner's part of the decryption must come before home's, which is otherwise first.
+///
+/// With home's part, the partner's operator could read the votes of [too few voters](too_few_voters) without accepting anything in
+/// public. So home waits. It cannot wait for every sum that [fails the test](super::exposing_sums), because a partner of release
+/// 0.1.3 would wait for home.
+pub fn partner_decrypts_first(election: &ElectionState) -> bool {
+    has_partner(election.definition()) && election.duties().contains(&(PARTNER, Duty::Decrypt)) && too_few_voters(election)
+}
+
 /// Whether a count is due that would show how fewer than three people have answered a question. A holder of proxies is one person.
 ///
-/// Neither of two partners does its part then, because the other could finish the count alone.
+/// A server of release 0.1.3 never does its part then.
 pub fn too_few_voters(election: &ElectionState) -> bool {
     let has_too_few = |contest: usize| is_answered_by_too_few(election, contest) && !election.has_unopened_ballots(contest);
     election.phase() == Phase::Closed && !election.duties().is_empty() && (0..election.definition().contests.len()).any(has_too_few)
 }
 
-/// Whether an open election has a partner, and too few ballots or [too few voters](too_few_voters) to be counted if it closed now.
+/// Whether an open election has a partner, and too few ballots or [too few voters](too_few_voters) if it closed now.
 /// After the close, whether settling its paper marks would leave too few.
 pub fn lacks_voters(election: &ElectionState) -> bool {
     let definition = election.definition();

@@ -16,7 +16,6 @@ use voting_core::time::Timestamp;
 
 use super::custody::{is_server_alone, server_in};
 use super::disclosure::Disclosure;
-use super::few_people::check_enough_people;
 use super::partnered::is_decrypted_by_servers;
 use super::preconditions;
 use super::server_trustee::{has_nothing_to_count, lacks_only_server};
@@ -142,7 +141,7 @@ impl Elections {
         let may_reveal = publish == Publish::OnceWarned && before.tally().is_some();
         let now = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
         if !matches!(before.phase(), Phase::Closed | Phase::Tallied) {
-            check_enough_people(before)?;
+            self.check_partner_can_count(before).await?;
             self.ledgers.advance(before, Phase::Closed).await?;
         }
         let closed = now()?;

@@ -21,7 +21,7 @@ use voting_core::state::{Duty, ElectionState, Restore};
 use voting_core::time::Timestamp;
 
 use super::custody::{CountOrder, server_in};
-use super::partnered::{awaits_partner, has_partner, is_decrypted_by_servers, too_few_voters};
+use super::partnered::{awaits_partner, has_partner, is_decrypted_by_servers, partner_decrypts_first};
 use super::service::Elections;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -231,7 +231,7 @@ fn server_duty(election: &ElectionState) -> Option<Duty> {
     if !matches!(election.phase(), Phase::Ready | Phase::Closed) {
         return None;
     }
-    if has_partner(election.definition()) && too_few_voters(election) {
+    if partner_decrypts_first(election) {
         return None;
     }
     let (server, _) = server_in(election.definition())?;

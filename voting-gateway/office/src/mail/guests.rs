@@ -5,7 +5,7 @@
 
 use tokio::sync::watch;
 use voting_core::ids::ElectionId;
-use voting_core::seams::{KeyClass, Op, StoreError};
+use voting_core::seams::{KeyClass, Op, StoreError, StoreKey};
 
 use super::guest_mail::{GuestMail, ID_PREFIX, PURPOSE};
 use super::notices::{NOTICE_PREFIX, queued_guest_mail};
@@ -48,17 +48,26 @@ impl Mail {
         Ok(MAX_DUE.saturating_sub(of_election).min(MAX_ALL_DUE - due.len()))
     }
 
-    /// Whether a mail about a guarded election is waiting to be sent.
+    /// Whether a mail about a guarded election is waiting to be sent. If the queue is too long to look through, one may be.
     pub async fn has_guest_mail(&self, election: ElectionId) -> Result<bool, StoreError> {
         let (queued, own) = (self.store.list(TAG, KeyClass::Account, NOTICE_PREFIX, None, MAX_ALL_DUE).await?, id_prefix(election));
-        Ok(queued.iter().any(|(key, _)| key.path().contains(&own)))
+        Ok(queued.len() == MAX_ALL_DUE || queued.iter().any(|(key, _)| key.path().contains(&own)))
     }
 
     /// Returns the write that queues a mail about a guarded election. `occasion` tells it from all others, and is not revealed.
-    pub fn guest_mail(&self, election: ElectionId, occasion: &str, letter: Letter) -> Result<Op, Problem> {
+    ///
+    /// Once the mail server has accepted it, the time is stored under `receipt`, which is among the election's guarded data.
+    pub fn guest_mail(
+        &self,
+        election: ElectionId,
+        occasion: &str,
+        letter: Letter,
+        receipt: Option<&StoreKey>,
+    ) -> Result<Op, Problem> {
         let letter = Letter { id: id_prefix(election) + &short_hash(occasion), ..letter };
         let sealed = encrypt(&self.secret, PURPOSE, &to_json(&letter)?).map_err(Problem::internal)?;
-        Ok(queued_guest_mail(self.clock.now(), &letter.id, GuestMail { sealed })?)
+        let receipt = receipt.map(|key| key.path().to_owned());
+        Ok(queued_guest_mail(self.clock.now(), &letter.id, GuestMail { sealed, receipt })?)
     }
 
     /// Deletes the queued and stored mails about a guarded election. There are no delivery records, and bounces are not kept.

@@ -419,7 +419,11 @@ impl Sender {
                         noted.map_err(|problem| StoreError::Unavailable(problem.code().to_owned()))?;
                     }
                 }
-                Ok(()) => {}
+                Ok(()) => {
+                    if let Notice::Guest(guest) = &waiting.notice {
+                        ops.extend(guest.accepted(self.mail.clock.now())?);
+                    }
+                }
             }
             was_written(store.batch(ops).await)?; // it may have been erased meanwhile
         }

@@ -46,4 +46,5 @@ pub use service::Meetings;
 #[cfg(feature = "minutes")]
 pub(crate) use view::vote_model;
 pub use votes::check_on_agenda;
+pub use warnings::warning as secrecy_warning;
 pub use withheld::{Withheld, check_bundle_is_public};

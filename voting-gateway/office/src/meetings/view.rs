@@ -12,7 +12,6 @@ use super::own_quorum::missed_quorum;
 use super::warnings::warning;
 use crate::agenda::{self, audience_name, quorum_status};
 use crate::elections::corrections::corrections;
-use crate::elections::partnered::{has_partner, too_few_voters};
 use crate::ledger::visibility::{counted_voters, is_visible};
 
 /// Describes a meeting in this state of its chain, and each of its votes with `describe`.
@@ -147,7 +146,7 @@ pub(super) fn obstacle(vote: &ElectionState) -> Option<VoteObstacle> {
         return Some(VoteObstacle::Paper);
     }
     let trustees = vote.definition().secrecy.trustees().filter(|_| vote.tally().is_none())?;
-    if vote.voted() < trustees.min_ballots || (has_partner(vote.definition()) && too_few_voters(vote)) {
+    if vote.voted() < trustees.min_ballots {
         return Some(VoteObstacle::Ballots);
     }
     (vote.definition().secrecy.level() == SecrecyLevel::Guarded).then_some(VoteObstacle::Trustees)

@@ -34,7 +34,7 @@ pub(super) fn warning_before(
 }
 
 /// Returns what a vote may reveal, from its call to its close.
-pub(super) fn warning(state: &LedgerState, vote: &ElectionState) -> Option<SecrecyWarning> {
+pub fn warning(state: &LedgerState, vote: &ElectionState) -> Option<SecrecyWarning> {
     let called_at = vote.vote()?.call().filter(|_| vote.phase() == Phase::Open)?.timestamp;
     let meeting = state.election(vote.meeting_id()?)?;
     let key = Digest::of_parts("voting/vote-warning/v1", &[&vote.context().0, &called_at.as_millis().to_be_bytes()]);

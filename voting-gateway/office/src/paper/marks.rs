@@ -11,7 +11,6 @@ use voting_core::state::{ElectionState, PaperState};
 use super::service::{Paper, paper_of};
 use crate::agenda::Instructions;
 use crate::codes::Code;
-use crate::elections::few_people::check_marks_leave_enough_people;
 use crate::keyring::ElectionSecret;
 use crate::ledger::members::roll_id;
 use crate::problem::{LineError, Problem};
@@ -90,7 +89,6 @@ impl Paper {
         if self.election(id)?.awaits_final_roll() {
             return Err(Code::RollNotFinal.into());
         }
-        check_marks_leave_enough_people(&*self.election(id)?)?;
         let due = |paper: &PaperState| match expected {
             Some(expected) if expected != paper.marked() => {
                 let detail =

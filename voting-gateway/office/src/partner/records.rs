@@ -40,6 +40,12 @@ pub struct PairingRecord {
     /// The newest format of elections that the partner understands, if it has said so.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub format: Option<u8>,
+    /// Whether the partner tests every sum, and lets its administrator accept those that fail. Release 0.1.3 does not.
+    #[serde(default)]
+    pub tests_sums: bool,
+    /// How many days the partner gives members to object, if it has said so.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub objection_days: Option<u16>,
 }
 
 impl PairingRecord {

@@ -208,6 +208,8 @@ mod tests {
             scrutineer: None,
             has_copy: true,
             format: None,
+            tests_sums: false,
+            objection_days: None,
         };
         let standing = GuardStanding::default();
         Reliance {

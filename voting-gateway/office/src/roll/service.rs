@@ -184,6 +184,11 @@ impl Rolls {
         self.weights.may_reveal(self.store.as_ref(), election).await
     }
 
+    /// Returns the weights and audiences on the roll of an election or a meeting. They are cached.
+    pub async fn entitlements(&self, election: &ElectionState) -> Result<Arc<crate::weights::Entitlements>, StoreError> {
+        self.weights.entitlements(self.store.as_ref(), election).await
+    }
+
     /// Writes voters without telling the ledger, and returns the size of the roll. Nobody else may change that roll meanwhile.
     pub async fn seed(&self, election: ElectionId, voters: &[Voter]) -> Result<u64, Problem> {
         Ok(write::add(self.store.as_ref(), election, voters).await?.total)

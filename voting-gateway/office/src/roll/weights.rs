@@ -15,7 +15,7 @@ use voting_core::state::ElectionState;
 use super::directory::stamp;
 use super::{READ_BATCH_LEN, page};
 use crate::ledger::members::roll_id;
-use crate::weights::{Classes, Exposure, Part, Weights};
+use crate::weights::{Classes, Entitlements, Exposure, Part, Weights};
 
 /// Far more weighted, sealed elections than are ever prepared or open at one time.
 const MAX_ROLLS: NonZeroUsize = NonZeroUsize::new(256).expect("not zero");
@@ -31,8 +31,17 @@ struct Reading {
     exposure: Option<(Digest, Exposure)>,
 }
 
-/// The number of voters with each weight and set of audiences.
-pub(super) type Entitlements = BTreeMap<(u64, u32), u64>;
+impl Reading {
+    /// Keeps the complete reading of a fixed roll, so that a corrected address or a bounce causes no other. Returns whether it has.
+    fn keep_if_final(&mut self, election: &ElectionState) -> bool {
+        let is_final = is_fixed(election) && self.voters.values().sum::<u64>() >= election.roll_size();
+        if is_final {
+            self.declared = election.roll();
+            self.stamp = None;
+        }
+        is_final
+    }
+}
 
 /// Its lock lets concurrent requests share one reading.
 type Slot = Arc<tokio::sync::Mutex<Option<Reading>>>;
@@ -64,19 +73,17 @@ impl RollWeights {
     pub(super) async fn entitlements(&self, store: &dyn Store, election: &ElectionState) -> Result<Arc<Entitlements>, StoreError> {
         let slot = Arc::clone(self.0.lock().get_or_insert(election.id(), Slot::default));
         let mut known = slot.lock().await;
-        Ok(Arc::clone(&refreshed(&mut known, store, election).await?.voters))
+        let reading = refreshed(&mut known, store, election).await?;
+        reading.keep_if_final(election);
+        Ok(Arc::clone(&reading.voters))
     }
 
     async fn exposure(&self, store: &dyn Store, election: &ElectionState) -> Result<Exposure, StoreError> {
         let slot = Arc::clone(self.0.lock().get_or_insert(election.id(), Slot::default));
         let mut known = slot.lock().await;
         let reading = refreshed(&mut known, store, election).await?;
-        if is_fixed(election) {
-            if reading.voters.values().sum::<u64>() < election.roll_size() {
-                return Ok(Exposure::Undecided);
-            }
-            // From now on, a corrected address or a bounce must not cause another reading.
-            (reading.declared, reading.stamp) = (election.roll(), None);
+        if is_fixed(election) && !reading.keep_if_final(election) {
+            return Ok(Exposure::Undecided);
         }
         if let Some((_, exposure)) = reading.exposure.filter(|(context, _)| *context == election.context()) {
             return Ok(exposure);
@@ -87,6 +94,11 @@ impl RollWeights {
         reading.exposure = Some((election.context(), exposure));
         Ok(exposure)
     }
+}
+
+/// Whether these weights are likely to reveal a vote. In doubt, they are. It may take a fraction of a second.
+pub fn are_weights_telling(voters: &Entitlements, charter: &Charter) -> bool {
+    examine(voters, charter) != Exposure::Hidden
 }
 
 /// Examines each audience with the contests in which its weights count, and then each contest's further sums.

@@ -37,6 +37,9 @@ pub(crate) const MIN_PEOPLE: u64 = 3;
 /// Search steps for one result or one roll. They take a fraction of a second, and a request may be waiting.
 const MAX_STEPS: u64 = 4_000_000;
 
+/// The number of voters with each weight and set of audiences.
+pub type Entitlements = BTreeMap<(u64, u32), u64>;
+
 /// What the weights tell about individual votes, from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Exposure {

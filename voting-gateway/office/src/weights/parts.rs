@@ -77,11 +77,16 @@ impl<'a> Classes<'a> {
     /// Names the classes that have fewer than `least` people. A class of everybody is no group.
     pub(crate) fn small(&self, people: impl Iterator<Item = (u32, u64)>, least: u64, cause: GroupRisk) -> Vec<GroupDisclosure> {
         let name = |(class, people): (u32, u64)| {
-            let mut found = self.name(&Set::from([class]), cause);
+            let mut found = self.name_of(class, cause);
             found.people = Some(people);
             found
         };
         people.filter(|(_, people)| self.classes.len() > 1 && (1..least).contains(people)).map(name).collect()
+    }
+
+    /// Names one class.
+    pub(crate) fn name_of(&self, class: u32, cause: GroupRisk) -> GroupDisclosure {
+        self.name(&Set::from([class]), cause)
     }
 
     /// Returns the parts, beginning with those of the fewest classes. `each` is the most that a ballot gives one option.

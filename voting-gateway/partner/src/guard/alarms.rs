@@ -1,12 +1,13 @@
 //! What a partner refuses to go along with, and what its administrator has accepted.
 
 use serde::{Deserialize, Serialize};
-use voting_api::{GuardAlarm, GuardAlarmKind, GuardLosses};
+use voting_api::{ExposingSum, GuardAlarm, GuardAlarmKind, GuardLosses};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
 
 use crate::codes::Code;
 use crate::problem::Problem;
+use crate::text::bound_causes;
 
 /// A home that forks again and again must not fill the record.
 const MAX_ALARMS: usize = 100;
@@ -35,6 +36,7 @@ impl Alarm {
                 | GuardAlarmKind::RolledBack
                 | GuardAlarmKind::ClosedEarly
                 | GuardAlarmKind::MostStruck
+                | GuardAlarmKind::ExposingSum
                 | GuardAlarmKind::PartnerRestored
         );
         Self { shown, is_passing: false }
@@ -52,6 +54,13 @@ impl Alarm {
 
     pub(super) fn with_losses(mut self, losses: GuardLosses) -> Self {
         self.shown.losses = Some(losses);
+        self
+    }
+
+    pub(super) fn with_sums(mut self, sums: Vec<ExposingSum>, strike_reasons: Vec<String>) -> Self {
+        self.shown.sums = sums;
+        self.shown.strike_reasons = strike_reasons;
+        bound_causes(&mut self.shown);
         self
     }
 
@@ -100,6 +109,11 @@ impl Alarms {
         self.0.iter().map(|alarm| &alarm.shown).find(|alarm| alarm.accepted_at.is_none() && alarm.vote.is_none())
     }
 
+    /// Returns an alarm that waits for the administrator, even if it holds up only one vote of a meeting.
+    pub(super) fn undecided(&self) -> Option<&GuardAlarm> {
+        self.0.iter().map(|alarm| &alarm.shown).find(|alarm| alarm.can_accept && alarm.accepted_at.is_none())
+    }
+
     pub(crate) fn shown(&self) -> Vec<GuardAlarm> {
         self.0.iter().map(|alarm| alarm.shown.clone()).collect()
     }
@@ -136,6 +150,10 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
         GuardAlarmKind::MostStruck => {
             "More than half of the ballots were taken out by striking their voters from the roll. That could expose how the others \
              voted, so the partner decrypts only if its administrator accepts this."
+        }
+        GuardAlarmKind::ExposingSum => {
+            "A total could show how people voted, because fewer than three people cast its ballots, or because strikes and paper \
+             ballots took more than half of them out. The partner decrypts only if its administrator accepts this."
         }
         GuardAlarmKind::ClosedEarly => {
             "By the partner's clock, voting was closed before its deadline. Check both clocks. \

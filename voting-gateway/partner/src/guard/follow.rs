@@ -19,6 +19,7 @@ use super::history::History;
 use super::record::{Guarded, HISTORY_PREFIX, HomeRecord, history_name};
 use super::remote::Remote;
 use super::roll::Voters;
+use super::sums::Forecast;
 use super::{Followed, Guard};
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -43,6 +44,7 @@ pub(super) struct Following {
     /// While it is a rival, the blocks of the former.
     pub(super) own_marks: Vec<Mark>,
     pub(super) voters: Voters,
+    pub(super) forecast: Option<Forecast>,
     /// A roll that home has sent and that is not taken yet, with its version.
     pub(super) offered: Option<(Digest, Roll)>,
     /// Steps as a trustee that are still to be sent.
@@ -72,6 +74,7 @@ impl Following {
             history: None,
             own_marks: Vec::new(),
             voters: Voters::default(),
+            forecast: None,
             offered: None,
             outbox: VecDeque::new(),
             reported: BTreeMap::new(),
@@ -114,6 +117,9 @@ impl Following {
     async fn round(&mut self) -> Result<Next, Failure> {
         let record = self.guard.storage.election(self.id).await?;
         let home = self.guard.storage.home(&record.home).await?;
+        if record.erased_at.is_some() {
+            self.voters = Voters::default();
+        }
         if self.history.is_none()
             && let Some(branch) = &record.branch
         {
@@ -138,7 +144,8 @@ impl Following {
         let Some(update) = answer else { return Ok(self.mind_absence(&home, &record).await?) };
         self.has_heard = true;
         self.reported.extend(request.statements.keys().filter_map(|id| Some((*id, record.statements.get(id)?.of))));
-        let is_last = request.is_done && update.blocks.is_none() && (!update.is_erased || record.erased_at.is_some());
+        let knows_of_erasure = !update.is_erased || record.is_erasure_due || record.erased_at.is_some();
+        let is_last = request.is_done && update.blocks.is_none() && knows_of_erasure;
         if is_last && self.settle(&record).await? {
             return Ok(Next::Done);
         }
@@ -173,12 +180,8 @@ impl Following {
 
     async fn take(&mut self, home: &HomeRecord, record: &Guarded, update: Update) -> Result<Next, Problem> {
         let Update { blocks, roll_version, roll, pass, units, is_erased, refusal } = update;
-        // Erasing must not be home's way to keep members from being told, or a count from being finished.
-        let is_erasure_due = is_erased && record.erased_at.is_none();
-        if is_erasure_due && record.sealed_key.is_none() && !self.guard.owes_notices(home, record).await? {
-            self.guard.erase(self.id).await?;
-            self.voters = Voters::default();
-        } else if is_erasure_due && blocks.is_none() {
+        // Home answers at once until it hears that this server has erased too.
+        if is_erased && record.is_erasure_due && record.erased_at.is_none() && blocks.is_none() {
             sleep(LOOK_AGAIN).await;
         }
         let pass = pass.map(|pass| pass.chars().filter(char::is_ascii_alphanumeric).take(MAX_PASS_BYTES).collect::<String>());
@@ -187,6 +190,7 @@ impl Following {
             if !record.is_announced {
                 record.pass.clone_from(&pass);
             }
+            record.is_erasure_due |= is_erased;
             record.units = if units.is_known() { units } else { record.units };
             Ok(())
         };
@@ -304,7 +308,7 @@ impl Following {
 
     fn note_trouble(&self, home: &HomeRecord, record: &Guarded) {
         let waits = "The count waits until the continuous copy of this server works again.";
-        let detail = record.alarms.stopping().map(|alarm| alarm.detail.as_str());
+        let detail = record.alarms.stopping().or_else(|| record.alarms.undecided()).map(|alarm| alarm.detail.as_str());
         let detail = detail.or_else(|| (record.waits_for == Some(GuardWait::Copy)).then_some(waits));
         if let Some(followed) = self.guard.followed.lock().get_mut(&self.id) {
             followed.trouble = detail.map(|detail| format!("This server guards “{}” for {}. {detail}", record.title, home.name));

@@ -8,7 +8,7 @@ use voting_core::epoch::Genesis;
 use voting_core::ids::Digest;
 
 use super::Guard;
-use super::record::HomeRecord;
+use super::record::{HomeRecord, USUAL_OBJECTION_DAYS};
 use super::remote::{Remote, RemoteError};
 use crate::codes::Code;
 use crate::invitation::Link;
@@ -54,6 +54,8 @@ impl Guard {
             ended_at: None,
             shares_addresses: false,
             scrutineer: None,
+            objection_days: USUAL_OBJECTION_DAYS,
+            decrypts_second: false,
         };
         self.storage.insert_home(&home).await?;
         self.changed.send_replace(());

@@ -18,7 +18,7 @@ use super::history::Replayed;
 use super::history::{self, Seen};
 use super::record::{Guarded, HISTORY_PREFIX, HomeRecord, RollRecord, Statement};
 use super::roll::{self, Declared, Verdict, Voters};
-use crate::elections::partnered::too_few_voters;
+use super::sums::{self, Forecast};
 use crate::problem::Problem;
 
 /// Two clocks may differ by this much. A close that is less early only waits for the deadline.
@@ -36,6 +36,7 @@ impl Following {
             loss => self.stand_by(&replayed, is_rival, loss.is_some()).await?,
         };
         let record = self.take_roll(home, record, &replayed).await?;
+        self.note_warning(&record, &replayed.election).await?;
 
         let size = replayed.election.roll_size() + record.roll.spare;
         let claims =
@@ -45,6 +46,14 @@ impl Following {
         if let Verdict::Broken(kind) = verdict {
             found.push(Alarm::new(kind, b"", now));
         }
+        let mut barred = Vec::new();
+        for count in replayed.all() {
+            let Some(alarm) = sums::alarm_about(count, &replayed, home, now) else { continue };
+            if !record.alarms.is_accepted(&alarm) {
+                barred.push(count.id());
+            }
+            found.push(alarm);
+        }
         let mut alarms = record.alarms.clone();
         alarms.update(&found);
         let mut waits_for = None;
@@ -52,7 +61,7 @@ impl Following {
             if verdict == Verdict::Kept {
                 self.sign(home, &record, &replayed).await?;
             }
-            waits_for = self.attend(&record, &replayed, verdict == Verdict::Kept, &mut found).await?;
+            waits_for = self.attend(&record, &replayed, verdict == Verdict::Kept, &barred, &mut found).await?;
         } else {
             self.outbox.clear();
         }
@@ -90,6 +99,8 @@ impl Following {
             record.title.clone_from(&election.definition().title);
             record.phase = election.phase();
             record.struck = election.determinations().struck().voters;
+            record.roll_size = election.roll_size();
+            record.has_deeds = !replayed.deeds.is_empty();
             record.is_announced |= election.was_announced();
             Ok(())
         };
@@ -150,6 +161,22 @@ impl Following {
         Ok(after)
     }
 
+    /// Puts into the record what the election's sums may show, for this server's page.
+    async fn note_warning(&mut self, record: &Guarded, election: &ElectionState) -> Result<(), Problem> {
+        let Some(roll) = record.roll.stored.filter(|_| Forecast::applies_to(election)) else { return Ok(()) };
+        let forecast = Forecast::of(self.forecast.take(), roll, &self.voters, election).await?;
+        let warning = forecast.warning(election);
+        self.forecast = Some(forecast);
+        if warning == record.warning {
+            return Ok(());
+        }
+        let note = |record: &mut Guarded| {
+            record.warning.clone_from(&warning);
+            Ok(())
+        };
+        self.guard.storage.change(self.id, note).await.map(drop)
+    }
+
     /// Returns the alarms that follow from the state and this server's own circumstances.
     fn objections_to(
         home: &HomeRecord,
@@ -160,7 +187,7 @@ impl Following {
     ) -> Vec<Alarm> {
         let (election, mut found) = (&replayed.election, Vec::new());
         // Home has had this server's part, and need not have recorded it in order to read the result.
-        let is_dropped = |one: &&Arc<ElectionState>| one.phase() == Phase::Cancelled && one.tally().is_none();
+        let is_dropped = |one: &&Arc<ElectionState>| one.phase() == Phase::Cancelled;
         for one in replayed.all().filter(is_dropped).filter(|one| record.decrypted.contains_key(&one.id())) {
             found.push(Alarm::new(GuardAlarmKind::CountDropped, &one.id().0, now).in_vote(one.meeting_id().map(|_| one.id())));
         }
@@ -177,19 +204,11 @@ impl Following {
         if is_fixed && election.closed_height().is_some() && now.saturating_add(CLOCK_TOLERANCE) < election.closes_at() {
             found.push(Alarm::new(GuardAlarmKind::ClosedEarly, b"", now));
         }
-        // By striking all other voters, home could have the ballots of a few decrypted by themselves.
-        if election.determinations().struck_ballots() > election.voted() && !election.duties().is_empty() {
-            found.push(Alarm::new(GuardAlarmKind::MostStruck, b"", now));
-        }
         if let Some(restored) = own_restore.filter(|restored| Some(*restored) > record.known_restore)
             && record.sealed_key.is_some()
             && needs_key
         {
             found.push(Alarm::new(GuardAlarmKind::PartnerRestored, &restored.as_millis().to_le_bytes(), now));
-        }
-        for one in replayed.all().filter(|one| too_few_voters(one)) {
-            let vote = one.meeting_id().map(|_| one.id());
-            found.push(Alarm::new(GuardAlarmKind::TooFewVoters, &one.id().0, now).in_vote(vote).passing(true));
         }
         found
     }

@@ -7,7 +7,6 @@ use std::time::Duration;
 use tokio::task::{AbortHandle, JoinSet};
 use tokio::time::{Instant, sleep, sleep_until};
 use tracing::{info, warn};
-use voting_core::election::NEWEST_FORMAT;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
 
@@ -24,6 +23,8 @@ use crate::wire::{self, KeyAnswer, Watch, Work};
 const COPY_LOOK_EVERY: Duration = Duration::from_millis(500);
 /// A home may restart without its partner's administrator getting a mail.
 const AWAY_GRACE: Duration = Duration::from_mins(2);
+/// The pause of an ending pairing that waits for objections. Home takes a longer one for an absence.
+const ENDING_PAUSE: Duration = Duration::from_secs(2);
 /// The keys that one answer can ask for. Each waits for the continuous copy.
 const MAX_KEYS_WANTED: usize = 5;
 
@@ -120,12 +121,13 @@ impl Link {
         self.note_answer();
         let home = self.guard.storage.change_home(&self.id, |home| take_over(home, &work)).await?;
         // A home that never holds a request must not keep a core busy.
-        if std::mem::replace(&mut self.seen, work.version) == work.version {
+        let is_news = std::mem::replace(&mut self.seen, work.version) != work.version;
+        if !is_news {
             sleep_until(asked_at + RETRY_MIN).await;
         }
         if home.is_confirmed {
             for id in work.elections.iter().take(2 * MAX_RUNNING) {
-                self.follow_listed(&home, &remote, *id).await?;
+                self.follow_listed(&home, &remote, *id, is_news).await?;
             }
         }
         // A refusal is not kept, so that the next announcement is judged anew.
@@ -134,6 +136,10 @@ impl Link {
             self.keys.insert(*id, self.guard.answer_for_key(&home, *id, *voters).await?);
         }
         if home.is_ending && work.is_ending && work.elections.is_empty() && self.is_idle() {
+            if self.guard.owes_any_members(&home).await? {
+                sleep(ENDING_PAUSE).await;
+                return Ok(());
+            }
             self.end().await?;
             let _: Result<Work, _> = remote.ask(wire::WATCH, &Watch { has_ended: true, seen: None, ..self.request(&home) }).await;
         }
@@ -141,16 +147,7 @@ impl Link {
     }
 
     fn request(&self, home: &HomeRecord) -> Watch {
-        Watch {
-            is_confirmed: home.is_confirmed,
-            is_ending: home.is_ending,
-            has_ended: false,
-            has_copy: self.guard.has_copy(),
-            format: Some(NEWEST_FORMAT),
-            scrutineer: home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()),
-            keys: self.keys.clone(),
-            seen: self.seen,
-        }
+        Watch { keys: self.keys.clone(), seen: self.seen, ..self.guard.state_for(home) }
     }
 
     /// At the first call, and after home has moved, it takes up the unsettled elections.
@@ -176,7 +173,13 @@ impl Link {
         due.into_iter().for_each(|(_, id)| self.follow(remote, id));
     }
 
-    async fn follow_listed(&mut self, home: &HomeRecord, remote: &Arc<Remote>, id: ElectionId) -> Result<(), Problem> {
+    async fn follow_listed(
+        &mut self,
+        home: &HomeRecord,
+        remote: &Arc<Remote>,
+        id: ElectionId,
+        is_news: bool,
+    ) -> Result<(), Problem> {
         self.forget_finished();
         if self.running.contains_key(&id) || self.running.len() >= 2 * MAX_RUNNING {
             return Ok(());
@@ -184,6 +187,8 @@ impl Link {
         let guard = &self.guard;
         match guard.storage.find(id).await? {
             Some(record) if record.home != home.id => return Ok(()),
+            // Home lists it until this server has erased it too, which may take weeks.
+            Some(record) if !is_news && record.is_settled && record.is_erasure_due && record.erased_at.is_none() => return Ok(()),
             Some(_) => {}
             None if guard.lack_of_room(home).await?.is_some() => return Ok(()),
             // Following it is the way to say that the key is missing.
@@ -242,6 +247,7 @@ impl Link {
         // A home that is gone cannot agree to the end, and none of its elections is left to strand.
         if home.is_ending
             && self.guard.storage.elections(is_needed).await.is_ok_and(|needed| needed.is_empty())
+            && self.guard.owes_any_members(home).await.is_ok_and(|owes| !owes)
             && self.end().await.is_ok()
         {
             return;
@@ -260,5 +266,6 @@ fn take_over(home: &mut HomeRecord, work: &Work) -> Result<(), Problem> {
     home.is_confirmed_there = work.is_confirmed;
     home.is_ending |= work.is_ending;
     home.shares_addresses = work.shares_addresses;
+    home.decrypts_second = work.decrypts_second;
     Ok(())
 }

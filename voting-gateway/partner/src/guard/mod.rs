@@ -25,6 +25,7 @@ mod replayed;
 mod retention;
 mod roll;
 pub mod storage;
+mod sums;
 mod trustee;
 
 pub use history::Replayed;

@@ -1,6 +1,7 @@
 //! What an administrator does with the pairings in which this server guards another.
 
 use std::cmp::Reverse;
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use tokio::time::timeout;
@@ -19,6 +20,8 @@ use crate::wire::{self, Watch, Work};
 
 /// How long rejecting a pairing waits to tell home.
 const FAREWELL_WAIT: Duration = Duration::from_secs(3);
+/// The days that members can be given to object: more than a weekend, and no longer than their addresses are worth keeping.
+const OBJECTION_DAYS: RangeInclusive<u16> = 3..=90;
 
 impl Guard {
     /// Returns the pairings, the oldest first.
@@ -44,7 +47,8 @@ impl Guard {
         self.show_pairing(home).await
     }
 
-    /// Guards no new election. The pairing lasts until the unfinished ones are over. An unconfirmed one has none, and ends at once.
+    /// Guards no new election. The pairing lasts until the unfinished ones are over, and their members have had their time to object.
+    /// An unconfirmed one has none, and ends at once.
     pub async fn end(&self, id: &str) -> Result<Pairing, Problem> {
         let now = self.clock.now();
         let end = |home: &mut HomeRecord| {
@@ -68,6 +72,13 @@ impl Guard {
         if home.ended_at.is_some() {
             return Err(invalid("this pairing has ended"));
         }
+        if change.objection_days.is_some_and(|days| !OBJECTION_DAYS.contains(&days)) {
+            return Err(invalid(format!(
+                "give members from {} to {} days to object",
+                OBJECTION_DAYS.start(),
+                OBJECTION_DAYS.end()
+            )));
+        }
         let scrutineer = match &change.scrutineer {
             Some(given) => Some(self.checked_scrutineer(given).await?),
             None => None,
@@ -79,6 +90,9 @@ impl Guard {
         let apply = |home: &mut HomeRecord| {
             if let Some(scrutineer) = &scrutineer {
                 home.scrutineer.clone_from(scrutineer);
+            }
+            if let Some(days) = change.objection_days {
+                home.objection_days = days;
             }
             if let Some(url) = &url {
                 home.url.clone_from(url);
@@ -140,18 +154,25 @@ impl Guard {
         Ok(url)
     }
 
-    /// Tells the home at `url` how the pairing stands. It answers at once.
-    async fn greet(&self, home: &HomeRecord, url: &str) -> Result<(), Problem> {
-        let key = self.open_key(&home.id, &home.sealed_key).ok_or_else(|| Problem::internal("a pairing has other keys"))?;
-        let request = Watch {
+    /// Says how a pairing stands here, in a request that home answers at once.
+    pub(super) fn state_for(&self, home: &HomeRecord) -> Watch {
+        Watch {
             is_confirmed: home.is_confirmed,
             is_ending: home.is_ending,
             has_ended: home.ended_at.is_some(),
             has_copy: self.has_copy(),
             format: Some(NEWEST_FORMAT),
+            tests_sums: true,
+            objection_days: Some(home.objection_days),
             scrutineer: home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()),
             ..Watch::default()
-        };
+        }
+    }
+
+    /// Tells the home at `url` how the pairing stands. It answers at once.
+    async fn greet(&self, home: &HomeRecord, url: &str) -> Result<(), Problem> {
+        let key = self.open_key(&home.id, &home.sealed_key).ok_or_else(|| Problem::internal("a pairing has other keys"))?;
+        let request = self.state_for(home);
         let remote = Remote::new(url, home.genesis.clone(), key, self.allows_private());
         let answer: Result<Work, _> = remote.ask(wire::WATCH, &request).await;
         answer.map(drop).map_err(|error| invalid(format!("this server has looked for {} at {url}, but {error}", home.name)))
@@ -170,6 +191,7 @@ impl Guard {
             let no_copy = "The continuous copy of this server is not working, so it makes no new key and helps with no count.";
             shown.problem = contact.problem.or_else(|| (!self.has_copy()).then(|| no_copy.to_owned()));
         }
+        shown.objection_days = Some(home.objection_days);
         (shown.shares_addresses, shown.scrutineer) = (home.shares_addresses, home.scrutineer);
         (shown.id, shown.name, shown.url, shown.words) = (home.id, home.name, home.url, home.words);
         Ok(shown)

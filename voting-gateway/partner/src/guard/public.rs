@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use futures_util::stream::BoxStream;
 use voting_api::{
-    BallotFate, GuardedBallot, GuardedCount, GuardedElection, GuardedItem, RollExtensionModel, RollUnits, StruckModel,
+    BallotFate, GuardedBallot, GuardedCount, GuardedElection, GuardedItem, RollExtensionModel, RollUnits, SecrecyWarning,
+    StruckModel,
 };
 use voting_core::codec::Canonical as _;
 use voting_core::ids::ElectionId;
@@ -14,6 +15,7 @@ use voting_core::state::ElectionState;
 use voting_gateway_base::buckets::{Buckets, per_minute};
 use voting_gateway_office::agenda;
 use voting_gateway_office::meetings::check_bundle_is_public;
+use voting_gateway_office::meetings::secrecy_warning;
 
 use super::Guard;
 use super::history::Replayed;
@@ -91,6 +93,17 @@ impl PublicElection {
         let replayed = Arc::clone(&self.replayed);
         // Finding a tie may count a vote again.
         tokio::task::spawn_blocking(move || item_models(&replayed)).await.map_err(Problem::internal)
+    }
+
+    /// Returns what the sums of each of the [counts](Self::counts) may show, in the same way as home does.
+    pub async fn warnings(&self) -> Result<Vec<Option<SecrecyWarning>>, Problem> {
+        if !self.replayed.election.is_meeting() {
+            return Ok(vec![self.record.warning.clone()]);
+        }
+        let replayed = Arc::clone(&self.replayed);
+        let votes: Vec<_> = self.counts().cloned().collect();
+        let examine = move || votes.iter().map(|vote| secrecy_warning(&replayed.state, vote)).collect::<Vec<_>>();
+        tokio::task::spawn_blocking(examine).await.map_err(Problem::internal)
     }
 
     /// Finds the election or meeting, or one of its votes.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
-use voting_api::{GuardStanding, GuardWait, PartnerName, RollUnits, Scrutineer};
+use voting_api::{GuardNotices, GuardStanding, GuardWait, PartnerName, RollUnits, Scrutineer, SecrecyWarning};
 use voting_core::bundle::StatePath;
 use voting_core::crypto::PublicKey;
 use voting_core::election::Phase;
@@ -18,6 +18,9 @@ use crate::wire::{Bytes, Head};
 /// How long roll, addresses and key outlast an election's last entry, if home never erases it. Next year's list of members can
 /// still be compared with it.
 const RETENTION: Duration = Duration::from_hours(400 * 24);
+
+/// The days that members have to object, unless the administrator sets another number. A holiday fits into it.
+pub(super) const USUAL_OBJECTION_DAYS: u16 = 14;
 
 /// A server whose elections this one guards.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,6 +42,16 @@ pub(crate) struct HomeRecord {
     pub(crate) ended_at: Option<Timestamp>,
     pub(crate) shares_addresses: bool,
     pub(crate) scrutineer: Option<Scrutineer>,
+    /// The period for objections in the elections that are announced from now on.
+    #[serde(default = "usual_objection_days")]
+    pub(crate) objection_days: u16,
+    /// See [`Work::decrypts_second`](crate::wire::Work::decrypts_second).
+    #[serde(default)]
+    pub(crate) decrypts_second: bool,
+}
+
+const fn usual_objection_days() -> u16 {
+    USUAL_OBJECTION_DAYS
 }
 
 impl HomeRecord {
@@ -82,6 +95,12 @@ pub(crate) struct Guarded {
     /// The number of voters whom home has struck from it.
     #[serde(default)]
     pub(crate) struck: u64,
+    /// The number of voters by the ledger, including those.
+    #[serde(default)]
+    pub(crate) roll_size: u64,
+    /// What an election's sums may show, by that roll.
+    #[serde(default)]
+    pub(crate) warning: Option<SecrecyWarning>,
     pub(crate) pass: Option<String>,
     pub(crate) units: RollUnits,
 
@@ -92,10 +111,19 @@ pub(crate) struct Guarded {
     /// Whether they are to be told, but no list was ever approved. This outlasts their names too.
     #[serde(default)]
     pub(crate) awaits_scrutineer: bool,
+    /// How many were told, and for how long they can object. This outlasts their names too.
+    #[serde(default)]
+    pub(crate) notices: Option<GuardNotices>,
+    /// Whether anything is recorded in a member's name.
+    #[serde(default)]
+    pub(crate) has_deeds: bool,
     /// Whether nothing is left to decrypt.
     pub(crate) is_over: bool,
     /// Whether it is over, and home has heard all of this.
     pub(crate) is_settled: bool,
+    /// Whether home has erased its personal data. This server follows once it owes the members nothing.
+    #[serde(default)]
+    pub(crate) is_erasure_due: bool,
     pub(crate) erased_at: Option<Timestamp>,
 }
 
@@ -121,13 +149,18 @@ impl Guarded {
             roll: RollRecord::default(),
             pass: None,
             struck: 0,
+            roll_size: 0,
+            warning: None,
             units: RollUnits::default(),
             alarms: Alarms::default(),
             waits_for: None,
             objections: None,
             awaits_scrutineer: false,
+            notices: None,
+            has_deeds: false,
             is_over: false,
             is_settled: false,
+            is_erasure_due: false,
             erased_at: None,
         }
     }
@@ -138,11 +171,17 @@ impl Guarded {
         standing.waits_for = self.waits_for;
         standing.alarms = self.alarms.shown();
         standing.objections = self.objections;
+        standing.notices.clone_from(&self.notices);
         standing.struck = (self.struck > 0).then_some(self.struck);
         standing.awaits_scrutineer = self.awaits_scrutineer;
         standing.key_destroyed_at = self.key_destroyed_at.map(|at| at.to_string());
         standing.erased_at = self.erased_at.map(|at| at.to_string());
         standing
+    }
+
+    /// Whether the election was cancelled with nothing recorded in anybody's name, so that there is nothing to object to.
+    pub(crate) fn has_come_to_nothing(&self) -> bool {
+        self.phase == Phase::Cancelled && !self.has_deeds
     }
 
     pub(crate) fn erase_by(&self) -> Timestamp {

@@ -52,6 +52,9 @@ impl Guard {
                 self.report_again(record.id).await?;
             }
         }
+        for record in self.storage.elections(|record| record.is_erasure_due && record.erased_at.is_none()).await? {
+            self.wake_notices(record.id);
+        }
         // A restore of the store may have put back what was erased.
         if self.storage.restored_at().await?.is_some() {
             for record in self.storage.elections(|record| record.erased_at.is_some()).await? {

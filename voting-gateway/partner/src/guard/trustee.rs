@@ -8,7 +8,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::Timing;
 use voting_core::entry::{Entry, TrusteeAct, TrusteeStep};
-use voting_core::ids::ChainId;
+use voting_core::ids::{ChainId, ElectionId};
 use voting_core::sealed::mix::MixStep;
 use voting_core::state::{Duty, ElectionState};
 
@@ -18,7 +18,7 @@ use super::history::Replayed;
 use super::history::{own_entries, read_page};
 use super::record::{Decrypted, Guarded, history_name};
 use crate::elections::ballots_fixed_at;
-use crate::elections::partnered::too_few_voters;
+use crate::elections::partnered::partner_decrypts_first;
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
 use crate::wire::Bytes;
@@ -29,11 +29,13 @@ const PARTNER: u16 = 2;
 
 impl Following {
     /// Puts the steps that are due into the outbox. Returns what a count waits for, and adds to `found` what keeps one from happening.
+    /// The `barred` counts have an alarm about their sums that is not accepted.
     pub(super) async fn attend(
         &mut self,
         record: &Guarded,
         replayed: &Replayed,
         keeps_roll: bool,
+        barred: &[ElectionId],
         found: &mut Vec<Alarm>,
     ) -> Result<Option<GuardWait>, Problem> {
         if !self.outbox.is_empty() {
@@ -41,7 +43,7 @@ impl Following {
         }
         let (mut waits_for, now) = (None, self.guard.clock.now());
         let due: Vec<_> = replayed.all().filter_map(|one| Some((Arc::clone(one), turn(one)?))).collect();
-        for (election, duty) in due.into_iter().filter(|(election, _)| !too_few_voters(election)) {
+        for (election, duty) in due.into_iter().filter(|(election, _)| !barred.contains(&election.id())) {
             if duty != Duty::Ceremony && election.definition().timing == Timing::Fixed && now < election.closes_at() {
                 waits_for = Some(GuardWait::Deadline);
                 continue;
@@ -127,11 +129,11 @@ impl Following {
     }
 }
 
-/// Returns the partner's duty, once home has done the same one.
+/// Returns the partner's duty, once home has done the same one, or if home waits for the partner.
 fn turn(election: &ElectionState) -> Option<Duty> {
     let duties = election.duties();
     let (_, duty) = duties.iter().find(|(trustee, _)| *trustee == PARTNER)?;
-    (*duty == Duty::Ceremony || !duties.contains(&(HOME, *duty))).then_some(*duty)
+    (*duty == Duty::Ceremony || !duties.contains(&(HOME, *duty)) || partner_decrypts_first(election)).then_some(*duty)
 }
 
 const fn duty_of(step: &TrusteeStep) -> Duty {

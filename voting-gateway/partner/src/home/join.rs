@@ -101,6 +101,8 @@ impl Home {
             // A server without one refuses the link.
             has_copy: true,
             format: None,
+            tests_sums: false,
+            objection_days: None,
         })
     }
 

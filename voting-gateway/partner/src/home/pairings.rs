@@ -49,6 +49,9 @@ impl Home {
             if change.scrutineer.is_some() {
                 return Err(invalid("only the partner's administrator can name the scrutineer"));
             }
+            if change.objection_days.is_some() {
+                return Err(invalid("only the partner's administrator can set the period for objections"));
+            }
             if change.url.is_some() {
                 return Err(invalid(
                     "ballots name the partner by its address, so it cannot change: end the pairing, and pair again",
@@ -98,6 +101,7 @@ impl Home {
         (shown.is_present, shown.last_seen_at) = (is_present && pairing.ended_at.is_none(), last_seen_at.map(|at| at.to_string()));
         shown.problem = problem_of(&pairing, is_present);
         shown.shares_addresses = pairing.shares_addresses;
+        shown.objection_days = pairing.objection_days;
         shown.scrutineer = pairing.scrutineer.map(|name| {
             let mut scrutineer = Scrutineer::default();
             scrutineer.name = name;

@@ -14,13 +14,15 @@ use super::Home;
 use crate::codes::Code;
 use crate::partner::Guarding;
 use crate::problem::Problem;
-use crate::text::line;
+use crate::text::{bound_causes, line};
 use crate::wire::{Bytes, Follow};
 
 /// A statement takes at most 700 bytes. One for each of a meeting's thousand votes must fit a record, together with the alarms.
 const MAX_STATEMENT_BYTES: usize = 900;
 /// The newest alarms are kept. Whether one stops the partner is said apart from them.
 const MAX_ALARMS: usize = 50;
+/// The newest of them, which keep their sums and reasons.
+const MAX_EXPLAINED: usize = 5;
 const MAX_DETAIL_BYTES: usize = 800;
 const MAX_ALARM_ID_CHARS: usize = 32;
 
@@ -82,6 +84,14 @@ fn cleaned(mut standing: GuardStanding) -> GuardStanding {
     standing.alarms.iter_mut().for_each(clean_alarm);
     standing.key_destroyed_at = standing.key_destroyed_at.as_deref().and_then(time);
     standing.erased_at = standing.erased_at.as_deref().and_then(time);
+    if let Some(notices) = &mut standing.notices {
+        notices.objections_until = notices.objections_until.as_deref().and_then(time);
+    }
+    // The causes of all alarms together would not fit a record.
+    for alarm in standing.alarms.iter_mut().rev().skip(MAX_EXPLAINED) {
+        alarm.sums.clear();
+        alarm.strike_reasons.clear();
+    }
     standing
 }
 
@@ -91,6 +101,7 @@ fn clean_alarm(alarm: &mut GuardAlarm) {
     alarm.vote = alarm.vote.as_deref().and_then(|vote| vote.parse::<ElectionId>().ok()).map(|vote| vote.to_string());
     alarm.at = time(&alarm.at).unwrap_or_default();
     alarm.accepted_at = alarm.accepted_at.as_deref().and_then(time);
+    bound_causes(alarm);
     if let Some(losses) = &mut alarm.losses {
         losses.since = time(&losses.since).unwrap_or_default();
     }

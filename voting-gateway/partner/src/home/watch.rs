@@ -58,6 +58,8 @@ impl Home {
             if pairing.ended_at.is_none() {
                 (pairing.is_confirmed_there, pairing.has_copy) = (request.is_confirmed, request.has_copy);
                 pairing.format = request.format;
+                pairing.tests_sums = request.tests_sums;
+                pairing.objection_days = request.objection_days;
                 pairing.scrutineer.clone_from(&scrutineer);
                 pairing.is_ending |= request.is_ending || request.has_ended;
                 pairing.ended_at = request.has_ended.then_some(now);
@@ -90,6 +92,7 @@ impl Home {
             is_confirmed: pairing.is_confirmed,
             is_ending: pairing.is_ending,
             shares_addresses: pairing.shares_addresses,
+            decrypts_second: true,
             elections: self.due_for(&pairing).await?,
             keys_wanted: self.partners.keys_wanted(id),
             version: None,

@@ -8,14 +8,6 @@ use crate::fault::{Checked, ensure};
 use crate::stage::{Stage, until};
 use crate::story::Step;
 
-/// Whether the partner has refused to count an item's latest round, which is closed.
-pub(crate) async fn has_refused(stage: &Stage<'_, '_>, item: usize) -> Checked<bool> {
-    let Some(page) = look_after(stage, stage.year.home()).await? else { return Ok(false) };
-    let id = stage.year.latest(item).to_string();
-    let mut refusals = page.standing.alarms.iter().filter(|alarm| alarm.kind == GuardAlarmKind::TooFewVoters);
-    Ok(refusals.any(|alarm| alarm.vote.as_ref().is_none_or(|vote| *vote == id)))
-}
-
 /// Waits until the partner has each result of a year, all of which are published.
 pub(crate) async fn check_recounts(stage: &Stage<'_, '_>) -> Checked {
     if !stage.story.has_partner() {
@@ -35,8 +27,8 @@ pub(crate) async fn check_recounts(stage: &Stage<'_, '_>) -> Checked {
     Ok(())
 }
 
-/// Reads the partner's page as its administrator, who accepts the alarms that a restore or a strike has caused.
-async fn look_after(stage: &Stage<'_, '_>, home: ElectionId) -> Checked<Option<GuardedElection>> {
+/// Reads the partner's page as its administrator, who accepts the alarms that a restore, a strike, paper or proxies have caused.
+pub(crate) async fn look_after(stage: &Stage<'_, '_>, home: ElectionId) -> Checked<Option<GuardedElection>> {
     if !stage.story.has_partner() {
         return Ok(None);
     }
@@ -46,7 +38,11 @@ async fn look_after(stage: &Stage<'_, '_>, home: ElectionId) -> Checked<Option<G
         let has_cause = match alarm.kind {
             GuardAlarmKind::Restored => stage.story.steps.contains(&Step::Restore),
             GuardAlarmKind::MostStruck => stage.story.desk.allows_striking,
-            GuardAlarmKind::TooFewVoters => stage.story.proxies.is_some(),
+            GuardAlarmKind::ExposingSum => alarm.sums.iter().all(|sum| {
+                let has_few_people = sum.people.is_some() && stage.story.proxies.is_some();
+                has_few_people || sum.struck + sum.replaced > sum.ballots
+            }),
+            GuardAlarmKind::CountDropped => page.counts.iter().any(|count| count.phase == "cancelled"),
             _ => false,
         };
         ensure!(has_cause, ThePartnerAgrees, "The partner raises {alarm:?}.");

@@ -4,7 +4,6 @@ mod own_rules;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use voting_core::election::Precedence;
 use voting_core::{CountMethodId, Digest};
 use voting_count::{BallotBox, Comparison, MajorityBase, RequiredMajority, Rules, Seed, Thresholds, TieBreak, Ties};
 
@@ -54,33 +53,11 @@ struct Contest<'a> {
 }
 
 impl Model<'_> {
-    /// A secret vote has no result if its online ballots are too few to be decrypted, and there is no paper, or if a
-    /// partner refuses them.
+    /// A secret vote has no result if its online ballots are too few to be decrypted, and there is no paper. A partner's
+    /// administrator accepts every alarm about its sums.
     pub(crate) fn has_result(&self, vote: &Vote) -> bool {
-        if self.cannot_settle_paper(vote) || self.left_to_too_few(vote).into_iter().any(|place| !self.is_unopened(vote, place)) {
-            return false;
-        }
         let has_paper = vote.counted_paper().any(|(_, answers)| answers.iter().any(Option::is_some));
         !self.story.is_secret(&vote.rules) || vote.counted_online().count() >= self.fewest_ballots(&vote.rules) || has_paper
-    }
-
-    /// Whether paper wins, and its marks cannot be settled because a partner would refuse the online ballots that are left.
-    pub(crate) fn cannot_settle_paper(&self, vote: &Vote) -> bool {
-        vote.rules.paper == Some(Precedence::PaperWins) && !self.left_to_too_few(vote).is_empty()
-    }
-
-    /// Returns the questions on which only one or two people have cast three or more ballots, with proxies. A partner decrypts none
-    /// of those.
-    pub(super) fn left_to_too_few(&self, vote: &Vote) -> Vec<usize> {
-        if !self.story.has_partner() || !self.story.is_secret(&vote.rules) {
-            return Vec::new();
-        }
-        let has_too_few = |place: &usize| {
-            let ballots = vote.counted_online().filter(|(_, ballot)| ballot.answers[*place].is_some());
-            let casters: Vec<Who> = ballots.map(|(_, ballot)| ballot.caster).collect();
-            casters.len() >= 3 && BTreeSet::from_iter(casters).len() < 3
-        };
-        (0..vote.rules.questions.len()).filter(has_too_few).collect()
     }
 
     pub(crate) fn online_answers(&self, vote: &Vote, place: usize) -> Vec<Weighed> {

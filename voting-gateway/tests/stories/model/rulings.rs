@@ -116,9 +116,7 @@ impl Model<'_> {
             Step::Withdraw { item, option } => self.check_withdrawal(&self.votes[item], option),
             Step::Close { item } => {
                 harmless_if(matches!(self.votes[item].phase, Phase::Closed | Phase::Held | Phase::Published | Phase::Cancelled))?;
-                refuse_if(self.votes[item].phase != Phase::Open, "the vote has not been opened")?;
-                let is_by_hand = !self.story.has_fixed_times();
-                refuse_if(is_by_hand && !self.left_to_too_few(&self.votes[item]).is_empty(), "the partner would refuse the count")
+                refuse_if(self.votes[item].phase != Phase::Open, "the vote has not been opened")
             }
             Step::AnnounceOutcome { item } | Step::Publish { item } => {
                 harmless_if(self.votes[item].phase == Phase::Published)?;

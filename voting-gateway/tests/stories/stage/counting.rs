@@ -73,12 +73,6 @@ impl Stage<'_, '_> {
     /// Returns the phase once the vote is counted, or the organiser is told why it cannot be.
     async fn reach_result(&mut self, item: usize, election: &Election) -> Checked<LedgerPhase> {
         let vote = &self.year.model.votes[item];
-        if self.year.model.cannot_settle_paper(vote) {
-            let settled = election.settle_paper_full(Some(vote.paper.len() as u64)).await;
-            let is_refused = settled.is_err_and(|error| error.has_code("too_few_people"));
-            ensure!(is_refused, WhatIsForbiddenIsRefused, "Nobody is told that the paper leaves the partner too few people.");
-            return Ok(LedgerPhase::Closed);
-        }
         if vote.rules.paper.is_some() {
             self.count_paper(item, election).await?;
         }
@@ -102,9 +96,7 @@ impl Stage<'_, '_> {
         if phase != LedgerPhase::Closed || is_hopeless {
             return Ok(Some(phase));
         }
-        if Box::pin(laws::partner::has_refused(self, item)).await? {
-            return Ok(Some(phase));
-        }
+        Box::pin(laws::partner::look_after(self, home)).await?;
         if Box::pin(self.decide_tie(item, election)).await? {
             return Ok(None);
         }

@@ -12,6 +12,7 @@ mail-guarded-deed-struck = Sie wurden aus dem Wählerverzeichnis gestrichen, Ihr
 mail-guarded-times = { $event } ({ $count }-mal)
 mail-guarded-holder = { $event }, und zwar an { $holder }
 mail-guarded-last-holder = { $event }, zuletzt an { $holder }
+mail-guarded-so-far = Was bisher in Ihrem Namen erfasst ist
 mail-guarded-only = Erfasst ist nur Folgendes:
 mail-guarded-votes = In diesen Abstimmungen ist ein Stimmzettel in Ihrem Namen erfasst:
 mail-guarded-vote-several = { $title } ({ $count } Stimmzettel, von denen nur einer zählt)
@@ -20,6 +21,7 @@ mail-guarded-vote-cancelled-several = { $title } (abgebrochen, { $count } Stimmz
 mail-guarded-more-votes = Die vollständige Liste können Sie unten öffnen.
 mail-guarded-last = Damit Ihr Postfach nicht überläuft, erhalten Sie bis zum Ende der Abstimmung keine weitere solche E-Mail. Die Seite, zu der diese E-Mail führt, zeigt immer den aktuellen Stand.
 
+mail-guarded-period = Für einen Widerspruch haben Sie mindestens { $days } Tage Zeit.
 mail-guarded-advice-news = Wenn das stimmt, müssen Sie nichts tun. Andernfalls können Sie unten widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
 mail-guarded-advice-summary = Wenn das stimmt, müssen Sie nichts tun. Ist etwas falsch oder fehlt etwas, können Sie unten widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
 mail-guarded-advice-no-ballot = Wenn Sie nicht abgestimmt haben, müssen Sie nichts tun. Haben Sie doch abgestimmt oder stimmt etwas anderes nicht, können Sie unten widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
@@ -71,6 +73,25 @@ mail-guarded-no-ballot-text =
     Guten Tag { $name },
 
     die Stimmabgabe bei „{ $title }“ von { $home } ist beendet. In Ihrem Namen ist kein Stimmzettel erfasst.
+
+    { $link }
+
+    { $about }
+
+    Stimmzettel und Ergebnis können Sie auf der Seite von { $partner } prüfen:
+    { $page }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer sie hat, kann in Ihrem Namen widersprechen.
+
+    { $organiser }
+
+mail-guarded-no-ballot-yet-subject = { $title }: Bisher ist kein Stimmzettel in Ihrem Namen erfasst
+mail-guarded-no-ballot-yet-heading = Bisher ist kein Stimmzettel in Ihrem Namen erfasst
+mail-guarded-no-ballot-yet-button = Ich habe abgestimmt
+mail-guarded-no-ballot-yet-text =
+    Guten Tag { $name },
+
+    in der Versammlung „{ $title }“ von { $home } wurde abgestimmt. Sie ist noch nicht geschlossen. Bisher ist kein Stimmzettel in Ihrem Namen erfasst.
 
     { $link }
 

@@ -7,6 +7,12 @@ result-partner-objections-one = 1 Mitglied hat dem widersprochen, was in seinem 
 result-partner-objections-none = Bis { $at } hat { $partner } keinen Widerspruch von Mitgliedern gegen das gemeldet, was in ihrem Namen erfasst wurde.
 result-partner-objections-of-meeting = Diese Zahl gilt für die ganze Versammlung.
 result-partner-objections-stay = Durch einen Widerspruch fällt kein Stimmzettel aus der Zählung.
+result-partner-told = Bis { $at } hat { $partner } { $told } von { $members } Mitgliedern per E-Mail mitgeteilt, was in ihrem Namen erfasst wurde.
+result-partner-told-unknown = { $partner } hat nicht gemeldet, wie viele Mitglieder per E-Mail erreicht wurden.
+result-partner-period-until = Ein Widerspruch ist bis { $until } möglich.
+result-partner-period-over = Die Frist für Widersprüche endete am { $until }.
+result-partner-period-days = Ein Widerspruch ist nach dem Ende der Abstimmung noch mindestens { $days } Tage lang möglich.
+result-partner-period-until-erased = Ein Widerspruch ist nur möglich, bis die personenbezogenen Daten gelöscht werden.
 result-partner-not-told = Bis { $at } hat { $partner } den Mitgliedern nicht mitgeteilt, was in ihrem Namen erfasst wurde, weil die Wahlprüfung ihre Adressen nicht freigegeben hatte. Sie konnten dort deshalb auch nicht widersprechen.
 
 result-partner-alarm = Der Partner, { $partner }, hat am { $at } Alarm geschlagen.
@@ -28,6 +34,7 @@ result-partner-cause-vanished = Der Wahlserver hatte dem Partner gemeldet, dass 
 result-partner-cause-partner-restored = Der Server des Partners war wiederhergestellt worden und hatte vielleicht vergessen, dass er schon eine Auszählung mit entschlüsselt hatte.
 result-partner-cause-count-dropped = Die Abstimmung wurde abgesagt, nachdem der Partner seinen Teil der Auszählung gesendet hatte. Wer den Wahlserver betreibt, kann das Ergebnis vorher gesehen haben.
 result-partner-cause-key-missing = Dem Partner fehlte seine Hälfte des Schlüssels.
+result-partner-cause-exposing-sum = Eine Summe hätte zeigen können, wie Einzelne gestimmt haben: Ihre Stimmzettel stammten von weniger als drei Personen, oder mehr als die Hälfte war durch Streichungen und Papierstimmzettel aus der Zählung gefallen.
 result-partner-cause-other = Der Grund steht auf der Seite des Partners.
 
 minutes-partner-secret = Geheime Stimmabgabe.

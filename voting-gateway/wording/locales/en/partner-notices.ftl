@@ -15,6 +15,7 @@ mail-guarded-deed-struck = You were struck from the roll, so no ballot of yours 
 mail-guarded-times = { $event } ({ $count } times)
 mail-guarded-holder = { $event }: { $holder }
 mail-guarded-last-holder = { $event }, most recently { $holder }
+mail-guarded-so-far = What is recorded in your name so far
 mail-guarded-only = Only the following is recorded:
 mail-guarded-votes = These votes have a ballot in your name:
 mail-guarded-vote-several = { $title } ({ $count } ballots, of which only one counts)
@@ -23,6 +24,7 @@ mail-guarded-vote-cancelled-several = { $title } (cancelled, { $count } ballots)
 mail-guarded-more-votes = You can open the full list below.
 mail-guarded-last = To keep your inbox from filling up, you will get no more of these emails until voting ends. The page that this email leads to always shows the latest record.
 
+mail-guarded-period = You have at least { $days } days to object.
 mail-guarded-advice-news = If this is right, you do not need to do anything. If not, you can object below. Your objection goes to the scrutineer, { $scrutineer }.
 mail-guarded-advice-summary = If this is right, you do not need to do anything. If something is wrong or missing, you can object below. Your objection goes to the scrutineer, { $scrutineer }.
 mail-guarded-advice-no-ballot = If you did not vote, you do not need to do anything. If you did, or something else is wrong, you can object below. Your objection goes to the scrutineer, { $scrutineer }.
@@ -74,6 +76,25 @@ mail-guarded-no-ballot-text =
     Hello { $name },
 
     Voting has ended in “{ $title }”, held by { $home }. No ballot is recorded in your name.
+
+    { $link }
+
+    { $about }
+
+    You can check a ballot and the result on the page of { $partner }:
+    { $page }
+
+    Please do not forward this email. Anyone who has it can object in your name.
+
+    { $organiser }
+
+mail-guarded-no-ballot-yet-subject = { $title }: no ballot is recorded in your name so far
+mail-guarded-no-ballot-yet-heading = No ballot is recorded in your name so far
+mail-guarded-no-ballot-yet-button = I did vote
+mail-guarded-no-ballot-yet-text =
+    Hello { $name },
+
+    Votes have been taken in the meeting “{ $title }”, held by { $home }, which has not been closed yet. So far, no ballot is recorded in your name.
 
     { $link }
 

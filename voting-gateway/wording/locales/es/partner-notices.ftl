@@ -12,6 +12,7 @@ mail-guarded-deed-struck = Se le ha excluido del censo, por lo que su voto no cu
 mail-guarded-times = { $event } ({ $count } veces)
 mail-guarded-holder = { $event }, a favor de { $holder }
 mail-guarded-last-holder = { $event }, la última a favor de { $holder }
+mail-guarded-so-far = Lo registrado en su nombre hasta ahora
 mail-guarded-only = Solo consta lo siguiente:
 mail-guarded-votes = En estas votaciones consta una papeleta a su nombre:
 mail-guarded-vote-several = { $title } ({ $count } papeletas, de las que solo cuenta una)
@@ -20,6 +21,7 @@ mail-guarded-vote-cancelled-several = { $title } (cancelada, { $count } papeleta
 mail-guarded-more-votes = Más abajo puede abrir la lista completa.
 mail-guarded-last = Para no llenar su buzón, no recibirá más correos como este hasta que termine la votación. La página a la que lleva este correo muestra siempre la información actualizada.
 
+mail-guarded-period = Tiene al menos { $days } días para presentar una objeción.
 mail-guarded-advice-news = Si es correcto, no tiene que hacer nada. Si no, puede presentar una objeción más abajo. La recibirá { $scrutineer }, que supervisa la votación.
 mail-guarded-advice-summary = Si es correcto, no tiene que hacer nada. Si hay algún error o falta algo, puede presentar una objeción más abajo. La recibirá { $scrutineer }, que supervisa la votación.
 mail-guarded-advice-no-ballot = Si no ha votado, no tiene que hacer nada. Si ha votado, o si hay otro error, puede presentar una objeción más abajo. La recibirá { $scrutineer }, que supervisa la votación.
@@ -71,6 +73,25 @@ mail-guarded-no-ballot-text =
     Hola, { $name }:
 
     La votación de «{ $title }», de { $home }, ha terminado. No consta ninguna papeleta a su nombre.
+
+    { $link }
+
+    { $about }
+
+    Puede comprobar una papeleta y el resultado en la página de { $partner }:
+    { $page }
+
+    No reenvíe este correo: quien lo tenga puede presentar una objeción en su nombre.
+
+    { $organiser }
+
+mail-guarded-no-ballot-yet-subject = { $title }: por ahora no consta ninguna papeleta a su nombre
+mail-guarded-no-ballot-yet-heading = Por ahora no consta ninguna papeleta a su nombre
+mail-guarded-no-ballot-yet-button = Sí he votado
+mail-guarded-no-ballot-yet-text =
+    Hola, { $name }:
+
+    Se han celebrado votaciones en la asamblea «{ $title }» de { $home }, que aún no se ha cerrado. Por ahora no consta ninguna papeleta a su nombre.
 
     { $link }
 

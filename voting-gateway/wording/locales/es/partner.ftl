@@ -7,6 +7,12 @@ result-partner-objections-one = 1 miembro ha presentado una objeción a lo regis
 result-partner-objections-none = Hasta el { $at }, { $partner } no había comunicado ninguna objeción de los miembros sobre lo registrado en su nombre.
 result-partner-objections-of-meeting = Esa cifra corresponde a toda la asamblea.
 result-partner-objections-stay = Una objeción no retira ninguna papeleta del recuento.
+result-partner-told = Hasta el { $at }, { $partner } había informado por correo a { $told } de { $members } miembros de lo registrado en su nombre.
+result-partner-told-unknown = { $partner } no ha comunicado a cuántos miembros llegaron sus correos.
+result-partner-period-until = Se pueden presentar objeciones hasta el { $until }.
+result-partner-period-over = El plazo para presentar objeciones terminó el { $until }.
+result-partner-period-days = Se pueden presentar objeciones durante al menos { $days } días tras el final de la votación.
+result-partner-period-until-erased = Solo se pueden presentar objeciones hasta que se borren los datos personales.
 result-partner-not-told = Hasta el { $at }, { $partner } no había comunicado a los miembros lo registrado en su nombre, porque quien supervisa la votación no había aprobado sus direcciones. Por eso no tenían ningún aviso al que objetar.
 
 result-partner-alarm = La entidad asociada, { $partner }, dio la alarma el { $at }.
@@ -28,6 +34,7 @@ result-partner-cause-vanished = El servidor de votación había comunicado a la 
 result-partner-cause-partner-restored = El servidor de la entidad asociada se había restaurado, y podía haber olvidado que ya había ayudado a descifrar un escrutinio.
 result-partner-cause-count-dropped = La votación se anuló después de que la entidad asociada enviara su parte del recuento. Quien opera el servidor de votación pudo ver antes el resultado.
 result-partner-cause-key-missing = La entidad asociada no tenía su mitad de la clave.
+result-partner-cause-exposing-sum = Un total podría haber revelado votos: sus papeletas procedían de menos de tres personas, o más de la mitad se habían retirado por exclusiones del censo y votos en papel.
 result-partner-cause-other = La página de la entidad asociada indica el motivo.
 
 minutes-partner-secret = Votación secreta.

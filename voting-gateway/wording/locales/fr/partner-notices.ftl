@@ -12,6 +12,7 @@ mail-guarded-deed-struck = Votre nom a été radié de la liste électorale, vot
 mail-guarded-times = { $event } ({ $count } fois)
 mail-guarded-holder = { $event } à { $holder }
 mail-guarded-last-holder = { $event }, en dernier lieu à { $holder }
+mail-guarded-so-far = Ce qui est enregistré en votre nom jusqu’ici
 mail-guarded-only = Seul ce qui suit est enregistré :
 mail-guarded-votes = Un bulletin est enregistré à votre nom dans les votes suivants :
 mail-guarded-vote-several = { $title } ({ $count } bulletins, dont un seul compte)
@@ -20,6 +21,7 @@ mail-guarded-vote-cancelled-several = { $title } (annulé, { $count } bulletins)
 mail-guarded-more-votes = Vous pouvez ouvrir la liste complète ci-dessous.
 mail-guarded-last = Pour ne pas encombrer votre messagerie, vous ne recevrez plus de tels e-mails avant la fin du vote. La page à laquelle mène cet e-mail affiche toujours les informations à jour.
 
+mail-guarded-period = Vous avez au moins { $days } jours pour contester.
 mail-guarded-advice-news = Si c’est exact, vous n’avez rien à faire. Sinon, vous pouvez contester ci-dessous. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
 mail-guarded-advice-summary = Si c’est exact, vous n’avez rien à faire. En cas d’erreur ou d’oubli, vous pouvez contester ci-dessous. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
 mail-guarded-advice-no-ballot = Si vous n’avez pas voté, vous n’avez rien à faire. Si vous avez voté, ou en cas d’autre erreur, vous pouvez contester ci-dessous. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
@@ -71,6 +73,25 @@ mail-guarded-no-ballot-text =
     Bonjour { $name },
 
     Le vote est clos pour « { $title } » ({ $home }). Aucun bulletin n’est enregistré en votre nom.
+
+    { $link }
+
+    { $about }
+
+    Vous pouvez vérifier un bulletin et le résultat sur la page de { $partner } :
+    { $page }
+
+    Ne transférez pas cet e-mail : toute personne qui l’a reçu peut contester en votre nom.
+
+    { $organiser }
+
+mail-guarded-no-ballot-yet-subject = { $title } : aucun bulletin n’est enregistré en votre nom jusqu’ici
+mail-guarded-no-ballot-yet-heading = Aucun bulletin n’est enregistré en votre nom jusqu’ici
+mail-guarded-no-ballot-yet-button = J’ai bien voté
+mail-guarded-no-ballot-yet-text =
+    Bonjour { $name },
+
+    Des votes ont eu lieu lors de l’assemblée « { $title } » de { $home }, qui n’est pas encore close. Jusqu’ici, aucun bulletin n’est enregistré en votre nom.
 
     { $link }
 

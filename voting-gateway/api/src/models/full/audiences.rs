@@ -21,7 +21,7 @@ pub struct AudienceList {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub at_risk: Vec<GroupDisclosure>,
     /// With a partner and proxies, the names of the audiences that are so small that one or two people may well cast all their
-    /// ballots. No question could then be counted. For a meeting, these are about its secret votes. Omitted if there are none.
+    /// ballots. The partner would then raise an alarm. For a meeting, these are about its secret votes. Omitted if there are none.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub proxy_risks: Vec<String>,

@@ -150,11 +150,20 @@ pub struct Election {
     /// of those entitled to a meeting's vote. Tell voters before they cast.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub weights_may_reveal: Option<bool>,
+    /// Present until a sealed election closes if so few people are behind one of its sums that it may show how they voted. A voter
+    /// gets only the sums that have their own ballot, or one for which they hold a proxy. Tell them before they cast. A meeting's
+    /// vote has this until it is called, and then its own `warning`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub small_sums: Option<crate::SecrecyWarning>,
     /// Present for organisers while an election or a vote with a partner is open, if too few people have voted for its online
     /// ballots to be counted. Each question needs three, and a holder of proxies is one person. After the close, it is present
     /// if the paper marks so far would leave too few.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lacks_voters: Option<bool>,
+    /// Present with `lacks_voters` if the partner's administrator can accept a count of too few people. Otherwise the partner runs
+    /// release 0.1.3, and the step that would lead there is refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub partner_can_accept: Option<bool>,
     /// Present for organisers in a network, from the announcement until the end, while no scheduled backup has the election's keys
     /// and roll. If Redis then lost its data, nobody could vote, and secret ballots could not be counted.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::GuardStanding;
 use crate::models::fields::invalid_as_default;
 use crate::models::full::ElectionResult;
-use crate::models::{BallotFate, QuestionOutcome, RollExtensionModel, StruckModel};
+use crate::models::{BallotFate, QuestionOutcome, RollExtensionModel, SecrecyWarning, StruckModel};
 
 /// Another organisation's election or meeting that this server guards.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -117,6 +117,10 @@ pub struct GuardedCount {
     pub phase: String,
     /// The number of voters whose online ballot counts.
     pub voted: u64,
+    /// Present if its sums may show how people voted. This server works that out from the roll that it has pinned, or for a
+    /// meeting's vote from who is entitled, while that vote is open.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<SecrecyWarning>,
     /// The recount, once the result is published. It is about these ballots only, and has no `outcomes`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub result: Option<ElectionResult>,

@@ -49,6 +49,12 @@ pub struct MemberNotice {
     pub votes: Vec<NoticeVote>,
     /// Whether they have said "That was not me".
     pub has_objected: bool,
+    /// Until when they can object. Omitted while voting goes on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub objections_until: Option<String>,
+    /// Present once that time has passed by the partner's clock.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_too_late: Option<bool>,
     /// The name of the person who gets their objection.
     pub scrutineer: String,
     /// That person's address. Only a member who objects gets it.

@@ -57,6 +57,9 @@ pub struct Pairing {
     /// Home learns only the name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scrutineer: Option<Scrutineer>,
+    /// How many days members have to object. Omitted if the partner runs release 0.1.3, which takes objections until home erases.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub objection_days: Option<u16>,
     /// The elections and meetings that it guards or has guarded, the newest first.
     pub elections: Vec<PairedElection>,
 }
@@ -157,6 +160,9 @@ pub struct PairingChange {
     /// At the partner: who approves them. With an empty address, members are no longer told.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scrutineer: Option<Scrutineer>,
+    /// At the partner: how many days members have to object, from 3 to 90. An election that is announced keeps its period.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub objection_days: Option<u16>,
     /// At the partner: the new address of a home that has moved.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,

@@ -18,6 +18,10 @@ pub struct GuardStanding {
     /// The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub objections: Option<u64>,
+    /// How many members were told, and how long they can object. Present with `objections` or `awaits_scrutineer`, unless the
+    /// partner ran release 0.1.3 when it got their addresses.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub notices: Option<GuardNotices>,
     /// The number of voters whom home has struck from the roll. Omitted if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub struck: Option<u64>,
@@ -29,6 +33,23 @@ pub struct GuardStanding {
     /// When it erased the roll, and any names and addresses.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub erased_at: Option<String>,
+}
+
+/// What the number of objections is worth: how many members could object, and for how long.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardNotices {
+    /// The members whose latest notice the partner's mail server has accepted. A later bounce is not noticed.
+    pub told: u64,
+    /// The members on the roll, including any who were struck.
+    pub members: u64,
+    /// How many days they have to object, from the end of voting or the last notice, whichever is later.
+    pub objection_days: u16,
+    /// When that time ends, by the partner's clock. Omitted while voting goes on. A notice that is sent late moves it back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub objections_until: Option<String>,
 }
 
 /// What a partner needs before it decrypts.
@@ -69,11 +90,43 @@ pub struct GuardAlarm {
     /// What home's history has lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub losses: Option<GuardLosses>,
+    /// The sums that could expose voters. At most five are listed.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub sums: Vec<ExposingSum>,
+    /// The public reasons for the strikes that took ballots out of them. At most five are listed.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub strike_reasons: Vec<String>,
     /// Whether the partner's administrator can let it go on.
     pub can_accept: bool,
     /// When they did.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accepted_at: Option<String>,
+}
+
+/// A sum of sealed ballots that could show how people voted: fewer than three people cast it, or most of it was taken out.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ExposingSum {
+    /// The title of its question. Omitted if the sum is that of all ballots.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub question: Option<String>,
+    /// The names of the groups that all its voters are in, if the question's rules add those up separately.
+    pub within: Vec<String>,
+    /// The names of the groups that none of them is in, if `within` does not single them out.
+    pub outside: Vec<String>,
+    /// The ballots that are left in it.
+    pub ballots: u64,
+    /// The number of people who cast those. Present if they are fewer than three. A holder of proxies is one person.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub people: Option<u64>,
+    /// The ballots that strikes have taken out.
+    pub struck: u64,
+    /// The ballots that paper ballots have replaced.
+    pub replaced: u64,
 }
 
 /// The cause of an alarm.
@@ -98,9 +151,9 @@ pub enum GuardAlarmKind {
     ClosedEarly,
     /// Strikes have taken more than half of the ballots out of the count.
     MostStruck,
-    /// Fewer than three different people have answered a question.
+    /// Fewer than three different people have answered a question, and one of the two servers runs release 0.1.3.
     TooFewVoters,
-    /// The vote was cancelled after the partner had sent its part of the count, and home has not recorded that part.
+    /// The vote was cancelled after the partner had sent its part of the count.
     CountDropped,
     /// The history does not verify, or is too large.
     InvalidHistory,
@@ -110,6 +163,8 @@ pub enum GuardAlarmKind {
     PartnerRestored,
     /// The partner does not have the election's key.
     KeyMissing,
+    /// A sum could expose voters, because fewer than three people cast it, or strikes and paper ballots took most of it out.
+    ExposingSum,
     /// Something that a later version has added.
     #[default]
     #[serde(other)]

@@ -48,6 +48,13 @@ pub(super) fn in_result(
     (together, found)
 }
 
+/// Names the classes of a decrypted contest whose ballots one or two people have cast.
+pub(super) fn singled_out(election: &ElectionState, contest: usize) -> Vec<GroupDisclosure> {
+    let voters = election.online_voices().map(|voice| (voice.entitlement, 1));
+    let Some(classes) = Classes::of(election.terms(), contest, voters) else { return Vec::new() };
+    few(&classes, election.online_voices(), Threshold::SinglesOut.min_people(), GroupRisk::Few)
+}
+
 /// Names the classes in which some of these voices, but fewer than `least` people, vote.
 pub(super) fn few(
     classes: &Classes<'_>,

@@ -54,8 +54,13 @@ impl Disclosure {
         let contests = tallies.iter().zip(&forms).enumerate().filter(|(at, _)| has_figures(*at));
         let mut findings = findings(election, contests.flat_map(|(at, (tally, form))| Answers::of(election, at, form, tally)));
         let mut at_risk = Vec::new();
-        // What holds for all voters needs no saying for each group.
-        for (at, finding) in findings.iter_mut().filter(|(_, finding)| finding.few.is_none() && !finding.is_alike) {
+        // If all ballots are alike, no group's sums add anything.
+        for (at, finding) in findings.iter_mut().filter(|(_, finding)| !finding.is_alike) {
+            // If few voted at all, every group is small. Only those that single somebody out need naming.
+            if finding.few.is_some() {
+                at_risk.extend(groups::singled_out(election, *at));
+                continue;
+            }
             let (together, found) = groups::in_result(election, *at, &forms[*at], tallies);
             finding.exposure = finding.exposure.max(together);
             at_risk.extend(found);

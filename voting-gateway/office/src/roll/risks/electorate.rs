@@ -6,7 +6,7 @@ use voting_core::election::{Entitlement, Phase};
 use voting_core::entry::Determination;
 use voting_core::state::ElectionState;
 
-use crate::roll::weights::Entitlements;
+use crate::weights::Entitlements;
 
 /// The voters of a roll, without their names.
 #[derive(Debug, Clone, Default)]

@@ -133,6 +133,16 @@ impl Deeds {
         self.by_member.get(member).copied().unwrap_or_default()
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.by_member.is_empty()
+    }
+
+    /// Whether a ballot was cast online in a member's name, even if it no longer counts.
+    pub(crate) fn has_online_ballot(&self, member: &Pseudonym) -> bool {
+        let done = self.of(member);
+        done.count(Deed::Ballot) + done.count(Deed::ProxyBallot) > 0
+    }
+
     /// Counts the ballots in a member's name in one vote of a meeting, online and on paper.
     pub(super) fn ballots_in(&self, vote: &ElectionState, member: Pseudonym) -> u64 {
         let online = self.by_vote.get(&(vote.id(), member)).copied().unwrap_or_default();

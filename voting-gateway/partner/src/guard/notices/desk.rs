@@ -6,9 +6,9 @@
 //! | `notices-list-DIGEST` | the offered list, and the approved one |
 //! | `notices-mark:HASH` | a [`Mark`], by the hash of the code in its address's links |
 //! | `notices-objection:PSEUDONYM` | a member who objects, with their name and address |
+//! | `notices-sent:PSEUDONYM` | when the mail server accepted a member's latest notice |
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use tokio::sync::MutexGuard;
@@ -18,6 +18,7 @@ use voting_core::seams::{Condition, Op, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::due::Told;
+use super::interim::Interim;
 use super::list::List;
 use crate::guard::Guard;
 use crate::guard::record::{Guarded, HomeRecord};
@@ -26,14 +27,12 @@ use crate::problem::Problem;
 use crate::secrets::sha256_hex;
 use crate::store::{from_json, to_json};
 
-/// How long an erasure waits for the last notices. The largest roll takes five days at the daily limit.
-const LAST_MAILS_WITHIN: Duration = Duration::from_hours(7 * 24);
-
 const PREFIX: &str = "notices-";
 const STATE: &str = "notices-desk";
 const LIST_PREFIX: &str = "notices-list-";
 const MARK_PREFIX: &str = "notices-mark:";
 pub(super) const OBJECTION_PREFIX: &str = "notices-objection:";
+pub(super) const SENT_PREFIX: &str = "notices-sent:";
 /// The lists that stay in memory, so that a member's visit does not read the whole roll.
 const MAX_RECENT_LISTS: usize = 4;
 /// The hexadecimal digits of a link's code: 128 bits.
@@ -53,6 +52,13 @@ pub(super) struct State {
     pub(super) is_whole: bool,
     /// How many of the members on those lists can be told.
     pub(super) reach: GuardedTelling,
+    /// The period for objections when the first list came. It is `None` if that was under release 0.1.3, whose mails went uncounted.
+    pub(super) objection_days: Option<u16>,
+    /// How many members' latest notices the mail server had accepted at the last count.
+    pub(super) told: u64,
+    /// Present once voting has ended.
+    pub(super) objections_until: Option<Timestamp>,
+    pub(super) interim: Interim,
     pub(super) objections: u64,
     /// How many objections were ever made, including those that are withdrawn.
     pub(super) objections_made: u64,
@@ -138,6 +144,9 @@ impl<'a> Desk<'a> {
     /// Stores both lists with the state, and deletes those that they replace.
     pub(super) async fn save_lists(&mut self, offered: &List, approved: &List) -> Result<(), StoreError> {
         let has_approved = !approved.0.is_empty();
+        if self.state.offered.is_none() {
+            self.state.objection_days = Some(self.home.objection_days);
+        }
         let offered_version = self.store_list(offered).await?;
         self.state.approved = if has_approved { Some(self.store_list(approved).await?) } else { None };
         self.state.offered = Some(offered_version);
@@ -187,21 +196,14 @@ impl Guard {
         Ok(Some(telling))
     }
 
-    /// Whether members of a finished election have yet to get their last mail. A mail account that fails delays an erasure only so long.
-    pub(in crate::guard) async fn owes_notices(&self, home: &HomeRecord, record: &Guarded) -> Result<bool, Problem> {
-        let state = State::load(self, record.id).await?;
-        let are_told =
-            state.approved.is_some() && home.scrutineer.is_some() && self.clock.now().since(record.grown_at) < LAST_MAILS_WITHIN;
-        Ok(are_told && (state.finished.is_none() || self.mail.has_guest_mail(record.id).await?))
-    }
-
     /// Deletes an election's lists, marks, objectors and mails. The number of objections stays in its record.
     pub(in crate::guard) async fn erase_notices(&self, id: ElectionId) -> Result<(), Problem> {
         let _turn = self.notices.desk.lock().await;
         self.wake_notices(id);
         self.notices.lists.lock().retain(|((of, _), _)| *of != id);
-        self.storage.delete_data(id, PREFIX).await?;
-        Ok(self.mail.erase_guest_mail(id).await?)
+        // A mail that goes out meanwhile leaves a record among the data.
+        self.mail.erase_guest_mail(id).await?;
+        Ok(self.storage.delete_data(id, PREFIX).await?)
     }
 }
 

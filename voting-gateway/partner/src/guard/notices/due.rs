@@ -14,23 +14,40 @@ const MAX_NEWS: u32 = 10;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stage {
     Running,
+    /// A meeting has been left open after a vote, and its summaries have stopped waiting for its end this many times.
+    LeftOpen {
+        times: u32,
+    },
     /// No ballot or paper mark can be added.
     Closed {
         is_meeting: bool,
     },
+    /// No result stands.
     Cancelled,
 }
 
 impl Stage {
+    /// Returns the stage by the ledger, which knows nothing of [`Self::LeftOpen`].
     pub(super) fn of(replayed: &Replayed) -> Self {
         let takes_marks =
             |one: &ElectionState| one.phase() == Phase::Closed && one.paper().is_some_and(|paper| !paper.is_settled());
         match replayed.election.phase() {
+            // Cancelling a meeting does not undo its votes.
+            Phase::Cancelled if closed_votes(replayed) > 0 => Self::Closed { is_meeting: true },
             Phase::Cancelled => Self::Cancelled,
             phase if phase < Phase::Closed || replayed.all().any(|one| takes_marks(one)) => Self::Running,
             _ => Self::Closed { is_meeting: replayed.election.is_meeting() },
         }
     }
+
+    pub(super) const fn has_ended(self) -> bool {
+        matches!(self, Self::Closed { .. } | Self::Cancelled)
+    }
+}
+
+/// Counts the votes of a meeting that have been closed.
+pub(super) fn closed_votes(replayed: &Replayed) -> usize {
+    replayed.votes.iter().filter(|vote| vote.closed_height().is_some()).count()
 }
 
 /// A mail to a member. Each states all that is recorded in their name.
@@ -43,6 +60,9 @@ pub(super) enum Due {
     /// At the end of a meeting.
     Summary,
     NoBallot,
+    /// The same two, for a meeting that is left open.
+    SummarySoFar,
+    NoBallotSoFar,
 }
 
 /// What the last mail to a member has said.
@@ -52,27 +72,38 @@ pub(super) struct Told {
     deeds: Option<Digest>,
     was_closed: bool,
     mails: u32,
+    /// The last [`Stage::LeftOpen`] that was told.
+    #[serde(default)]
+    left_open: u32,
 }
 
 impl Told {
     pub(super) fn due(&self, done: &Done, stage: Stage) -> Option<Due> {
         let is_untold = done.digest != self.deeds;
         match stage {
-            Stage::Running => {
+            Stage::LeftOpen { times } if times > self.left_open => {
+                Some(if done.has_ballot() { Due::SummarySoFar } else { Due::NoBallotSoFar })
+            }
+            Stage::Running | Stage::LeftOpen { .. } => {
                 let (latest, _) = done.news.filter(|(_, news)| Some(*news) != self.news && self.mails < MAX_NEWS)?;
                 Some(Due::News { latest, is_last: self.mails + 1 == MAX_NEWS })
             }
             Stage::Closed { .. } if !done.has_ballot() => (is_untold || !self.was_closed).then_some(Due::NoBallot),
             Stage::Closed { is_meeting: true } => (is_untold || !self.was_closed).then_some(Due::Summary),
             Stage::Closed { .. } => done.news.filter(|_| is_untold).map(|(latest, _)| Due::News { latest, is_last: false }),
-            Stage::Cancelled => None,
+            Stage::Cancelled if !is_untold || done.digest.is_none() => None,
+            Stage::Cancelled => Some(match done.news {
+                Some((latest, news)) if Some(news) == done.digest => Due::News { latest, is_last: false },
+                _ => Due::Summary,
+            }),
         }
     }
 
     /// Returns what has been told after one more mail.
     pub(super) fn after(self, done: &Done, stage: Stage) -> Self {
         let news = done.news.map(|(_, news)| news);
-        Self { news, deeds: done.digest, was_closed: stage != Stage::Running, mails: self.mails + 1 }
+        let left_open = if let Stage::LeftOpen { times } = stage { times } else { self.left_open };
+        Self { news, deeds: done.digest, was_closed: stage.has_ended(), mails: self.mails + 1, left_open }
     }
 }
 
@@ -122,6 +153,14 @@ mod tests {
         tell(&mut told, &done(&[(Deed::Ballot, 1)]), Stage::Running);
         assert_eq!(tell(&mut told, &done(&[(Deed::Ballot, 2)]), Stage::Running), BALLOT);
         assert_eq!(tell(&mut told, &done(&[]), CLOSED), Some(Due::NoBallot));
+    }
+
+    #[test]
+    fn a_cancellation_hides_no_ballot() {
+        let mut in_meeting = Done::default();
+        in_meeting.add(Deed::Ballot, &[1], false);
+        assert_eq!(tell(&mut Told::default(), &done(&[(Deed::Ballot, 1)]), Stage::Cancelled), BALLOT);
+        assert_eq!(tell(&mut Told::default(), &in_meeting, Stage::Cancelled), Some(Due::Summary));
     }
 
     #[test]

@@ -28,6 +28,7 @@ pub(super) struct Writer {
     pub(super) language: Language,
     pub(super) home: String,
     pub(super) scrutineer: String,
+    pub(super) objection_days: Option<u16>,
     /// The address of this server's page about the election, without a pass and with it.
     pub(super) base: String,
     pub(super) page: String,
@@ -46,6 +47,8 @@ impl Writer {
             Due::News { .. } => ("mail-guarded-news", "mail-guarded-advice-news"),
             Due::Summary => ("mail-guarded-summary", "mail-guarded-advice-summary"),
             Due::NoBallot => ("mail-guarded-no-ballot", "mail-guarded-advice-no-ballot"),
+            Due::SummarySoFar => ("mail-guarded-news", "mail-guarded-advice-summary"),
+            Due::NoBallotSoFar => ("mail-guarded-no-ballot-yet", "mail-guarded-advice-no-ballot"),
         };
         let mut values = self.values(language, &account.title, format!("{}/notice#{code}", self.base));
         values.insert("page", self.page.clone());
@@ -53,13 +56,18 @@ impl Writer {
         if let Due::News { latest, is_last } = due {
             values.insert("event", language.text(wording(latest)));
             values.extend(is_last.then(|| ("last", language.text("mail-guarded-last"))));
-        } else if due == Due::NoBallot && !remarks.is_empty() {
+        } else if due == Due::SummarySoFar {
+            values.insert("event", language.text("mail-guarded-so-far"));
+        } else if matches!(due, Due::NoBallot | Due::NoBallotSoFar) && !remarks.is_empty() {
             remarks.insert(0, language.text("mail-guarded-only"));
         }
         remarks.extend((!account.votes.is_empty()).then(|| language.text("mail-guarded-votes")));
         remarks.extend(account.votes.iter().take(MAX_VOTES).map(|vote| format!("– {}", vote_in(language, vote))));
         remarks.extend((account.votes.len() > MAX_VOTES).then(|| language.text("mail-guarded-more-votes")));
         remarks.push(language.say(advice, &[("scrutineer", &self.scrutineer)]));
+        if let Some(days) = self.objection_days {
+            remarks.push(language.say("mail-guarded-period", &[("days", &language.number(u64::from(days)))]));
+        }
         self.letter(Draft { remarks, ..Draft::new(section, language, values) }, to)
     }
 
@@ -150,7 +158,7 @@ mod tests {
         let profile = OrganisationProfile { email: "office@riverside.example".into(), ..OrganisationProfile::default() };
         let (home, scrutineer) = ("Hillside".to_owned(), "Sue".to_owned());
         let (base, page) = (BASE.to_owned(), format!("{BASE}#pass=PASS"));
-        Writer { sender: Writer::sender("Riverside", profile), language, home, scrutineer, base, page }
+        Writer { sender: Writer::sender("Riverside", profile), language, home, scrutineer, objection_days: Some(14), base, page }
     }
 
     fn vote(title: &str, ballots: u64, is_cancelled: bool) -> NoticeVote {
@@ -177,7 +185,13 @@ mod tests {
         sue.name = "Sue".to_owned();
         for language in Language::all() {
             let writer = writer(language);
-            for due in [Due::News { latest: Deed::Ballot, is_last: true }, Due::Summary, Due::NoBallot] {
+            for due in [
+                Due::News { latest: Deed::Ballot, is_last: true },
+                Due::Summary,
+                Due::NoBallot,
+                Due::SummarySoFar,
+                Due::NoBallotSoFar,
+            ] {
                 let letter = writer.notice(language, ANN, "CODE", due, &account);
                 check(&letter, &[TITLE, "Ann", "Bob", "/17/notice#CODE\n", "/17#pass=PASS"]);
                 assert_eq!(letter.text.matches("Budget").count(), MAX_VOTES);

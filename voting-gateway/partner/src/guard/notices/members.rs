@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::Duration;
 
+use tokio::time::Instant;
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::seams::{Op, StoreError};
 use voting_core::state::ElectionState;
@@ -21,6 +23,8 @@ use crate::wire::digest_of;
 
 /// The members who are looked at in one turn, while pages and other elections wait for the desk.
 const MEMBERS_PER_TURN: usize = 500;
+/// The pause between two counts of those who were told, for each member. After each, a finished election is replayed for its report.
+const COUNT_GAP_PER_MEMBER: Duration = Duration::from_millis(10);
 
 /// How far the teller has got. It only saves work: without it, every member is looked at once more.
 pub(super) struct Progress {
@@ -29,6 +33,8 @@ pub(super) struct Progress {
     version: Digest,
     list: Arc<List>,
     backlog: BTreeSet<Pseudonym>,
+    /// When those who were told may be counted again.
+    count_from: Instant,
 }
 
 impl Progress {
@@ -37,9 +43,9 @@ impl Progress {
         before: Option<Self>,
         desk: &Desk<'_>,
         replayed: Arc<Replayed>,
+        stage: Stage,
         version: Digest,
     ) -> Result<Self, StoreError> {
-        let stage = Stage::of(&replayed);
         match before {
             Some(mut same)
                 if (same.version, same.stage, same.replayed.branch.number) == (version, stage, replayed.branch.number) =>
@@ -50,9 +56,21 @@ impl Progress {
             }
             _ => {
                 let list = desk.approved().await?;
-                Ok(Self { replayed, stage, version, backlog: list.0.keys().copied().collect(), list })
+                Ok(Self { replayed, stage, version, backlog: list.0.keys().copied().collect(), list, count_from: Instant::now() })
             }
         }
+    }
+
+    /// Counts those who were told, unless that was done a moment ago. Says when to look again for mails that are under way.
+    pub(super) async fn count(&mut self, desk: &mut Desk<'_>) -> Result<Next, Problem> {
+        if Instant::now() < self.count_from {
+            return Ok(Next::Soon);
+        }
+        // The queue is looked at first, so that no mail slips through between the two.
+        let are_under_way = desk.guard.mail.has_guest_mail(desk.record.id).await?;
+        desk.count_told(self.stage).await?;
+        self.count_from = Instant::now() + COUNT_GAP_PER_MEMBER.saturating_mul(self.list.0.len() as u32);
+        Ok(if are_under_way { Next::Soon } else { Next::Idle })
     }
 
     /// Queues as many of the due mails as there is room for.
@@ -117,7 +135,7 @@ impl Turn<'_> {
             Account { title: title_in(&replayed.election, language), done, holder: progress.list.name_of(done.holder), votes };
         let told = mark.told.after(&done, stage);
         let letter = self.writer.notice(language, (&member.name, email), &code, due, &account);
-        self.post.add(self.desk, &format!("{code} {}", digest_of(&told)), letter)?;
+        self.post.add_notice(self.desk, &pseudonym, &format!("{code} {}", digest_of(&told)), letter)?;
         self.marks.push(put(Mark::key(self.desk.record.id, &code)?, &Mark { member: pseudonym, told, is_replaced: false })?);
         Ok(())
     }

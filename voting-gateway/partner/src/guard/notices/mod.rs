@@ -7,14 +7,17 @@
 //! ```
 //!
 //! What is due follows from the deeds, the approved list and the marks alone. So a restart neither loses nor repeats a mail.
+//! This server's own clock decides how long a meeting's summaries wait for its end, and how long members can object.
 
 mod deeds;
 mod desk;
 mod due;
+mod interim;
 mod letters;
 mod list;
 mod members;
 mod objections;
+mod period;
 mod post;
 mod scrutineer;
 mod scrutiny;

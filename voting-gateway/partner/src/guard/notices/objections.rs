@@ -1,7 +1,7 @@
 //! A member's page: what is recorded in their name, and their objection to it.
 
 use serde::{Deserialize, Serialize};
-use voting_api::{DisputedRecord, MemberNotice, NoticeVote, ScrutinyMember};
+use voting_api::{DisputedRecord, GuardNotices, MemberNotice, NoticeVote, ScrutinyMember};
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Condition, Op, StoreError, StoreKey};
@@ -52,6 +52,8 @@ impl Guard {
         notice.has_objected = desk.has_objected(&pseudonym).await?;
         notice.scrutineer = desk.home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()).unwrap_or_default();
         notice.scrutineer_email = desk.home.scrutineer.as_ref().filter(|_| notice.has_objected).map(|one| one.email.clone());
+        notice.objections_until = desk.state.objections_until.map(|until| until.to_string());
+        notice.is_too_late = desk.is_too_late().then_some(true);
         notice.page = desk.record.page(&desk.home);
         let approved = desk.approved().await?;
         let record = desk.record.clone();
@@ -60,7 +62,7 @@ impl Guard {
         let replayed = self.replayed(&record).await?;
         let done = replayed.deeds.of(&pseudonym);
         notice.is_meeting = replayed.election.is_meeting();
-        notice.is_closed = Stage::of(&replayed) != Stage::Running;
+        notice.is_closed = Stage::of(&replayed).has_ended();
         notice.ballots = done.count(Deed::Ballot);
         notice.proxy_ballots = done.count(Deed::ProxyBallot);
         notice.key_changes = done.count(Deed::KeyChange);
@@ -76,6 +78,10 @@ impl Guard {
     pub async fn object(&self, id: ElectionId, code: &str, objects: bool) -> Result<MemberNotice, Problem> {
         let (mut desk, pseudonym, member) = Desk::of_member(self, id, code).await?;
         if desk.has_objected(&pseudonym).await? != objects {
+            if objects && desk.is_too_late() {
+                let detail = format!("the time for objections has passed: contact {} or its scrutineer", desk.home.name);
+                return Err(Problem::new(Code::ObjectionsClosed, detail));
+            }
             let key = desk.objection_key(&pseudonym)?;
             let objector = Objector { member: pseudonym, contact: member.shown() };
             let op = if objects { put(key, &objector)? } else { Op::Delete { key, condition: Condition::Any } };
@@ -120,18 +126,30 @@ impl<'a> Desk<'a> {
         Ok(objectors)
     }
 
-    /// Puts into the election's record how many members object, or that they cannot be told yet, and has home told of it.
+    fn notices(&self) -> Option<GuardNotices> {
+        let mut notices = GuardNotices::default();
+        notices.objection_days = self.state.objection_days?;
+        notices.told = self.state.told;
+        notices.members = self.record.roll_size;
+        notices.objections_until = self.state.objections_until.map(|until| until.to_string());
+        Some(notices)
+    }
+
+    /// Puts into the election's record how many members were told and how many object, and has home told of it.
     pub(super) async fn publish_standing(&self) -> Result<(), Problem> {
         let objections = self.state.approved.map(|_| self.state.objections).or(self.record.objections);
         let awaits_scrutineer = objections.is_none() && self.state.is_waiting && self.home.scrutineer.is_some();
+        let notices = self.notices().filter(|_| objections.is_some() || awaits_scrutineer);
         // An erasure that is under way has taken the lists, and must leave the record as it was.
         if self.state.offered.is_none()
-            || (objections, awaits_scrutineer) == (self.record.objections, self.record.awaits_scrutineer)
+            || (objections, awaits_scrutineer, &notices)
+                == (self.record.objections, self.record.awaits_scrutineer, &self.record.notices)
         {
             return Ok(());
         }
         let note = |record: &mut Guarded| {
             (record.objections, record.awaits_scrutineer, record.is_settled) = (objections, awaits_scrutineer, false);
+            record.notices.clone_from(&notices);
             Ok(())
         };
         self.guard.storage.change(self.record.id, note).await?;

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use voting_core::ids::Pseudonym;
 use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
 
 use super::desk::Desk;
@@ -50,7 +51,22 @@ impl Post {
 
     /// Adds a mail. `occasion` tells it from all others.
     pub(super) fn add(&mut self, desk: &Desk<'_>, occasion: &str, letter: Letter) -> Result<(), Problem> {
-        self.ops.push(desk.guard.mail.guest_mail(desk.record.id, occasion, letter)?);
+        self.ops.push(desk.guard.mail.guest_mail(desk.record.id, occasion, letter, None)?);
+        self.sent += 1;
+        Ok(())
+    }
+
+    /// Like [`Self::add`], for a member's notice. They count as told only once the mail server has accepted it.
+    pub(super) fn add_notice(
+        &mut self,
+        desk: &Desk<'_>,
+        member: &Pseudonym,
+        occasion: &str,
+        letter: Letter,
+    ) -> Result<(), Problem> {
+        let key = desk.sent_key(member)?;
+        self.ops.push(desk.guard.mail.guest_mail(desk.record.id, occasion, letter, Some(&key))?);
+        self.ops.push(Op::Delete { key, condition: Condition::Any });
         self.sent += 1;
         Ok(())
     }
@@ -76,6 +92,7 @@ impl Desk<'_> {
             language,
             home: self.home.name.clone(),
             scrutineer: self.home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()).unwrap_or_default(),
+            objection_days: self.state.objection_days,
             base: self.home.own().page(self.record.id),
             page: self.record.page(&self.home),
         })

@@ -4,8 +4,6 @@
 
 use std::time::Duration;
 
-use voting_core::election::Phase;
-
 use super::Next;
 use super::desk::{Desk, Mailed};
 use super::post::{Post, Readers};
@@ -35,7 +33,7 @@ impl Desk<'_> {
         let mail = |about: String| Mailed { to: sha256_hex(&code), about, at };
         let request = mail(self.state.offered.map(|version| version.to_string()).unwrap_or_default());
         let report = mail(self.state.objections_made.to_string());
-        let is_waiting = self.state.is_waiting && self.record.phase != Phase::Cancelled;
+        let is_waiting = self.state.is_waiting && !self.record.has_come_to_nothing();
         let asks = if is_waiting { request.due_after(self.state.asked.as_ref(), LIST_GAP) } else { Next::Idle };
         let has_objections = self.state.objections > 0;
         let reports = if has_objections { report.due_after(self.state.reported.as_ref(), OBJECTION_GAP) } else { Next::Idle };

@@ -13,6 +13,7 @@ use voting_core::ids::{Digest, ElectionId};
 
 use super::Next;
 use super::desk::{Desk, State};
+use super::due::{Stage, closed_votes};
 use super::list::List;
 use super::members::Progress;
 use crate::guard::Guard;
@@ -121,6 +122,11 @@ impl Teller<'_> {
     }
 
     async fn attend(&mut self, id: ElectionId) -> Result<Next, Problem> {
+        let next = self.tell(id).await?;
+        Ok(next.min(self.guard.erase_when_due(id).await?))
+    }
+
+    async fn tell(&mut self, id: ElectionId) -> Result<Next, Problem> {
         // It is put back only after a success, so that nobody is skipped.
         let (guard, before) = (self.guard, self.progress.remove(&id));
         if State::load(guard, id).await?.offered.is_none() {
@@ -142,14 +148,25 @@ impl Teller<'_> {
         };
         let Some(mut desk) = Desk::open(guard, id).await?.filter(|desk| desk.home.scrutineer.is_some()) else { return Ok(next) };
         let Some(version) = desk.state.approved else { return Ok(next) };
-        let mut progress = Progress::after(before, &desk, replayed, version).await?;
-        let of_members = progress.tell(&desk).await?;
-        if of_members == Next::Idle && progress.replayed.is_over() {
+        let stored = desk.state.clone();
+        let mut stage = Stage::of(&replayed);
+        if stage == Stage::Running {
+            stage = desk.state.interim.advance(replayed.branch.number, closed_votes(&replayed), guard.clock.now());
+        }
+        let of_clock = if !stage.has_ended() && desk.state.interim.is_waiting() { Next::Later } else { Next::Idle };
+        let mut progress = Progress::after(before, &desk, replayed, stage, version).await?;
+        let of_members = progress.tell(&desk).await?.min(progress.count(&mut desk).await?);
+        let is_finished = of_members == Next::Idle && progress.replayed.is_over();
+        if is_finished {
             desk.state.finished = Some((progress.replayed.branch.number, version));
+        }
+        if desk.state != stored {
             desk.save(Vec::new()).await?;
-        } else {
+            desk.publish_standing().await?;
+        }
+        if !is_finished {
             self.progress.insert(id, progress);
         }
-        Ok(next.min(of_members))
+        Ok(next.min(of_members).min(of_clock))
     }
 }
