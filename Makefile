@@ -236,6 +236,7 @@ structure:
 	.ci/rings
 	.ci/layers
 	.ci/links
+	.ci/claims
 
 .PHONY: format
 format: lint-tools

@@ -224,3 +224,24 @@ async fn nobody_sees_figures_before_the_close() {
     assert_eq!(seen(None).await, 200);
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_administrator_who_invents_the_second_person_is_in_the_audit_log() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let id = gateway.open(&admin, |_| {}).await;
+    ask(&gateway, &id, &admin, &["nobody@example.com"], "Forgotten").await;
+    let (_, invited) = gateway.post("/people", Some(&admin), json!({"email": "straw@example.com", "roles": ["admin"]})).await;
+    let (_, token) = invited["link"].as_str().unwrap().split_once('#').unwrap();
+    let chosen = json!({"token": token, "password": "correct horse battery staple"});
+    let (_, session) = gateway.post("/auth/password", None, chosen).await;
+    let agree = format!("/elections/{id}/late-voters/1/agree");
+    assert_eq!(gateway.post(&agree, session["access_token"].as_str(), json!({})).await.1["state"], "added");
+
+    let log = audit_log(&gateway).await;
+    let line = |what: &str| log.iter().find(|line| line["what"] == format!("POST {what}")).unwrap();
+    let (asked, made, agreed) = (line(&format!("/elections/{id}/late-voters")), line("/people"), line(&agree));
+    assert!(made["who"].is_string() && made["about"].is_string(), "{made}");
+    assert_eq!((&made["who"], &made["about"]), (&asked["who"], &agreed["who"]));
+    gateway.stop().await;
+}

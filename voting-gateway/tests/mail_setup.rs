@@ -79,6 +79,8 @@ async fn mail_is_set_up_without_a_restart_and_its_password_is_never_shown() {
 
     let (_, saved) = save(&club, &settings, Some(PASSWORD)).await;
     assert!(saved["settings"] == settings && saved["has_secret"] == true && !saved.to_string().contains(PASSWORD), "{saved}");
+    let log = crate::organisers::audit_log(&club.gateway).await;
+    assert!(log.iter().any(|line| line["what"] == "PUT /mail/setup" && line["who"].is_string()), "it could divert links: {log:?}");
     assert_eq!(test_elsewhere(&club).await, json!({"to": "admin@example.com", "has_mailbox": false}));
     assert!(server.taken()[0].data.contains("Testmail"));
     assert_eq!((&club.done(&club.send("invitation").await).await["sent"], by_mail().await), (&json!(2), json!(2)));

@@ -141,6 +141,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     ann.line(&format!("export Spring -o {bundle}")).exits(0);
     let verified = ann.line(&format!("verify {bundle}")).exits(0).says("Every check holds.").says("follows").says("in the minutes");
     let verified = verified.says("Vote 5: Boat (by name, from the floor)").says("met: 5 members, 3 needed").says("voted early");
+    let verified = verified.says("Withdrawn");
     let verified = verified.says("12 steps recorded, 5 signed by members. 7 steps rest on the officer's word");
     assert_eq!(verified.stderr.matches("is in the bundle").count(), 12, "{verified:#?}");
     let shown = ann.person.json(&["verify", &bundle]);

@@ -1,6 +1,7 @@
 //! Two servers on this machine, one of which guards the other's elections. The tests of voting-cli also kill them.
 
 mod counts;
+mod false_rolls;
 mod follower;
 mod held;
 mod notices;

@@ -217,3 +217,26 @@ async fn a_member_whose_notice_the_mail_server_refuses_does_not_count_as_told() 
     assert!(!text.contains("no objections"), "{text}");
     pair.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replaced_address_is_told_and_so_is_the_public_once_home_shares_none() {
+    let pair = Pair::start().await;
+    tell_members(&pair).await;
+    let first = pair.open(board(), members(3)).await;
+    approve(&pair, first).await;
+
+    let second = pair.open(board(), [member(1), member(2).with_email(NEW_ADDRESS), member(3)]).await;
+    let code = code_in_mail(&pair, SCRUTINEER, second, "list", "only the changes").await;
+    let public = pair.partner.client().guarded(second);
+    public.approve(&code, &public.scrutiny(&code).await.unwrap().version).await.unwrap();
+    pair.partner.mail(MEMBERS[1].1, &["has replaced or removed this address"]).await;
+
+    let mut stops = PairingChange::default();
+    stops.shares_addresses = Some(false);
+    pair.home.partners().change(&pair.id, &stops).await.unwrap();
+    pair.vote(first, 1..=1, "Ada").await;
+    code_in_mail(&pair, MEMBERS[0].1, first, "notice", "A ballot was cast in your name").await;
+    let third = pair.open(board(), members(3)).await;
+    assert!(pair.page(third, |page| page.roll_pinned_at.is_some()).await.telling.is_none());
+    pair.stop().await;
+}
