@@ -76,11 +76,49 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
   guarded.standing.erased_at = AT;
   await visit(`/app/guarded/${ID}#pass=${pass}`);
   await sees('has no result to show while its alarm stands');
-  expect(shownText()).toMatch(/They could object until .*2030.*contact Chess Club/);
+  expect(shownText()).toMatch(/has not reported how many members.*2030.*contact Chess Club/);
   intercept('POST', `/guarded/${ID}/notice`, () => refusal(404, 'unknown_notice'));
   await visit(`/app/guarded/${ID}/notice#${CODE}`);
   await heading('This link has expired');
   expect(shownText()).toMatch(/2030.*Objections were possible until then.*contact Chess Club/);
+});
+
+it('says how many were told and until when, which sum is alarming, and that the meeting was cancelled', async () => {
+  const sum = { question: 'Dues', within: ['Founders'], outside: [], ballots: 3, people: 1, struck: 4, replaced: 0 };
+  const alarm = {
+    id: 'a',
+    kind: 'exposing-sum',
+    at: AT,
+    detail: '',
+    can_accept: true,
+    sums: [sum],
+    strike_reasons: ['Left in May'],
+  };
+  const notices = { told: 0, members: 9, objection_days: 14, objections_until: '2099-05-15T10:00:00Z' };
+  const guarded = {
+    ...ABOUT,
+    id: ID,
+    phase: 'cancelled',
+    is_meeting: true,
+    partner_name: 'Rowing Club',
+    key: '22'.repeat(32),
+    roll_extensions: [],
+    standing: { is_stopped: true, alarms: [alarm], objections: 0, notices },
+    counts: [{ id: 'a', title: 'Dues', phase: 'open', voted: 7, warning: { weights: true } }],
+    items: [{ id: 'a', title: 'Dues', votes: ['a'], outcomes: [] }],
+  };
+  intercept('GET', `/guarded/${ID}`, () => Response.json(guarded));
+  await visit(`/app/guarded/${ID}`);
+  await sees('“Dues”, in “Founders”: 3 ballots to count, cast by 1 person, 4 struck.');
+  await sees('This vote may not stay secret');
+  await sees('Rowing Club has told 0 of 9 members');
+  expect(shownText()).toMatch(/Left in May.*Chess Club has cancelled this meeting.*No member has been told.*taken until .*2099/);
+  expect(shownText()).not.toContain('No member has objected');
+
+  notices.told = 7;
+  await visit(`/app/guarded/${ID}`);
+  await sees('Rowing Club has told 7 of 9 members');
+  await sees('No member has objected');
 });
 
 it('takes a member’s objection and its withdrawal, also if nothing is recorded', async () => {
@@ -120,6 +158,11 @@ it('takes a member’s objection and its withdrawal, also if nothing is recorded
   notice = { ...notice, is_meeting: true, ballots: 4, proxies: 1, proxy_holder: 'Bob', votes };
   await visit(`/app/guarded/${ID}/notice#${CODE}`);
   expect(shownText()).toMatch(/Ballots were cast online.*so that Bob could.*Dues \(cancelled\) Budget Chair \(2 ballots, of/);
+
+  notice = { ...notice, objections_until: AT, is_too_late: true };
+  await visit(`/app/guarded/${ID}/notice#${CODE}`);
+  await sees('The time for objections ended on');
+  expect(allByRole('button', 'That was not me')).toEqual([]);
   await visit(`/app/guarded/${ID}/notice#${CODE.slice(1)}`);
   await heading('This link does not work');
 });

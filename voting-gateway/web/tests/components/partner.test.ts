@@ -268,7 +268,7 @@ it('warns in the editor of a group that proxies could leave to one or two people
   await sees('This election may get no result');
 });
 
-it('does not offer to close an election whose ballots come from too few people', async () => {
+it('does not offer to close an election whose ballots come from too few people, unless the partner can accept that', async () => {
   const id = await openElection('Few hands', { secrecy: 'secret' });
   const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
   voting(['vote', links[0]?.url ?? '', '--choice', 'Ada']);
@@ -280,6 +280,13 @@ it('does not offer to close an election whose ballots come from too few people',
   await sees('Voting cannot be closed yet', 'dialog');
   expect(shownText()).not.toContain('No more ballots will be accepted');
   expect(allByRole('button', 'Close voting', await find('dialog'))).toEqual([]);
+
+  guard(id, { lacks_voters: true, partner_can_accept: true });
+  await visit(`/app/admin/${id}`);
+  await sees('your partner will raise an alarm');
+  await press('Close voting');
+  await sees('unless its administrator accepts the alarm', 'dialog');
+  expect(allByRole('button', 'Close voting', await find('dialog'))).toHaveLength(1);
 });
 
 it('warns the chair if too few people are behind the ballots, and offers to repeat a cancelled vote', async () => {

@@ -9,8 +9,8 @@ import { Notice } from '../../ui/Notice';
 import { hasTrustees } from '../sealed/sealing';
 
 export interface Shortfall {
-  /** What closing leads to: a cancellation, a vote that can only be cancelled, a count of the paper alone, or a refusal. */
-  outcome: 'cancelled' | 'uncountable' | 'paper' | 'refused';
+  /** What closing leads to: a cancellation, a vote that can only be cancelled, a count of the paper alone, an alarm or a refusal. */
+  outcome: 'cancelled' | 'uncountable' | 'paper' | 'alarm' | 'refused';
   /** The online ballots. Omitted if there are enough, but from too few people. */
   ballots?: number;
   least: number;
@@ -33,7 +33,9 @@ export function useShortfall(election: Election | undefined, voted: number): Sho
   const least = election.sealing.min_ballots;
   // A meeting's turnout includes those who have handed in paper.
   const ballots = hasPartner && election.paper ? (latest?.voted ?? voted) : voted;
-  if (ballots >= least) return latest?.lacks_voters ? { outcome: 'refused', least } : undefined;
+  if (ballots >= least) {
+    return latest?.lacks_voters ? { outcome: latest.partner_can_accept ? 'alarm' : 'refused', least } : undefined;
+  }
   if (election.paper) return { outcome: 'paper', ballots, least };
   const isCancelled = !election.meeting && !hasTrustees(election) && (hasPartner || ballots === 0);
   return { outcome: isCancelled ? 'cancelled' : 'uncountable', ballots, least };

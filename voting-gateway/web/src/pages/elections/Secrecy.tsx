@@ -1,3 +1,4 @@
+import { lazy, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
@@ -5,13 +6,18 @@ import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy'
 import type { Election } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
 
+const GroupRisks = lazy(() => import('../meeting/GroupRisks').then((module) => ({ default: module.GroupRisks })));
+
+/** Whether `Secrecy` is a warning, which must come before the button that casts. */
+export const mayExpose = (election: Election): boolean => !!election.weights_may_reveal || election.small_sums !== undefined;
+
 /** Tells a voter who can learn their choice. `before` is a sentence that goes first. */
 export function Secrecy({ election, before }: { election: Election; before?: string }) {
   const t = useTranslations('election');
   const name = partnerOf(election.sealing)?.name;
   const level = name ? 'secret' : secrecyLevel(election);
   const holder = name ? t('secrecy.partner', { name }) : t('secrecy.operator');
-  if (!election.weights_may_reveal) {
+  if (!mayExpose(election)) {
     // The gateway warns of revealing weights only until voting ends. After that, its silence promises nothing.
     const hasEnded = isOver(election.phase) || isCancelled(election.phase);
     return (
@@ -24,10 +30,12 @@ export function Secrecy({ election, before }: { election: Election; before?: str
       </p>
     );
   }
+  const groups = election.small_sums?.groups;
   return (
     <>
       <Notice tone="warning" title={t('weightsTitle')}>
         <p>{t('weightsBody')}</p>
+        <Suspense>{groups && <GroupRisks groups={groups} contests={election.contests} />}</Suspense>
         {level === 'secret' && <p>{holder}</p>}
         {hasWeakThreshold(election) && <p>{t('secrecy.weak')}</p>}
       </Notice>

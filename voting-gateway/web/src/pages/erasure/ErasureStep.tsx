@@ -124,7 +124,9 @@ function Ask({ id, sealing, question, onLeave }: Subject & { question: Question;
     >
       <p>{t(`${question}.body`)}</p>
       {question === 'erase' && <p>{t('erase.first')}</p>}
-      {question === 'erase' && name && guard && tellsMembers(guard.standing) && <p>{t('erase.objections', { name })}</p>}
+      {question === 'erase' && name && guard && tellsMembers(guard.standing) && (
+        <p>{t(guard.standing.notices ? 'erase.afterObjections' : 'erase.objections', { name })}</p>
+      )}
       {question === 'hold' && (
         <Field
           label={t('hold.reason')}

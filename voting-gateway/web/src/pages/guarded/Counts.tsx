@@ -7,6 +7,7 @@ import { Details } from '../../ui/Details';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
 import { allWithdrawals, WithdrawnOptions } from '../elections/WithdrawnOptions';
+import { SecrecyNotice } from '../meeting/SecrecyNotice';
 import { refuses } from '../partner/service';
 import { type Account, withTextsOf } from '../result/account';
 import { ContestView } from '../result/ContestView';
@@ -39,6 +40,7 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
         <h2 id="count">{t('title', { partner: guarded.partner_name })}</h2>
         <PostsWithoutVote posts={result?.posts_without_vote} />
         {result ? <Sentences accounts={accounts} /> : <NoResult count={count} guarded={guarded} />}
+        {!isCancelled(phase) && <SecrecyNotice warning={count.warning} />}
         {accounts.some(leavesOpen) && <p>{t('runOffElsewhere')}</p>}
         {result && election && <UnitsNote election={election} />}
         <ReplacedElsewhere voters={result?.replaced_elsewhere} />
@@ -107,6 +109,7 @@ function Item({ item, guarded, corrections }: MeetingProps & { item: GuardedItem
       {counts.map((count, at) => (
         <div key={count.id} className="stack-tight">
           {counts.length > 1 && <h4 style={{ margin: 0 }}>{t('vote', { number: at + 1 })}</h4>}
+          <SecrecyNotice warning={count.warning} />
           <Vote count={count} guarded={guarded} corrections={corrections} outcomes={outcomes} />
         </div>
       ))}

@@ -9,6 +9,7 @@ import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
+import { TimeText } from '../../ui/TimeText';
 import { DEEDS, getNotice, type MemberNotice as Recorded, setObjection } from './service';
 import { Found, useLinkedCode, usePartnerName } from './visit';
 
@@ -81,9 +82,14 @@ function Objection({ id, code, notice }: { id: string; code: string; notice: Rec
       queries.setQueryData(keyOf(id, code), changed);
       announce(t(changed.has_objected ? 'objected' : 'withdrawn'));
     },
+    // The time may have run out while the page was open.
+    onError: () => queries.invalidateQueries({ queryKey: keyOf(id, code) }),
   });
   const consequence = scrutineer ? t('consequence', { scrutineer }) : t('noScrutineer', { home });
   const hasDeeds = DEEDS.some((deed) => notice[deed] > 0);
+  const until = notice.objections_until;
+  const time = (): ReactNode => until && <TimeText iso={until} />;
+  if (notice.is_too_late && !hasObjected) return <Notice>{t.rich('tooLate', { home, time })}</Notice>;
   return (
     <div className="stack">
       {hasObjected ? (
@@ -105,6 +111,7 @@ function Objection({ id, code, notice }: { id: string; code: string; notice: Rec
           <p>
             {t(hasDeeds && (notice.is_meeting || !hasBallot(notice)) ? 'ifWrongOrMissing' : 'ifWrong')} {t('notYet')}
           </p>
+          {until && <p>{t.rich('until', { time })}</p>}
           <p>{consequence}</p>
         </>
       )}

@@ -1,9 +1,12 @@
 /** What a count cannot show: whether the ballots came from the members, and whether the roll was fixed in time. */
-import type { ReactNode } from 'react';
+import { type ReactNode, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
+import { Section } from '../../i18n/sections';
 import { Notice } from '../../ui/Notice';
-import { TimeText } from '../../ui/TimeText';
+import { Ruled } from '../elections/Extras';
 import { RollExtensions } from '../elections/RollExtensions';
+import { isNobodyTold } from '../partner/service';
+import { Told } from '../partner/Told';
 import type { GuardedElection } from './service';
 
 /** Why a voter is not told. */
@@ -14,9 +17,17 @@ export function Objections({ guarded }: { guarded: GuardedElection }): ReactNode
   const { standing, telling, home_name: home, partner_name: partner } = guarded;
   const { objections, erased_at: erasedAt } = standing;
   if (objections === undefined) return <p>{t(standing.awaits_scrutineer ? 'notYetTold' : 'notTold', { partner })}</p>;
+  const hasToldNobody = isNobodyTold(standing);
   return (
-    <Notice tone={objections > 0 ? 'warning' : 'info'} title={t('objections', { count: objections })}>
-      <p>{erasedAt ? t.rich('wereTold', { partner, time: () => <TimeText iso={erasedAt} /> }) : t('told', { partner })}</p>
+    <Notice
+      tone={objections > 0 || hasToldNobody ? 'warning' : 'info'}
+      title={hasToldNobody ? t('nobodyTold') : t('objections', { count: objections })}
+    >
+      <Section name="partner">
+        <p>
+          <Told name={partner} standing={standing} />
+        </p>
+      </Section>
       {objections > 0 && <p>{t('objectionsStay')}</p>}
       {erasedAt && <p>{t('turnTo', { home })}</p>}
       {telling && GAPS.map((gap) => telling[gap] > 0 && <p key={gap}>{t(`gaps.${gap}`, { count: telling[gap], partner })}</p>)}
@@ -39,6 +50,7 @@ export function Roll({ guarded }: { guarded: GuardedElection }): ReactNode {
           <RollExtensions extensions={extensions} />
         </dl>
       )}
+      <Suspense>{guarded.struck && <Ruled part="strikes" election={guarded} />}</Suspense>
     </>
   );
 }

@@ -3,10 +3,13 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { translated } from 'voting-sdk/api/languages';
+import { isCancelled } from 'voting-sdk/api/phases';
 import { useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/result.css';
+import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
+import { CancelReason } from '../cancelled';
 import { Remarks } from '../elections/Extras';
 import { PhaseChip } from '../elections/PhaseChip';
 import { Alarms } from '../partner/Alarms';
@@ -60,6 +63,11 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
       narrow
     >
       <Alarms standing={guarded.standing} votes={counts} />
+      {isCancelled(phase) && (
+        <Notice tone="warning" title={t(isMeeting ? 'cancelled.meeting' : 'cancelled.election', { home })}>
+          <CancelReason of={rules.data?.cancel_reason}>{(reason) => t('cancelled.reason', { reason })}</CancelReason>
+        </Notice>
+      )}
       {/* Below a long result, objections would be missed. */}
       {hasObjections && <Objections guarded={guarded} />}
       {isMeeting ? (

@@ -80,11 +80,13 @@ function DeadLink({ title }: { title: string }): ReactNode {
       </Page>
     );
   }
+  const { objections, notices } = guarded.standing;
+  const until = notices?.objections_until;
   return (
     <Page key="expired" title={t('missing.expired.title')} narrow>
       <p>
         {t.rich('missing.expired.body', { partner, title: guarded.title, time: () => <TimeText iso={erasedAt} /> })}{' '}
-        {guarded.standing.objections !== undefined && t('missing.expired.objections')}
+        {objections !== undefined && !until && t('missing.expired.objections')}
       </p>
       <p>{t('members.turnTo', { home: guarded.home_name })}</p>
     </Page>

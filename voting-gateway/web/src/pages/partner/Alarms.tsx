@@ -6,6 +6,8 @@ import type { MessageKey } from '../../i18n/messages';
 import { Section } from '../../i18n/sections';
 import '../../styles/result.css';
 import { Button } from '../../ui/Button';
+import { formatList } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { TimeText } from '../../ui/TimeText';
 
@@ -53,8 +55,26 @@ function AlarmNotice({ alarm, title, onAccept }: { alarm: Alarm; title?: string 
 /** The losses that are listed only if there are any. That no ballot was lost is worth saying. */
 const OTHER_LOSSES = ['keys', 'acts', 'trustee_steps'] as const;
 
-/** What has happened, and what was lost. It needs the texts `partner`. */
-export function AlarmCause({ alarm: { kind, detail, losses } }: { alarm: Alarm }): ReactNode {
+/** Names a sum that could expose voters, and says why. */
+function Sum({ sum }: { sum: Schemas['ExposingSum'] }): ReactNode {
+  const t = useTranslations('partner.sums');
+  const region = useRegion();
+  const quote = (name: string): string => t('quoted', { name });
+  const place = [sum.question === undefined ? t('all') : quote(sum.question)];
+  for (const side of ['within', 'outside'] as const) {
+    if (sum[side].length > 0) place.push(t(side, { groups: formatList(sum[side].map(quote), region) }));
+  }
+  const facts = [];
+  for (const fact of ['ballots', 'people', 'struck', 'replaced'] as const) {
+    const count = sum[fact];
+    if (count) facts.push(t(fact, { count }));
+  }
+  return <li>{t('line', { sum: place.join(', '), facts: facts.join(', ') })}</li>;
+}
+
+/** What has happened, and what was lost or could be exposed. It needs the texts `partner`. */
+export function AlarmCause({ alarm }: { alarm: Alarm }): ReactNode {
+  const { kind, detail, losses, sums = [], strike_reasons: reasons = [] } = alarm;
   const t = useTranslations();
   const key = `partner.kinds.${kind}` as MessageKey;
   return (
@@ -62,6 +82,16 @@ export function AlarmCause({ alarm: { kind, detail, losses } }: { alarm: Alarm }
       {t.has(key) && <p>{t(key)}</p>}
       {/* Only the partner knows why a history does not verify. */}
       {(!t.has(key) || kind === 'invalid-history') && <p lang="en">{detail}</p>}
+      {sums.length > 0 && (
+        <ul className="bulleted">
+          {sums.map((sum) => (
+            <Sum key={JSON.stringify(sum)} sum={sum} />
+          ))}
+        </ul>
+      )}
+      {reasons.map((reason) => (
+        <p key={reason}>{t('partner.sums.reason', { reason })}</p>
+      ))}
       {losses && (
         <div>
           <p>{t.rich('partner.losses.since', { time: () => <TimeText iso={losses.since} /> })}</p>

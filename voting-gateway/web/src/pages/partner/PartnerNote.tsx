@@ -5,7 +5,8 @@ import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
 import { Alarms } from './Alarms';
-import { ofVote, POLL_MS, partnerQuery, refuses, type Standing } from './service';
+import { isNobodyTold, ofVote, POLL_MS, partnerQuery, refuses, type Standing } from './service';
+import { Told } from './Told';
 
 /** Objections and alarms can come long after the result. */
 const SLOW_POLL_MS = 30_000;
@@ -68,12 +69,21 @@ function Objections({ name, standing }: { name: string; standing: Standing }): R
   // That nobody has objected means nothing if nobody was told.
   if (standing.awaits_scrutineer) return <Notice tone="warning">{t('notTold', { name })}</Notice>;
   if (count === undefined) return null;
-  if (count === 0) return <p className="small muted">{t('objections', { count, name })}</p>;
+  const told = <Told name={name} standing={standing} />;
+  if (isNobodyTold(standing)) return <Notice tone="warning">{told}</Notice>;
+  if (count === 0) {
+    return (
+      <p className="small muted">
+        {t('objections', { count, name })} {told}
+      </p>
+    );
+  }
   return (
     <Notice tone="warning">
       <p>
         {t('objections', { count, name })} {t('objectionsStay')}
       </p>
+      <p>{told}</p>
     </Notice>
   );
 }

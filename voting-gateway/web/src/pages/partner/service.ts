@@ -27,6 +27,9 @@ export const offerQuery = queryOptions({
 /** Whether the partner tells the members what was recorded in their name, or will once its scrutineer approves. */
 export const tellsMembers = (standing: Standing): boolean => standing.objections !== undefined || standing.awaits_scrutineer;
 
+/** That nobody has objected means nothing then. */
+export const isNobodyTold = ({ notices, objections }: Standing): boolean => notices?.told === 0 && objections === 0;
+
 /** Leaves out the alarms about a meeting's other votes. */
 export const ofVote = (standing: Standing, id: string): Standing => ({
   ...standing,

@@ -70,10 +70,11 @@ function Overview({ election }: { election: Election }): ReactNode {
         <div className="stack-wide">
           <Erased election={election} />
           <PartnerStatus election={election} />
-          {shortfall?.outcome === 'refused' && (
+          {(shortfall?.outcome === 'refused' || shortfall?.outcome === 'alarm') && (
             <Notice tone="warning" title={t('admin.statutes.audience.noResult')}>
               <p>{t('admin.overview.shortfall.people')}</p>
-              <p>{t('admin.overview.shortfall.refused.body')}</p>
+              {shortfall.outcome === 'alarm' && <p>{t('admin.overview.shortfall.alarm.title')}.</p>}
+              <p>{t(`admin.overview.shortfall.${shortfall.outcome}.body`)}</p>
             </Notice>
           )}
           {isRunning && election.frozen_roll === undefined && <LateRequests id={id} />}

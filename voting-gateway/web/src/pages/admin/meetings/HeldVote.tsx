@@ -128,7 +128,7 @@ function Close({ id, vote, election }: { id: string; vote: MeetingVote; election
   const missing = vote.phase === 'open' ? Math.max(0, (vote.entitled?.voters ?? 0) - vote.voted) : 0;
   const shortfall = useShortfall(election, vote.voted);
   const isRefused = shortfall?.outcome === 'refused';
-  const mustAsk = missing > 0 || isRefused || shortfall?.outcome === 'uncountable';
+  const mustAsk = missing > 0 || isRefused || shortfall?.outcome === 'uncountable' || shortfall?.outcome === 'alarm';
   return (
     <>
       <Button variant="primary" large busy={closing.isPending} onClick={() => (mustAsk ? setIsAsking(true) : closing.mutate())}>

@@ -45,6 +45,7 @@ function Row({ election, canAccept }: { election: Guarded; canAccept: boolean })
   const [asked, setAsked] = useState<string | null>(null);
   const alarm = standing.alarms.find(({ id }) => id === asked);
   const facts = [
+    standing.notices && t('told', { told: standing.notices.told, members: standing.notices.members }),
     standing.objections !== undefined && t('objections', { count: standing.objections }),
     standing.key_destroyed_at && t('keyDestroyed'),
     standing.erased_at && t('erased'),

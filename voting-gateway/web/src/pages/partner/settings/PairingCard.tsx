@@ -96,7 +96,7 @@ function End({ pairing }: { pairing: Pairing }): ReactNode {
   return (
     <Change title={t('title', { name })} label={t('action')} action={t('action')} run={() => endPairing(id)}>
       <p>{t(role, { name })}</p>
-      {areTold && <p>{t(`objections.${role}`, { name })}</p>}
+      {areTold && <p>{pairing.objection_days ? t('afterObjections') : t(`objections.${role}`, { name })}</p>}
       <p>{t('final')}</p>
     </Change>
   );

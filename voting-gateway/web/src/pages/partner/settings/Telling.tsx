@@ -8,12 +8,13 @@ import { changePairing, isGuarding, type Pairing } from './service';
 
 export function Telling({ pairing, canMail }: { pairing: Pairing; canMail: boolean }): ReactNode {
   const t = useTranslations('partners.telling');
-  const { name, role, scrutineer, shares_addresses: isShared } = pairing;
+  const { name, role, scrutineer, shares_addresses: isShared, objection_days: days } = pairing;
   const state = scrutineer ? (isShared ? 'on' : 'noAddresses') : isShared ? 'noScrutineer' : 'off';
   return (
     <div className="stack-tight">
       <h3 className="choice-legend">{t('title')}</h3>
       <p>{t(`${role}.${state}`, { name, scrutineer: scrutineer?.name ?? '' })}</p>
+      {days !== undefined && <p>{t('period', { days })}</p>}
       {isGuarding(pairing) && !canMail && (
         <p>
           {t('noMail')} <Link href="/app/mail-server">{t('toMail')}</Link>
@@ -47,17 +48,25 @@ function Addresses({ pairing: { id, name, shares_addresses: isShared } }: { pair
 
 const NOBODY = { name: '', email: '' };
 
-function Scrutineer({ pairing: { id, name, scrutineer }, canMail }: { pairing: Pairing; canMail: boolean }): ReactNode {
+function Scrutineer({ pairing, canMail }: { pairing: Pairing; canMail: boolean }): ReactNode {
   const t = useTranslations('partners.telling');
+  const { id, name, scrutineer } = pairing;
   const [typed, setTyped] = useState(NOBODY);
+  const [days, setDays] = useState('');
+  const reset = (): void => {
+    setTyped(scrutineer ?? NOBODY);
+    setDays(String(pairing.objection_days ?? ''));
+  };
+  const save = () =>
+    changePairing(id, { scrutineer: { name: typed.name.trim(), email: typed.email.trim() }, objection_days: Number(days) });
   return (
     <>
       {canMail && (
         <Change
           title={t(scrutineer ? 'scrutineer.change' : 'scrutineer.title')}
           action={t('scrutineer.action')}
-          onOpen={() => setTyped(scrutineer ?? NOBODY)}
-          run={() => changePairing(id, { scrutineer: { name: typed.name.trim(), email: typed.email.trim() } })}
+          onOpen={reset}
+          run={save}
         >
           <p>{t('scrutineer.body', { name })}</p>
           <Field
@@ -74,6 +83,16 @@ function Scrutineer({ pairing: { id, name, scrutineer }, canMail }: { pairing: P
             required
             value={typed.email}
             onChange={({ target }) => setTyped({ ...typed, email: target.value })}
+          />
+          <Field
+            label={t('scrutineer.days')}
+            hint={t('scrutineer.daysHint', { name })}
+            type="number"
+            min={3}
+            max={90}
+            required
+            value={days}
+            onChange={({ target }) => setDays(target.value)}
           />
           <p className="small">{t('scrutineer.agreement', { name })}</p>
         </Change>

@@ -1,0 +1,20 @@
+/** What the number of objections is worth: how many members were told, and until when they can object. It needs the texts `partner`. */
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { serverNow } from '../../api/http';
+import { TimeText } from '../../ui/TimeText';
+import type { Standing } from './service';
+
+export function Told({ name, standing }: { name: string; standing: Standing }): ReactNode {
+  const t = useTranslations('partner.told');
+  const { notices } = standing;
+  // A partner of release 0.1.3 counts no emails, and takes objections until it erases the addresses.
+  const until = notices?.objections_until ?? standing.erased_at;
+  let period: ReactNode = notices ? t('days', { days: notices.objection_days }) : t('untilErased');
+  if (until) period = t.rich(Date.parse(until) > serverNow() ? 'until' : 'over', { time: () => <TimeText iso={until} /> });
+  return (
+    <>
+      {notices ? t('count', { name, told: notices.told, members: notices.members }) : t('unknown', { name })} {period}
+    </>
+  );
+}
