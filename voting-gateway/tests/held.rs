@@ -62,8 +62,10 @@ async fn only_organisers_get_the_bundle_from_the_decryption_until_the_publicatio
         election.client().audit(id).await.unwrap();
         assert!(!trustee.decrypt().await.unwrap(), "a trustee who comes late has nothing to do");
         assert_eq!(device.compare_decrypted(id).await.unwrap(), Comparison::Pending);
-        // The board has no decryption, so witnesses and copies go on.
-        assert_eq!(gateway.send(Method::GET, &format!("/board/{id}/tile/entries/000.p/10"), None, None).await.status(), 200);
+        // Witnesses and copies go on with the hashes, and a verifier knows that it will get no bundle.
+        for (part, status) in [("checkpoint", 200), ("tile/0/000.p/10", 200), ("tile/entries/000.p/10", 403)] {
+            assert_eq!(gateway.send(Method::GET, &format!("/board/{id}/{part}"), None, None).await.status(), status, "{part}");
+        }
     }
 
     election.publish_result().await.unwrap();

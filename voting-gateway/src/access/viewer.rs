@@ -23,7 +23,7 @@ use crate::access::pseudonym_in;
 use crate::accounts::{Account, Role};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
-use crate::elections::disclosure::{Disclosure, has_public_bundle, has_public_sealed_ballots, has_unpublished_result};
+use crate::elections::disclosure::{Disclosure, has_public_sealed_ballots, has_unpublished_result};
 use crate::keyring::KnownSecrets;
 use crate::ledger::members::roll_id;
 use crate::ledger::visibility::is_visible;
@@ -224,18 +224,12 @@ impl Viewer {
         is_visible(election, runs) && (runs || settings.is_public(election) || self.rolls.contains(&roll_id(election)))
     }
 
-    /// Whether they may see the ballots.
+    /// Whether they may see the ballots, and with them an election's bundle.
     ///
-    /// Open ballots are as visible as the result. Sealed ballots are public, unless the election was cancelled after decryption
-    /// or its tally would reveal individual votes.
+    /// Open ballots are as visible as the result. Sealed ballots are public until they are decrypted, and as visible as the result
+    /// from then on. Those who run the election keep them while the count waits for a decision.
     pub(crate) fn sees_ballots(&self, secrets: &KnownSecrets, election: &ElectionState) -> bool {
-        has_public_sealed_ballots(election) || self.sees_results(secrets, election)
-    }
-
-    /// Whether they may read an election's bundle. Once that gives the result away, it is as visible as the result. Those who run a
-    /// sealed election keep it while the count waits for them.
-    pub(crate) fn sees_bundle(&self, secrets: &KnownSecrets, election: &ElectionState) -> bool {
-        has_public_bundle(election)
+        has_public_sealed_ballots(election)
             || self.sees_results(secrets, election)
             || (has_unpublished_result(election) && self.runs(election))
     }

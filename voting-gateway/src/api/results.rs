@@ -167,7 +167,7 @@ impl ResultsApi {
         if meeting.is_meeting() || (is_for_roll && is_unused) {
             return Ok(meeting);
         }
-        self.visible(headers, id, Viewer::sees_bundle).await
+        self.visible(headers, id, Viewer::sees_ballots).await
     }
 
     /// Marks the ballots that have given way to paper ones, or whose voters have been struck.

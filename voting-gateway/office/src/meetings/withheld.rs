@@ -8,7 +8,9 @@ use voting_core::state::ElectionState;
 
 use super::view::obstacle;
 use crate::codes::Code;
-use crate::elections::disclosure::{Disclosure, has_public_bundle, has_unexamined_figures, has_unpublished_result, why_hidden};
+use crate::elections::disclosure::{
+    Disclosure, has_public_sealed_ballots, has_unexamined_figures, has_unpublished_result, why_hidden,
+};
 use crate::problem::Problem;
 
 /// Something in a bundle that the public must not learn yet.
@@ -63,7 +65,7 @@ impl Withheld {
 pub fn check_bundle_is_public(root: &ElectionState, votes: &[Arc<ElectionState>]) -> Result<(), Problem> {
     match Withheld::in_bundle(root, votes).first() {
         Some(withheld) => Err(withheld.problem()),
-        None if root.is_meeting() || has_public_bundle(root) => Ok(()),
+        None if root.is_meeting() || has_public_sealed_ballots(root) => Ok(()),
         None => Err(why_hidden(root)),
     }
 }

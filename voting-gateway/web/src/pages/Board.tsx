@@ -67,7 +67,7 @@ function merged(pages: ListedBallot[], live: ListedBallot[]): ListedBallot[] {
 
 const plain = (text: string): string => text.toUpperCase().replace(/[^0-9A-Z]/g, '');
 
-/** The bundle download. In an open election it requires access to the result. */
+/** The bundle download. It requires access to the result in an open election, and in a secret one after its decryption. */
 function Bundle({ election: { id, sealing, phase, results, hasVoted, meeting } }: { election: Election }) {
   const t = useTranslations('board');
   const isMembersOnly = useQuery(visibilityQuery(id)).data?.members_only;
@@ -77,6 +77,13 @@ function Bundle({ election: { id, sealing, phase, results, hasVoted, meeting } }
       <div className="stack-tight">
         <p>{t('held')}</p>
         <BundleButton id={id} whenHidden={t('heldRefused')} />
+      </div>
+    );
+  }
+  if (sealing && (phase === 'closed' || phase === 'tallied')) {
+    return (
+      <div className="stack-tight">
+        <BundleButton id={id} whenHidden={t('unpublished')} />
       </div>
     );
   }

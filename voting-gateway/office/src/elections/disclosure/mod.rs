@@ -25,7 +25,7 @@ use voting_core::state::ElectionState;
 use crate::weights::MIN_PEOPLE;
 pub(crate) use forecast::{forecast, warn_of_difference};
 pub(crate) use memo::Memo;
-pub use public::{has_public_bundle, has_public_sealed_ballots, has_unpublished_result, why_hidden};
+pub use public::{has_public_sealed_ballots, has_unpublished_result, why_hidden};
 pub use result::{Disclosure, has_unexamined_figures};
 
 /// With fewer people than this, each learns much about the others.

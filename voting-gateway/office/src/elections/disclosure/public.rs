@@ -7,13 +7,17 @@ use super::Disclosure;
 use crate::codes::Code;
 use crate::problem::Problem;
 
-/// Whether an election has sealed ballots that everybody may read. They are public from the announcement on, unless the election
-/// was cancelled after its decryption, or its tally would reveal individual votes.
+/// Whether an election has sealed ballots that everybody may read. They are public from the announcement on, except between the
+/// decryption and the publication, and if it was cancelled in between.
+///
+/// It is the bundle that would give the result away. The board's ballots go with it, because verifiers take an election that shows
+/// only one of the two for a forgery. They know that a meeting's bundle can be missing, so its votes keep their boards unless they are held.
 pub fn has_public_sealed_ballots(election: &ElectionState) -> bool {
     election.definition().secrecy.trustees().is_some()
         && match election.phase() {
             Phase::Draft | Phase::Ready => false,
             Phase::Cancelled => election.tally().is_none(),
+            _ if election.meeting_id().is_none() && has_unpublished_result(election) => false,
             _ => Disclosure::of(election).is_none(),
         }
 }
@@ -24,11 +28,6 @@ pub fn has_unpublished_result(election: &ElectionState) -> bool {
         && election.definition().results != ResultVisibility::Public
         && matches!(election.phase(), Phase::Closed | Phase::Tallied)
         && election.tally().is_some()
-}
-
-/// Whether everybody may read a sealed election's bundle. Unlike the board, it has the decryption as well as the ballots.
-pub fn has_public_bundle(election: &ElectionState) -> bool {
-    has_public_sealed_ballots(election) && !has_unpublished_result(election)
 }
 
 /// Returns the problem for somebody who may not see an election's result or its ballots.

@@ -129,6 +129,8 @@ describe('before the close', () => {
     expect((await verified({ [tile('entries')]: null }, open)).verified).toMatchObject({ onBoard: 4, ledger: null });
     expect(told(await faultOf({ [tile('entries')]: null }, { phase: 'published' }))).toEqual(['board', 'wrong_tile', []]);
     expect((await verified({ [tile('entries')]: null }, { phase: 'tallied' })).verified.ledger, 'a result that is held back').toBeNull();
+    expect((await verified({ [tile('entries')]: null }, { phase: 'closed' })).verified.ledger, 'a count that waits at a tie').toBeNull();
+    expect((await verified({ [BUNDLE]: null }, { phase: 'closed' })).verified.ledger, 'the tellers’ figures').toBeNull();
     const hashes = world.ballots.map(leafOf);
     hashes[2] = new Uint8Array(32);
     expect(told(await faultOf({ [tile('entries')]: null, [tile('0')]: new Uint8Array(hashes.flatMap((hash) => [...hash])) }))).toEqual(['board', 'wrong_root', []]);

@@ -142,16 +142,18 @@ export async function replayElection(request: AuditRequest, fetchBytes: FetchByt
   let board = await readBoard(request, fetchBytes, epoch, step);
   const summary = () => ({ genesis, authorities: epoch.authorities.length, signers: board.checkpoint.signers, onBoard: board.checkpoint.size });
   const hashesOnly = { board: summary(), ledger: null };
-  // Sealed ballots are public. A gateway may withhold them only with a result that it holds back, because they would give it away.
+  // Sealed ballots are public. A gateway may withhold them only between the close and the publication, with a result that it holds back.
   const isSealed = request.definition.sealing !== undefined;
   if (board.entries === null) {
-    require(!isSealed || request.phase === 'tallied', 'board', 'wrong_tile');
+    require(!isSealed || request.phase === 'closed' || request.phase === 'tallied', 'board', 'wrong_tile');
     return hashesOnly;
   }
 
   await step('ledger', 0, 1);
   const bytes = await fetchBytes(`/elections/${request.id}/bundle?short=true`);
   if (bytes === null && !isSealed && board.checkpoint.size === 0) return hashesOnly;
+  // The bundle of a secret election is held back from a teller's first figures until the count.
+  if (bytes === null && isSealed && request.phase === 'closed') return hashesOnly;
   // A meeting's bundle is held back during a vote by name, whose standing it would give away.
   const { meeting } = request.definition;
   if (bytes === null && meeting && !(meeting === request.id && request.phase === 'published')) return hashesOnly;

@@ -50,7 +50,7 @@ export function Findings({ election, verified, seconds, copy }: FindingsProps) {
         {ledger === null && <p>{t('hashesOnly.body')}</p>}
         {ledger?.lacksCounter && <p>{t('count.noCounter.body')}</p>}
       </Notice>
-      <p>{secrecyOf(election, ledger, t)}</p>
+      {(ledger || !election.sealing) && <p>{secrecyOf(election, ledger, t)}</p>}
       {election.sealing && <WeakThreshold {...election.sealing} />}
       <ul className="verify-found stack-tight">
         {sentences(election, verified, t).map((sentence, at) => (
@@ -98,7 +98,7 @@ function rollOf({ isFrozen, phase }: LedgerSummary, copy: PartnerCopy | undefine
   return partner ? t('copy.pinned', { over, home, partner }) : t('copy.notFrozen', { over, home });
 }
 
-/** Says who could read ballots. The ledger has confirmed the election's trustees, and is withheld only if it is open. */
+/** Says who could read ballots. The ledger has confirmed the election's trustees. Only an open election can do without it. */
 function secrecyOf({ sealing }: Election, ledger: LedgerSummary | null, t: Translator): string {
   const level = ledger?.secrecy ?? 'open';
   const partner = level === 'guarded' && partnerOf(sealing);
