@@ -64,7 +64,7 @@ pub(crate) async fn warn_of_held_results(handle: &Election, is_meeting: bool, ou
         }
     }
     for title in titles {
-        out.warn(format!("the latest result of `{title}` is still held back, so the email will not have its figures"));
+        out.warn(format!("the latest result of `{title}` is still held back, so the email will leave out its figures"));
     }
     Ok(())
 }

@@ -51,7 +51,7 @@ fn client(gateway: &Gateway, token: &str) -> Client {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_door_and_a_teller_do_their_jobs_and_see_no_held_result() {
-    let Staffed { gateway, meeting, dora, theo, .. } = Staffed::start().await;
+    let Staffed { gateway, meeting, olga, dora, theo } = Staffed::start().await;
     let id = meeting.id();
     let door = client(&gateway, &dora).office().meeting(id);
     assert!(door.attendance(None).await.unwrap_err().has_code("unknown_election"), "a duty begins with the announcement");
@@ -60,9 +60,14 @@ async fn the_door_and_a_teller_do_their_jobs_and_see_no_held_result() {
     let (_, shown) = gateway.get(&format!("/elections/{id}"), Some(&dora)).await;
     assert_eq!((&shown["duty"], &shown["managed"], &shown["eligible_voters"]), (&json!("door"), &json!(false), &json!([])));
     assert_eq!(gateway.get("/meetings", Some(&dora)).await.1["meetings"][0]["title"], "Autumn");
-    door.check_in_full(MEMBERS[0]).await.unwrap();
+    assert!(door.check_in_full(MEMBERS[0]).await.unwrap().steps.is_empty());
     door.check_in_full(MEMBERS[1]).await.unwrap();
     door.roll().record_proxy_full(MEMBERS[2], Some(MEMBERS[0])).await.unwrap();
+    for path in [format!("/meetings/{id}/members"), format!("/elections/{id}/proxies")] {
+        let has_times = async |token: &str| gateway.get(&path, Some(token)).await.1.to_string().contains("_at\"");
+        assert_eq!((has_times(&olga).await, has_times(&dora).await), (true, false), "times lead to pseudonyms: {path}");
+    }
+    assert_eq!(gateway.get(&format!("/meetings/{id}/members?format=csv"), Some(&dora)).await.1["code"], "outside_duty");
     let log = audit_log(&gateway).await;
     assert!(log.iter().any(|line| line["what"] == format!("POST /meetings/{id}/check-in") && line["who"].is_string()), "{log:?}");
 
@@ -84,6 +89,12 @@ async fn the_door_and_a_teller_do_their_jobs_and_see_no_held_result() {
         for path in [format!("/elections/{}/results", vote.id()), format!("/elections/{id}/bundle")] {
             assert_eq!(gateway.get(&path, Some(token)).await.1["code"], "results_hidden", "{path}");
         }
+    }
+
+    meeting.roll().change_helpers_full(&["dora@example.com".to_owned()], Some(HelperDuty::Teller), &[]).await.unwrap();
+    for (token, has_counted) in [(&theo, true), (&dora, false)] {
+        let (_, paper) = gateway.get(&format!("/elections/{}/paper", vote.id()), Some(token)).await;
+        assert_eq!((&paper["contests"][0]["state"], paper["contests"][0]["agreed"].is_object()), (&json!("agreed"), has_counted));
     }
 
     meeting.roll().change_helpers(&[], &["dora@example.com".to_owned()]).await.unwrap();

@@ -133,6 +133,7 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     assert!(letters.len() == 1 && letters[0].name == "Hal Lee" && letters[0].text.contains(&letters[0].code), "{letters:?}");
     let log = crate::organisers::audit_log(&club.gateway).await;
     assert!(log.iter().any(|line| line["what"] == format!("GET {path}/nominations/letters")), "the letters have links: {log:?}");
+    assert!(log.iter().any(|line| line["what"].as_str().unwrap().starts_with("GET /outbox/")), "so has the call: {log:?}");
 
     let ben = club.client().nominations_by_link(link_in(&call)).await.unwrap();
     let session = json!({"code": link_in(&call).rsplit('#').next(), "election_id": election.id().to_string()});

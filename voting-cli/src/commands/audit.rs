@@ -28,7 +28,7 @@ Fields of a line:
   what      the request, or started, stopped, authority, epoch, deciding (consensus stalled or
             resumed)
   who       the account id, or `office` for a command on the server
-  about     the affected account or authority
+  about     the affected account, voter or authority, or how many links were shown
   outcome   `done`, an error code, or the new state
   times     occurrences in the preceding minute, if several")]
 pub(crate) struct Args {

@@ -19,14 +19,14 @@ fn the_door_checks_in_and_gets_no_links_and_a_teller_only_counts() {
     secretary.line("elections helpers Spring --add dora@example.org --duty door").exits(0).says("door only");
     secretary.line("meetings open Spring").exits(0);
     dora.line("meetings check-in Spring Ann 2 3").exits(0).says("present");
-    dora.line("voters links Spring").exits(3).says("you help at the door").says("ask an organiser");
+    dora.line("voters links Spring").exits(3).says("you are working the door").says("ask an organiser");
     dora.line("meetings code Spring 4").exits(3).says("outside_duty");
     secretary.line("voters links Spring").exits(0);
     secretary.line("audit show").exits(0).says("links shown: 6");
 
     let team = secretary.json(&["elections", "helpers", "Spring", "--add", "dora@example.org", "--duty", "teller"]);
     assert_eq!((team["tellers"][0]["email"].as_str(), team["door"][0].is_null()), (Some("dora@example.org"), true), "{team}");
-    dora.line("meetings check-out Spring 2").exits(3).says("you help as a teller");
+    dora.line("meetings check-out Spring 2").exits(3).says("you are a teller");
     secretary.line("meetings ask Spring --title Boat --motion --paper online-wins").exits(0);
     secretary.line("paper mark Boat --voter 1 --voter 2 --voter 3").exits(0);
     dora.line("paper status Boat").exits(0);

@@ -16,7 +16,7 @@ use crate::problem::Problem;
 /// Returns the duty that includes the operation with this id.
 pub(crate) fn duty_of(operation: &str) -> Option<HelperDuty> {
     match operation {
-        "listMeetingMembers" | "getAttendanceSheet" | "checkIn" | "checkOut" => Some(HelperDuty::Door),
+        "listMeetingMembers" | "checkIn" | "checkOut" => Some(HelperDuty::Door),
         "listProxies" | "setProxy" | "getProxyChair" => Some(HelperDuty::Door),
         "getPaper" | "readBallotFile" | "countPaper" => Some(HelperDuty::Teller),
         _ => None,
@@ -57,10 +57,10 @@ impl Access {
 }
 
 /// Returns the refusal of a request that a helper's duty does not include.
-pub(super) fn outside_duty(duty: HelperDuty) -> Problem {
+pub(crate) fn outside_duty(duty: HelperDuty) -> Problem {
     let detail = match duty {
-        HelperDuty::Door => "you help at the door, so you can only check people in and out, and record written proxies",
-        HelperDuty::Teller => "you help as a teller, so you can only enter the figures of the paper ballots",
+        HelperDuty::Door => "you are working the door, so you can only check people in and out, and record written proxies",
+        HelperDuty::Teller => "you are a teller, so you can only enter the figures of the paper ballots",
         _ => "your duty does not include this",
     };
     Problem::new(Code::OutsideDuty, detail)

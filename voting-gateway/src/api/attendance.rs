@@ -1,5 +1,6 @@
 //! Routes for attendance and proxies: those of the door and the office, and those of members.
 
+use std::slice;
 use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
@@ -13,8 +14,9 @@ use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 
-use super::models::{DoorRequest, NewProxy, NewRepresentative, SignedStep, StepChange};
+use super::models::{DoorRequest, HelperDuty, NewProxy, NewRepresentative, SignedStep, StepChange};
 use super::voters::parse_key;
+use crate::access::duties::outside_duty;
 use crate::accounts::Account;
 use crate::attendance::{sheet, without_times};
 use crate::auth::caller::Caller;
@@ -75,8 +77,8 @@ enum NamedResponse {
 impl AttendanceApi {
     /// List a meeting's members
     ///
-    /// For those who run the meeting. Sorted by name. A search returns at most 200 members. Without one, it returns them all.
-    /// Representatives who are not members are listed apart.
+    /// For those who run the meeting or work its door. Sorted by name. A search returns at most 200 members. Without one, it returns
+    /// them all. Representatives who are not members are listed apart. Whoever only works the door gets no times and no sheet.
     #[oai(path = "/meetings/:id/members", method = "get", operation_id = "listMeetingMembers")]
     async fn members(
         &self,
@@ -91,8 +93,13 @@ impl AttendanceApi {
         times: Query<Option<bool>>,
     ) -> Result<MembersResponse, Problem> {
         let search = q.as_deref().filter(|search| !search.trim().is_empty());
-        let (meeting, list) = self.attendance_list(headers, &id, search, times.0).await?;
-        Ok(MembersResponse::Listed(if format.0 == Some(MembersFormat::Csv) {
+        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let is_sheet = format.0 == Some(MembersFormat::Csv);
+        if is_sheet && !self.0.access.runs(&caller, meeting.id()).await? {
+            return Err(outside_duty(HelperDuty::Door));
+        }
+        let list = self.attendance_list(&caller, &meeting, search, times.0).await?;
+        Ok(MembersResponse::Listed(if is_sheet {
             MembersContent::Csv(self.as_sheet(&meeting, list).await?)
         } else {
             MembersContent::Json(Json(list))
@@ -110,14 +117,15 @@ impl AttendanceApi {
         /// `false` leaves out all steps and their times, as in the list of members. Default: `true`.
         times: Query<Option<bool>>,
     ) -> Result<SheetResponse, Problem> {
-        let (meeting, list) = self.attendance_list(headers, &id, None, times.0).await?;
+        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let list = self.attendance_list(&caller, &meeting, None, times.0).await?;
         Ok(SheetResponse::Made(SheetContent::Csv(self.as_sheet(&meeting, list).await?)))
     }
 
     /// Check a member in
     ///
-    /// For those who run the meeting, while it is open. The member need not have used their link. A representative is
-    /// checked in the same way. It is safe to repeat.
+    /// For those who run the meeting or work its door, while it is open. The member need not have used their link. A representative
+    /// is checked in the same way. It is safe to repeat.
     #[oai(path = "/meetings/:id/check-in", method = "post", operation_id = "checkIn")]
     async fn check_in(
         &self,
@@ -125,14 +133,16 @@ impl AttendanceApi {
         id: Path<String>,
         body: Json<DoorRequest>,
     ) -> Result<Json<MeetingMember>, Problem> {
-        let (_, meeting) = self.managed_meeting(headers, &id).await?;
-        Ok(Json(self.0.door.pass(&meeting, body.0, AttendanceChange::Arrive).await?))
+        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let mut person = self.0.door.pass(&meeting, body.0, AttendanceChange::Arrive).await?;
+        self.hide_times_from_door(&caller, &meeting, slice::from_mut(&mut person)).await?;
+        Ok(Json(person))
     }
 
     /// Check a member out
     ///
-    /// For those who run the meeting, while it is open. The member stays entitled in a vote that is already called. It is safe to
-    /// repeat.
+    /// For those who run the meeting or work its door, while it is open. The member stays entitled in a vote that is already called.
+    /// It is safe to repeat.
     #[oai(path = "/meetings/:id/check-out", method = "post", operation_id = "checkOut")]
     async fn check_out(
         &self,
@@ -140,19 +150,22 @@ impl AttendanceApi {
         id: Path<String>,
         body: Json<DoorRequest>,
     ) -> Result<Json<MeetingMember>, Problem> {
-        let (_, meeting) = self.managed_meeting(headers, &id).await?;
-        Ok(Json(self.0.door.pass(&meeting, body.0, AttendanceChange::Leave).await?))
+        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let mut person = self.0.door.pass(&meeting, body.0, AttendanceChange::Leave).await?;
+        self.hide_times_from_door(&caller, &meeting, slice::from_mut(&mut person)).await?;
+        Ok(Json(person))
     }
 
     /// List proxies
     ///
-    /// For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name, and warns of
-    /// proxies under which nobody will vote.
+    /// For those who run the meeting or election, and for the door. Lists the members who have granted a proxy, sorted by name, and
+    /// warns of proxies under which nobody will vote.
     #[oai(path = "/elections/:id/proxies", method = "get", operation_id = "listProxies")]
     async fn proxies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<MeetingMembers>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         let election = self.0.ledgers.meeting_of(&election);
-        let members = self.0.door.grantors(&election).await?;
+        let mut members = self.0.door.grantors(&election).await?;
+        self.hide_times_from_door(&caller, &election, &mut members).await?;
         if members.len() > MAX_UNCONFIRMED_VOTERS {
             caller.check_confirmed()?;
         }
@@ -166,13 +179,15 @@ impl AttendanceApi {
     /// For those who run the meeting or election, from its announcement until it closes. The proxy replaces the member's earlier
     /// one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. While a holder has yet to
     /// cast the member's ballot in a called vote, a new holder is refused with 409 `proxy_in_use`. Holders are told by mail. It
-    /// is safe to repeat.
+    /// is safe to repeat. Whoever only works the door may do this too.
     #[oai(path = "/elections/:id/proxies", method = "post", operation_id = "setProxy")]
     async fn set_proxy(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewProxy>) -> Result<Json<MeetingMember>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         let election = self.0.ledgers.meeting_of(&election);
         election.terms().proxies().ok_or(Code::NoProxies)?;
-        Ok(Json(self.0.door.set_proxy(&election, body.0).await?))
+        let mut member = self.0.door.set_proxy(&election, body.0).await?;
+        self.hide_times_from_door(&caller, &election, slice::from_mut(&mut member)).await?;
+        Ok(Json(member))
     }
 
     /// Get a member's standing
@@ -251,15 +266,29 @@ impl AttendanceApi {
         if meeting.is_meeting() { Ok((caller, meeting)) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
     }
 
-    /// Returns a meeting that the caller runs, and those of its members and representatives whom `search` finds.
+    /// The times of a member's steps lead to their pseudonym, and so to their votes by name. Working the door needs none.
+    async fn hide_times_from_door(&self, caller: &Caller, meeting: &ElectionState, people: &mut [MeetingMember]) -> Result<(), Problem> {
+        if self.0.access.runs(caller, meeting.id()).await? {
+            return Ok(());
+        }
+        for person in people {
+            person.steps.clear();
+            for holder in &mut person.holders {
+                holder.granted_at = None;
+                holder.ended_at = None;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns those of a meeting's members and representatives whom `search` finds.
     async fn attendance_list(
         &self,
-        headers: &HeaderMap,
-        id: &str,
+        caller: &Caller,
+        meeting: &Arc<ElectionState>,
         search: Option<&str>,
         times: Option<bool>,
-    ) -> Result<(Arc<ElectionState>, MeetingMembers), Problem> {
-        let (caller, meeting) = self.managed_meeting(headers, id).await?;
+    ) -> Result<MeetingMembers, Problem> {
         let limit = match search {
             Some(_) => MAX_UNCONFIRMED_VOTERS,
             None => usize::try_from(self.0.rolls.len(meeting.id()).await?).map_err(Problem::internal)?.max(1),
@@ -267,12 +296,14 @@ impl AttendanceApi {
         if limit > MAX_UNCONFIRMED_VOTERS {
             caller.check_confirmed()?;
         }
-        let mut list = listed(self.0.door.members(&meeting, search, limit).await?);
-        list.representatives = self.0.door.representatives(&meeting, search).await?;
+        let mut list = listed(self.0.door.members(meeting, search, limit).await?);
+        list.representatives = self.0.door.representatives(meeting, search).await?;
+        self.hide_times_from_door(caller, meeting, &mut list.members).await?;
+        self.hide_times_from_door(caller, meeting, &mut list.representatives).await?;
         if times == Some(false) {
             (list.members, list.representatives) = (without_times(list.members), without_times(list.representatives));
         }
-        Ok((meeting, list))
+        Ok(list)
     }
 
     async fn as_sheet(&self, meeting: &Arc<ElectionState>, mut list: MeetingMembers) -> Result<PlainText<String>, Problem> {

@@ -68,7 +68,7 @@ impl HelpersApi {
         for email in &request.helpers {
             new.helpers.insert(self.organiser(email).await?.email);
         }
-        let creator = self.0.access.team(election.id()).await?.organiser;
+        let team = self.0.access.team(election.id()).await?;
         for (field, duty, emails) in [("door", HelperDuty::Door, &request.door), ("tellers", HelperDuty::Teller, &request.tellers)]
         {
             let Some(emails) = emails else {
@@ -78,7 +78,9 @@ impl HelpersApi {
             for email in emails {
                 let account = self.organiser(email).await?;
                 let email = &account.email;
-                if creator.as_ref() == Some(email) || account.is_known_as(Role::Admin) {
+                // Clients send whole lists, so somebody who has since become an administrator must not block other changes.
+                let is_new = team.duties.get(email) != Some(&duty);
+                if is_new && (team.organiser.as_ref() == Some(email) || account.is_known_as(Role::Admin)) {
                     let reason = format!("`{email}` set this up or is an administrator, and so keeps all rights");
                     return Err(Problem::about_field(Code::InvalidDuty, field, reason));
                 }

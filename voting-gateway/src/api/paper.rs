@@ -27,11 +27,12 @@ pub(crate) struct PaperApi(pub(super) GatewayState);
 impl PaperApi {
     /// Get the state of the paper ballots
     ///
-    /// For those who run the election. It shows the caller's own figures, and those of other tellers only once two agree.
+    /// For those who run the election, and its tellers. It shows the caller's own figures, and those of other tellers only once two
+    /// agree. Until the result is published, somebody who is only a teller gets these only for questions that they have counted.
     #[oai(path = "/elections/:id/paper", method = "get", operation_id = "getPaper")]
     async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<PaperStatus>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
-        self.status(&caller, &election)
+        self.status(&caller, &election).await
     }
 
     /// List voters with their paper marks
@@ -94,13 +95,13 @@ impl PaperApi {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         self.0.elections.check_partner_can_count_rest(&election).await?;
         self.0.paper.settle(election.id(), body.marked).await?;
-        self.status(&caller, self.0.paper.election(election.id())?.as_ref())
+        self.status(&caller, self.0.paper.election(election.id())?.as_ref()).await
     }
 
     /// Enter a teller's figures
     ///
-    /// For people who run the election, once the paper is settled. The figures replace the caller's earlier ones, and go on the
-    /// ledger under the caller's name. When two tellers' figures are equal, they are final. What they leave out counts as invalid;
+    /// For tellers and people who run the election, once the paper is settled. The figures replace the caller's earlier ones, and go on
+    /// the ledger under the caller's name. When two tellers' figures are equal, they are final. What they leave out counts as invalid;
     /// if that is more than half of the paper's weight, they are refused with `paper_figures`.
     #[oai(path = "/elections/:id/paper/figures/:contest", method = "put", operation_id = "countPaper")]
     async fn count(
@@ -114,13 +115,13 @@ impl PaperApi {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let teller = self.teller(&caller, &election, paper_of(&election)?).ok_or(Code::NotATeller)?;
         self.0.paper.count(election.id(), contest.0, &teller, body.0).await?;
-        self.status(&caller, self.0.paper.election(election.id())?.as_ref())
+        self.status(&caller, self.0.paper.election(election.id())?.as_ref()).await
     }
 
     /// Read a file of ranked paper ballots
     ///
-    /// For those who run the election. Returns the figures to enter, and records nothing. A name that is not on the ballot is
-    /// refused. A ballot with irregular marks counts as far as its order is clear. The file counts votes as the roll has them, and the
+    /// For tellers and those who run the election. Returns the figures to enter, and records nothing. A name that is not on the ballot
+    /// is refused. A ballot with irregular marks counts as far as its order is clear. The file counts votes as the roll has them, and the
     /// figures are in the ledger's whole units.
     #[oai(path = "/elections/:id/paper/ballot-file", method = "post", operation_id = "readBallotFile")]
     async fn read(
@@ -150,7 +151,8 @@ impl PaperApi {
         caller.session().map(|_| self.0.paper.teller(election.id(), paper, &caller.account))
     }
 
-    fn status(&self, caller: &Caller, election: &ElectionState) -> Result<Json<PaperStatus>, Problem> {
+    async fn status(&self, caller: &Caller, election: &ElectionState) -> Result<Json<PaperStatus>, Problem> {
+        let sees_all = election.phase() == Phase::Published || self.0.access.runs(caller, election.id()).await?;
         let paper = paper_of(election)?;
         let teller = self.teller(caller, election, paper);
         let both_ways = both_ways(election, paper);
@@ -161,6 +163,12 @@ impl PaperApi {
         status.online = election.voted().saturating_sub(if will_replace { both_ways } else { 0 });
         status.contests =
             (0..).zip(paper.contests()).map(|(contest, count)| count_model(contest, count, teller.as_ref())).collect();
+        // The paper may be the whole result, or one member's vote.
+        for count in &mut status.contests {
+            if !sees_all && count.mine.is_none() {
+                count.agreed = None;
+            }
+        }
         status.teller = teller.map(|teller| teller.name().to_owned());
         status.unopened = UnopenedBallots::all(election);
         Ok(Json(status))

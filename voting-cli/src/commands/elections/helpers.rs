@@ -41,7 +41,7 @@ enum Duty {
     Door,
     /// Only enter the figures of the paper ballots
     Teller,
-    /// Everything that the organiser may
+    /// Everything the organiser can do
     All,
 }
 

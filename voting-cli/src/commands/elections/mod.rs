@@ -76,7 +76,8 @@ Examples:
     ///
     /// If the server holds the key, it decrypts at once, and cancels an election in which nobody voted: that has no result
     /// and no minutes. An election with trustees is counted once they have decrypted. If they do not do so at once, the command says whom it is
-    /// waiting for, and how to go on. With --hold-result the count is certified, but neither it nor the bundle is public yet.
+    /// waiting for, and how to go on. With --hold-result the count is certified, but not published. Its bundle is held too,
+    /// unless the election shows its figures early.
     ///
     /// A partner decrypts by itself. If it is away, the count waits for it, and finishes when it is back.
     ///

@@ -164,7 +164,11 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     // A script gets no prompt, but its log should still show these warnings.
     let may_reveal = matches!(step, Step::Announce(_) | Step::PublishResult | Step::Close { hold_result: false, .. });
     let asks = args.consent.needs_prompt(&context.out);
-    let before = if asks || may_reveal { Some(handle.show().await?) } else { None };
+    let holds = matches!(step, Step::Close { hold_result: true, .. });
+    let before = if asks || may_reveal || holds { Some(handle.show().await?) } else { None };
+    if holds && before.as_ref().is_some_and(|shown| matches!(shown.election.full.results.as_str(), "public" | "voters")) {
+        context.out.warn("this election shows its figures early, so holding the result back may not hide them or the bundle");
+    }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| may_reveal) {
         match revealed(election) {
             _ if matches!(step, Step::Announce(_)) && election.full.weights_may_reveal == Some(true) => {

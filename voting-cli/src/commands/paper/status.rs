@@ -35,7 +35,9 @@ struct Shown<'a> {
     status: &'a PaperStatus,
     #[serde(flatten)]
     units: RollUnits,
-    set_aside: &'a [PaperVoter],
+    /// Omitted for somebody who only counts, and so may not list the voters.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    set_aside: Option<&'a [PaperVoter]>,
 }
 
 pub(super) async fn run(election: &Election, args: &StatusArgs, context: &Context) -> Result<()> {
@@ -50,15 +52,19 @@ pub(super) async fn run(election: &Election, args: &StatusArgs, context: &Contex
 /// Prints the state, the envelopes to set aside and the next step.
 pub(super) async fn print(election: &Election, status: &PaperStatus, context: &Context) -> Result<()> {
     let shown = election.show().await?.election;
-    // Whoever only counts may not list the voters.
     let lists_voters = shown.full.duty.is_none();
     let (units, terms, contests) = (shown.full.units, shown.full.terms()?, shown.contests);
-    let sets_aside = lists_voters && status.both_ways > 0 && status.precedence != PaperRule::PaperWins;
-    let set_aside = if sets_aside { election.paper_voters(PaperFilter::SetAside, None).await? } else { Vec::new() };
-    context.out.result(&Shown { status, units, set_aside: &set_aside }, || {
+    let sets_aside = status.both_ways > 0 && status.precedence != PaperRule::PaperWins;
+    let set_aside = if sets_aside && lists_voters { election.paper_voters(PaperFilter::SetAside, None).await? } else { Vec::new() };
+    context.out.result(&Shown { status, units, set_aside: lists_voters.then_some(set_aside.as_slice()) }, || {
         let mut parts = vec![summary(status)];
         if !set_aside.is_empty() {
             parts.push(format!("Set these envelopes aside unopened:\n{}", voter_table(&set_aside)));
+        }
+        if sets_aside && !lists_voters {
+            parts.push(
+                "Some envelopes may have to be set aside unopened. Ask an organiser which, before you open any.\n".to_owned(),
+            );
         }
         if !status.contests.is_empty() {
             parts.push(count_table(&status.contests, &contests, &terms, units.scale()));
