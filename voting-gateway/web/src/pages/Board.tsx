@@ -80,7 +80,7 @@ function Bundle({ election: { id, sealing, phase, results, hasVoted, meeting } }
       </div>
     );
   }
-  if (sealing && (phase === 'closed' || phase === 'tallied')) {
+  if (sealing && (phase === 'closed' || phase === 'tallied' || votes?.some((vote) => vote.secret && vote.phase === 'closed'))) {
     return (
       <div className="stack-tight">
         <BundleButton id={id} whenHidden={t('unpublished')} />

@@ -53,11 +53,8 @@ function Question({ id, contest, count }: { id: string; contest: Contest; count:
         {state === 'differs' && <Notice tone="warning">{t('differs', { names })}</Notice>}
         {state === 'awaited' && tellers.length > 0 && <Notice>{mine ? t('entered') : t('other', { names })}</Notice>}
       </div>
-      {shown ? (
-        <FiguresTable contest={contest} figures={shown} />
-      ) : (
-        <FiguresForm id={id} contest={contest} count={count} onDone={() => setIsChanging(false)} />
-      )}
+      {shown && <FiguresTable contest={contest} figures={shown} />}
+      {!shown && state !== 'agreed' && <FiguresForm id={id} contest={contest} count={count} onDone={() => setIsChanging(false)} />}
       {shown && !agreed && (
         <div>
           <Button onClick={() => setIsChanging(true)}>{t('change')}</Button>

@@ -43,6 +43,9 @@ function Figures({ election }: TellerProps): ReactNode {
             <Notice tone={stage === 'complete' ? 'success' : 'info'}>
               <p role="status">{hasBegun || stage === 'cancelled' ? t(`${stages}.${stage}`) : t('teller.notYet')}</p>
             </Notice>
+            {stage === 'counting' && status.both_ways > 0 && status.precedence !== 'paper-wins' && (
+              <Notice tone="warning">{t('teller.setAside')}</Notice>
+            )}
             {hasBegun && <Count election={election} status={status} />}
           </>
         );
