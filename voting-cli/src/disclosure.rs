@@ -10,7 +10,7 @@ use crate::output::pluralize;
 /// Returns a sentence for each way in which a meeting's vote may show how members voted.
 pub(crate) fn warnings(warning: &SecrecyWarning) -> Vec<String> {
     let consequence = match warning.uncountable {
-        Some(true) => "the partner would not count their ballots without raising an alarm: wait for more, or vote by name",
+        Some(true) => "the partner would not count their ballots unless an alarm is accepted: wait for more, or vote by name",
         _ => "the result would show how they voted",
     };
     let few = warning.few.map(|people| format!("only {} can vote, so {consequence}", pluralize(people, "person", "people")));

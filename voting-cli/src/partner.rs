@@ -143,7 +143,7 @@ fn describe_reach(standing: &GuardStanding) -> String {
     match (until, &standing.notices) {
         (Some(until), _) => format!("{told} Deadline for objections: {}.", time(until)),
         (None, Some(notices)) => {
-            format!("{told} They can object until at least {} days after voting ends.", notices.objection_days)
+            format!("{told} They can object for at least {} days after voting ends.", notices.objection_days)
         }
         (None, None) => format!("{told} They can object until the personal data is erased."),
     }
@@ -167,6 +167,9 @@ fn describe_sum(sum: &ExposingSum) -> String {
     }
     if sum.replaced > 0 {
         facts.push(format!("{} replaced by paper", sum.replaced));
+    }
+    if sum.replaced_elsewhere > 0 {
+        facts.push(format!("{} replaced from another device", sum.replaced_elsewhere));
     }
     format!("{subject}: {}.", facts.join(", "))
 }

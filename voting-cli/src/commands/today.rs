@@ -143,7 +143,7 @@ fn sentence(item: &TodayItem) -> String {
         TodayKind::OpenVoting => "Open voting".to_owned(),
         TodayKind::DecideNominations => with_count("Decide on nominations"),
         TodayKind::CloseNominations => "The deadline has passed: close the nominations".to_owned(),
-        TodayKind::PartnerStopped => "The partner has stopped, and will not count".to_owned(),
+        TodayKind::PartnerStopped => "The partner has raised an alarm, and counts nothing while it stands".to_owned(),
         TodayKind::TooFewPeople => "One question needs a third person to vote, or the partner will raise an alarm".to_owned(),
         TodayKind::PartnerAwaited => "The count is waiting for the partner".to_owned(),
         TodayKind::TrusteesAwaited => "Remind the trustees".to_owned(),

@@ -215,7 +215,7 @@ mod tests {
     fn objections_come_with_the_number_of_members_who_could_make_one_and_their_time() {
         let said = |notices: Value| worded(json!({ "objections": 2, "notices": notices, "erased_at": AT })).0.concat();
         let open = said(json!({ "told": 4, "members": 5, "objections_until": "2027-01-29T17:00:00Z" }));
-        assert!(open.contains("4 of 5 members") && open.contains("are taken until Friday, 29 January"), "{open}");
+        assert!(open.contains("4 of 5 members") && open.contains("can object until Friday, 29 January"), "{open}");
         let released = said(Value::Null);
         assert!(released.contains("has not reported how many") && released.contains("ended on Friday, 15 January"), "{released}");
     }

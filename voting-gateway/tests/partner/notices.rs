@@ -142,10 +142,10 @@ async fn a_member_in_whose_name_the_office_has_voted_is_told_and_objects_and_an_
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cancelling_a_meeting_erasing_it_and_ending_the_pairing_leave_the_members_the_agreed_time_to_object() {
-    let pair = Pair::start().await;
+    let mut pair = Pair::start().await;
     let mut period = PairingChange::default();
     period.objection_days = Some(2);
-    assert_refused(pair.partner.partners().change(&pair.id, &period).await, "invalid_pairing", "from 3 to 90 days");
+    assert_refused(pair.partner.partners().change(&pair.id, &period).await, "invalid_pairing", "between 3 and 90 days");
     period.objection_days = Some(30);
     assert_refused(pair.home.partners().change(&pair.id, &period).await, "invalid_pairing", "partner's administrator");
     pair.partner.partners().change(&pair.id, &period).await.unwrap();
@@ -160,7 +160,11 @@ async fn cancelling_a_meeting_erasing_it_and_ending_the_pairing_leave_the_member
     let silent = code_in_mail(&pair, MEMBERS[3].1, id, "notice", "at least 30 days to object").await;
     let until: Timestamp = told(&pair, id, 5).await.objections_until.unwrap().parse().unwrap();
     assert!(until.since(cancelled_at) >= DAY * 30);
-    assert_has(&minutes(&pair, id).await, &["had told 5 of 5 members", "Objections are taken until", "no objections"]);
+    assert_has(&minutes(&pair, id).await, &["had told 5 of 5 members", "Members can object until", "no objections"]);
+
+    pair.stop_partner().await;
+    assert_refused(pair.home.partners().remove(&pair.id).await, "invalid_pairing", "");
+    pair.partner.start().await;
 
     let public = pair.partner.client().guarded(id);
     pair.partner.clock.advance(DAY * 29);
@@ -181,7 +185,8 @@ async fn cancelling_a_meeting_erasing_it_and_ending_the_pairing_leave_the_member
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_meeting_that_is_left_open_is_told_by_the_partners_clock() {
     let pair = Pair::start().await;
-    let id = carry_motion(&pair).await.meeting.id();
+    let hall = carry_motion(&pair).await;
+    let id = hall.meeting.id();
     let address = MEMBERS[1].1;
     pair.page(id, |page| page.counts.iter().any(|count| count.phase == "published")).await;
     assert!(pair.partner.mails_to(address).is_empty());
@@ -197,6 +202,11 @@ async fn a_meeting_that_is_left_open_is_told_by_the_partners_clock() {
     assert!(pair.partner.client().guarded(id).set_objection(&code, true).await.unwrap().has_objected);
     let standing = pair.heard(id, |standing| standing.notices.as_ref().is_some_and(|notices| notices.told == 5)).await;
     assert_eq!(standing.notices.unwrap().objections_until, None);
+
+    // Only the member who stays out of the next vote still knows all that is recorded in their name.
+    let next = hall.meeting.ask(Question::motion("Sell the boats")).await.unwrap();
+    hall.vote(&next, &["For", "For", "Against"]).await;
+    pair.heard(id, |standing| standing.notices.as_ref().is_some_and(|notices| notices.told == 1)).await;
     pair.stop().await;
 }
 

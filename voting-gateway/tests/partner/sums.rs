@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::json;
 use voting_api::{FiguresModel, GuardAlarm, GuardAlarmKind, PaperVoters, RollSource, RulesDocument};
 use voting_client::office::Member;
-use voting_client::{Audience, Choice, Draft, ProxyRules, Question};
+use voting_client::{Audience, Choice, Draft, ProxyRules, Question, RevoteRule};
 use voting_core::election::Precedence;
 use voting_core::{CountMethodId, ElectionId, Phase};
 use voting_gateway::{PasswordRule, Role};
@@ -123,6 +123,23 @@ async fn ballots_that_paper_has_replaced_count_like_struck_ones() {
     pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap();
     pair.home.reaches(id, Phase::Tallied).await;
     assert_eq!(pair.finish(id).await, votes(6, 1));
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn voting_again_with_most_members_links_raises_the_alarm_and_one_change_of_device_does_not() {
+    let pair = Pair::start().await;
+    let honest = pair.open(board().revote(RevoteRule::LastCounts), members(3)).await;
+    pair.vote(honest, 1..=3, "Ada").await;
+    pair.vote(honest, 1..=1, "Bob").await;
+    assert_eq!(pair.finish(honest).await, votes(2, 1));
+
+    let id = pair.open(board().revote(RevoteRule::LastCounts), members(3)).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    pair.vote(id, 1..=2, "Bob").await;
+    pair.home.election(id).with_patience(Duration::ZERO).close().await.unwrap();
+    let alarm = held_up(&pair, id, id).await;
+    assert_eq!((alarm.sums[0].ballots, alarm.sums[0].replaced_elsewhere), (3, 2));
     pair.stop().await;
 }
 

@@ -1,8 +1,8 @@
 //! The test that a partner applies to every sum before it helps to decrypt a count.
 //!
-//! A sum passes if at least three people cast its ballots, and at most half of its ballots were taken out. Otherwise whoever runs
-//! the election could choose whose ballots are decrypted by themselves. A question has one sum of all who answer it, and one for
-//! each [class](crate::weights::Classes) of voters that its conditions set apart.
+//! A sum passes if at least three people cast its ballots, and at most half of its ballots were taken out: by a strike, by paper, or
+//! by a ballot from another device. Otherwise whoever runs the election could choose whose ballots are decrypted by themselves.
+//! A question has one sum of all who answer it, and one for each [class](crate::weights::Classes) that its conditions set apart.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,15 +18,21 @@ struct Ballots<'a> {
     left: Vec<Voice>,
     struck: &'a [Entitlement],
     replaced: Vec<Entitlement>,
+    replaced_elsewhere: &'a BTreeSet<Pseudonym>,
 }
 
-/// Returns the sums that fail the test, if a count is due. `struck` has the entitlement of each struck voter who had a ballot,
-/// which the state no longer knows.
-pub fn exposing_sums(election: &ElectionState, struck: &[Entitlement]) -> Vec<ExposingSum> {
+/// Returns the sums that fail the test, if a count is due. The state does not know the other two arguments: the entitlement of each
+/// struck voter who had a ballot, and the voters whose ballot was replaced from another device.
+pub fn exposing_sums(
+    election: &ElectionState,
+    struck: &[Entitlement],
+    replaced_elsewhere: &BTreeSet<Pseudonym>,
+) -> Vec<ExposingSum> {
     if election.phase() != Phase::Closed || election.duties().is_empty() {
         return Vec::new();
     }
-    let ballots = Ballots { left: election.online_voices().collect(), struck, replaced: replaced_by_paper(election) };
+    let ballots =
+        Ballots { left: election.online_voices().collect(), struck, replaced: replaced_by_paper(election), replaced_elsewhere };
     let terms = election.terms();
     let mut found = Vec::new();
     for (at, contest) in election.definition().contests.iter().enumerate() {
@@ -68,6 +74,7 @@ impl Ballots<'_> {
             let Some(key) = sum_of(voice.entitlement) else { continue };
             let (sum, people) = sums.entry(key).or_default();
             sum.ballots += 1;
+            sum.replaced_elsewhere += u64::from(self.replaced_elsewhere.contains(&voice.member));
             if (people.len() as u64) < MIN_PEOPLE {
                 people.insert(voice.person);
             }
@@ -82,7 +89,8 @@ impl Ballots<'_> {
         let mut failing = Vec::new();
         for (key, (mut sum, people)) in sums {
             sum.people = Some(people.len() as u64).filter(|people| *people < MIN_PEOPLE);
-            if sum.people.is_some() || sum.struck + sum.replaced > sum.ballots {
+            let taken_out = sum.struck + sum.replaced + sum.replaced_elsewhere;
+            if sum.people.is_some() || taken_out > sum.ballots - sum.replaced_elsewhere {
                 failing.push((key, sum));
             }
         }

@@ -135,6 +135,11 @@ impl Elections {
         Ok(pairing.is_some_and(|pairing| pairing.tests_sums))
     }
 
+    /// Whether a closed vote has too few people for a partner at which nobody can accept that.
+    pub(crate) async fn is_refused_for_good(&self, vote: &ElectionState) -> Result<bool, Problem> {
+        Ok(has_partner(vote.definition()) && too_few_voters(vote) && !self.partner_can_accept(vote).await?)
+    }
+
     /// Refuses to close by hand if the partner would never count the ballots.
     pub(super) async fn check_partner_can_count(&self, election: &ElectionState) -> Result<(), Problem> {
         let Err(refusal) = check_enough_people(election) else { return Ok(()) };
@@ -183,7 +188,7 @@ pub fn is_decrypted_by_servers(definition: &ElectionDefinition) -> bool {
 pub(crate) fn awaits_partner(election: &ElectionState) -> bool {
     election.phase() == Phase::Closed
         && has_partner(election.definition())
-        && matches!(election.duties().as_slice(), [(PARTNER, _)])
+        && (matches!(election.duties().as_slice(), [(PARTNER, _)]) || partner_decrypts_first(election))
 }
 
 /// Whether the partner's part of the decryption must come before home's, which is otherwise first.

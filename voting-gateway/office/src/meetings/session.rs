@@ -102,7 +102,7 @@ impl Meetings {
         for vote in self.ledgers.votes_of(&*self.current(id)?) {
             if !vote.phase().is_finished() && !is_called(&vote) {
                 self.end_vote(vote.id(), self.why_not_called(id, &vote)?.to_owned()).await?;
-            } else if obstacle(&vote) == Some(VoteObstacle::Ballots) {
+            } else if obstacle(&vote) == Some(VoteObstacle::Ballots) || self.elections.is_refused_for_good(&vote).await? {
                 self.end_vote(vote.id(), TOO_FEW_BALLOTS.to_owned()).await?;
             }
         }

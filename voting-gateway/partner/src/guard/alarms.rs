@@ -152,8 +152,8 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
              voted, so the partner decrypts only if its administrator accepts this."
         }
         GuardAlarmKind::ExposingSum => {
-            "A total could show how people voted, because fewer than three people cast its ballots, or because strikes and paper \
-             ballots took more than half of them out. The partner decrypts only if its administrator accepts this."
+            "A total could show how people voted, because fewer than three people cast its ballots, or because more than half of \
+             them were struck or replaced. The partner decrypts only if its administrator accepts this."
         }
         GuardAlarmKind::ClosedEarly => {
             "By the partner's clock, voting was closed before its deadline. Check both clocks. \

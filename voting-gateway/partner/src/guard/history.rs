@@ -11,7 +11,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Determination, Entry, PaperStep};
 use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
-use voting_core::state::{BallotOrigins, ElectionState, LedgerState};
+use voting_core::state::{BallotOrigins, ElectionState, LedgerState, Position};
 use voting_core::time::Timestamp;
 use voting_core::verify::{Follower, Options};
 
@@ -49,6 +49,7 @@ pub(super) struct Seen {
     pub(super) boards: BTreeMap<ElectionId, BoardTree>,
     deeds: Deeds,
     origins: BallotOrigins,
+    casts: imbl::OrdMap<Position, Pseudonym>,
     times: imbl::OrdMap<Height, Timestamp>,
 }
 
@@ -132,6 +133,7 @@ impl History {
             branch,
             deeds: self.seen.deeds.clone(),
             origins: self.seen.origins.clone(),
+            casts: self.seen.casts.clone(),
             times: self.seen.times.clone(),
         })
     }
@@ -147,7 +149,7 @@ impl Seen {
                 let entry = Entry::from_canonical(bytes.as_slice()).map_err(|error| error.to_string())?;
                 let election = votes.iter().find(|vote| Some(vote.id()) == entry.election()).unwrap_or(root);
                 mark.count(&entry);
-                self.note_entry(&entry, &bytes, election);
+                self.note_entry(&entry, &bytes, election, root);
                 self.deeds.note(&entry, election, root);
             }
             self.marks.push(mark);
@@ -156,11 +158,14 @@ impl Seen {
         Ok(())
     }
 
-    fn note_entry(&mut self, entry: &Entry, bytes: &EntryBytes, election: &ElectionState) {
+    fn note_entry(&mut self, entry: &Entry, bytes: &EntryBytes, election: &ElectionState, root: &ElectionState) {
         match entry {
             Entry::Cast(signed) => {
                 if let Some(position) = election.ballot_position(signed.hash()) {
                     self.origins.note(position, &signed.ballot);
+                    if let Some((member, _)) = election.voter_of_ballot(root, &signed.ballot) {
+                        self.casts.insert(position, member);
+                    }
                 }
                 self.boards.entry(election.id()).or_default().push(bytes.as_slice());
             }
@@ -208,6 +213,8 @@ pub struct Replayed {
     pub(super) deeds: Deeds,
     /// Those of all its ballots.
     pub(super) origins: BallotOrigins,
+    /// The member in whose name each ballot was cast.
+    pub(super) casts: imbl::OrdMap<Position, Pseudonym>,
     /// The times of the blocks that have its entries.
     pub(super) times: imbl::OrdMap<Height, Timestamp>,
 }

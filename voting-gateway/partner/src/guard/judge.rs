@@ -100,7 +100,7 @@ impl Following {
             record.phase = election.phase();
             record.struck = election.determinations().struck().voters;
             record.roll_size = election.roll_size();
-            record.has_deeds = !replayed.deeds.is_empty();
+            record.has_had_votes |= !replayed.deeds.is_empty() || replayed.all().any(|one| one.closed_height().is_some());
             record.is_announced |= election.was_announced();
             Ok(())
         };

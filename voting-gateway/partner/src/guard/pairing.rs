@@ -74,7 +74,7 @@ impl Guard {
         }
         if change.objection_days.is_some_and(|days| !OBJECTION_DAYS.contains(&days)) {
             return Err(invalid(format!(
-                "give members from {} to {} days to object",
+                "the time to object must be between {} and {} days",
                 OBJECTION_DAYS.start(),
                 OBJECTION_DAYS.end()
             )));

@@ -114,9 +114,9 @@ pub(crate) struct Guarded {
     /// How many were told, and for how long they can object. This outlasts their names too.
     #[serde(default)]
     pub(crate) notices: Option<GuardNotices>,
-    /// Whether anything is recorded in a member's name.
+    /// Whether anything was recorded in a member's name, or a vote was closed. Until then, no member gets a notice.
     #[serde(default)]
-    pub(crate) has_deeds: bool,
+    pub(crate) has_had_votes: bool,
     /// Whether nothing is left to decrypt.
     pub(crate) is_over: bool,
     /// Whether it is over, and home has heard all of this.
@@ -157,7 +157,7 @@ impl Guarded {
             objections: None,
             awaits_scrutineer: false,
             notices: None,
-            has_deeds: false,
+            has_had_votes: false,
             is_over: false,
             is_settled: false,
             is_erasure_due: false,
@@ -179,9 +179,9 @@ impl Guarded {
         standing
     }
 
-    /// Whether the election was cancelled with nothing recorded in anybody's name, so that there is nothing to object to.
+    /// Whether the election was cancelled before there was anything to object to.
     pub(crate) fn has_come_to_nothing(&self) -> bool {
-        self.phase == Phase::Cancelled && !self.has_deeds
+        self.phase == Phase::Cancelled && !self.has_had_votes
     }
 
     pub(crate) fn erase_by(&self) -> Timestamp {

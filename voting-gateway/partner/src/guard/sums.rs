@@ -1,10 +1,12 @@
 //! What the sums of a count could show: a warning while people vote, and an alarm before the decryption.
 
+use std::collections::BTreeSet;
+
 use voting_api::{ExposingSum, GuardAlarmKind, SecrecyWarning};
 use voting_core::election::{Entitlement, Phase};
 use voting_core::entry::Determination;
-use voting_core::ids::Digest;
-use voting_core::state::ElectionState;
+use voting_core::ids::{Digest, Pseudonym};
+use voting_core::state::{ElectionState, Fate};
 use voting_core::time::Timestamp;
 use voting_gateway_office::weights::Entitlements;
 
@@ -19,15 +21,18 @@ use crate::problem::Problem;
 use crate::roll::are_weights_telling;
 use crate::wire::digest_of;
 
-/// Returns the alarm that must be accepted before this server helps with a count. Other ballots make another alarm.
+/// Returns the alarm that must be accepted before this server helps with a count.
 pub(super) fn alarm_about(count: &ElectionState, replayed: &Replayed, home: &HomeRecord, now: Timestamp) -> Option<Alarm> {
+    if count.phase() != Phase::Closed {
+        return None;
+    }
     let vote = count.meeting_id().map(|_| count.id());
     // Accepting would not help, because such a home never does its part.
     if !home.decrypts_second && too_few_voters(count) {
         return Some(Alarm::new(GuardAlarmKind::TooFewVoters, &count.id().0, now).in_vote(vote).passing(true));
     }
     let (struck, mut reasons) = struck_ballots(count, replayed);
-    let sums = exposing_sums(count, &struck);
+    let sums = exposing_sums(count, &struck, &replaced_elsewhere(count, replayed));
     if sums.is_empty() {
         return None;
     }
@@ -36,10 +41,14 @@ pub(super) fn alarm_about(count: &ElectionState, replayed: &Replayed, home: &Hom
     }
     let is_by_strikes_alone = |sum: &ExposingSum| sum.people.is_none() && sum.replaced == 0;
     let are_most_struck = count.determinations().struck_ballots() > count.voted() && sums.iter().all(is_by_strikes_alone);
-    let kind = if are_most_struck { GuardAlarmKind::MostStruck } else { GuardAlarmKind::ExposingSum };
-    let subject = digest_of(&(count.id(), &sums));
+    // Release 0.1.3 has stored the first kind without a subject, and an upgrade must not raise it again.
+    let alarm = if are_most_struck {
+        Alarm::new(GuardAlarmKind::MostStruck, b"", now)
+    } else {
+        Alarm::new(GuardAlarmKind::ExposingSum, &digest_of(&(count.id(), &sums)).0, now)
+    };
     // A vote that is cancelled instead leaves the administrator nothing to decide, in a meeting that goes on.
-    Some(Alarm::new(kind, &subject.0, now).with_sums(sums, reasons).in_vote(vote).passing(vote.is_some()))
+    Some(alarm.with_sums(sums, reasons).in_vote(vote).passing(vote.is_some()))
 }
 
 /// Returns the entitlement of each ballot that a strike has taken out, and the reasons for those strikes.
@@ -56,6 +65,17 @@ fn struck_ballots(count: &ElectionState, replayed: &Replayed) -> (Vec<Entitlemen
         }
     }
     (ballots, reasons)
+}
+
+/// Returns the voters whose ballot another key has replaced. A ballot of unknown fate counts against the sum.
+fn replaced_elsewhere(count: &ElectionState, replayed: &Replayed) -> BTreeSet<Pseudonym> {
+    let mut voters = BTreeSet::new();
+    for position in count.uncounted_ballots() {
+        if matches!(count.fate_of(&replayed.election, position, &replayed.origins), Ok(Fate::ReplacedElsewhere) | Err(_)) {
+            voters.extend(replayed.casts.get(&position).copied());
+        }
+    }
+    voters
 }
 
 /// What a pinned roll may give away. It is kept, because the search through its weights is slow.

@@ -5,10 +5,12 @@ use std::cmp::Reverse;
 use tracing::info;
 use voting_api::{PASS_FRAGMENT, PairedElection, Pairing, PairingChange, PairingRole, PartnerName, Scrutineer};
 use voting_core::election::Phase;
+use voting_core::time::Timestamp;
 
 use super::Home;
 use crate::codes::Code;
-use crate::partner::PairingRecord;
+use crate::mail::quota::DAY;
+use crate::partner::{Guarding, PairingRecord};
 use crate::problem::Problem;
 
 impl Home {
@@ -83,6 +85,11 @@ impl Home {
             return Ok(pairing);
         }
         let now = self.clock.now();
+        // Without the pairing, objections would no longer reach this server's pages and minutes.
+        let guardings = self.partners.guardings(&pairing.id).await?;
+        if guardings.iter().filter_map(|guarding| self.objections_until(guarding)).any(|until| now < until) {
+            return Ok(pairing);
+        }
         let end = |pairing: &mut PairingRecord| {
             pairing.ended_at.get_or_insert(now);
             Ok(())
@@ -90,6 +97,17 @@ impl Home {
         let ended = self.partners.change(&pairing.id, end).await?;
         info!(pairing = ended.id, "a pairing has ended");
         Ok(ended)
+    }
+
+    /// Returns until when members can object. A partner that is lost never says, so the period then counts from the last act.
+    fn objections_until(&self, guarding: &Guarding) -> Option<Timestamp> {
+        let notices = guarding.standing.notices.as_ref().filter(|_| guarding.standing.erased_at.is_none())?;
+        if let Some(until) = &notices.objections_until {
+            return until.parse().ok();
+        }
+        let root = self.ledgers.chains().election(guarding.election)?;
+        let last_act = root.acts().last()?.timestamp;
+        Some(last_act.saturating_add(DAY.saturating_mul(notices.objection_days.into())))
     }
 
     async fn show(&self, pairing: PairingRecord) -> Result<Pairing, Problem> {

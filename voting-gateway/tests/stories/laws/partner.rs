@@ -27,7 +27,7 @@ pub(crate) async fn check_recounts(stage: &Stage<'_, '_>) -> Checked {
     Ok(())
 }
 
-/// Reads the partner's page as its administrator, who accepts the alarms that a restore, a strike, paper or proxies have caused.
+/// Reads the partner's page as its administrator, who accepts the alarms that the story has given cause for.
 pub(crate) async fn look_after(stage: &Stage<'_, '_>, home: ElectionId) -> Checked<Option<GuardedElection>> {
     if !stage.story.has_partner() {
         return Ok(None);
@@ -40,7 +40,7 @@ pub(crate) async fn look_after(stage: &Stage<'_, '_>, home: ElectionId) -> Check
             GuardAlarmKind::MostStruck => stage.story.desk.allows_striking,
             GuardAlarmKind::ExposingSum => alarm.sums.iter().all(|sum| {
                 let has_few_people = sum.people.is_some() && stage.story.proxies.is_some();
-                has_few_people || sum.struck + sum.replaced > sum.ballots
+                has_few_people || sum.struck + sum.replaced + 2 * sum.replaced_elsewhere > sum.ballots
             }),
             GuardAlarmKind::CountDropped => page.counts.iter().any(|count| count.phase == "cancelled"),
             _ => false,

@@ -34,7 +34,7 @@ result-partner-cause-vanished = Der Wahlserver hatte dem Partner gemeldet, dass 
 result-partner-cause-partner-restored = Der Server des Partners war wiederhergestellt worden und hatte vielleicht vergessen, dass er schon eine Auszählung mit entschlüsselt hatte.
 result-partner-cause-count-dropped = Die Abstimmung wurde abgesagt, nachdem der Partner seinen Teil der Auszählung gesendet hatte. Wer den Wahlserver betreibt, kann das Ergebnis vorher gesehen haben.
 result-partner-cause-key-missing = Dem Partner fehlte seine Hälfte des Schlüssels.
-result-partner-cause-exposing-sum = Eine Summe hätte zeigen können, wie Einzelne gestimmt haben: Ihre Stimmzettel stammten von weniger als drei Personen, oder mehr als die Hälfte war durch Streichungen und Papierstimmzettel aus der Zählung gefallen.
+result-partner-cause-exposing-sum = Eine Summe hätte zeigen können, wie Einzelne gestimmt haben: Ihre Stimmzettel stammten von weniger als drei Personen, oder mehr als die Hälfte war gestrichen oder ersetzt worden.
 result-partner-cause-other = Der Grund steht auf der Seite des Partners.
 
 minutes-partner-secret = Geheime Stimmabgabe.

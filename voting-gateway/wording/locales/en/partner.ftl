@@ -13,10 +13,10 @@ result-partner-objections-of-meeting = That number is for the whole meeting.
 result-partner-objections-stay = An objection does not remove a ballot from the count.
 result-partner-told = Up to { $at }, { $partner } had told { $told } of { $members } members by email what was recorded in their name.
 result-partner-told-unknown = { $partner } has not reported how many members its emails reached.
-result-partner-period-until = Objections are taken until { $until }.
+result-partner-period-until = Members can object until { $until }.
 result-partner-period-over = The time for objections ended on { $until }.
-result-partner-period-days = Objections are taken until at least { $days } days after voting ends.
-result-partner-period-until-erased = Objections are taken only until the personal data is erased.
+result-partner-period-days = Members can object for at least { $days } days after voting ends.
+result-partner-period-until-erased = Members can object only until the personal data is erased.
 result-partner-not-told = Up to { $at }, { $partner } had not told the members what was recorded in their name, because the scrutineer had not approved their addresses. They therefore had no notice to object to.
 
 ## Alarms. They may be read years later, so they say only what happened.
@@ -40,7 +40,7 @@ result-partner-cause-vanished = The voting server had told the partner that it n
 result-partner-cause-partner-restored = The partner’s server had been restored, and might have forgotten that it had helped to decrypt a count.
 result-partner-cause-count-dropped = The vote was cancelled after the partner had sent its part of the count. Whoever operates the voting server may have seen the result first.
 result-partner-cause-key-missing = The partner did not have its half of the key.
-result-partner-cause-exposing-sum = A total could have shown how people voted, because fewer than three people had cast its ballots, or because strikes and paper ballots had taken more than half of them out.
+result-partner-cause-exposing-sum = A total could have shown how people voted, because fewer than three people had cast its ballots, or because more than half of them had been struck or replaced.
 result-partner-cause-other = The partner’s page gives the reason.
 
 ## Minutes

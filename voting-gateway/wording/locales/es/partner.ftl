@@ -34,7 +34,7 @@ result-partner-cause-vanished = El servidor de votación había comunicado a la 
 result-partner-cause-partner-restored = El servidor de la entidad asociada se había restaurado, y podía haber olvidado que ya había ayudado a descifrar un escrutinio.
 result-partner-cause-count-dropped = La votación se anuló después de que la entidad asociada enviara su parte del recuento. Quien opera el servidor de votación pudo ver antes el resultado.
 result-partner-cause-key-missing = La entidad asociada no tenía su mitad de la clave.
-result-partner-cause-exposing-sum = Un total podría haber revelado votos: sus papeletas procedían de menos de tres personas, o más de la mitad se habían retirado por exclusiones del censo y votos en papel.
+result-partner-cause-exposing-sum = Un total podría haber revelado votos: sus papeletas procedían de menos de tres personas, o más de la mitad se habían retirado o sustituido.
 result-partner-cause-other = La página de la entidad asociada indica el motivo.
 
 minutes-partner-secret = Votación secreta.

@@ -7,7 +7,7 @@ result-partner-objections-one = 1 membre a contesté ce qui a été enregistré 
 result-partner-objections-none = Jusqu’au { $at }, { $partner } n’avait signalé aucune contestation des membres sur ce qui a été enregistré en leur nom.
 result-partner-objections-of-meeting = Ce nombre vaut pour toute l’assemblée.
 result-partner-objections-stay = Une contestation ne retire aucun bulletin du décompte.
-result-partner-told = Au { $at }, { $partner } avait informé par e-mail { $told } membres sur { $members } de ce qui a été enregistré en leur nom.
+result-partner-told = Membres que { $partner } avait informés par e-mail, au { $at }, de ce qui a été enregistré en leur nom : { $told } sur { $members }.
 result-partner-told-unknown = { $partner } n’a pas indiqué combien de membres ses e-mails ont atteints.
 result-partner-period-until = Il est possible de contester jusqu’au { $until }.
 result-partner-period-over = Le délai de contestation a pris fin le { $until }.
@@ -34,7 +34,7 @@ result-partner-cause-vanished = Le serveur de vote avait indiqué au partenaire 
 result-partner-cause-partner-restored = Le serveur du partenaire avait été restauré, et avait pu oublier qu’il avait déjà aidé à déchiffrer un dépouillement.
 result-partner-cause-count-dropped = Le vote a été annulé après que le partenaire a envoyé sa part du dépouillement. L’exploitant du serveur de vote a pu voir le résultat auparavant.
 result-partner-cause-key-missing = Le partenaire n’avait pas sa moitié de la clé.
-result-partner-cause-exposing-sum = Un total aurait pu révéler des votes : ses bulletins venaient de moins de trois personnes, ou plus de la moitié avaient été écartés par des radiations et des bulletins papier.
+result-partner-cause-exposing-sum = Un total aurait pu révéler des votes : ses bulletins venaient de moins de trois personnes, ou plus de la moitié avaient été écartés ou remplacés.
 result-partner-cause-other = La page du partenaire en donne la raison.
 
 minutes-partner-secret = Scrutin secret.

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::GuardNotices;
+
 /// The code from a link that a partner has mailed to a member or to the scrutineer.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
@@ -121,6 +123,9 @@ pub struct ScrutinyList {
     pub approved_at: Option<String>,
     /// The members who say "That was not me".
     pub objections: Vec<ScrutinyMember>,
+    /// How many members were told, and how long they can object.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub notices: Option<GuardNotices>,
 }
 
 /// A member on a scrutineer's list.

@@ -41,13 +41,13 @@ pub struct GuardStanding {
 #[serde(default)]
 #[non_exhaustive]
 pub struct GuardNotices {
-    /// The members whose latest notice the partner's mail server has accepted. A later bounce is not noticed.
+    /// The members for whom the partner's mail server has accepted a notice that is up to date. A later bounce is not noticed.
     pub told: u64,
     /// The members on the roll, including any who were struck.
     pub members: u64,
     /// How many days they have to object, from the end of voting or the last notice, whichever is later.
     pub objection_days: u16,
-    /// When that time ends, by the partner's clock. Omitted while voting goes on. A notice that is sent late moves it back.
+    /// When that time ends, by the partner's clock. Omitted while voting goes on. A late notice extends it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub objections_until: Option<String>,
 }
@@ -127,6 +127,8 @@ pub struct ExposingSum {
     pub struck: u64,
     /// The ballots that paper ballots have replaced.
     pub replaced: u64,
+    /// How many of the ballots that are left have replaced one from another device. Whoever cast them could subtract them.
+    pub replaced_elsewhere: u64,
 }
 
 /// The cause of an alarm.
@@ -163,7 +165,7 @@ pub enum GuardAlarmKind {
     PartnerRestored,
     /// The partner does not have the election's key.
     KeyMissing,
-    /// A sum could expose voters, because fewer than three people cast it, or strikes and paper ballots took most of it out.
+    /// A sum could expose voters, because fewer than three people cast it, or most of its ballots were struck or replaced.
     ExposingSum,
     /// Something that a later version has added.
     #[default]

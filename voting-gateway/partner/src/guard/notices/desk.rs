@@ -6,7 +6,7 @@
 //! | `notices-list-DIGEST` | the offered list, and the approved one |
 //! | `notices-mark:HASH` | a [`Mark`], by the hash of the code in its address's links |
 //! | `notices-objection:PSEUDONYM` | a member who objects, with their name and address |
-//! | `notices-sent:PSEUDONYM` | when the mail server accepted a member's latest notice |
+//! | `notices-sent:PSEUDONYM:DEEDS:IS_FINAL` | when the mail server accepted the notice that told a member this |
 
 use std::sync::Arc;
 
@@ -54,8 +54,9 @@ pub(super) struct State {
     pub(super) reach: GuardedTelling,
     /// The period for objections when the first list came. It is `None` if that was under release 0.1.3, whose mails went uncounted.
     pub(super) objection_days: Option<u16>,
-    /// How many members' latest notices the mail server had accepted at the last count.
+    /// How many members were told at the last count, and when the mail server had last accepted a notice.
     pub(super) told: u64,
+    pub(super) last_sent: Timestamp,
     /// Present once voting has ended.
     pub(super) objections_until: Option<Timestamp>,
     pub(super) interim: Interim,

@@ -40,6 +40,11 @@ impl Stage {
         }
     }
 
+    /// Whether a member gets a notice at this stage even if they were told of all their deeds.
+    pub(super) fn needs_final_notice(self, done: &Done) -> bool {
+        matches!(self, Self::Closed { is_meeting } if is_meeting || !done.has_ballot())
+    }
+
     pub(super) const fn has_ended(self) -> bool {
         matches!(self, Self::Closed { .. } | Self::Cancelled)
     }

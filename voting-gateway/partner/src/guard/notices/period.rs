@@ -3,13 +3,15 @@
 //! The period runs by this server's clock, from the end of voting or the last notice that the mail server has accepted. Home cannot
 //! shorten it: if it erases the election or ends the pairing, the addresses stay here until the period is over.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
-use voting_core::ids::{ElectionId, Pseudonym};
+use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::seams::{StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::Next;
+use super::deeds::{Deeds, Done};
 use super::desk::{Desk, SENT_PREFIX, State};
 use super::due::Stage;
 use crate::guard::Guard;
@@ -25,26 +27,37 @@ const LAST_MAILS_WITHIN: Duration = DAY.saturating_mul(7);
 const SCRUTINY_AFTERWARDS: Duration = DAY.saturating_mul(7);
 
 impl Desk<'_> {
-    /// Returns where the mail queue notes that a member's notice was accepted.
-    pub(super) fn sent_key(&self, member: &Pseudonym) -> Result<StoreKey, StoreError> {
-        data_key(self.record.id, &format!("{SENT_PREFIX}{member}"))
+    /// Returns where the mail queue notes that a notice was accepted. The name says what the notice has told.
+    pub(super) fn sent_key(&self, member: &Pseudonym, done: &Done, is_final: bool) -> Result<StoreKey, StoreError> {
+        let deeds = done.digest.unwrap_or(Digest::ZERO);
+        data_key(self.record.id, &format!("{SENT_PREFIX}{member}:{deeds}:{is_final}"))
     }
 
-    /// Counts the members who were told, and brings the end of the period up to date. It reads a record for each of them.
-    pub(super) async fn count_told(&mut self, stage: Stage) -> Result<(), StoreError> {
+    /// Counts the members who have had a notice that is still up to date, and moves the end of the period. It reads all their records.
+    pub(super) async fn count_told(&mut self, deeds: &Deeds, stage: Stage) -> Result<(), StoreError> {
         let Some(days) = self.state.objection_days else { return Ok(()) };
-        let mut pager = Pager::new(self.guard.storage.0.as_ref(), TAG, data_path(self.record.id, SENT_PREFIX));
-        let mut told = 0;
+        let prefix = data_path(self.record.id, SENT_PREFIX);
+        let mut pager = Pager::new(self.guard.storage.0.as_ref(), TAG, prefix.clone());
+        let mut told = BTreeSet::new();
         let mut last_sent = Timestamp::default();
         while let Some(page) = pager.page().await? {
-            for (_, found) in page {
-                told += 1;
+            for (key, found) in page {
                 last_sent = last_sent.max(from_json::<Timestamp>(&found.value)?);
+                let name = key.path().strip_prefix(prefix.as_str()).and_then(|rest| rest.split(':').next());
+                let member = name.and_then(|name| name.parse::<Pseudonym>().ok());
+                let member = member.ok_or_else(|| StoreError::Damaged(format!("{} names no member", key.path())))?;
+                let done = deeds.of(&member);
+                let is_final = key.path() == self.sent_key(&member, &done, true)?.path();
+                let is_earlier = key.path() == self.sent_key(&member, &done, false)?.path();
+                if is_final || (is_earlier && !stage.needs_final_notice(&done)) {
+                    told.insert(member);
+                }
             }
         }
         let now = self.guard.clock.now();
         let known = self.state.objections_until;
-        self.state.told = told;
+        self.state.told = told.len() as u64;
+        self.state.last_sent = last_sent;
         self.state.objections_until = if !stage.has_ended() {
             None
         } else if self.record.has_come_to_nothing() {
@@ -101,9 +114,11 @@ impl Guard {
             return Ok(false);
         }
         // The period may not have begun, because the list awaits approval, a mail is stuck, or home has dropped a running election.
-        let age = now.since(record.grown_at);
-        let has_no_period = state.objections_until.is_none() && age < period(state.objection_days.unwrap_or(home.objection_days));
-        Ok(has_no_period || (state.approved.is_some() && state.finished.is_none() && age < LAST_MAILS_WITHIN))
+        let idle = now.since(record.grown_at.max(state.last_sent));
+        let is_in_time =
+            state.objections_until.is_none() && state.objection_days.is_some_and(|days| idle < period(days) + afterwards);
+        let are_mails_due = state.approved.is_some() && state.finished.is_none() && now.since(record.grown_at) < LAST_MAILS_WITHIN;
+        Ok(is_in_time || are_mails_due)
     }
 }
 

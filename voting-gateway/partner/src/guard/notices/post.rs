@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use voting_core::ids::Pseudonym;
 use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
 
 use super::desk::Desk;
@@ -56,15 +55,9 @@ impl Post {
         Ok(())
     }
 
-    /// Like [`Self::add`], for a member's notice. They count as told only once the mail server has accepted it.
-    pub(super) fn add_notice(
-        &mut self,
-        desk: &Desk<'_>,
-        member: &Pseudonym,
-        occasion: &str,
-        letter: Letter,
-    ) -> Result<(), Problem> {
-        let key = desk.sent_key(member)?;
+    /// Like [`Self::add`], for a member's notice. They count as told only once the mail server has accepted it,
+    /// which is noted under `key`.
+    pub(super) fn add_notice(&mut self, desk: &Desk<'_>, key: StoreKey, occasion: &str, letter: Letter) -> Result<(), Problem> {
         self.ops.push(desk.guard.mail.guest_mail(desk.record.id, occasion, letter, Some(&key))?);
         self.ops.push(Op::Delete { key, condition: Condition::Any });
         self.sent += 1;

@@ -128,6 +128,7 @@ impl<'a> Desk<'a> {
         (shown.added, shown.changed, shown.removed) = (changes.added, changes.changed, changes.removed);
         shown.unchanged = changes.unchanged;
         shown.approved_at = self.state.approved_at.filter(|_| !self.state.is_waiting).map(|at| at.to_string());
+        shown.notices.clone_from(&self.record.notices);
         shown.without_address = offered.without_address();
         Ok(shown)
     }
