@@ -112,7 +112,9 @@ it('says how many were told and until when, which sum is alarming, and that the 
   await sees('“Dues”, in “Founders”: 3 ballots to count, cast by 1 person, 4 struck.');
   await sees('This vote may not stay secret');
   await sees('Rowing Club has told 0 of 9 members');
-  expect(shownText()).toMatch(/Left in May.*Chess Club has cancelled this meeting.*No member has been told.*taken until .*2099/);
+  expect(shownText()).toMatch(
+    /Left in May.*Chess Club has cancelled this meeting.*No member has been told.*can object until .*2099/,
+  );
   expect(shownText()).not.toContain('No member has objected');
 
   notices.told = 7;

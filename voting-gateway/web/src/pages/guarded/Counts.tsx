@@ -40,7 +40,7 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
         <h2 id="count">{t('title', { partner: guarded.partner_name })}</h2>
         <PostsWithoutVote posts={result?.posts_without_vote} />
         {result ? <Sentences accounts={accounts} /> : <NoResult count={count} guarded={guarded} />}
-        {!isCancelled(phase) && <SecrecyNotice warning={count.warning} />}
+        {!isCancelled(phase) && !result && <SecrecyNotice warning={count.warning} contests={election?.contests} />}
         {accounts.some(leavesOpen) && <p>{t('runOffElsewhere')}</p>}
         {result && election && <UnitsNote election={election} />}
         <ReplacedElsewhere voters={result?.replaced_elsewhere} />

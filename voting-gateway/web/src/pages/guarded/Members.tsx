@@ -18,9 +18,10 @@ export function Objections({ guarded }: { guarded: GuardedElection }): ReactNode
   const { objections, erased_at: erasedAt } = standing;
   if (objections === undefined) return <p>{t(standing.awaits_scrutineer ? 'notYetTold' : 'notTold', { partner })}</p>;
   const hasToldNobody = isNobodyTold(standing);
+  const isVoting = standing.notices !== undefined && standing.notices.objections_until === undefined && !erasedAt;
   return (
     <Notice
-      tone={objections > 0 || hasToldNobody ? 'warning' : 'info'}
+      tone={objections > 0 || (hasToldNobody && !isVoting) ? 'warning' : 'info'}
       title={hasToldNobody ? t('nobodyTold') : t('objections', { count: objections })}
     >
       <Section name="partner">
@@ -28,6 +29,7 @@ export function Objections({ guarded }: { guarded: GuardedElection }): ReactNode
           <Told name={partner} standing={standing} />
         </p>
       </Section>
+      {isVoting && <p>{t(guarded.is_meeting ? 'when.meeting' : 'when.election', { partner })}</p>}
       {objections > 0 && <p>{t('objectionsStay')}</p>}
       {erasedAt && <p>{t('turnTo', { home })}</p>}
       {telling && GAPS.map((gap) => telling[gap] > 0 && <p key={gap}>{t(`gaps.${gap}`, { count: telling[gap], partner })}</p>)}

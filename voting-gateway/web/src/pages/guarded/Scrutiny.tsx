@@ -5,12 +5,14 @@ import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { useParams } from 'wouter';
 import '../../styles/result.css';
+import { Section } from '../../i18n/sections';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { TimeText } from '../../ui/TimeText';
+import { Told } from '../partner/Told';
 import { Addresses } from './Addresses';
 import { MemberList } from './MemberList';
 import { approveList, getList, type ScrutinyList } from './service';
@@ -44,6 +46,7 @@ export default function Scrutiny(): ReactNode {
           {list.objections.length > 0 && (
             <MemberList title={about('objections', { count: list.objections.length })} members={list.objections}>
               <p>{t('objectionsHint', { home: list.home_name })}</p>
+              {list.notices && <p>{t('kept')}</p>}
             </MemberList>
           )}
           {!list.approved_at && <Advice list={list} />}
@@ -52,6 +55,13 @@ export default function Scrutiny(): ReactNode {
             <Notice tone="success" title={t('approvedTitle')}>
               <p>{t.rich('approved', { partner, time: () => <TimeText iso={list.approved_at ?? ''} /> })}</p>
               {list.objections.length === 0 && <p>{t('noObjections')}</p>}
+              {list.notices && (
+                <Section name="partner">
+                  <p>
+                    <Told name={partner} standing={list} />
+                  </p>
+                </Section>
+              )}
             </Notice>
           ) : approval.error && problemFrom(approval.error).code === 'changed_meanwhile' ? (
             <Notice tone="warning" title={t('outdatedTitle')} urgent>

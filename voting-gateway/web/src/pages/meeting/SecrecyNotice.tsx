@@ -12,15 +12,19 @@ export const warns = (warning: SecrecyWarning | undefined): warning is SecrecyWa
 
 interface SecrecyNoticeProps {
   warning: SecrecyWarning | undefined;
+  /** The election's questions. With several, a sentence about a group names its own. */
+  contests?: { title: string }[];
   /** What the reader can do about it. */
   children?: ReactNode;
 }
 
-export function SecrecyNotice({ warning, children }: SecrecyNoticeProps) {
+export function SecrecyNotice({ warning, contests, children }: SecrecyNoticeProps) {
   if (!warns(warning)) return null;
   return (
     <Section name="result">
-      <Reasons {...warning}>{children}</Reasons>
+      <Reasons {...warning} contests={contests}>
+        {children}
+      </Reasons>
     </Section>
   );
 }
@@ -31,15 +35,16 @@ function Reasons({
   weights,
   differs_by: difference,
   groups,
+  contests,
   children,
-}: SecrecyWarning & { children: ReactNode }) {
+}: SecrecyWarning & Omit<SecrecyNoticeProps, 'warning'>) {
   const t = useTranslations('result.warning');
   return (
     <Notice tone="warning" title={t(uncountable ? 'uncountableTitle' : 'title')}>
       {few !== undefined && <p>{t(uncountable ? 'uncountable' : 'few', { count: few })}</p>}
       {weights && <p>{t('weights')}</p>}
       {difference !== undefined && <p>{t('repeat', { count: difference })}</p>}
-      <GroupRisks groups={groups} />
+      <GroupRisks groups={groups} contests={contests} />
       {children}
     </Notice>
   );

@@ -65,7 +65,7 @@ function Sum({ sum }: { sum: Schemas['ExposingSum'] }): ReactNode {
     if (sum[side].length > 0) place.push(t(side, { groups: formatList(sum[side].map(quote), region) }));
   }
   const facts = [];
-  for (const fact of ['ballots', 'people', 'struck', 'replaced'] as const) {
+  for (const fact of ['ballots', 'people', 'struck', 'replaced', 'replaced_elsewhere'] as const) {
     const count = sum[fact];
     if (count) facts.push(t(fact, { count }));
   }

@@ -5,7 +5,7 @@ import { serverNow } from '../../api/http';
 import { TimeText } from '../../ui/TimeText';
 import type { Standing } from './service';
 
-export function Told({ name, standing }: { name: string; standing: Standing }): ReactNode {
+export function Told({ name, standing }: { name: string; standing: Pick<Standing, 'notices' | 'erased_at'> }): ReactNode {
   const t = useTranslations('partner.told');
   const { notices } = standing;
   // A partner of release 0.1.3 counts no emails, and takes objections until it erases the addresses.
