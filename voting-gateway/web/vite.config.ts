@@ -122,7 +122,7 @@ export default defineConfig({
             { name: APPLICATION, test: /\/src\/(app\/start|api\/(dates|elections)|ui\/(?!Bars|Steps|Table)|services\/(elections|live|network|receipts)|pages\/elections\/(Grouped|PhaseChip|Turnout))|\/useQuery\.js/, priority: 2 },
             { name: BALLOT, test: /\/src\/(app\/electionUpdates|pages\/elections\/(?!Start|Facts|FrozenRoll|RollExtensions|WithdrawnOptions|roles)|ballot\/(key(?!Proof)|chains|code|hash|pending)|pages\/(Enter|vote\/Vote)\.|services\/(gateway|wallet)|vote\/(casting|wallet))/, priority: 1 },
             // Everything from verifying the election to showing the receipt. It loads beside the election's proof.
-            { name: 'casting', test: /\/src\/(ballot\/(definition|receipt|strict)|vote\/open|pages\/Receipt)\./ },
+            { name: 'casting', test: /\/src\/(ballot\/(definition|receipt|strict)|vote\/open|pages\/(Receipt|vote\/(CastProgress|OwnFate)))\./ },
             // Each chunk costs every visitor a line in the table of routes, and these are tiny and mostly needed together.
             { name: 'facts', test: /\/src\/pages\/(elections\/(FrozenRoll|RollExtensions|WithdrawnOptions)|paper\/index|sealed\/(index|sealing\.ts))|\/src\/services\/(results|secrecy)\.ts/ },
             { name: 'files', test: /\/src\/pages\/files\/(index|LinkedText|links)\.tsx?$/ },

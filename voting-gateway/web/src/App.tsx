@@ -33,11 +33,13 @@ function useQueriesFollowSession(): void {
   useEffect(() => {
     const earlier = before.current;
     before.current = { who: user, status };
+    // A link loads the page anew, so the tab may have changed hands before this ran.
+    if (status === 'signedIn') forgetDrafts(user);
     // No query runs while the session is starting.
     if (earlier.status === 'starting' || (earlier.who === user && earlier.status === status)) return;
     if (earlier.who !== user) {
       queries.clear();
-      if (earlier.status !== 'anonymous') forgetDrafts();
+      if (status === 'anonymous') forgetDrafts();
     }
     if (status === 'signedIn') void queries.invalidateQueries();
   }, [user, status]);

@@ -5,8 +5,9 @@ import type { Selection } from './ballot/ballot.js';
 import { type Choice, questionsOf, selectionsOf } from './choice.js';
 import type { Booth } from './vote/booth.js';
 import type { CastEvent, CastState } from './vote/cast.js';
-import { createCasting } from './vote/casting.js';
+import { castSeams } from './vote/casting.js';
 import { entitlementOf } from './vote/entitlement.js';
+import { CastRun } from './vote/run.js';
 import { inlineThread } from './vote/sealed/inline.js';
 import { SealedVoting } from './vote/sealed/voting.js';
 
@@ -50,7 +51,7 @@ export class Voter {
       const pending = await this.booth.wallet.pending.load(this.booth.accountId, election.id);
       if (pending) throw ballotPending(pending.hash);
       const contests = await this.mayAnswer(election);
-      return this.settle(election, selectionsOf(election, choices, contests), { type: 'review' }, signal);
+      return this.settle(election, selectionsOf(election, choices, contests), { type: 'confirm' }, signal);
     });
   }
 
@@ -76,11 +77,9 @@ export class Voter {
 
   /** Runs the state machine from its `first` event to an outcome. */
   private async settle(election: Election, selections: Selection[], first: CastEvent, signal: AbortSignal): Promise<Receipt> {
-    const { run, forget } = createCasting(this.booth, {
-      election: () => election,
-      selections: () => selections,
-      sealedVoting: async (booth) => new SealedVoting(booth, inlineThread),
-    });
+    const booth = { ...this.booth, hasNoKey: () => !election.my_key };
+    const sealedVoting = async (of: Booth) => new SealedVoting(of, inlineThread);
+    const run = new CastRun(castSeams(booth, { election, selections }, { sealedVoting }));
     let wake = (): void => undefined;
     const onChange = (): void => wake();
     run.subscribe(onChange);
@@ -91,13 +90,11 @@ export class Voter {
         const receipt = outcomeOf(state);
         if (receipt) return receipt;
         if (signal.aborted) throw interrupted(state);
-        if (state.at === 'prepared') run.dispatch({ type: 'confirm' });
-        else await new Promise<void>((resolve) => (wake = resolve));
+        await new Promise<void>((resolve) => (wake = resolve));
       }
     } finally {
       signal.removeEventListener('abort', onChange);
       run.abandon();
-      forget();
     }
   }
 }
@@ -118,7 +115,11 @@ function outcomeOf(state: CastState): Receipt | null {
         proof: state.receipt.proof,
       };
     }
-    case 'unprepared':
+    case 'preparing':
+      // Nothing was sent, so the caller decides whether to try again.
+      if (state.problem) throw state.problem;
+      return null;
+    case 'unsent':
     case 'refused':
       throw state.problem;
     case 'unproven':
@@ -134,8 +135,7 @@ function outcomeOf(state: CastState): Receipt | null {
 }
 
 function interrupted(state: CastState): Problem {
-  if (state.at === 'prepared' || !('ballot' in state))
-    return new Problem({ code: 'timed_out', status: 0, detail: 'no ballot was sent' });
+  if (!('ballot' in state)) return new Problem({ code: 'timed_out', status: 0, detail: 'no ballot was sent' });
   return new Problem({
     code: 'outcome_unknown',
     status: 0,

@@ -2,21 +2,18 @@ import { Component, useEffect, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../ui/Button';
 import { Page } from '../ui/Page';
-import { reloadWhenOnline } from './reload';
+import { isLoadError, reloadWhenOnline } from './reload';
 
 interface State {
   failed: 'fault' | 'unloaded' | null;
 }
-
-/** Matches the errors that browsers and Vite throw when a script or stylesheet fails to load. */
-const LOAD_ERROR = /dynamically imported module|module script failed|unable to preload/i;
 
 /** Catches a page's render and load errors, so that the rest of the application keeps working. */
 export class ErrorBoundary extends Component<{ children: ReactNode }, State> {
   override state: State = { failed: null };
 
   static getDerivedStateFromError(error: unknown): State {
-    return { failed: LOAD_ERROR.test(String(error)) ? 'unloaded' : 'fault' };
+    return { failed: isLoadError(error) ? 'unloaded' : 'fault' };
   }
 
   override render(): ReactNode {

@@ -60,6 +60,7 @@ export function Header() {
   const menu = useMenu();
   const { name, logo } = useOrganisation();
   const isOwn = name || logo;
+  const person = account && (account.name || realAddress(account.email));
   // Another organisation's members would take this server's elections, ballots and accounts for their own.
   const isGuest = account === null && location.startsWith('/app/guarded/');
   const entries = isGuest ? [] : mainEntries(account);
@@ -90,9 +91,9 @@ export function Header() {
             </ButtonLink>
           )}
           <details className="menu" ref={menu}>
-            <summary className="button" aria-label={account?.name ? t('account.menuOf', { name: account.name }) : t('account.menu')}>
+            <summary className="button" aria-label={person ? t('account.menuOf', { name: person }) : t('account.menu')}>
               <Icon name={account ? 'person' : 'menu'} />
-              <span className="menu-name">{account?.name || t('account.menu')}</span>
+              <bdi className={person ? 'menu-name' : 'menu-word'}>{person || t('account.menu')}</bdi>
             </summary>
             <div className="menu-panel">
               <Nav className="menu-nav" label={t('nav.menuLabel')} entries={entries} />

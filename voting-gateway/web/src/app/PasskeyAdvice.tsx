@@ -1,8 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
-import { useHistoryState } from 'wouter/use-browser-location';
-import { useAccount } from '../session';
 import { announce } from '../ui/announcer';
 import { Button } from '../ui/Button';
 import { Notice } from '../ui/Notice';
@@ -19,16 +17,11 @@ function dismiss(): void {
 }
 
 /** Recommends a passkey, once for each sign-in. */
-export function PasskeyAdvice() {
-  const t = useTranslations('account.advice');
-  const account = useAccount();
-  const arrival = useHistoryState<Arrival | null>();
-  const title = account !== null && arrival?.advise === account.id ? t('title') : null;
+export default function PasskeyAdvice() {
+  const t = useTranslations('signIn.advice');
+  const title = t('title');
   // The focus starts below it, at the page's heading.
-  useEffect(() => {
-    if (title !== null) announce(title);
-  }, [title]);
-  if (title === null) return null;
+  useEffect(() => announce(title), [title]);
   return (
     <div className="advice no-print">
       <Notice title={title}>

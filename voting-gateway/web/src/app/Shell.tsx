@@ -1,14 +1,20 @@
 /** The layout around every page. */
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { useRoute } from 'wouter';
+import { useHistoryState } from 'wouter/use-browser-location';
+import { withTexts } from '../i18n/sections';
+import { useAccount } from '../session';
 import { Announcer } from '../ui/announcer';
 import { useOnline } from '../ui/hooks';
 import { Toasts } from '../ui/toasts';
 import { Footer } from './Footer';
 import { Header } from './Header';
-import { PasskeyAdvice } from './PasskeyAdvice';
+import type { Arrival } from './PasskeyAdvice';
 import { Shortcuts } from './Shortcuts';
+
+// Only organisers get it, and their page must not fail with a file that does not load.
+const PasskeyAdvice = lazy(() => withTexts('signIn', () => import('./PasskeyAdvice')).catch(() => ({ default: () => null })));
 
 function Offline() {
   const t = useTranslations('offline');
@@ -28,6 +34,8 @@ export function Shell({ children }: { children: ReactNode }) {
   const [isScreen] = useRoute('/app/meetings/:id/screen');
   // Letters have a letterhead of their own, and their addresses must stay in the envelope's window.
   const [isLetters] = useRoute('/app/admin/*/letters');
+  const account = useAccount();
+  const arrival = useHistoryState<Arrival | null>();
   if (isScreen) return <main>{children}</main>;
   return (
     <div className={isLetters ? 'frame frame-bare' : 'frame'}>
@@ -37,7 +45,7 @@ export function Shell({ children }: { children: ReactNode }) {
       <Header />
       <Offline />
       <main id="main" tabIndex={-1} className="main bar">
-        <PasskeyAdvice />
+        <Suspense>{account !== null && arrival?.advise === account.id && <PasskeyAdvice />}</Suspense>
         {children}
       </main>
       <Footer />

@@ -5,13 +5,18 @@ const POLL_MS = 3_000;
 /** A page that fails right after loading polls less often, to avoid a reload loop. */
 const [JUST_LOADED_MS, SLOW_POLL_MS] = [10_000, 60_000];
 
+/** Whether this is one of the errors that browsers and Vite throw when a script or stylesheet fails to load. */
+export const isLoadError = (error: unknown): boolean => /dynamically imported module|module script failed|unable to preload/i.test(String(error));
+
+export const isGatewayUp = (): Promise<boolean> => fetch(`${BASE}/version`).then(({ ok }) => ok, () => false);
+
 /**
  * Reloads the application once the gateway is reachable, and returns a function that cancels this. A reload is needed because
  * some browsers cache a failed module import for the lifetime of the page.
  */
 export function reloadWhenOnline(isSoon = performance.now() > JUST_LOADED_MS): () => void {
   const reload = (): void => location.reload();
-  const poll = (): void => void fetch(`${BASE}/version`).then(({ ok }) => ok && reload(), () => undefined);
+  const poll = (): void => void isGatewayUp().then((isUp) => isUp && reload());
   const timer = setInterval(poll, isSoon ? POLL_MS : SLOW_POLL_MS);
   addEventListener('online', reload);
   return () => {

@@ -6,11 +6,16 @@ import { watchHistory } from './leavePrompt';
 
 export function start(): void {
   watchHistory();
-  const root = document.getElementById('root');
-  if (root === null) return;
-  createRoot(root).render(
+  const container = document.getElementById('root');
+  if (container === null) return;
+  const root = createRoot(container);
+  root.render(
     <StrictMode>
       <App />
     </StrictMode>,
   );
+  // A browser may keep a page that was left, and bring it back with Back. By then the tab may be somebody else's. So the page is
+  // kept empty, and starts afresh as whoever is signed in then.
+  addEventListener('pagehide', ({ persisted }) => persisted && root.unmount());
+  addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 }

@@ -26,6 +26,7 @@ import { pollInterval } from './sealed/sealing';
 import { WayBack } from './shortLink';
 import { useTranslated } from './elections/useTranslated';
 import { OptionWords } from './vote/OptionWords';
+import { Unsettled } from './vote/Unsettled';
 
 export default function Election() {
   const { id = '' } = useParams();
@@ -47,6 +48,7 @@ function About({ election: original }: { election: ElectionModel }) {
   useRefetchOnChange(election);
   return (
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
+      <Unsettled id={election.id} />
       <MissingBallots election={election} />
       <Start election={election} path={path} />
       {election.standing?.status !== 'can-vote' && <WayBack />}

@@ -16,7 +16,7 @@ export function dropDraft(accountId: string, electionId: string): void {
   tabStorage.remove(keyOf(accountId, electionId));
 }
 
-/** Removes the drafts of all accounts, so that the next user of this tab cannot see them. */
-export function forgetDrafts(): void {
-  for (const key of tabStorage.allKeys()) if (key.startsWith(PREFIX)) tabStorage.remove(key);
+/** Removes the drafts of all accounts but one, so that the next user of this tab cannot see them. */
+export function forgetDrafts(except = ''): void {
+  for (const key of tabStorage.allKeys()) if (key.startsWith(PREFIX) && !key.startsWith(keyOf(except, ''))) tabStorage.remove(key);
 }

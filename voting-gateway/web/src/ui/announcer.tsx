@@ -6,11 +6,12 @@ const MESSAGE_GAP_MS = 900;
 /** A message is cleared after this, so that reading through the page does not repeat it. */
 const CLEAR_AFTER_MS = 3_000;
 
-const queue: string[] = [];
+let queue: { message: string; topic?: string }[] = [];
 let speak: (() => void) | null = null;
 
-export function announce(message: string): void {
-  queue.push(message);
+/** A message with a `topic` replaces any on that topic that is still waiting. */
+export function announce(message: string, topic?: string): void {
+  queue = [...queue.filter((waiting) => !topic || waiting.topic !== topic), { message, topic }];
   speak?.();
 }
 
@@ -26,7 +27,7 @@ export function Announcer() {
         old = setTimeout(() => setMessage(''), CLEAR_AFTER_MS - MESSAGE_GAP_MS);
         return;
       }
-      setMessage(first);
+      setMessage(first.message);
       timer = setTimeout(next, MESSAGE_GAP_MS);
     };
     speak = () => {

@@ -330,7 +330,7 @@ test.describe('voting', () => {
 });
 
 test.describe('lost connections', () => {
-  test('offline before, during and after: unknown, then recorded, and one ballot', async ({ browser }) => {
+  test('offline before, during and after: unsent, then recorded, and one ballot', async ({ browser }) => {
     const id = await fresh('Lost answer');
     const { context, page } = await openWindow(browser, app.url);
     const puts = countPuts(page);
@@ -341,7 +341,7 @@ test.describe('lost connections', () => {
     await context.setOffline(true);
     await page.getByText('You are offline.').waitFor();
     await castButton(page).click();
-    await page.getByText('We don’t know yet whether your vote has arrived').waitFor();
+    await page.getByText('Your vote has not been sent yet').waitFor();
     // Second failure: the gateway records the ballot, but its response is lost.
     await page.route('**/votes/*', async (route) => {
       await route.fetch().catch(() => undefined);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Problem } from '../api/problem.js';
 import type { BallotStatus, Receipt } from '../api/types.js';
 import type { ReceiptCheck, SignedBallot } from '../ballot/index.js';
-import { isCast, isUnderWay, step, type CastEvent, type CastState, type Effect } from './cast.js';
+import { delayOf, isUnderWay, step, type CastEvent, type CastState, type Effect } from './cast.js';
 
 const ballot = { hash: 'aa', electionId: 'e1', bytes: new Uint8Array([1]) } as SignedBallot;
 const receipt = { ballot_hash: 'aa', election_id: 'e1', proof: 'p' } as Receipt;
@@ -32,13 +32,27 @@ describe('casting', () => {
   });
 
   it('sends nothing without the decision', () => {
-    const without: CastEvent[][] = [
-      prepared,
-      [{ type: 'review' }, { type: 'confirm' }, { type: 'prepared', ballot }],
-      [...prepared, { type: 'edit' }, { type: 'confirm' }],
-      [{ type: 'confirm' }],
-    ];
+    const failed: CastEvent[] = [{ type: 'review' }, { type: 'prepareFailed', problem: offline }];
+    const without: CastEvent[][] = [prepared, [...failed, { type: 'checkAgain' }, { type: 'prepared', ballot }], [...prepared, { type: 'checkAgain' }]];
     for (const events of without) expect(run(events).effects).not.toContain('send');
+  });
+
+  it('sends a ballot that was confirmed before it could be signed, or says why not', () => {
+    const { state } = run([{ type: 'confirm' }, { type: 'prepareFailed', problem: offline }]);
+    expect(delayOf(state)).toBe('unsent');
+    expect(run([{ type: 'checkAgain' }, { type: 'checkAgain' }, { type: 'prepared', ballot }], state).effects).toEqual(['prepare', 'forget', 'save', 'send']);
+    const problem = new Problem({ code: 'wrong_phase', status: 409 });
+    expect(run([{ type: 'checkAgain' }, { type: 'prepareFailed', problem }], state).state).toEqual({ at: 'unsent', problem });
+  });
+
+  it('calls a ballot unsent only if the device was offline at every attempt', () => {
+    const failed = (isOffline: boolean): CastEvent => ({ type: 'sendFailed', problem: offline, offline: isOffline });
+    const again: CastEvent[] = [{ type: 'checkAgain' }, { type: 'status', status: status('unknown') }];
+    const after = (...events: CastEvent[]) => delayOf(run([...confirmed, ...events]).state);
+    expect(after(failed(true), { type: 'checkAgain' }, { type: 'statusFailed', problem: offline })).toBe('unsent');
+    expect(after(failed(true), ...again, failed(true))).toBe('unsent');
+    expect(after(failed(true), ...again, failed(false))).toBe('unknown');
+    expect(after(failed(false), ...again, failed(true))).toBe('unknown');
   });
 
   it('never sends a ballot whose seal was tested', () => {
@@ -119,8 +133,7 @@ describe('casting', () => {
   it('warns about leaving only while a ballot is under way', () => {
     expect(isUnderWay(run(prepared).state)).toBe(false);
     expect(isUnderWay(run(confirmed).state)).toBe(true);
-    expect(isUnderWay(run([...confirmed, { type: 'late' }]).state)).toBe(false);
-    expect(isCast(run([...confirmed, { type: 'late' }]).state)).toBe(true);
-    expect(run([...confirmed, { type: 'edit' }]).state.at).toBe('sending');
+    expect(isUnderWay(run([...confirmed, { type: 'late' }]).state)).toBe(true);
+    expect(isUnderWay(run([...confirmed, { type: 'sendFailed', problem: new Problem({ code: 'just_closed', status: 409 }) }]).state)).toBe(false);
   });
 });

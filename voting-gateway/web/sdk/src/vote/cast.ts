@@ -1,15 +1,16 @@
 /**
  * The pure state machine for casting one ballot: an event goes in, the next state and its effects come out.
  *
- *   idle ─▶ preparing ─▶ prepared ─▶ sending ─▶ verifying ─▶ recorded
- *            │    ▲         │         │  ▲           └─────▶ unproven
- *            ▼    │         ▼         ▼  │
- *     unprepared  │      opening    unknown ─▶ refused
- *                 └─ tested ◀┘
+ *                ┌──── confirmed earlier ────┐
+ *   idle ─▶ preparing ─▶ prepared ─confirm─▶ sending ─▶ verifying ─▶ recorded
+ *            │    ▲         │                 │  ▲           └─────▶ unproven
+ *            ▼    │         ▼                 ▼  │
+ *    unprepared,  │      opening            unknown ─▶ refused
+ *      unsent     └─ tested ◀┘
  *
- * Preparing signs the ballot, after encrypting it in a sealed election. Only `confirm` sends it for the first time. Retries
- * resend the same bytes, which count once. A missing response means `unknown`, never `refused`. Of a tested ballot only the code
- * is kept. Its signature is gone before it is opened, so nobody can cast it.
+ * Preparing signs the ballot, after encrypting it in a sealed election. It needs the gateway, so it is repeated until that answers.
+ * Nothing is sent without `confirm`. Retries resend the same bytes, which count once. A missing response means `unknown`, never
+ * `refused`. Of a tested ballot only the code is kept. Its signature is gone before it is opened, so nobody can cast it.
  */
 import { Problem } from '../api/problem.js';
 import type { BallotStatus, Receipt } from '../api/types.js';
@@ -27,26 +28,40 @@ export interface ChallengeOutcome {
   holds: boolean;
 }
 
+/** A confirmed ballot that has come to an end without a receipt. */
+export interface Failure {
+  /**
+   * `unsent`: it could not be signed. `refused`: the gateway said no. `untraced`: an earlier visit sent it, and nothing is left of it
+   * but the problem's `ballotHash`.
+   */
+  at: 'unsent' | 'refused' | 'untraced';
+  problem: Problem;
+}
+
 export type CastState =
   | { at: 'idle' }
-  | { at: 'preparing' }
+  /** `problem` is why the last attempt failed. `paused` holds until the next one. */
+  | { at: 'preparing'; confirmed: boolean; problem?: Problem; paused?: boolean }
   | { at: 'unprepared'; problem: Problem }
   | { at: 'prepared'; ballot: SignedBallot }
   /** In a sealed election: opened instead of cast. */
   | { at: 'opening'; code: string; problem: Problem | null }
   | { at: 'tested'; code: string; tested: ChallengeOutcome }
-  | { at: 'sending'; ballot: SignedBallot; received: boolean; slow: boolean }
-  /** `pending`: when last asked, the gateway held the ballot and had not recorded it. That can last for minutes. */
-  | { at: 'unknown'; ballot: SignedBallot; checking: boolean; problem: Problem | null; pending?: boolean }
+  /** `first`: no earlier request can have brought the ballot to the gateway. */
+  | { at: 'sending'; ballot: SignedBallot; received: boolean; slow: boolean; first?: boolean }
+  /**
+   * `pending`: when last asked, the gateway held the ballot and had not recorded it. That can last for minutes.
+   * `unsent`: the device was offline at every attempt.
+   */
+  | { at: 'unknown'; ballot: SignedBallot; checking: boolean; problem: Problem | null; pending?: boolean; unsent?: boolean }
   | { at: 'verifying'; ballot: SignedBallot; receipt: Receipt }
   | { at: 'recorded'; ballot: SignedBallot; receipt: Receipt; check: ReceiptCheck }
   /** The gateway claims that it is recorded, but the receipt is invalid. */
   | { at: 'unproven'; ballot: SignedBallot; receipt: Receipt; reason: string }
-  | { at: 'refused'; ballot: SignedBallot; problem: Problem };
+  | Failure;
 
 export type CastEvent =
   | { type: 'review' }
-  | { type: 'edit' }
   | { type: 'prepared'; ballot: SignedBallot }
   | { type: 'prepareFailed'; problem: Problem }
   | { type: 'test' }
@@ -56,7 +71,7 @@ export type CastEvent =
   | { type: 'confirm' }
   | { type: 'resume'; ballot: SignedBallot }
   | { type: 'answered'; cast: Cast }
-  | { type: 'sendFailed'; problem: Problem }
+  | { type: 'sendFailed'; problem: Problem; offline?: boolean }
   | { type: 'status'; status: BallotStatus }
   | { type: 'statusFailed'; problem: Problem }
   | { type: 'receiptFetched'; receipt: Receipt }
@@ -80,31 +95,40 @@ export type Effect =
 
 type Step = readonly [state: CastState, effects: Effect[]];
 
-/** Whether a ballot is under way, so that leaving the page deserves a warning. */
-export const isUnderWay = (state: CastState): boolean =>
-  state.at === 'sending' || state.at === 'verifying' || (state.at === 'unknown' && state.checking);
+/** What a voter is told of a ballot that they have confirmed and that still goes on by itself. */
+export type Delay = 'casting' | 'unsent' | 'unknown' | 'pending';
 
-/** Whether the voter has confirmed, so the page shows the ballot's progress instead of the questions. */
-export const isCast = (state: CastState): boolean =>
-  isUnderWay(state) || state.at === 'unknown' || state.at === 'recorded' || state.at === 'unproven' || state.at === 'refused';
+/** Returns undefined unless the ballot is under way. */
+export function delayOf(state: CastState): Delay | undefined {
+  if (state.at === 'preparing' && state.confirmed) return state.problem ? 'unsent' : 'casting';
+  if (state.at === 'sending') return state.slow && state.received ? 'pending' : 'casting';
+  if (state.at === 'unknown') return state.pending ? 'pending' : state.unsent ? 'unsent' : 'unknown';
+  return state.at === 'verifying' ? 'casting' : undefined;
+}
+
+/** Whether a ballot depends on this page, so that leaving deserves a warning. */
+export const isUnderWay = (state: CastState): boolean => delayOf(state) !== undefined;
+
+export const isFailure = (state: CastState): state is Failure =>
+  state.at === 'unsent' || state.at === 'refused' || state.at === 'untraced';
+
+/** Whether a ballot waits for its next attempt. */
+export const isPaused = (state: CastState): boolean =>
+  (state.at === 'preparing' && state.paused === true) || (state.at === 'unknown' && !state.checking);
 
 /** Whether a conflict means that this very ballot is already recorded. */
 const isRecordedAlready = (problem: Problem, ballot: SignedBallot): boolean =>
   problem.code === 'duplicate_ballot' || (problem.code === 'already_voted' && problem.ballotHash === ballot.hash);
 
 export function step(state: CastState, event: CastEvent): Step {
+  if (state.at === 'preparing') return stepWhilePreparing(state, event);
   const stay: Step = [state, []];
   switch (event.type) {
     case 'review':
-      return state.at === 'idle' || state.at === 'unprepared' ? [{ at: 'preparing' }, [{ do: 'prepare' }]] : stay;
-    case 'edit':
-      return isCast(state) ? stay : [{ at: 'idle' }, []];
-    case 'prepared':
-      return state.at === 'preparing' ? [{ at: 'prepared', ballot: event.ballot }, []] : stay;
-    case 'prepareFailed':
-      return state.at === 'preparing' ? [{ at: 'unprepared', problem: event.problem }, []] : stay;
+      return state.at === 'idle' || state.at === 'unprepared' ? prepare(false) : stay;
     case 'confirm':
-      return state.at === 'prepared' ? send(state.ballot, [{ do: 'forget' }, { do: 'save', ballot: state.ballot }]) : stay;
+      if (state.at === 'idle') return prepare(true);
+      return state.at === 'prepared' ? saveAndSend(state.ballot) : stay;
     case 'test':
       return state.at === 'prepared' ? [{ at: 'opening', code: state.ballot.code, problem: null }, [{ do: 'open' }]] : stay;
     case 'opened':
@@ -112,11 +136,30 @@ export function step(state: CastState, event: CastEvent): Step {
     case 'openFailed':
       return state.at === 'opening' ? [{ ...state, problem: event.problem }, []] : stay;
     case 'again':
-      return state.at === 'tested' || (state.at === 'opening' && state.problem) ? [{ at: 'preparing' }, [{ do: 'prepare' }]] : stay;
+      return state.at === 'tested' || (state.at === 'opening' && state.problem) ? prepare(false) : stay;
     case 'resume':
       return state.at === 'idle' || state.at === 'unknown' ? queryStatus(event.ballot) : stay;
     default:
       return stepAfterSend(state, event);
+  }
+}
+
+function stepWhilePreparing(state: Extract<CastState, { at: 'preparing' }>, event: CastEvent): Step {
+  switch (event.type) {
+    case 'confirm':
+      return [{ ...state, confirmed: true }, []];
+    case 'prepared':
+      return state.confirmed ? saveAndSend(event.ballot) : [{ at: 'prepared', ballot: event.ballot }, []];
+    case 'prepareFailed': {
+      const { problem } = event;
+      if (problem.isTransient && problem.code !== 'client_fault') return [{ ...state, problem, paused: true }, []];
+      return [{ at: state.confirmed ? 'unsent' : 'unprepared', problem }, []];
+    }
+    case 'review':
+    case 'checkAgain':
+      return state.paused ? [{ ...state, paused: false }, [{ do: 'prepare' }]] : [state, []];
+    default:
+      return [state, []];
   }
 }
 
@@ -135,11 +178,11 @@ function stepAfterSend(state: CastState, event: CastEvent): Step {
       if (event.cast.outcome === 'recorded') return verify(ballot, event.cast.receipt);
       return state.at === 'sending' ? [{ ...state, received: true }, []] : stay;
     case 'sendFailed':
-      return onSendFailed(ballot, event.problem);
+      return onSendFailed(ballot, event.problem, event.offline && state.at === 'sending' && state.first && !state.received);
     case 'status':
       return onStatus(state, event.status);
     case 'statusFailed':
-      return state.at === 'unknown' ? [{ at: 'unknown', ballot, checking: false, problem: event.problem }, []] : stay;
+      return state.at === 'unknown' ? [{ at: 'unknown', ballot, checking: false, problem: event.problem, unsent: state.unsent }, []] : stay;
     case 'receiptFetched':
       return verify(ballot, event.receipt);
     case 'slow':
@@ -149,16 +192,20 @@ function stepAfterSend(state: CastState, event: CastEvent): Step {
       return state.received ? stillPending(ballot) : [{ at: 'unknown', ballot, checking: false, problem: null }, []];
     case 'checkAgain':
       if (state.at !== 'unknown' || state.checking) return stay;
-      return state.pending ? [{ ...state, checking: true }, [{ do: 'askStatus', ballot }]] : queryStatus(ballot);
+      return [{ ...state, checking: true }, [{ do: 'askStatus', ballot }]];
     default:
       return stay;
   }
 }
 
-const send = (ballot: SignedBallot, before: Effect[] = []): Step => [
-  { at: 'sending', ballot, received: false, slow: false },
+const prepare = (confirmed: boolean): Step => [{ at: 'preparing', confirmed }, [{ do: 'prepare' }]];
+
+const send = (ballot: SignedBallot, first?: boolean, before: Effect[] = []): Step => [
+  { at: 'sending', ballot, received: false, slow: false, first },
   [...before, { do: 'send', ballot }],
 ];
+
+const saveAndSend = (ballot: SignedBallot): Step => send(ballot, true, [{ do: 'forget' }, { do: 'save', ballot }]);
 
 const queryStatus = (ballot: SignedBallot): Step => [
   { at: 'unknown', ballot, checking: true, problem: null },
@@ -172,17 +219,17 @@ const verify = (ballot: SignedBallot, receipt: Receipt): Step => [
   [{ do: 'verify', receipt, ballot }],
 ];
 
-function onSendFailed(ballot: SignedBallot, problem: Problem): Step {
+function onSendFailed(ballot: SignedBallot, problem: Problem, unsent?: boolean): Step {
   if (isRecordedAlready(problem, ballot)) return [{ at: 'unknown', ballot, checking: true, problem: null }, [{ do: 'fetchReceipt', ballot }]];
-  if (problem.isTransient) return [{ at: 'unknown', ballot, checking: false, problem }, []];
-  return [{ at: 'refused', ballot, problem }, [{ do: 'clear', ballot }]];
+  if (problem.isTransient) return [{ at: 'unknown', ballot, checking: false, problem, unsent }, []];
+  return [{ at: 'refused', problem }, [{ do: 'clear', ballot }]];
 }
 
 function onStatus(state: Extract<CastState, { at: 'sending' | 'unknown' }>, status: BallotStatus): Step {
   const { ballot } = state;
   switch (status.status) {
     case 'final':
-      return [state, [{ do: 'fetchReceipt', ballot }]];
+      return [state.at === 'sending' ? { ...state, first: false } : { ...state, unsent: false }, [{ do: 'fetchReceipt', ballot }]];
     case 'pending':
       if (state.at === 'sending') return [{ ...state, received: true }, []];
       return stillPending(ballot);
@@ -190,7 +237,7 @@ function onStatus(state: Extract<CastState, { at: 'sending' | 'unknown' }>, stat
       return onSendFailed(ballot, new Problem({ code: status.reason_code ?? 'refused', status: 422, detail: status.reason }));
     default:
       // The gateway does not know the ballot. That is expected while the request is pending; otherwise resend it.
-      return state.at === 'unknown' ? send(ballot) : [state, []];
+      return state.at === 'unknown' ? send(ballot, state.unsent) : [state, []];
   }
 }
 

@@ -3,74 +3,80 @@ import { Problem, problemFrom } from '../api/problem.js';
 import type { Election, Receipt } from '../api/types.js';
 import type { Selection, SignedBallot } from '../ballot/ballot.js';
 import type { Booth } from './booth.js';
-import { CastRun } from './run.js';
+import type { CastSeams } from './run.js';
 import type { CertifiedSealing } from './sealed/certified.js';
 import type { SealedVoting } from './sealed/voting.js';
 
-/** The side that faces the voter. It is asked anew for each ballot. */
+/** A ballot as the voter has filled it in. */
 export interface Paper {
-  election(): Election;
-  selections(): Selection[];
+  election: Election;
+  selections: Selection[];
+}
+
+export interface CastHooks {
   /** Loads the code for sealed elections, which open ones do without. */
   sealedVoting(booth: Booth): Promise<SealedVoting>;
   /** Reports the verified key to which a ballot was sealed. */
   onSealed?(certified: CertifiedSealing): void;
-  /** The ballot is being sent, so the choices are no longer needed. */
-  onConfirmed?(): void;
   /** Reports every receipt, even an invalid one: it is evidence against the gateway. */
   onReceipt?(receipt: Receipt): void;
 }
 
-export interface Casting {
-  run: CastRun;
-  /** Drops the choices and the randomness of a sealed ballot. */
-  forget(): void;
-}
-
 const loadVerifier = () => import('../ballot/receipt.js');
 
-export function createCasting(given: Booth, paper: Paper): Casting {
+/** Returns the seams for one ballot. One that is resumed has no paper. */
+export function castSeams(given: Booth, filled: Paper | undefined, hooks: CastHooks): CastSeams {
   const { accountId, gateway, wallet, trusted } = given;
   let isCertified = Boolean(given.ownKey);
-  const hasNoKey = (): boolean => !isCertified && !paper.election().my_key;
+  const hasNoKey = (): boolean => !isCertified && (given.hasNoKey?.() ?? false);
   const booth = { ...given, hasNoKey };
   const certify = async ({ electionId }: SignedBallot): Promise<void> => {
     await gateway.certifyKey(electionId, (await wallet.voterKey(accountId, electionId)).publicKey);
     isCertified = true;
   };
   let sealed: SealedVoting | undefined;
-  const forget = (): void => sealed?.forget();
-  const run = new CastRun({
+  let paper = filled;
+  const currentPaper = (): Paper => {
+    if (paper) return paper;
+    sealed?.forget();
+    throw new Problem({ code: 'seal_failed', status: 422, detail: 'the choices have been dropped' });
+  };
+  return {
     async prepare() {
-      const election = paper.election();
-      // Load this before casting, so that verifying the receipt needs no further request.
-      void loadVerifier();
+      const { election, selections } = currentPaper();
       if (!election.sealing) {
-        const selections = paper.selections();
         const [{ signOpen }, proof] = await Promise.all([
           import('./open.js'),
           given.electionProof?.() ?? gateway.electionProof(election.id),
           // Signing would load this one round trip later.
           import('../ballot/definition.js'),
+          // Verifying the receipt then needs no further request.
+          loadVerifier(),
         ]);
         return signOpen(booth, election, proof, selections);
       }
-      const loaded = await paper.sealedVoting(booth);
+      const [loaded] = await Promise.all([hooks.sealedVoting(booth), loadVerifier()]);
       sealed ??= loaded;
-      const { ballot, certified } = await sealed.seal(election, paper.selections());
-      paper.onSealed?.(certified);
+      const { ballot, certified } = await sealed.seal(election, selections);
+      // The voter may have gone back meanwhile, and the thread must not outlive their choices.
+      currentPaper();
+      hooks.onSealed?.(certified);
       return ballot;
     },
     async open() {
       if (!sealed) throw new Problem({ code: 'seal_failed', status: 422 });
-      return sealed.open(paper.selections());
+      return sealed.open(currentPaper().selections);
     },
     forget() {
-      forget();
-      paper.onConfirmed?.();
+      paper = undefined;
+      sealed?.forget();
     },
     save: (ballot) => wallet.pending.save(accountId, ballot),
-    clear: (ballot) => wallet.pending.clear(accountId, ballot.electionId),
+    async clear({ electionId, hash }) {
+      // Another tab may have stored a ballot of its own since.
+      const stored = await wallet.pending.load(accountId, electionId);
+      if (stored?.hash === hash) await wallet.pending.clear(accountId, electionId);
+    },
     async send(ballot) {
       if (hasNoKey()) {
         try {
@@ -99,7 +105,7 @@ export function createCasting(given: Booth, paper: Paper): Casting {
       // The authorities may have changed since they were fetched.
       return check.reason === 'other_chain' ? checkReceipt(receipt.proof, await trusted(0), ballot.bytes) : check;
     },
-    storeReceipt: (receipt) => paper.onReceipt?.(receipt),
-  });
-  return { run, forget };
+    storeReceipt: (receipt) => hooks.onReceipt?.(receipt),
+    isOffline: () => globalThis.navigator?.onLine === false,
+  };
 }

@@ -3,7 +3,7 @@ import { problemFrom } from '../api/problem.js';
 import type { BallotStatus, Receipt } from '../api/types.js';
 import type { ReceiptCheck, SignedBallot } from '../ballot/index.js';
 import type { Cast } from './gateway.js';
-import { isUnderWay, step, type CastEvent, type CastState, type Effect, type ChallengeOutcome } from './cast.js';
+import { isPaused, step, type CastEvent, type CastState, type Effect, type ChallengeOutcome } from './cast.js';
 
 /** After this, the page reports a delay. */
 const SLOW_MS = 4_000;
@@ -15,14 +15,18 @@ const POLL_MS = 1_500;
 const RECHECK_MS = 10_000;
 /** Status poll interval while the gateway holds the ballot for longer. */
 const PENDING_MS = 3_000;
+/** How soon a ballot is prepared again. The jitter spreads a hall's phones over this time. */
+const PREPARE_MS_MIN = 1_000;
+const PREPARE_MS_MAX = 3_000;
 /** The longest that an outcome waits for the wallet. */
 const CLEAR_MS = 4_000;
 
-interface CastSeams {
+export interface CastSeams {
   /** Builds and signs the ballot. In a sealed election it encrypts the selections first. */
   prepare(): Promise<SignedBallot>;
   /** Opens the ballot that was sealed last, on this device only. */
   open(): Promise<ChallengeOutcome>;
+  /** Drops the choices, and the randomness of a sealed ballot. */
   forget(): void;
   save(ballot: SignedBallot): Promise<void>;
   clear(ballot: SignedBallot): Promise<void>;
@@ -31,6 +35,8 @@ interface CastSeams {
   receipt(ballot: SignedBallot): Promise<Receipt>;
   verify(receipt: Receipt, ballot: SignedBallot): Promise<ReceiptCheck>;
   storeReceipt(receipt: Receipt): void;
+  /** Whether the device is known to have no network. */
+  isOffline?(): boolean;
 }
 
 export class CastRun {
@@ -58,22 +64,22 @@ export class CastRun {
     const [state, effects] = step(before, event);
     this.state = state;
     if (state !== before) {
-      if (state.at !== before.at || isUnderWay(state) !== isUnderWay(before)) this.startTimers();
+      if (state.at !== before.at || isPaused(state) !== isPaused(before)) this.startTimers();
       if (!effects.some((effect) => effect.do === 'clear')) this.publish();
     }
     for (const effect of effects) this.perform(effect);
   };
 
-  /** Cancels the timers. A sent ballot stays stored, and resumes at the next visit. */
-  readonly stop = (): void => {
-    for (const timer of this.timers) clearTimeout(timer);
-    this.timers = [];
-  };
-
-  /** Stops for good: answers that are still under way are ignored too. */
+  /** Stops for good, and ignores the answers that are still to come. A sent ballot stays stored, and resumes at the next visit. */
   abandon(): void {
     this.isAbandoned = true;
-    this.stop();
+    this.stopTimers();
+    this.seams.forget();
+  }
+
+  private stopTimers(): void {
+    for (const timer of this.timers) clearTimeout(timer);
+    this.timers = [];
   }
 
   private readonly publish = (): void => {
@@ -92,7 +98,11 @@ export class CastRun {
 
   /** Starts the timers of the current state. */
   private startTimers(): void {
-    this.stop();
+    this.stopTimers();
+    if (this.state.at === 'preparing' && this.state.paused) {
+      const least = Math.max(PREPARE_MS_MIN, (this.state.problem?.retryAfter ?? 0) * 1_000);
+      this.after(least + Math.random() * (PREPARE_MS_MAX - PREPARE_MS_MIN), () => this.dispatch({ type: 'checkAgain' }));
+    }
     if (this.state.at === 'sending') {
       this.after(SLOW_MS, () => this.dispatch({ type: 'slow' }));
       this.after(LATE_MS, () => this.dispatch({ type: 'late' }));
@@ -132,8 +142,10 @@ export class CastRun {
         return void seams.save(effect.ballot).catch(() => undefined);
       case 'clear':
         return void this.clearAndPublish(effect.ballot);
-      case 'send':
-        return this.dispatchResult(seams.send(effect.ballot), (cast) => ({ type: 'answered', cast }), (problem) => ({ type: 'sendFailed', problem }));
+      case 'send': {
+        const offline = seams.isOffline?.();
+        return this.dispatchResult(seams.send(effect.ballot), (cast) => ({ type: 'answered', cast }), (problem) => ({ type: 'sendFailed', problem, offline: offline && problem.isUnanswered }));
+      }
       case 'askStatus':
         return this.dispatchResult(seams.status(effect.ballot), (status) => ({ type: 'status', status }), (problem) => ({ type: 'statusFailed', problem }));
       case 'fetchReceipt':

@@ -6,6 +6,7 @@ import type { Election, VoterStanding } from 'voting-sdk/api/types';
 import { loginPath } from '../../app/Guard';
 import { withTexts } from '../../i18n/sections';
 import { canVote } from '../../services/elections';
+import { loadReceipt } from '../../services/receipts';
 import { useAccount } from '../../session';
 import { isOwnAccount, realAddress } from '../../session/person';
 import { announce } from '../../ui/announcer';
@@ -14,6 +15,7 @@ import { Notice } from '../../ui/Notice';
 import { RelativeTime, TimeText } from '../../ui/TimeText';
 import { CancelReason } from '../cancelled';
 import { isHidden } from '../sealed/sealing';
+import { EarlierFate } from '../vote/EarlierFate';
 import { Extra, Ruled } from './Extras';
 import { OwnWeight } from './OwnWeight';
 import { Secrecy } from './Secrecy';
@@ -32,6 +34,7 @@ interface StartProps {
 /** The voting period and the main button, or the reason why the user cannot vote. */
 export function Start({ election, path }: StartProps) {
   const t = useTranslations('election');
+  const receipt = useTranslations('receipt');
   const { status, paper, online, proxies_left: left = 0 } = election.standing ?? {};
   const account = useAccount();
   useAnnounceOpening(status);
@@ -58,7 +61,8 @@ export function Start({ election, path }: StartProps) {
   }
   if (status === 'can-vote-again') {
     return (
-      <Notice tone={due ? 'info' : 'success'} title={t('againTitle')}>
+      <Notice title={t('againTitle')}>
+        <EarlierFate election={election} />
         {due}
         <p>{t('againBody')}</p>
         <VotingPeriod election={election} />
@@ -90,10 +94,12 @@ export function Start({ election, path }: StartProps) {
     return <OtherLink electionId={election.id} email={realAddress(account.email)} />;
   }
   const known = EXPLAINED.find((one) => one === status);
+  const isFromElsewhere = known === 'already-voted' && !loadReceipt(account?.id ?? '', election.id);
   return (
-    <Notice tone={known === 'already-voted' && !due ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
+    <Notice tone={known === 'already-voted' && !due && !isFromElsewhere ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
       {known === 'not-open-yet' && hasFixedDates(election) && <VotingPeriod election={election} />}
       {known && <p>{t(`reasons.${known}.body`)}</p>}
+      {isFromElsewhere && <p>{receipt('notFromHere')}</p>}
       {due}
       {known === 'not-on-roll' && isOwnAccount(account) && <NotOnRoll account={account} electionId={election.id} />}
       <CancelReason of={election.cancel_reason}>{(reason) => t('cancelReason', { reason })}</CancelReason>

@@ -23,7 +23,7 @@ export function PointOptions({ contest, draft, onChange, isHidden }: OptionsProp
     const reason = isTyped ? `${t('changed', { wanted, points })} ${limit}` : limit;
     const why = points < Math.trunc(wanted) ? reason : undefined;
     setRefused(why ? { option, why, draft: next } : null);
-    announce(why ?? t('said', { name: contest.options[option]?.name ?? '', points, left }));
+    announce(why ?? t('said', { name: contest.options[option]?.name ?? '', points, left }), 'points');
     onChange(next);
   };
 

@@ -8,6 +8,7 @@ import { Instruction, OwnOptions } from './OwnBallot';
 import { labelsIn, listIn } from './people';
 import { FoldedRules } from './Rules';
 import { Awaited, Strikes, StruckVoter } from './Striking';
+import { Unfinished } from './Unfinished';
 
 /** A candidate's list and public labels. */
 function Labels({ contest, option }: { contest: Contest; option: number }): ReactNode {
@@ -34,6 +35,7 @@ const PARTS = {
   rules: FoldedRules,
   strikes: Strikes,
   struck: StruckVoter,
+  unfinished: Unfinished,
 };
 
 type Parts = typeof PARTS;

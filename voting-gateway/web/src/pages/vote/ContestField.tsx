@@ -1,4 +1,4 @@
-import { useId, useState } from 'react';
+import { useId, useState, type KeyboardEvent, type WheelEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Field, FieldError } from '../../ui/Field';
 import { optionClass } from '../../ui/option';
@@ -10,7 +10,7 @@ import type { OptionsProps } from './optionsProps';
 import { RankOptions } from './RankOptions';
 import { ScoreOptions } from './ScoreOptions';
 import { formOf } from 'voting-sdk/ballot/form';
-import { EMPTY, numChosen, type Issue } from './selection';
+import { EMPTY, hasYesAndNo, numChosen, type Issue } from './selection';
 import { useRule } from './words';
 
 interface ContestFieldProps extends Omit<OptionsProps, 'isHidden'> {
@@ -23,6 +23,16 @@ const MAX_WITHOUT_SEARCH = 12;
 
 /** Removes accents and capitals, which few people type on a phone. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** Enter in a field would submit a half-filled form. */
+function ignoreEnter(event: KeyboardEvent): void {
+  if (event.key === 'Enter' && (event.target as Element).matches('input, select')) event.preventDefault();
+}
+
+/** The wheel would change a number that has the focus, where the voter means to scroll. */
+function ignoreWheel({ target }: WheelEvent): void {
+  if (target instanceof HTMLInputElement && target.type === 'number') target.blur();
+}
 
 /** The options of a question: a fieldset whose legend is the question and whose description is its rule. */
 export function ContestField({ contest, draft, issue, onChange }: ContestFieldProps) {
@@ -37,28 +47,19 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
   const isHidden = (option: number): boolean => wanted !== '' && !plain(contest.options[option]?.name ?? '').includes(plain(wanted.trim()));
   const props = { contest, draft, onChange, isHidden };
   return (
-    <fieldset className={`contest${issue ? ' has-issue' : ''}`} aria-describedby={`${id}-rule${issue ? ` ${id}-issue` : ''}`}>
+    <fieldset className={`contest${issue ? ' has-issue' : ''}`} aria-describedby={`${id}-rule${issue ? ` ${id}-issue` : ''}`} onKeyDown={ignoreEnter} onWheel={ignoreWheel}>
       <legend className="visually-hidden">{contest.title}</legend>
       <div id={`${id}-rule`}>
         <p>
-          {isOwn ? <Ruled part="instruction" contest={contest} usual={rule} /> : rule}{' '}
+          <span key={rule}>{isOwn ? <Ruled part="instruction" contest={contest} usual={rule} /> : rule}</span>{' '}
           {!isOwn && contest.max > 1 && form !== 'scores' && <strong className="nowrap">{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: contest.max })}</strong>}
         </p>
         <RuleLines contest={contest} withMethod brief />
         {contest.rules && <Ruled part="limits" contest={contest} />}
       </div>
-      {issue && <FieldError id={`${id}-issue`} text={t(`issues.${issue}`, { min: contest.min, max: contest.max, count })} />}
+      {issue && <FieldError id={`${id}-issue`} text={t(`issues.${issue !== 'tooMany' && hasYesAndNo(contest) ? 'yesOrNo' : issue}`, { min: Math.max(1, contest.min), max: contest.max, count })} />}
       {'shown' in contest && <p className="muted">{t('drawn')}</p>}
-      {contest.options.length > MAX_WITHOUT_SEARCH && (
-        <Field
-          label={t('search')}
-          type="search"
-          value={wanted}
-          onChange={(event) => setWanted(event.target.value)}
-          // Enter in the search field must not submit the form.
-          onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
-        />
-      )}
+      {contest.options.length > MAX_WITHOUT_SEARCH && <Field label={t('search')} type="search" value={wanted} onChange={(event) => setWanted(event.target.value)} />}
       {isOwn ? <Ruled part="options" {...props} /> : <Options {...props} />}
       {contest.rules && <Ruled part="overLimit" contest={contest} draft={draft} />}
       {wanted !== '' && contest.options.every((_, option) => isHidden(option)) && <p role="status">{t('nothingFound')}</p>}

@@ -1,25 +1,22 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Contest, Election } from 'voting-sdk/api/types';
-import { useSession } from '../../session';
 import { Notice } from '../../ui/Notice';
 import { differsByQuestion, Extra, Ruled } from '../elections/Extras';
 import { hasCells, hasOwnBallot } from '../elections/ownRules';
 import { OwnWeight } from '../elections/OwnWeight';
-import type { CastState } from 'voting-sdk/vote/cast';
-import type { CastRun } from 'voting-sdk/vote/run';
 import { formOf } from 'voting-sdk/ballot/form';
 import { numChosen, type Draft } from './selection';
+import type { Prepared } from './useCastings';
 import { linesOf } from './words';
 
-export interface ReviewProps {
+export interface ReviewProps extends Prepared {
   election: Election;
   /** The places of the contests that this voter may answer. */
   asked: readonly number[];
   draftOf: (place: number) => Draft;
-  cast: CastState;
-  run: CastRun;
   onChange: (place: number) => void;
+  onCast: () => void;
 }
 
 interface ChoiceProps {
@@ -81,32 +78,4 @@ export function Paper({ election, asked, draftOf, onChange }: Pick<ReviewProps, 
       <OwnWeight election={election} />
     </div>
   );
-}
-
-/** Pauses before further tries after an `online` event. It can come before requests get through, or while some are still failing. */
-const PAUSES_AFTER_ONLINE_MS = [500, 2_000, 5_000];
-
-/** Retries preparing the ballot when the session or the network is restored. */
-export function useRetryPrepare(cast: CastState, run: CastRun): void {
-  const { status } = useSession();
-  const before = useRef(status);
-  const failed = cast.at === 'unprepared';
-  const pauses = useRef<number[]>([]);
-  useEffect(() => {
-    const online = (): void => {
-      pauses.current = [...PAUSES_AFTER_ONLINE_MS];
-      if (run.current().at === 'unprepared') run.dispatch({ type: 'review' });
-    };
-    addEventListener('online', online);
-    return () => removeEventListener('online', online);
-  }, [run]);
-  useEffect(() => {
-    const again = (): void => run.dispatch({ type: 'review' });
-    if (before.current === 'expired' && status === 'signedIn' && failed) again();
-    before.current = status;
-    const pause = failed && cast.problem.isUnanswered ? pauses.current.shift() : undefined;
-    if (pause === undefined) return;
-    const timer = setTimeout(again, pause);
-    return () => clearTimeout(timer);
-  }, [status, failed, cast, run]);
 }

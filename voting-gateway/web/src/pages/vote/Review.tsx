@@ -1,12 +1,16 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { currentContests } from 'voting-sdk/api/elections';
 import type { Problem } from 'voting-sdk/api/problem';
+import { useSession } from '../../session';
 import { Button } from '../../ui/Button';
+import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { Extra, Remarks } from '../elections/Extras';
 import { Secrecy } from '../elections/Secrecy';
-import { DOUBLE_TAP_MS } from './doubleTap';
-import { Paper, useRetryPrepare, type ReviewProps } from './Paper';
+import { CastButton } from './CastButton';
+import { useIsSeen } from './doubleTap';
+import { Paper, type ReviewProps } from './Paper';
 
 interface Props extends ReviewProps {
   /** Overrides the notice shown when the ballot cannot be prepared. */
@@ -15,44 +19,40 @@ interface Props extends ReviewProps {
 }
 
 /** The review page: the choices and the cast button. */
-export function Review({ cast, run, problemNotice, children, ...paper }: Props) {
+export function Review({ cast, dispatch, onCast, problemNotice, children, ...paper }: Props) {
   const t = useTranslations();
-  const { election } = paper;
-  useRetryPrepare(cast, run);
-  const retry = (): void => run.dispatch({ type: 'review' });
-  const once = election.revote !== 'last-counts';
+  const { election, asked, draftOf } = paper;
+  const retry = (): void => dispatch({ type: 'review' });
+  // A ballot that failed for want of a session is prepared again after signing in.
+  const { status } = useSession();
+  useEffect(() => {
+    if (status === 'signedIn') retry();
+  }, [status]);
+  const isReady = cast.at === 'prepared';
+  const isSeen = useIsSeen(isReady);
+  const problem = 'problem' in cast && cast.problem;
+  const before = t(election.hasVoted ? 'vote.replaces' : election.revote === 'last-counts' ? 'vote.revote' : 'vote.once');
+  const answers = currentContests(election).flatMap((contest, place) => (asked.includes(place) ? { contest, draft: draftOf(place) } : []));
   return (
     <div className="stack-wide">
       {election.corrections ? <Extra part="paper" {...paper} /> : <Paper {...paper} />}
       <Remarks of={election} isLater />
-      {cast.at === 'unprepared' ? (
-        (problemNotice?.(cast.problem, retry) ?? <ProblemNotice error={cast.problem} onRetry={retry} urgent />)
-      ) : (
+      {!problem ? (
         <div className="stack">
-          <Secrecy election={election} before={t(election.hasVoted ? 'vote.replaces' : once ? 'vote.once' : 'vote.revote')} />
+          <Secrecy key={before} election={election} before={before} />
           {election.paper && <Extra part="precedence" paper={election.paper} />}
-          <CastButton ready={cast.at === 'prepared'} isSlow={election.sealing !== undefined} onCast={() => run.dispatch({ type: 'confirm' })} />
+          <CastButton answers={answers} busy={!isSeen} onCast={onCast}>
+            {t(election.sealing && !isReady ? 'enter.busy' : 'vote.castButton')}
+          </CastButton>
         </div>
+      ) : problem.code === 'outdated' ? (
+        <Notice tone="warning" title={t('offline.unloaded')} urgent>
+          <Button onClick={() => location.reload()}>{t('fault.reload')}</Button>
+        </Notice>
+      ) : (
+        (problemNotice?.(problem, retry) ?? <ProblemNotice error={problem} onRetry={retry} urgent />)
       )}
       {children}
-    </div>
-  );
-}
-
-/** Ignores presses briefly after it becomes ready, so that a double tap cannot cast the ballot. */
-function CastButton({ ready, isSlow, onCast }: { ready: boolean; isSlow: boolean; onCast: () => void }) {
-  const t = useTranslations();
-  const [seen, setSeen] = useState(false);
-  useEffect(() => {
-    if (!ready) return setSeen(false);
-    const timer = setTimeout(() => setSeen(true), DOUBLE_TAP_MS);
-    return () => clearTimeout(timer);
-  }, [ready]);
-  return (
-    <div>
-      <Button variant="primary" large className="stretch" busy={!seen} onClick={onCast}>
-        {t(isSlow && !ready ? 'enter.busy' : 'vote.castButton')}
-      </Button>
     </div>
   );
 }

@@ -7,7 +7,7 @@ import '../../styles/vote.css';
 import type { Account, Contest, Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
 import { useRefetchOnNewWording } from '../../app/electionUpdates';
-import { preload } from '../../app/preload';
+import { preload, preloadedOr } from '../../app/preload';
 import { withTexts } from '../../i18n/sections';
 import { currentContests } from 'voting-sdk/api/elections';
 import { canVote, electionQuery } from '../../services/elections';
@@ -15,27 +15,32 @@ import { reduceMe } from '../../services/live';
 import { wallet } from '../../services/wallet';
 import { useAccount } from '../../session';
 import { tabStorage } from '../../storage';
+import { isolate } from '../../ui/format';
 import { LoadedPage } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { Skeleton } from '../../ui/Skeleton';
 import { absent } from 'voting-sdk/ballot/absent';
-import { isCast, isUnderWay } from 'voting-sdk/vote/cast';
+import { type Castings, contentOf, type FilledBallot } from 'voting-sdk/vote/castings';
+import type { CertifiedSealing } from 'voting-sdk/vote/sealed/certified';
 import { NoStorage } from '../elections/Access';
 import { Extra, linked, QuestionTerms, Remarks, Ruled, Wording } from '../elections/Extras';
 import { OwnWeight } from '../elections/OwnWeight';
 import { GoneElection, MissingBallots } from '../elections/Restores';
 import { Secrecy } from '../elections/Secrecy';
 import { useTranslated } from '../elections/useTranslated';
-import { CastProgress } from './CastProgress';
 import { Choose } from './Choose';
+import { EarlierFate } from './EarlierFate';
+import type { ReviewProps } from './Paper';
 import { noteRecorded } from './recorded';
 import { Review } from './Review';
 import { issueOf, selectionOf, withdrawnIn, withoutWithdrawn } from './selection';
-import { useCast } from './useCast';
+import { usePrepared } from './useCastings';
 import { useDrafts } from './useDrafts';
 import { useOptionOrder } from './useOptionOrder';
+import { useOwnBallot } from './useOwnBallot';
 
+const CastProgress = lazy(preloadedOr('CastProgress', () => import('./CastProgress')));
 const SealedReview = lazy(() => withTexts('sealed', () => import('./sealed/SealedReview')));
 
 export default function Vote() {
@@ -52,14 +57,34 @@ export default function Vote() {
   );
 }
 
-/** Asks before the page is left while a ballot is under way. */
-function useLeaveWarning(active: boolean): void {
+interface ReviewingProps extends Omit<ReviewProps, 'cast' | 'dispatch'> {
+  castings: Castings;
+  ballot: FilledBallot;
+  certified: CertifiedSealing | null;
+  /** The address of the last question. */
+  back: string;
+}
+
+function Reviewing({ castings, ballot, certified, back, ...paper }: ReviewingProps) {
+  const t = useTranslations('vote');
+  const props = { ...paper, ...usePrepared(castings, ballot) };
+  const { at } = props.cast;
+  // These pages are in the chunk that has verified the election, so they cost no request, and appear without a stand-in.
   useEffect(() => {
-    if (!active) return;
-    const warn = (event: BeforeUnloadEvent): void => event.preventDefault();
-    addEventListener('beforeunload', warn);
-    return () => removeEventListener('beforeunload', warn);
-  }, [active]);
+    if (at === 'prepared') void Promise.allSettled([preload('CastProgress', import('./CastProgress')), preload('Receipt', import('../Receipt'))]);
+  }, [at]);
+  const isTest = at === 'opening' || at === 'tested';
+  return (
+    <Page key={isTest ? 'test' : 'review'} title={t(isTest ? 'testTitle' : 'reviewTitle')} back={isTest ? undefined : { to: back, label: t('back') }} narrow>
+      {paper.election.sealing ? (
+        <Suspense fallback={<Skeleton />}>
+          <SealedReview {...props} certified={certified} />
+        </Suspense>
+      ) : (
+        <Review {...props} />
+      )}
+    </Page>
+  );
 }
 
 function Voting({ election: listed, account }: { election: Election; account: Account }) {
@@ -75,8 +100,8 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   const draftOf = (place: number) => withoutWithdrawn(storedDraftOf(place), withdrawnIn(contests[place] as Contest));
   // A place is an index into the election's contests, and a step one into this voter's questions.
   const asked = [...contests.keys()].filter((place) => listed.standing?.contests[place]);
-  const selections = () => contests.map((contest, place) => (asked.includes(place) ? selectionOf(contest, draftOf(place)) : absent()));
-  const { cast, run, ready, certified } = useCast(account.id, listed, selections, forget);
+  const { castings, casting, isReady, certified } = useOwnBallot(account.id, listed);
+  const cast = casting?.state;
 
   // The URL holds the step, so that the Back button returns to the previous one.
   const addressOf = (step: number): string => (step === 0 ? location : step < asked.length ? `${location}?question=${step + 1}` : `${location}?step=review`);
@@ -91,56 +116,34 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   const place = asked[step] ?? -1;
   const contest = contests[place];
 
-  const decided = isCast(cast);
-  useLeaveWarning(isUnderWay(cast));
   // Connect before casting, so that progress events arrive in time.
-  useLive(reviewing || decided ? 'me' : null, reduceMe);
+  useLive(reviewing || casting ? 'me' : null, reduceMe);
 
   useEffect(() => {
-    if (!decided) run.dispatch({ type: reviewing ? 'review' : 'edit' });
-  }, [decided, reviewing, run]);
-
-  // The receipt's page is in the chunk that verifies the election, so it costs no request, and appears without a stand-in.
-  const isSigned = cast.at === 'sending';
-  useEffect(() => {
-    if (isSigned) preload('Receipt', import('../Receipt')).catch(() => undefined);
-  }, [isSigned]);
-
-  useEffect(() => {
-    // A ballot that came too late is told when voting closed.
-    if (cast.at === 'refused') void queries.invalidateQueries({ queryKey: ['election', election.id] });
-    if (cast.at !== 'recorded') return;
+    // A ballot that came too late is told when voting closed, and the next one needs the voter's new standing.
+    if (cast?.at === 'refused') void queries.invalidateQueries({ queryKey: ['election', election.id] });
+    if (cast?.at !== 'recorded') return;
     noteRecorded(queries, election, cast);
     navigate(`/app/elections/${election.id}/receipt`, { replace: true });
-  }, [cast.at, election.id, navigate, queries]);
+  }, [cast?.at, election.id, navigate, queries]);
 
-  if (decided) {
-    return (
-      <Page key="cast" title={t(cast.at === 'refused' ? 'cast.refusedTitle' : 'vote.castTitle')} narrow>
-        <CastProgress election={election} cast={cast} onCheckAgain={() => run.dispatch({ type: 'checkAgain' })} />
-      </Page>
-    );
-  }
-  if (!ready) return <Skeleton />;
+  if (casting) return <CastProgress election={election} castings={castings} casting={casting} />;
+  if (!isReady) return <Skeleton />;
   if (barred || !contest) return <Redirect to={`/app/elections/${election.id}`} replace />;
   if (reviewing) {
-    const isTest = cast.at === 'opening' || cast.at === 'tested';
-    const props = { election, asked, draftOf, cast, run, onChange: (of: number) => navigate(addressOf(asked.indexOf(of))) };
+    const selections = contests.map((one, at) => (asked.includes(at) ? selectionOf(one, draftOf(at)) : absent()));
+    const ballot = { slot: { vote: listed.id, proxy: 0 }, election: listed, selections };
     return (
-      <Page
-        key={isTest ? 'test' : 'review'}
-        title={t(isTest ? 'vote.testTitle' : 'vote.reviewTitle')}
-        back={isTest ? undefined : { to: addressOf(asked.length - 1), label: t('vote.back') }}
-        narrow
-      >
-        {election.sealing ? (
-          <Suspense fallback={<Skeleton />}>
-            <SealedReview {...props} certified={certified} />
-          </Suspense>
-        ) : (
-          <Review {...props} />
-        )}
-      </Page>
+      <Reviewing
+        key={contentOf(ballot)}
+        {...{ castings, ballot, certified, election, asked, draftOf }}
+        back={addressOf(asked.length - 1)}
+        onChange={(of) => navigate(addressOf(asked.indexOf(of)))}
+        onCast={() => {
+          castings.cast(ballot);
+          forget();
+        }}
+      />
     );
   }
   const several = asked.length > 1;
@@ -152,20 +155,18 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
       back={step === 0 ? { to: `/app/elections/${election.id}`, label: t('vote.about') } : { to: addressOf(step - 1), label: t('vote.back') }}
       over={
         (several || contest.title !== election.title) && (
-          <p className="muted">
-            {election.title}
-            {several && ` · ${t('vote.question', { number: step + 1, count: asked.length })}`}
-          </p>
+          <p className="muted">{several ? `${isolate(election.title)} · ${t('vote.question', { number: step + 1, count: asked.length })}` : election.title}</p>
         )
       }
       narrow
     >
       {/* Name the voter, because several may share a mailbox. */}
-      {step === 0 && account.election_id && account.name && <p>{t('enter.hello', { name: account.name })}</p>}
+      {step === 0 && account.election_id && account.name && <p>{t('enter.hello', { name: isolate(account.name) })}</p>}
+      {step === 0 && <EarlierFate election={election} />}
       {step === 0 && election.hasVoted && !election.standing?.paper && (
         <Notice>
           <p>
-            {t('vote.again')} <Link href={`/app/elections/${election.id}/receipt`}>{t('election.receipt')}</Link>
+            <span>{t('vote.again')}</span> <Link href={`/app/elections/${election.id}/receipt`}>{t('election.receipt')}</Link>
           </p>
         </Notice>
       )}

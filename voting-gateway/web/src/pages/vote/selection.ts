@@ -39,6 +39,26 @@ export function issueOf(contest: Contest, draft: Draft): Issue | null {
   return count > contest.max && !hasCells(contest) ? 'tooMany' : null;
 }
 
+/** What a voter has filled in for one question. */
+export interface Answer {
+  contest: Contest;
+  draft: Draft;
+  /** Names the ballot, if there are several. */
+  whose?: string;
+}
+
+/** Whether a ballot gives yes, no or an abstention to each candidate. It begins with abstentions. */
+export const hasYesAndNo = (contest: Contest): boolean => rulesOf(contest).ballot?.startsWith('yes-no') ?? false;
+
+/** Whether a valid answer may have been left by mistake: it has points that could still be given, or abstains on everybody. */
+export function mayBeUnfinished({ contest, draft }: Answer): boolean {
+  if (draft.blank) return false;
+  if (hasYesAndNo(contest)) return draft.marks.length === 0;
+  const names = Math.min(contest.max, contest.options.length - contest.withdrawn.length);
+  const usable = Math.min(rulesOf(contest).total_points ?? 0, names * contest.max_score);
+  return draft.scores.reduce((sum, [, points]) => sum + points, 0) < usable;
+}
+
 const ascending = (a: number, b: number): number => a - b;
 
 /** Converts a draft to a canonical selection. */
@@ -56,7 +76,7 @@ export function selectionOf(contest: Contest, draft: Draft): Selection {
 
 /** Returns what a ballot may no longer mark. With yes and no, that includes the no for a withdrawn option. */
 export const withdrawnIn = (contest: Contest): number[] =>
-  rulesOf(contest).ballot?.startsWith('yes-no') ? contest.withdrawn.flatMap((option) => [option, contest.options.length + option]) : contest.withdrawn;
+  hasYesAndNo(contest) ? contest.withdrawn.flatMap((option) => [option, contest.options.length + option]) : contest.withdrawn;
 
 /** Removes withdrawn options. Returns the same object if it has none. */
 export function withoutWithdrawn(draft: Draft, withdrawn: readonly number[]): Draft {

@@ -39,7 +39,7 @@ export function useDrafts(accountId: string, { id, context, contests }: Election
     change: (place, draft) => update({ ...stored, drafts: withDraft(place, draft) }),
     pass: (place, draft) => update({ ...stored, drafts: withDraft(place, draft), reached: Math.max(stored.reached, place + 1) }),
     forget: () => {
-      setStored({ ...stored, drafts: [] });
+      setStored({ ...stored, drafts: contests.map(() => EMPTY), reached: 0 });
       dropDraft(accountId, id);
     },
   };

@@ -29,7 +29,7 @@ export function linesOf(
   rankWord: (rank: number) => string,
   scoreWord: (score: number) => string,
 ): string[] {
-  const name = (option: number): string => isolate(contest.options[option]?.name ?? '');
+  const name = (option: number): string => contest.options[option]?.name ?? '';
   const places = placesOf(contest);
   if (draft.blank) return [];
   switch (formOf(contest.method)) {
@@ -39,8 +39,8 @@ export function linesOf(
       return places
         .flatMap((place) => draft.scores.filter(([option]) => option === place))
         .sort(([, x], [, y]) => y - x)
-        .map(([option, score]) => `${name(option)}: ${scoreWord(score)}`);
+        .map(([option, score]) => `${isolate(name(option))}: ${scoreWord(score)}`);
     case 'ranking':
-      return draft.ranking.map((tier, index) => `${rankWord(index + 1)} ${tier.map(name).join(' = ')}`);
+      return draft.ranking.map((tier, index) => `${rankWord(index + 1)} ${tier.map(name).map(isolate).join(' = ')}`);
   }
 }

@@ -1,63 +1,90 @@
 /** All the questions of a vote on one page, for a member and those whom they represent. A choice and a press cast them. */
-import { type FormEvent, type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { currentContests } from 'voting-sdk/api/elections';
 import type { Election } from 'voting-sdk/api/types';
-import type { FilledBallot } from 'voting-sdk/meeting/castings';
 import type { Mandate } from 'voting-sdk/meeting/standing';
-import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { linked, QuestionTerms, Ruled, Wording } from '../../elections/Extras';
 import { Secrecy } from '../../elections/Secrecy';
 import { useTranslated } from '../../elections/useTranslated';
+import { CastButton } from '../../vote/CastButton';
 import { ContestField } from '../../vote/ContestField';
 import { draw } from '../../vote/optionOrder';
 import { needsSubtitles } from '../titles';
-import { type Answers, asks, ballotsOf, draftIn, fieldOf, issueIn, sheetsOf } from './answers';
+import {
+  asks,
+  ballotsOf,
+  type Drafts,
+  draftIn,
+  type FormDraft,
+  fieldOf,
+  issueIn,
+  type Marked,
+  type Sheet,
+  sheetsOf,
+  sheetsToCast,
+} from './answers';
 import { useIsSettling } from './useIsSettling';
 
 interface BallotFormProps {
   election: Election;
   mandates: readonly Mandate[];
+  /** Those of the mandates whose ballots were cast before, and stay as they are unless they are filled in again. */
+  optional: readonly Mandate[];
+  drafts: Drafts;
   /** Whether an open vote lists its voters' names, as in a meeting. */
   isByName: boolean;
-  onCast: (ballots: FilledBallot[]) => void;
+  onCast: (ballots: Marked[]) => void;
   /** Shown below the button as soon as the ballots are filled in. */
-  children: (ballots: FilledBallot[]) => ReactNode;
+  children: (ballots: Marked[]) => ReactNode;
 }
 
-export function BallotForm({ election: original, mandates, isByName, onCast, children }: BallotFormProps) {
+export function BallotForm({ election: original, mandates, optional, drafts, isByName, onCast, children }: BallotFormProps) {
   const election = useTranslated(original);
   const t = useTranslations('phone.form');
-  const form = useRef<HTMLFormElement>(null);
-  const [answers, setAnswers] = useState<Answers>({});
-  const [isSame, setSame] = useState(true);
+  const form = useRef<HTMLDivElement>(null);
+  const [entered, setEntered] = useState<FormDraft>(() => drafts.get(original.id) ?? { answers: {} });
+  // Ballots that were cast may differ, so changing one must not change the others.
+  const { answers, isSame = optional.length === 0 } = entered;
   const [isChecked, setChecked] = useState(false);
   const [orders] = useState(() => original.contests.map((contest) => contest.order === 'drawn' && { shown: draw(contest) }));
   const contests = currentContests(election).map((contest, place) => ({ ...contest, ...orders[place] }));
   const isSettling = useIsSettling(original.id);
   const isSeveral = mandates.length > 1;
   const sheets = sheetsOf(mandates, isSame && isSeveral);
-  const ballots = ballotsOf(contests, sheets, answers);
+  const toCast = sheetsToCast(contests, sheets, answers, optional);
+  const ballots = ballotsOf(contests, toCast, answers);
   const others = mandates.flatMap((mandate) => mandate.for ?? []);
   const showsNames = isByName && !election.sealing;
 
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const enter = (next: FormDraft): void => {
+    setEntered(next);
+    if (Object.keys(next.answers).length > 0) drafts.set(original.id, next);
+  };
+  const whoseOf = (sheet: Sheet): string | undefined => {
+    if (sheets.length === 1) return undefined;
+    const name = sheet.mandates[0]?.for;
+    return name === undefined ? t('own') : t('of', { name });
+  };
+  const given = toCast.flatMap((sheet) =>
+    contests.flatMap((contest, place) =>
+      asks(sheet, place) ? { contest, draft: draftIn(answers, sheet, contest, place), whose: whoseOf(sheet) } : [],
+    ),
+  );
+  const validate = (): boolean => {
     setChecked(ballots === null);
-    if (ballots) {
-      onCast(ballots);
-      return;
-    }
+    if (ballots) return true;
     // Focus after the error has rendered, so that screen readers read it with the question.
     requestAnimationFrame(() =>
       form.current?.querySelector<HTMLElement>('.has-issue input, .has-issue select, .has-issue button')?.focus(),
     );
+    return false;
   };
 
   return (
     <div className="stack" style={isSettling ? { pointerEvents: 'none' } : undefined}>
-      <form ref={form} className="stack" noValidate onSubmit={submit}>
+      <div ref={form} className="stack">
         {election.description && <p>{linked(election.description)}</p>}
         {/* A warning must come before the button that casts. */}
         {election.weights_may_reveal && <Secrecy election={election} />}
@@ -71,13 +98,14 @@ export function BallotForm({ election: original, mandates, isByName, onCast, chi
         )}
         {isSeveral && (
           <label className="check">
-            <input type="checkbox" checked={isSame} onChange={(event) => setSame(event.target.checked)} />
+            <input type="checkbox" checked={isSame} onChange={(event) => enter({ ...entered, isSame: event.target.checked })} />
             {t('same')}
           </label>
         )}
+        {optional.length > 0 && sheets.length > 1 && <p>{t('onlyChanged')}</p>}
         {sheets.map((sheet, at) => {
           const name = sheet.mandates[0]?.for;
-          const whose = sheets.length > 1 ? (name === undefined ? t('own') : t('of', { name })) : undefined;
+          const whose = whoseOf(sheet);
           return (
             <section key={sheet.name} className="stack" aria-label={whose}>
               {whose && <h3>{whose}</h3>}
@@ -94,8 +122,8 @@ export function BallotForm({ election: original, mandates, isByName, onCast, chi
                     <ContestField
                       contest={contest}
                       draft={draft}
-                      issue={isChecked ? issueIn(contest, draft) : null}
-                      onChange={(next) => setAnswers((before) => ({ ...before, [fieldOf(sheet, place)]: next }))}
+                      issue={isChecked && toCast.includes(sheet) ? issueIn(contest, draft) : null}
+                      onChange={(next) => enter({ ...entered, answers: { ...answers, [fieldOf(sheet, place)]: next } })}
                     />
                     {at === 0 && contest.rules && <Ruled part="rules" id={election.id} place={place} />}
                   </div>
@@ -104,16 +132,16 @@ export function BallotForm({ election: original, mandates, isByName, onCast, chi
             </section>
           );
         })}
-        <div>
-          <Button type="submit" variant="primary" large className="stretch">
-            {isSeveral || others.length > 0 ? t('castSeveral', { count: mandates.length }) : t('cast')}
-          </Button>
-        </div>
+        <CastButton answers={given} validate={validate} onCast={() => ballots && onCast(ballots)}>
+          {isSeveral || others.length > 0
+            ? t('castSeveral', { count: toCast.flatMap((sheet) => sheet.mandates).length })
+            : t('cast')}
+        </CastButton>
         <div className="small muted stack-tight">
           <p>{t(election.revote === 'last-counts' ? 'revote' : 'once')}</p>
           {!showsNames && !election.weights_may_reveal && <Secrecy election={election} />}
         </div>
-      </form>
+      </div>
       {ballots && children(ballots)}
     </div>
   );

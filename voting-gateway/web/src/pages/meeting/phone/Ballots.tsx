@@ -1,19 +1,19 @@
 /** A member's part in one vote: the form while a ballot is due, then what became of each ballot. */
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Problem } from 'voting-sdk/api/problem';
 import type { Election } from 'voting-sdk/api/types';
-import { contentOf, isHeldUp, isSettled, type SlotState } from 'voting-sdk/meeting/castings';
-import type { Mandate, Standing } from 'voting-sdk/meeting/standing';
+import { type Mandate, type Standing, underMandate } from 'voting-sdk/meeting/standing';
+import { contentOf, type FilledBallot, isSettled } from 'voting-sdk/vote/castings';
 import { isDue } from '../../../services/elections';
-import { BallotCode } from '../../../ui/BallotCode';
 import { Button } from '../../../ui/Button';
-import { Notice } from '../../../ui/Notice';
+import { useCastings } from '../../vote/useCastings';
+import type { Marked } from './answers';
 import { BallotForm } from './BallotForm';
 import { isLost, type Loss } from './losses';
-import { useRefusalText, useUnsentText } from './parts';
+import { Outcomes } from './Outcomes';
 import { loadSealCheck } from './preloading';
-import { type Seat, useCastings } from './seat';
+import { Recorded } from './Recorded';
+import type { Seat } from './seat';
 
 const SealCheck = lazy(loadSealCheck);
 
@@ -21,68 +21,45 @@ interface BallotsProps {
   seat: Seat;
   standing: Standing;
   vote: string;
-  /** The vote's definition, while it is open. */
+  /** The vote's definition, if it has been fetched and the vote is not cancelled. */
   election: Election | undefined;
+  /** Empty unless the vote is open. */
   mandates: readonly Mandate[];
   losses: readonly Loss[];
   isByName: boolean;
 }
 
+/** Failures are not shown here, because they lead the page. */
 export function Ballots({ seat, standing, vote, election, mandates, losses, isByName }: BallotsProps) {
   const t = useTranslations('phone.ballots');
   const box = useRef<HTMLDivElement>(null);
   const [isChanging, setChanging] = useState(false);
-  const states = useCastings(seat).filter(
-    ({ vote: of, state }) => of === vote && !(state.at === 'recorded' && isLost(losses, state.receipt)),
+  const castings = useCastings(seat.castings).filter(({ slot }) => slot.vote === vote);
+  const isCasting = !castings.every(isSettled);
+  const isRecorded = ({ proxy }: Mandate): boolean =>
+    castings.some(({ slot, state }) => slot.proxy === proxy && state.at === 'recorded' && !isLost(losses, state.receipt));
+  const left = mandates.filter((mandate) => isDue(mandate) && !isRecorded(mandate));
+  const renewable = mandates.filter(
+    (mandate) => election && !left.includes(mandate) && mandate.standing?.status === 'can-vote-again',
   );
-  const isCasting = states.some(({ state }) => !isSettled(state));
-  const isWaiting = states.some(({ state }) => isHeldUp(state));
-  const recorded = states.filter(({ state }) => state.at === 'recorded');
-  const isOpen = (mandate: Mandate): boolean => isDue(mandate) && !recorded.some(({ proxy }) => proxy === mandate.proxy);
-  const renewable = mandates.filter((mandate) => election && !isOpen(mandate) && mandate.standing?.status === 'can-vote-again');
-  const asked = mandates.filter((mandate) => isOpen(mandate) || (isChanging && renewable.includes(mandate)));
+  const asked = mandates.filter((mandate) => left.includes(mandate) || (isChanging && renewable.includes(mandate)));
 
   // The button that had the focus is gone.
   useEffect(() => {
     if (isCasting) box.current?.focus();
   }, [isCasting]);
 
-  const earlier = mandates.filter(({ proxy, voted }) => voted && !states.some((one) => one.proxy === proxy));
-  const done = [...recorded, ...earlier.filter((one) => (one.for === undefined) === one.in_person)];
-  const others = done.flatMap((one) => one.for ?? []).join(', ');
-  const hasOwn = done.some((one) => one.for === undefined);
-  const left = mandates.filter(isOpen);
-  const leftFor = left.flatMap((one) => one.for ?? []).join(', ');
+  const filled = (of: Election, { mandate, selections }: Marked): FilledBallot => ({
+    slot: { vote, proxy: mandate.proxy, for: mandate.for },
+    election: underMandate(of, mandate),
+    selections,
+    certified: standing.key,
+  });
   return (
     <>
       <div ref={box} tabIndex={-1} className="outcome stack" role="status">
-        {isWaiting && (
-          <Notice tone="warning" title={t('heldUp')}>
-            <p>{t('heldUpBody')}</p>
-          </Notice>
-        )}
-        {isCasting && !isWaiting && !states.some(({ state }) => state.at === 'unknown' || state.at === 'unproven') && (
-          <Notice title={t('casting')} />
-        )}
-        {states.map((one) => (
-          <Trouble key={one.proxy} {...one} onCheckAgain={seat.castings.checkAgain} />
-        ))}
-        {done.length > 0 && !isCasting && left.length > 0 && (
-          <Notice tone="warning" title={leftFor ? t('left', { names: leftFor }) : t('leftOwn')}>
-            {hasOwn && <p>{t('ownCast')}</p>}
-            {others && <p>{t('othersCast', { names: others })}</p>}
-          </Notice>
-        )}
-        {done.length > 0 && !isCasting && left.length === 0 && (
-          <Notice tone="success" title={hasOwn ? t('voted') : t('votedFor', { names: others })}>
-            {hasOwn && others && <p>{t('alsoFor', { names: others })}</p>}
-          </Notice>
-        )}
-        {mandates.map(({ proxy, instructed, for: name }) => instructed && name && <p key={proxy}>{t('instructed', { name })}</p>)}
-        {earlier.map(
-          (one) =>
-            !done.includes(one) && <p key={one.proxy}>{one.for === undefined ? t('byProxy') : t('inPerson', { name: one.for })}</p>,
-        )}
+        <Outcomes seat={seat} only={(one) => one.slot.vote === vote && !isSettled(one)} />
+        <Recorded seat={seat} vote={vote} rules={election} mandates={mandates} left={left} losses={losses} />
       </div>
       {/* It stays mounted, so that the choices are still there if the ballot cannot be sent. */}
       {election && asked.length > 0 && (
@@ -90,9 +67,11 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
           <BallotForm
             election={election}
             mandates={asked}
+            optional={asked.filter((mandate) => !left.includes(mandate))}
+            drafts={seat.drafts}
             isByName={isByName}
             onCast={(ballots) => {
-              seat.castings.cast(election, ballots, standing.key);
+              for (const ballot of ballots) seat.castings.cast(filled(election, ballot));
               setChanging(false);
             }}
           >
@@ -101,8 +80,8 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
               !isCasting &&
               ballot &&
               !another && (
-                <Suspense key={contentOf(election, ballot, standing.key)}>
-                  <SealCheck castings={seat.castings} election={election} ballot={ballot} certified={standing.key} />
+                <Suspense key={contentOf(filled(election, ballot))}>
+                  <SealCheck castings={seat.castings} ballot={filled(election, ballot)} />
                 </Suspense>
               )
             }
@@ -116,48 +95,4 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
       )}
     </>
   );
-}
-
-/** Says what is wrong with a ballot, if anything. */
-function Trouble({ for: name, state, onCheckAgain }: SlotState & { onCheckAgain: () => void }) {
-  const t = useTranslations();
-  const [refusalText, unsentText] = [useRefusalText(), useUnsentText()];
-  const text = state.at === 'unprepared' ? unsentText : refusalText;
-  const reasonOf = (problem: Problem): string => {
-    if (/^seal_(?!failed|no_key)/.test(problem.code)) return t('phone.ballots.unsafe');
-    // The form is offered only while a vote is open, so it has closed since.
-    return problem.code === 'wrong_phase' ? t('phone.problems.just_closed') : text(problem);
-  };
-  const whose = name !== undefined && <p>{t('phone.form.of', { name })}</p>;
-  if (isHeldUp(state)) return null;
-  switch (state.at) {
-    case 'unprepared':
-    case 'refused':
-      return (
-        <Notice tone="danger" title={t(state.at === 'refused' ? 'cast.refusedTitle' : 'phone.ballots.notSent')}>
-          {whose}
-          <p>{reasonOf(state.problem)}</p>
-        </Notice>
-      );
-    case 'unknown':
-      return (
-        <Notice tone="warning" title={t(state.pending ? 'cast.pendingTitle' : 'cast.unknownTitle')}>
-          {whose}
-          <p>{t('cast.unknownBody')}</p>
-          <Button busy={state.checking} onClick={onCheckAgain}>
-            {t(state.checking ? 'cast.checking' : 'cast.checkAgain')}
-          </Button>
-        </Notice>
-      );
-    case 'unproven':
-      return (
-        <Notice tone="danger" title={t('cast.unprovenTitle')}>
-          {whose}
-          <p>{t('cast.unprovenBody')}</p>
-          <BallotCode code={state.ballot.code} />
-        </Notice>
-      );
-    default:
-      return null;
-  }
 }

@@ -7,6 +7,7 @@ import '../../../styles/vote.css';
 import { isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
 import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { isSettled } from 'voting-sdk/vote/castings';
 import { isDue } from '../../../services/elections';
 import { useAccount } from '../../../session';
 import { Notice } from '../../../ui/Notice';
@@ -15,6 +16,7 @@ import { Ballots } from './Ballots';
 import { LostBallots, LostSteps } from './LossNotices';
 import { useLosses, useLostStep, useReceipts } from './losses';
 import { standingNews } from './news';
+import { Outcomes } from './Outcomes';
 import { useIsKeyElsewhere } from './otherDevice';
 import { ProxyPanel } from './ProxyPanel';
 import { usePreloading } from './preloading';
@@ -42,7 +44,6 @@ const proxiesLeft = (standing: Standing, { id }: Election): number =>
 const hasVoted = ({ standing }: Election): boolean => standing?.voted === 'voter';
 
 function Own({ election, brief, isAfterOwn, accountId }: Props & { accountId: string }) {
-  const t = useTranslations('phone.proxies');
   const seat = useOwnSeat(election.id, accountId);
   const { data: standing } = useStanding(seat, election.phase);
   const queries = useQueryClient();
@@ -55,9 +56,28 @@ function Own({ election, brief, isAfterOwn, accountId }: Props & { accountId: st
   // Once those ballots are cast, their outcome and receipts stay.
   const goesOn = useRef(false);
   if (!standing) return null;
+  goesOn.current ||= Boolean(isAfterOwn) && proxiesLeft(standing, election) > 0;
+  const isWhole = !brief || goesOn.current;
+  const props = { seat, election, standing };
+  return (
+    <>
+      <Unrecorded {...props} hasForm={isWhole} />
+      {isWhole ? <Whole {...props} isAfterOwn={goesOn.current} /> : <Brief {...props} />}
+    </>
+  );
+}
+
+type SeatedProps = Props & { seat: Seat; standing: Standing };
+
+/** Tells of ballots for others that are not recorded, also when there is none left to cast. A form shows those under way. */
+function Unrecorded({ seat, election, standing, hasForm }: SeatedProps & { hasForm: boolean }) {
+  useResumption(seat, [election.id], standing, false);
+  return <Outcomes seat={seat} only={hasForm ? isSettled : undefined} />;
+}
+
+function Brief({ election, standing }: SeatedProps) {
+  const t = useTranslations('phone.proxies');
   const count = proxiesLeft(standing, election);
-  goesOn.current ||= Boolean(isAfterOwn) && count > 0;
-  if (!brief || goesOn.current) return <Whole seat={seat} election={election} standing={standing} isAfterOwn={goesOn.current} />;
   if (election.phase !== 'open' || (count === 0 && hasVoted(election))) return null;
   return (
     <>
@@ -71,7 +91,7 @@ function Own({ election, brief, isAfterOwn, accountId }: Props & { accountId: st
   );
 }
 
-function Whole({ seat, election, standing, isAfterOwn }: Props & { seat: Seat; standing: Standing }) {
+function Whole({ seat, election, standing, isAfterOwn }: SeatedProps) {
   const t = useTranslations('phone.ballots');
   const isOpen = election.phase === 'open';
   const all = isOpen ? mandatesIn(standing, election.id) : [];
@@ -85,7 +105,6 @@ function Whole({ seat, election, standing, isAfterOwn }: Props & { seat: Seat; s
   const lostStep = useLostStep(seat, standing);
   useNews(standing, standingNews);
   usePreloading(mandates.length > 0);
-  useResumption(seat, [election.id], standing);
   return (
     <div className={isAfterOwn ? 'stack no-print' : 'stack'}>
       <LostBallots

@@ -1,9 +1,10 @@
 /** A meeting as one member sees it, on their own phone or on a shared tablet. */
-import { type ReactNode, Suspense, useRef, useState } from 'react';
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../../styles/vote.css';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { isSettled } from 'voting-sdk/vote/castings';
 import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Remarks } from '../../elections/Extras';
@@ -19,6 +20,7 @@ import { EarlyVotes } from './EarlyVotes';
 import { LostBallots, LostSteps } from './LossNotices';
 import { useAllReceipts, useLosses, useLostStep } from './losses';
 import { meetingNews, momentOf, stageOf, standingNews } from './news';
+import { Outcomes } from './Outcomes';
 import { type Happening, isAwaited, isCalled, isSitting, orderOf, wasPut } from './order';
 import { ProxyPanel } from './ProxyPanel';
 import { Fold } from './parts';
@@ -34,10 +36,14 @@ interface MemberViewProps {
   code?: string;
   /** Shown instead to somebody who is not on the roll. */
   stranger?: ReactNode;
+  onStanding?: (standing: Standing) => void;
 }
 
-export function MemberView({ stranger, ...props }: MemberViewProps) {
+export function MemberView({ stranger, onStanding, ...props }: MemberViewProps) {
   const query = useStanding(props.seat, momentOf(props.meeting));
+  useEffect(() => {
+    if (query.data) onStanding?.(query.data);
+  }, [query.data, onStanding]);
   // A failed request must not take the page away, with the ballots that are under way.
   const last = useRef(query.data);
   last.current = query.data ?? last.current;
@@ -52,7 +58,7 @@ function Seated({
   code,
   standing,
   isStale,
-}: Omit<MemberViewProps, 'stranger'> & { standing: Standing; isStale: boolean }) {
+}: Omit<MemberViewProps, 'stranger' | 'onStanding'> & { standing: Standing; isStale: boolean }) {
   const t = useTranslations('phone');
   const { floor, featured, early, earlier } = orderOf(meeting);
   const isVoting = featured?.vote !== undefined && isCalled(featured.vote);
@@ -71,9 +77,10 @@ function Seated({
     ({ vote, ballot: { restore } }) => vote !== featured?.key && !(restore && lastCast > Date.parse(restore.restored_at)),
   );
   const context = { seat, meeting, standing, isStale, losses };
-  const [opened, setOpened] = useOpened(`${standing.present} ${isVoting}`);
+  const [wanted, setOpened] = useOpened(`${standing.present} ${isVoting}`);
   // While a vote is being held, its ballot is the only one.
   const offered = isVoting ? [] : early.filter(({ id }) => mandatesIn(standing, id).length > 0);
+  const opened = offered.find(({ id }) => id === wanted)?.id;
   const toInstruct = offered.find(({ id }) => standing.votes.some((vote) => vote.id === id && vote.can_instruct));
   // Whoever is in the hall hears of it while the item is being dealt with. The others may look only later.
   const setAside = (meeting.agenda ?? [])
@@ -93,6 +100,12 @@ function Seated({
   return (
     <div className="stack-wide">
       {isInSession && standing.present && <KeepAwake />}
+      {/* A ballot that is under way shows in its vote for as long as that is in view. */}
+      <Outcomes
+        seat={seat}
+        votes={meeting.votes}
+        only={(one) => isSettled(one) || ![featured?.key, opened].includes(one.slot.vote)}
+      />
       <LostBallots losses={apart} standing={standing} votes={meeting.votes} isShared={seat.isShared} isMeeting isApart />
       {lostStep && restores.length > 0 && (isInSession || isToCome) && <LostSteps step={lostStep} />}
       <div className="stack-tight">

@@ -26,6 +26,7 @@ import { CardHead } from './parts';
 import { loadVoteResult } from './preloading';
 import { Receipts } from './Receipts';
 import { keyOf, RETRY_MS, type Seat } from './seat';
+import { Uncast } from './Uncast';
 
 const VoteResult = lazy(loadVoteResult);
 
@@ -50,11 +51,13 @@ export function VoteCard({ children, ...props }: VoteProps & { children?: ReactN
   const id = useId();
   const heading = useRef<HTMLHeadingElement>(null);
   const isNow = isCalled(props.vote);
+  const { castings } = props.seat;
   useEffect(() => {
-    if (!isNow) return;
+    // Word of an earlier ballot leads the page, and must not be scrolled away.
+    if (!isNow || castings.current().some(({ state }) => state.at !== 'recorded')) return;
     heading.current?.focus({ preventScroll: true });
     heading.current?.parentElement?.scrollIntoView();
-  }, [isNow]);
+  }, [isNow, castings]);
   return (
     <section className="stack" aria-labelledby={id}>
       <CardHead id={id} ref={heading} stage={t(stageOf(props.vote))} isOpen={isNow} title={props.vote.title} />
@@ -76,7 +79,8 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
     gcTime: 0,
     refetchInterval: ({ state }) => (state.data ? mayTie(state.data) && TIE_POLL_MS : RETRY_MS),
   });
-  const election = isOpen ? query.data : undefined;
+  const isCancelled = vote.phase === 'cancelled';
+  const election = isCancelled ? undefined : query.data;
   const mandates = isOpen ? mandatesIn(standing, vote.id) : [];
   const isListed = standing.votes.some(({ id, ballots }) => id === vote.id && ballots.length > 0);
   const item = itemOfVote(meeting, vote.id);
@@ -117,6 +121,7 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
         </Loaded>
       )}
       <CancelReason of={vote.cancel_reason}>{(reason) => t('reason', { reason })}</CancelReason>
+      {!isOpen && !isCancelled && <Uncast seat={seat} vote={vote.id} />}
       {mayTie(query.data) && query.data?.awaits && <Ruled part="awaited" decision={query.data.awaits} />}
       {vote.phase === 'published' && <VoteResult vote={vote.id} meeting={meeting} />}
       {vote.held && <HeldResult vote={vote} meeting={meeting} />}

@@ -1,8 +1,8 @@
 /** Stores a member's receipts, with the names of those whom they voted for: a proxy may have ended when its receipt is wanted. */
 import type { Receipt } from 'voting-sdk/api/types';
-import type { Slot } from 'voting-sdk/meeting/castings';
 import { ownerOf } from 'voting-sdk/meeting/membership';
 import { IN_PERSON } from 'voting-sdk/meeting/standing';
+import type { Slot } from 'voting-sdk/vote/castings';
 import { loadReceipt, storeReceipt } from '../../../services/receipts';
 import { browserStorage } from '../../../storage';
 

@@ -6,8 +6,9 @@ import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { explainsLoss } from '../../../services/explainsLoss';
 import type { MissingBallot } from '../../../services/missingBallots';
 import { browserStorage } from '../../../storage';
+import { useCastings } from '../../vote/useCastings';
 import { type KeptReceipt, keptReceipts, keptVotes } from './keptReceipts';
-import { keyOf, RETRY_MS, type Seat, useCastings } from './seat';
+import { keyOf, RETRY_MS, type Seat } from './seat';
 
 export interface Loss extends KeptReceipt {
   ballot: MissingBallot;
@@ -18,27 +19,31 @@ export const isLost = (losses: readonly Loss[], { proof }: Receipt): boolean =>
 
 /** The last receipt of each ballot that a member cast on this device in these votes. */
 export function useReceipts(seat: Seat, votes: readonly string[]): KeptReceipt[] {
-  const recorded = useCastings(seat).flatMap(({ state, ...slot }) =>
-    votes.includes(slot.vote) && state.at === 'recorded' ? { ...slot, receipt: state.receipt } : [],
-  );
-  return seat.isShared ? recorded : votes.flatMap((vote) => keptReceipts(seat.member.booth.accountId, vote));
+  const castings = useCastings(seat.castings);
+  if (!seat.isShared) return votes.flatMap((vote) => keptReceipts(seat.member.booth.accountId, vote));
+  const last = new Map<string, KeptReceipt>();
+  for (const { slot, state } of castings) {
+    if (votes.includes(slot.vote) && state.at === 'recorded')
+      last.set(`${slot.vote} ${slot.proxy}`, { ...slot, receipt: state.receipt });
+  }
+  return [...last.values()];
 }
 
 /** Like `useReceipts`, for all votes, even those that the server no longer knows. */
 export function useAllReceipts(seat: Seat, votes: readonly string[]): KeptReceipt[] {
-  const cast = useCastings(seat).map(({ vote }) => vote);
+  const cast = useCastings(seat.castings).map(({ slot }) => slot.vote);
   return useReceipts(seat, [...new Set([...votes, ...cast, ...keptVotes(seat.member.id)])]);
 }
 
 /** Asks the server only about the ballots that are in doubt: a restore may have lost them, or the standing denies them. */
 export function useLosses(seat: Seat, held: readonly KeptReceipt[], standing: Standing, restores: readonly Restore[]): Loss[] {
-  const states = useCastings(seat);
+  const castings = useCastings(seat.castings);
   const [confirmed] = useState(() => new Set<string>());
   const [denied] = useState(() => new Set<string>());
   for (const { vote, proxy, receipt } of held) {
     const voted = mandatesIn(standing, vote).find((mandate) => mandate.proxy === proxy)?.voted;
     // The standing is older than a ballot that has just been cast.
-    const isNew = !confirmed.has(receipt.proof) && states.some((one) => one.vote === vote && one.proxy === proxy);
+    const isNew = !confirmed.has(receipt.proof) && castings.some(({ slot }) => slot.vote === vote && slot.proxy === proxy);
     if (voted) confirmed.add(receipt.proof);
     if (voted === false && !isNew) denied.add(receipt.proof);
   }

@@ -8,13 +8,12 @@ import { loadTexts, withTexts } from '../../../i18n/sections';
 import { chosenLocale } from '../../../preferences';
 
 export const loadSealCheck = () => withTexts('sealed', () => import('./SealCheck'));
-export const loadSealedVoting = () => import('../../vote/sealed/voting');
 export const loadVoteResult = async () => ({ default: (await import('../VoteResult')).VoteResult });
 
 const loadAll = () =>
   Promise.all([
     loadSealCheck(),
-    loadSealedVoting(),
+    import('../../vote/sealed/voting'),
     loadVoteResult(),
     loadTexts('result', chosenLocale()),
     // The SDK imports these when it signs a ballot or checks a receipt.

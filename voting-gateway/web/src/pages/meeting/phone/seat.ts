@@ -1,23 +1,26 @@
 /** What a member's pages work with. A phone's seat lasts between visits; a shared tablet's lives in memory. */
 import { keepPreviousData, type QueryClient, type UseQueryResult, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Api } from 'voting-sdk/api/http';
 import { problemFrom } from 'voting-sdk/api/problem';
-import { Castings, isSettled, type SlotState } from 'voting-sdk/meeting/castings';
 import { Membership } from 'voting-sdk/meeting/membership';
 import { distinguished, IN_PERSON, type Standing } from 'voting-sdk/meeting/standing';
 import type { Booth } from 'voting-sdk/vote/booth';
+import { type Castings, isSettled } from 'voting-sdk/vote/castings';
 import { Gateway } from 'voting-sdk/vote/gateway';
 import type { Wallet } from 'voting-sdk/vote/wallet';
-import { api } from '../../../api/client';
 import { publicApi } from '../../../api/http';
+import { dropDraft, loadDraft, storeDraft } from '../../../services/drafts';
 import { olderGateway } from '../../../services/elections';
 import { gateway } from '../../../services/gateway';
 import { isKnownNetwork } from '../../../services/network';
 import { wallet } from '../../../services/wallet';
+import { isolate } from '../../../ui/format';
+import { apiOf, createCastings } from '../../vote/station';
+import { useCastings, useKeptGoing, useOtherTabs } from '../../vote/useCastings';
+import type { Drafts, FormDraft } from './answers';
 import type { Inbox } from './inbox';
 import { keepReceipt } from './keptReceipts';
-import { loadSealedVoting } from './preloading';
 
 /** The door and other members change a standing without a word to this page. */
 const REFRESH_MS = 30_000;
@@ -27,6 +30,7 @@ export const RETRY_MS = 2_000;
 export interface Seat {
   member: Membership;
   castings: Castings;
+  drafts: Drafts;
   /** Whether others use this device too, so that nothing may be stored on it. */
   isShared: boolean;
   /** Present if the page follows the meeting with this member's session. */
@@ -41,6 +45,15 @@ interface Occupant {
   isShared: boolean;
 }
 
+/** In an ordinary election, the voter's own ballot has a draft and a journal too, under the election's id. */
+const apart = (id: string): string => `${id}.member`;
+
+const draftsInTab = (accountId: string): Drafts => ({
+  get: (vote) => (loadDraft(accountId, apart(vote)) as FormDraft | null) ?? undefined,
+  set: (vote, draft) => storeDraft(accountId, apart(vote), draft),
+  delete: (vote) => dropDraft(accountId, apart(vote)),
+});
+
 export function createSeat(queries: QueryClient, id: string, { accountId, signedIn, wallet, isShared }: Occupant): Seat {
   const genesis = () => queries.fetchQuery({ queryKey: ['genesis'], queryFn: gateway.genesis, staleTime: Infinity });
   const booth: Booth = {
@@ -52,26 +65,32 @@ export function createSeat(queries: QueryClient, id: string, { accountId, signed
     isKnownNetwork,
   };
   const member = new Membership(booth, signedIn, id);
-  const castings = new Castings(member, {
-    sealedVoting: async (of) => (await loadSealedVoting()).sealedVoting(of),
+  const castings = createCastings({
+    journal: isShared ? undefined : `${accountId}.${apart(id)}`,
+    boothFor: ({ proxy }, certified) => member.boothFor(proxy, certified),
     onReceipt: (slot, receipt) => isShared || keepReceipt(accountId, id, slot, receipt),
   });
-  return { member, castings, isShared };
+  const drafts: Drafts = isShared ? new Map() : draftsInTab(accountId);
+  // Choices are kept until their ballot is signed, so that a reload before that does not lose them.
+  castings.subscribe(() => {
+    for (const { slot, state } of castings.current()) if (state.at === 'sending' && state.first) drafts.delete(slot.vote);
+  });
+  return { member, castings, drafts, isShared };
 }
 
-/** The seat of whoever is signed in to this tab. */
+/** The seat of whoever is signed in to this tab. Their ballots go on for as long as the component lives. */
 export function useOwnSeat(id: string, accountId: string, inbox?: Inbox): Seat {
   const queries = useQueryClient();
-  return useMemo(
-    () => ({ ...createSeat(queries, id, { accountId, signedIn: api, wallet, isShared: false }), inbox }),
+  const seat = useMemo(
+    () => ({ ...createSeat(queries, id, { accountId, signedIn: apiOf(accountId), wallet, isShared: false }), inbox }),
     [queries, id, accountId, inbox],
   );
+  useKeptGoing(seat.castings);
+  return seat;
 }
 
 /** The prefix of the keys of everything that is cached about a seat. */
 export const keyOf = ({ member }: Seat): string[] => ['seat', member.id, member.booth.accountId];
-
-export const useCastings = ({ castings }: Seat): readonly SlotState[] => useSyncExternalStore(castings.subscribe, castings.current);
 
 export const useRefresh = (seat: Seat): (() => Promise<void>) => {
   const queries = useQueryClient();
@@ -85,19 +104,21 @@ export async function fetchStanding({ member }: Seat): Promise<Standing> {
   return (await olderGateway()).completeMember(found, (id) => member.election(id));
 }
 
+const named = (name: string, distinction?: string): string => distinguished(isolate(name), distinction);
+
 /** Writes each distinction into its name, so that no text or receipt can confuse namesakes. */
 const withDistinctions = (standing: Standing): Standing => ({
   ...standing,
-  name: distinguished(standing.name, standing.distinction),
-  holder: standing.holder && distinguished(standing.holder, standing.holder_distinction),
+  name: named(standing.name, standing.distinction),
+  holder: standing.holder && named(standing.holder, standing.holder_distinction),
   declined: standing.declined && {
     ...standing.declined,
-    holder: distinguished(standing.declined.holder, standing.declined.distinction),
+    holder: named(standing.declined.holder, standing.declined.distinction),
   },
-  holds: standing.holds.map((held) => ({ ...held, name: distinguished(held.name, held.distinction) })),
+  holds: standing.holds.map((held) => ({ ...held, name: named(held.name, held.distinction) })),
   votes: standing.votes.map((vote) => ({
     ...vote,
-    ballots: vote.ballots.map((ballot) => ({ ...ballot, for: ballot.for && distinguished(ballot.for, ballot.distinction) })),
+    ballots: vote.ballots.map((ballot) => ({ ...ballot, for: ballot.for && named(ballot.for, ballot.distinction) })),
   })),
 });
 
@@ -111,12 +132,14 @@ export function useStanding(seat: Seat, moment: string): UseQueryResult<Standing
     gcTime: 0,
     refetchInterval: ({ state }) => (state.error && problemFrom(state.error).isTransient ? RETRY_MS : REFRESH_MS),
   });
-  const states = useCastings(seat);
-  const hasSettled = states.length > 0 && states.every(({ state }) => isSettled(state));
+  const castings = useCastings(seat.castings);
+  const hasSettled = castings.length > 0 && castings.every(isSettled);
   const { refetch } = query;
   useEffect(() => {
     if (hasSettled) void refetch();
   }, [hasSettled, refetch]);
+  // To replace a ballot from another tab, this one must be numbered after it.
+  useOtherTabs(useCallback(() => void refetch(), [refetch]));
   // A query refreshes itself when its page becomes visible, but not when a window that stayed visible gets the focus.
   useEffect(() => {
     const refresh = (): void => void refetch({ cancelRefetch: false });
@@ -126,22 +149,15 @@ export function useStanding(seat: Seat, moment: string): UseQueryResult<Standing
   return query;
 }
 
-/** Goes on with the ballots that an earlier visit left unsettled, and with any that a lost connection held up. */
-export function useResumption({ castings }: Seat, votes: readonly string[], { holds }: Standing): void {
+/** Takes up what earlier visits have left. `hasOwn` is false where the member's own ballot has a page of its own. */
+export function useResumption({ castings }: Seat, votes: readonly string[], { holds }: Standing, hasOwn = true): void {
   // Later votes and proxies had no earlier visit.
   const [slots] = useState(() => {
-    const mandates = [{ proxy: IN_PERSON }, ...holds.map(({ name, number }) => ({ proxy: number, for: name }))];
+    const held = holds.map(({ name, number }) => ({ proxy: number, for: name }));
+    const mandates = hasOwn ? [{ proxy: IN_PERSON }, ...held] : held;
     return votes.flatMap((vote) => mandates.map((mandate) => ({ vote, ...mandate })));
   });
   useEffect(() => {
-    // Whatever cannot be resumed now stays in the wallet for the next visit.
-    for (const slot of slots) void castings.resume(slot).catch(() => undefined);
-    addEventListener('online', castings.checkAgain);
-    document.addEventListener('visibilitychange', castings.checkAgain);
-    return () => {
-      removeEventListener('online', castings.checkAgain);
-      document.removeEventListener('visibilitychange', castings.checkAgain);
-      castings.abandon();
-    };
+    void castings.resume(slots);
   }, [castings, slots]);
 }

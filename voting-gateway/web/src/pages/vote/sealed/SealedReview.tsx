@@ -26,13 +26,13 @@ interface SealedReviewProps extends ReviewProps {
 }
 
 export default function SealedReview({ certified, ...props }: SealedReviewProps) {
-  const { election, cast, run } = props;
+  const { election, cast, dispatch } = props;
   if (cast.at === 'opening' || cast.at === 'tested') {
-    return <SealTest election={election} cast={cast} onAgain={() => run.dispatch({ type: 'again' })} />;
+    return <SealTest election={election} cast={cast} onAgain={() => dispatch({ type: 'again' })} />;
   }
   return (
     <Review {...props} problemNotice={(problem, onRetry) => <SealProblem problem={problem} onRetry={onRetry} />}>
-      {cast.at === 'prepared' && <ChallengeOffer ballot={cast.ballot} certified={certified} onTest={() => run.dispatch({ type: 'test' })} />}
+      {cast.at === 'prepared' && <ChallengeOffer ballot={cast.ballot} certified={certified} onTest={() => dispatch({ type: 'test' })} />}
     </Review>
   );
 }

@@ -8,11 +8,13 @@ function startWorker(): SealingThread {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
   return {
     ask: (task) =>
-      new Promise((resolve) => {
+      new Promise((resolve, reject) => {
         worker.onmessage = ({ data }: MessageEvent<Answer>) => resolve(data);
         worker.onerror = (event) => {
           event.preventDefault();
-          resolve({ failed: event.message || 'the worker did not start' });
+          // A script that did not load gives no message. This one is worded as browsers word that for a page.
+          if (event.message) resolve({ failed: event.message });
+          else reject(new Error('the worker’s module script failed to load'));
         };
         worker.postMessage(task);
       }),
