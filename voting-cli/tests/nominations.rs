@@ -69,4 +69,13 @@ fn nobody_supports_or_admits_a_wording_that_has_changed_since_they_read_it() {
     secretary.line("nominations admit Board 1").exits(3).says("has changed");
     secretary.line("nominations show Board 1").exits(0).says("to 600.");
     secretary.line("nominations admit Board 1").exits(0);
+
+    // Whoever has never looked decides on it as it is, even with a token that may not look.
+    ann("propose", &["--motion", "Boat", "--text", "We buy one"]).exits(0);
+    secretary.run(&["nominations", "edit", "Board", "2", "--text", "We buy one."]).exits(0);
+    ann("edit", &["2", "--text", "We buy two."]).exits(0);
+    secretary.line("nominations refuse Board 2 --reason Dear").exits(0).says("now reads: We buy two.");
+    let token = secretary.line("tokens create Script --scope drafts").exits(0).stdout;
+    let program = Person::at(&server.url).with_env("VOTING_TOKEN", token.trim());
+    program.line("nominations refuse Board 2 --reason Costly").exits(0);
 }

@@ -250,6 +250,9 @@ async fn a_rewording_is_told_to_the_supporters_and_refused_once_they_cannot_retu
     assert!(mail.contains("The motion “Dues”") && mail.contains("support it again by"), "{mail}");
     assert!(!club.get("/outbox").await.to_string().contains("ada@example.org"), "her own support still counts");
     ben.support(1, &NominationSupport::new(true)).await.unwrap();
+    let refused = club.member(&election, "Cem").await.propose(&NewNomination::motion("Flag", "We fly one")).await.unwrap().number;
+    office.decide(refused, &NominationDecision::refuse("Out of order")).await.unwrap();
+    office.reword(refused, &words("We fly one.")).await.unwrap();
 
     clock.advance(PAST_THE_DEADLINE);
     assert!(office.reword(1, &words("They rise to 70.")).await.unwrap_err().has_code("support_would_be_lost"));
@@ -263,6 +266,10 @@ async fn a_rewording_is_told_to_the_supporters_and_refused_once_they_cannot_retu
     office.call(&call).await.unwrap();
     assert_eq!(office.reword(1, &words("They rise to 70.")).await.unwrap().support, 0);
     club.mail("ada@example.org", "your support no longer counts").await;
+    // Mails leave in order, so one about the refused motion would be there by now.
+    let outbox = club.get("/outbox").await;
+    let asks_cem = |mail: &Value| mail["to"] == "cem@example.org" && mail["subject"].as_str().unwrap().contains("your support");
+    assert!(!outbox["mails"].as_array().unwrap().iter().any(asks_cem), "nobody can support a refused motion again");
     club.gateway.stop().await;
 }
 

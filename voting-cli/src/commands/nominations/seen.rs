@@ -60,9 +60,8 @@ impl Seen {
     /// Notes the user's own change. If somebody else's came before it, they still have to read that.
     pub(super) fn note_edited(list: &NominationList, before: &Nomination, after: &Nomination, context: &Context) {
         Self::update(list, context, |revisions| {
-            let seen = revisions.entry(key_of(before)).or_insert(before.revision);
-            if *seen == before.revision {
-                *seen = after.revision;
+            if revisions.get(&key_of(before)) == Some(&before.revision) {
+                revisions.insert(key_of(before), after.revision);
             }
         });
     }
@@ -80,7 +79,11 @@ impl Seen {
 
     /// Returns the revision of a nomination that the user was last shown, or `None` if they have never looked at it here.
     pub(super) async fn revision(nominations: &Nominations, number: u32, context: &Context) -> Result<Option<u32>> {
-        let list = nominations.show().await?;
+        let list = match nominations.show().await {
+            // A program's token may be allowed to decide on nominations, but not to read them.
+            Err(error) if error.has_code("scope_required") => return Ok(None),
+            shown => shown?,
+        };
         // The gateway explains why there is none.
         let Some(nomination) = list.nominations.iter().find(|nomination| nomination.number == number) else { return Ok(None) };
         let seen = match Self::load(&list) {

@@ -278,6 +278,9 @@ impl Nominations {
     /// Mails those whose support a rewording has voided. They know the nomination by its previous name.
     async fn tell_former_supporters(&self, changed: &Changed) -> Result<(), Problem> {
         let Changed { book, nomination, previous: Some(previous), .. } = changed else { return Ok(()) };
+        if !nomination.is_alive() {
+            return Ok(()); // the mail asks for support, which nobody could give
+        }
         let post = nomination.post.and_then(|number| book.call.post(number)).map(|post| post.title.clone());
         let mut mails = Vec::new();
         for supporter in previous.supporters_lost_in(nomination) {
