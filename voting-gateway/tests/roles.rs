@@ -529,8 +529,7 @@ async fn a_members_only_election_does_not_exist_for_outsiders() {
 }
 
 /// All that a helper with one duty may do beyond what members may.
-const DOOR: &[&str] =
-    &["listMeetingMembers", "checkIn", "checkOut", "listProxies", "setProxy", "getProxyChair"];
+const DOOR: &[&str] = &["listMeetingMembers", "checkIn", "checkOut", "listProxies", "setProxy", "getProxyChair"];
 const TELLER: &[&str] = &["getPaper", "readBallotFile", "countPaper"];
 
 /// Returns the method, the path and the description of each row's operation, with `id` for its election.

@@ -267,7 +267,12 @@ impl AttendanceApi {
     }
 
     /// The times of a member's steps lead to their pseudonym, and so to their votes by name. Working the door needs none.
-    async fn hide_times_from_door(&self, caller: &Caller, meeting: &ElectionState, people: &mut [MeetingMember]) -> Result<(), Problem> {
+    async fn hide_times_from_door(
+        &self,
+        caller: &Caller,
+        meeting: &ElectionState,
+        people: &mut [MeetingMember],
+    ) -> Result<(), Problem> {
         if self.0.access.runs(caller, meeting.id()).await? {
             return Ok(());
         }
