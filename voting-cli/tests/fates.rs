@@ -27,6 +27,7 @@ fn every_check_tells_a_member_that_another_device_has_replaced_their_ballot() {
     let replaced = "a later ballot from another device has replaced it";
     ann.line("receipt verify").exits(0).says("was recorded, but does not count").says(replaced).says("if that was not you");
     ann.line("receipt show").exits(0).says(replaced);
+    ann.run(&["vote", &links["1"]]).exits(0).says("already recorded, but it does not count").says(replaced);
     ann.line("receipt verify --offline").exits(0).says("The receipt is valid").says("not checked: a receipt cannot show");
     let own = ben.line("receipt show --output json").exits(0);
     assert!(!own.stderr.contains("warning"), "{own:?}");

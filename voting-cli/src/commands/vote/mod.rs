@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use serde::Serialize;
-use voting_client::api::{CastBallot, ParsedElection};
+use voting_client::api::{BallotFate, CastBallot, ParsedElection};
 use voting_client::error::VoteError;
 use voting_client::voter::{Booth, Marked, NewBallot, Plan, SealTest};
 use voting_client::{Error, Link, Vote, Voter, files, json_body};
@@ -19,6 +19,7 @@ use voting_core::election::{Phase, Precedence, Secrecy, Terms};
 use voting_core::{BallotHash, Digest, ElectionId, Height, Timestamp};
 
 use self::choices::{OwnQuestion, choices, lot, no_choice, parse_contest_choice, single_answer};
+use crate::advice::advice_on_fate;
 use crate::client::Client;
 use crate::consent::{Consent, declined};
 use crate::context::Context;
@@ -170,6 +171,9 @@ struct VoteSummary {
     /// Present if the command named a choice and did not cast it, because an earlier sealed ballot stands.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     choice_not_cast: bool,
+    /// What has become of a ballot that an earlier run signed, if the server has said.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fate: Option<BallotFate>,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -201,7 +205,7 @@ async fn cast_all(voter: &Voter, booth: Booth, args: &Args, out: &Output) -> Res
         None => {
             let left = standing::proxies_left(&booth.election().standing());
             let is_in_meeting = booth.election().full.meeting.is_some();
-            let outcome = match cast(booth, args, out).await {
+            let outcome = match cast(voter, booth, args, out).await {
                 Err(error) if is_in_meeting => return Err(meeting::advise_holder(error, voter).await),
                 outcome => outcome?,
             };
@@ -218,7 +222,7 @@ async fn cast_all(voter: &Voter, booth: Booth, args: &Args, out: &Output) -> Res
     for ballot in ballots {
         let for_member = meeting::member_of(&ballot);
         out.note(for_member.as_ref().map_or_else(|| "your own ballot:".to_owned(), |name| format!("the ballot of {name}:")));
-        let summary = cast(ballot.voter.booth().await?, args, out).await?;
+        let summary = cast(&ballot.voter, ballot.voter.booth().await?, args, out).await?;
         summaries.extend(summary.map(|summary| VoteSummary { for_member, ..summary }));
     }
     match summaries.as_slice() {
@@ -245,7 +249,7 @@ async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
 }
 
 /// Casts one ballot. Returns `None` if it is only signed.
-async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSummary>> {
+async fn cast(voter: &Voter, booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSummary>> {
     let (election, order_seed) = (booth.election().clone(), booth.order_seed()?);
     let weights_may_reveal = booth.election().full.weights_may_reveal == Some(true);
     let votes = own_votes(&booth);
@@ -285,8 +289,9 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
         }
         plan => plan?,
     };
+    let is_resent = matches!(plan, Plan::Resend(_));
     let signed = match plan {
-        Plan::Recorded(vote) => return Ok(Some(VoteSummary::of(&election, &vote))),
+        Plan::Recorded(vote) => return Ok(Some(VoteSummary::of(&election, &vote).with_fate(voter).await)),
         Plan::Resend(signed) => {
             out.note("sending the ballot signed earlier again, byte for byte");
             if signed.is_earlier_seal() {
@@ -314,7 +319,8 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
         out.note(format!("the ballot is signed and not sent; `voting vote {}` sends it or asks for its receipt", args.election));
         return out.raw(format!("{}\n", json_body(&CastBallot::from(signed.ballot()))?).as_bytes()).map(|()| None);
     }
-    Ok(Some(VoteSummary::of(&election, &signed.send().await?)))
+    let summary = VoteSummary::of(&election, &signed.send().await?);
+    Ok(Some(if is_resent { summary.with_fate(voter).await } else { summary }))
 }
 
 /// Identifies the voter. A link or a pre-registered key needs no account.
@@ -454,10 +460,22 @@ impl VoteSummary {
             sequence: vote.ballot.ballot.sequence,
             new: vote.is_new,
             choice_not_cast: vote.is_earlier_seal,
+            fate: None,
         }
     }
 
-    fn describe(&self) -> String {
+    /// Asks whether an earlier ballot still counts. Its receipt holds whatever the answer, so a failure is no error.
+    async fn with_fate(mut self, voter: &Voter) -> Self {
+        self.fate = voter.client().fate(self.ballot_hash).await.ok().flatten();
+        self
+    }
+
+    fn heading(&self) -> String {
+        if let Some(fate) = self.fate
+            && let Some(reason) = fate.reason()
+        {
+            return format!("Your vote was already recorded, but it does not count: {reason}{}.", advice_on_fate(fate));
+        }
         let heading = match (self.new, self.choice_not_cast) {
             (true, false) => "Your vote is recorded.",
             (true, true) => {
@@ -466,6 +484,10 @@ impl VoteSummary {
             (false, false) => "Your vote was already recorded.",
             (false, true) => "Your vote was already recorded. The choice that you gave now was not cast: the first ballot counts.",
         };
+        heading.to_owned()
+    }
+
+    fn describe(&self) -> String {
         let mut rows = vec![
             ("election", self.title.clone()),
             ("code", self.code.clone()),
@@ -474,6 +496,6 @@ impl VoteSummary {
             ("proved by", describe_signers(&self.signers)),
         ];
         rows.extend(self.for_member.clone().map(|name| ("cast for", name)));
-        format!("{heading}\n{}", fields(&rows))
+        format!("{}\n{}", self.heading(), fields(&rows))
     }
 }
