@@ -32,6 +32,4 @@ if (location.pathname.startsWith(`${BASE}/vote/`)) history.replaceState(history.
 if (!CSS.supports('inset', '0')) void import('./compat/flexGap').then(({ imitateFlexGap }) => imitateFlexGap());
 
 const begun = prefetch(location.pathname.slice(BASE.length), location.hash);
-// Both are in one file. If that does not load, the second line sees to it.
-import('./ui/translation').then(({ followTranslation }) => followTranslation(), () => undefined);
 import('./app/start').then(({ start }) => begun.then(start), () => reloadWhenOnline());

@@ -2,12 +2,14 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from '../App';
+import { followTranslation } from '../ui/translation';
 import { watchHistory } from './leavePrompt';
 
 export function start(): void {
   watchHistory();
   const container = document.getElementById('root');
   if (container === null) return;
+  followTranslation(container);
   const root = createRoot(container);
   root.render(
     <StrictMode>

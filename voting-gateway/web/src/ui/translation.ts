@@ -38,9 +38,7 @@ function undo(element: Node): void {
 type Change = (this: Node, ...values: unknown[]) => unknown;
 
 /** Call it once, before React renders. */
-export function followTranslation(): void {
-  const root = document.getElementById('root');
-  if (root === null) return;
+export function followTranslation(root: HTMLElement): void {
   // A translator among the page's own scripts is known by its `font` elements, until its task ends.
   let isTranslating = false;
   const observer = new MutationObserver((records) => {
