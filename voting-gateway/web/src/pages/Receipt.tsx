@@ -5,6 +5,7 @@ import { Link, useParams } from 'wouter';
 import '../styles/receipt.css';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import { partnerOf } from 'voting-sdk/api/partner';
+import { isOver } from 'voting-sdk/api/phases';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { useLive } from '../app/live';
 import { canVote, electionQuery } from '../services/elections';
@@ -51,8 +52,9 @@ export default function Receipt() {
     placeholderData: (shown) => (shown?.receipt.ballot_hash === hash ? shown : undefined),
   });
   const own = receipt.data?.receipt;
+  const canStaySealed = !!election?.sealing && isOver(election.phase);
   // Otherwise only a strike or a cancellation can undo a ballot, and the standing tells of those.
-  const canBeUndone = election?.revote === 'last-counts' || !!election?.paper;
+  const canBeUndone = election?.revote === 'last-counts' || !!election?.paper || !!election?.meeting || canStaySealed;
   const fate = useQuery(fateQuery(canBeUndone ? own?.ballot_hash : undefined, [hash, election?.phase, election?.standing?.paper]));
   const path = `/app/elections/${id}`;
   const back = { to: path, label: election?.title ?? t('election') };

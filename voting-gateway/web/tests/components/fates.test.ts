@@ -1,7 +1,9 @@
 // Whatever happens to a ballot after its receipt, the voter's checks tell of it.
 import { expect, it } from 'vitest';
+import type { Election } from 'voting-sdk/api/types';
 import { lastReceipts } from '../../src/services/receipts';
 import {
+  alter,
   api,
   cast,
   closeElection,
@@ -14,6 +16,7 @@ import {
   shownText,
   signIn,
   signOut,
+  stored,
   user,
   visit,
   voting,
@@ -93,4 +96,20 @@ it('calls a ballot good only if the server says that it counts', async () => {
   signOut();
   await visit(check);
   await sees('The vote was cancelled');
+});
+
+it('says on the receipt that a ballot stays sealed, even where nothing can replace it', async () => {
+  const id = await openElection('Too few');
+  await voteForAda(await votingLink(id));
+  const [receipt] = receiptsIn(id);
+  await closeElection(id);
+  // Casting a secret ballot needs a browser.
+  const { sealing } = await stored(await openElection('Secret', { secrecy: 'secret' }));
+  alter<Election>(`/elections/${id}`, (election) => ({ ...election, sealing }));
+  const status = { ...receipt, status: 'final', fate: 'left-sealed' };
+  const stop = intercept('GET', /\/ballots\/[^/]+$/, () => Response.json(status));
+  await visit(`/app/elections/${id}/receipt`);
+  await sees('It will not be opened');
+  expect(looksLikeSuccess()).toBe(false);
+  stop();
 });
