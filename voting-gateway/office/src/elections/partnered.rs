@@ -15,7 +15,7 @@ use voting_core::state::{Duty, ElectionState};
 use super::few_people::{check_enough_people, check_marks_leave_enough_people, question_with_too_few_people};
 use super::service::Elections;
 use crate::codes::Code;
-use crate::partner::{MAX_HISTORY_BYTES, PairingRecord, refusal};
+use crate::partner::{MAX_HISTORY_BYTES, PairingRecord, Stop, refusal};
 use crate::problem::Problem;
 
 /// The partner's number as a trustee.
@@ -161,6 +161,12 @@ impl Elections {
     pub(super) async fn expects_partner(&self, election: &Arc<ElectionState>) -> Result<bool, Problem> {
         let found = self.partner_of(election).await?;
         Ok(found.is_some_and(|it| it.partner.is_present && !it.standing.is_stopped && it.standing.waits_for.is_none()))
+    }
+
+    /// Whether the partner has reported an alarm that holds up the count of an election or a vote.
+    pub(super) async fn is_stopped_by_alarm(&self, election: &Arc<ElectionState>) -> Result<bool, Problem> {
+        let Some(found) = self.partner_of(election).await? else { return Ok(false) };
+        Ok(Stop::of(&found.standing, &election.id().to_string()).is_some())
     }
 
     /// Returns the name of an election's partner, unless it has confirmed its erasure or never heard of the election.

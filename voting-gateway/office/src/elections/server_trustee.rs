@@ -169,14 +169,18 @@ impl Elections {
         self.work_for_server.notify_one();
         let (mut heights, began) = (self.ledgers.chains().of(id).replica.heights(), Instant::now());
         let expects_partner = self.expects_partner(election).await?;
-        let patience = |now: Arc<ElectionState>| {
-            if server_duty(&now).is_some() || has_nothing_to_count(&now) {
-                return Some(CLOSE_WAIT);
-            }
-            (expects_partner && awaits_partner(&now)).then_some(PARTNER_WAIT)
-        };
-        while let Some(wait) = self.ledgers.chains().election(id).and_then(patience) {
-            if !matches!(timeout_at(began + wait, heights.changed()).await, Ok(Ok(()))) {
+        while let Some(now) = self.ledgers.chains().election(id) {
+            let until = if server_duty(&now).is_some() || has_nothing_to_count(&now) {
+                began + CLOSE_WAIT
+            } else if expects_partner && awaits_partner(&now) && !self.is_stopped_by_alarm(&now).await? {
+                began + PARTNER_WAIT
+            } else {
+                break;
+            };
+            // An alarm comes without a block, so it has to be looked for.
+            let next_look = until.min(Instant::now() + POLL_INTERVAL);
+            let has_ledger_stopped = matches!(timeout_at(next_look, heights.changed()).await, Ok(Err(_)));
+            if has_ledger_stopped || Instant::now() >= until {
                 break;
             }
             // After the partner's mix, it is the server's turn again.
