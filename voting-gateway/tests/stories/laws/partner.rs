@@ -39,7 +39,9 @@ pub(crate) async fn look_after(stage: &Stage<'_, '_>, home: ElectionId) -> Check
             GuardAlarmKind::Restored => stage.story.steps.contains(&Step::Restore),
             GuardAlarmKind::MostStruck => stage.story.desk.allows_striking,
             GuardAlarmKind::ExposingSum => alarm.sums.iter().all(|sum| {
-                let has_few_people = sum.people.is_some() && stage.story.proxies.is_some();
+                // The ledger leaves out a question with fewer than three ballots, but not such a group.
+                let is_small_group = sum.ballots < 3 && !(sum.within.is_empty() && sum.outside.is_empty());
+                let has_few_people = sum.people.is_some() && (is_small_group || stage.story.proxies.is_some());
                 has_few_people || sum.struck + sum.replaced + 2 * sum.replaced_elsewhere > sum.ballots
             }),
             GuardAlarmKind::CountDropped => page.counts.iter().any(|count| count.phase == "cancelled"),

@@ -454,10 +454,6 @@ impl<'a> Stage<'a, '_> {
         if self.year.model.votes[item].phase == Phase::Open {
             self.take(&Step::Close { item }).await?;
         }
-        // A vote that the partner would not count stays open, and a meeting cannot go on until it is cancelled.
-        if self.story.is_meeting() && self.year.model.votes[item].phase == Phase::Open {
-            self.take(&Step::Cancel { item }).await?;
-        }
         self.take(&Step::Count { item }).await
     }
 
