@@ -404,6 +404,25 @@ it('a motion that is sent offline says so, warns before leaving, and goes when t
   expect((await listOf(id)).nominations).toHaveLength(1);
 });
 
+it('a motion that is given up offline is not sent when the network is back', async () => {
+  const id = await called('Given up', { motions: true });
+  await writeMotion(id);
+  const comeBack = goOffline();
+  await press('Send the motion');
+  await sees('This has not been sent yet');
+  await follow('Nominations');
+  await answer('Leave anyway');
+  await dialogCloses();
+  await sees('No motions so far.');
+  expect(warnsOfClosing()).toBe(false);
+  comeBack();
+  await follow('Propose a motion');
+  await fill('Title of the motion', 'Boat');
+  await press('Send the motion');
+  await sees('Your motion has been sent.');
+  expect((await listOf(id)).nominations.map(({ name }) => name)).toEqual(['Boat']);
+});
+
 it('a motion whose answer was lost is not refused as a second one', async () => {
   const id = await called('Lost answer', { motions: true });
   await writeMotion(id);

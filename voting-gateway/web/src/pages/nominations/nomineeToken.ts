@@ -1,5 +1,5 @@
 /** Keeps the token of a nominee who is no member, for as long as the tab is theirs. */
-import { useEffect, useSyncExternalStore } from 'react';
+import { useEffect } from 'react';
 import { session, useAccount } from '../../session';
 import { NOMINEE } from '../../session/browser';
 import { tabStorage } from '../../storage';
@@ -23,16 +23,9 @@ export function keepNomineeToken(election: string, token: string): void {
 
 export const forgetNomineeToken = (): void => tabStorage.remove(NOMINEE);
 
-/** Back may bring a page out of the browser's cache after somebody else has used the tab. */
-function onReturn(listener: () => void): () => void {
-  addEventListener('pageshow', listener);
-  return () => removeEventListener('pageshow', listener);
-}
-
 /** Returns the token for an election. Signing in to this tab removes it, and so does a change of account in any other. */
 export function useNomineeToken(election: string): string | undefined {
   const account = useAccount()?.id;
-  useSyncExternalStore(onReturn, () => tabStorage.get(NOMINEE));
   const kept = tabStorage.getJson<Kept>(NOMINEE);
   const isOutdated = kept !== null && kept.account !== account;
   useEffect(() => {
