@@ -118,7 +118,10 @@ it('says how many were told and until when, which sum is alarming, and that the 
   expect(shownText()).not.toContain('No member has objected');
 
   notices.told = 7;
+  const struck = { voters: 1, ballots: 1, weight: 1, final: true, strikes: [{ at: AT, voters: 1, ballots: 1, reason: 'Unpaid' }] };
+  Object.assign(guarded, { phase: 'closed', struck });
   await visit(`/app/guarded/${ID}`);
+  await sees('1 person: “Unpaid”');
   await sees('Rowing Club has told 7 of 9 members');
   await sees('No member has objected');
 });

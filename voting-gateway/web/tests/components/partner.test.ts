@@ -126,6 +126,16 @@ it('compares the words, and accepts losses only once they are read', async () =>
   await sees('including who has objected', 'dialog[open]');
   await answer('End the pairing');
   await sees('This pairing has already ended.');
+
+  pairing.objection_days = 14;
+  const sent = refuse('PUT', '/partners/p1', 'invalid_pairing', 'this pairing has ended');
+  await visit('/app/admin/partners');
+  await sees('Members have 14 days to object');
+  await press('Change the scrutineer');
+  await fill('Days for objections', '30');
+  await answer('Save');
+  await sees('This pairing has ended.');
+  expect(sent).toEqual([{ scrutineer: pairing.scrutineer, objection_days: 30 }]);
 });
 
 it('explains an opened invitation, and forgets its secret', async () => {

@@ -64,6 +64,15 @@ it('names the posts that were filled without a vote', async () => {
   await screen.findByText('Elected unopposed: Eve.');
 });
 
+it('gives a candidate their corrected name', async () => {
+  const counts = [countOf('e', accountOf([{ name: 'Ada Lovelase', votes: 4, seats: 1 }]))];
+  const corrections = [{ place: 'option', question: 0, option: 0, corrected: 'Ada Lovelace' }];
+  const rules = { contests: [], withdrawals: [], corrections };
+  const guarded = { partner_name: 'Rowers', roll_size: 4, counts };
+  await show(<ElectionCount guarded={guarded as never} rules={rules as never} />, ['guarded', 'result']);
+  await screen.findAllByText(/Ada Lovelace \(corrected from Ada Lovelase\)/);
+});
+
 it('says of an election without a winner that a run-off is not shown', async () => {
   const guarded = { partner_name: 'Rowers', roll_size: 4, counts: [countOf('e', accountOf([], { verdict: 'no-majority' }))] };
   await show(<ElectionCount guarded={guarded as never} rules={undefined} />, ['guarded', 'result']);
