@@ -20,6 +20,6 @@ export async function signOpen(booth: Booth, election: Election, proof: string, 
       selections,
     );
   } catch (error) {
-    throw error instanceof BallotError ? new Problem({ code: error.code, status: 0, detail: error.message }) : error;
+    throw error instanceof BallotError ? new Problem({ code: error.code, status: 422, detail: error.message }) : error;
   }
 }

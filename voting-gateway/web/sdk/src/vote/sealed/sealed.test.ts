@@ -20,6 +20,7 @@ import { ballotContext, electionHash, verify as verifyBallot } from '../../seali
 import type { BallotError } from '../../ballot/ballot.js';
 import type { Booth } from '../booth.js';
 import { browserWallet } from '../wallet.js';
+import { signOpen } from '../open.js';
 import { requireCertified } from '../requireCertified.js';
 import { verifySealing } from './certified.js';
 import { checkSeal } from './check.js';
@@ -167,6 +168,10 @@ describe('an open election', () => {
     expect(await refused({ ...shown, chain: '00'.repeat(32) }, await proofOf(shown.context))).toBe('wrong_context');
     expect(await refused(shown, await proofOf(shown.context), false)).toBe('wrong_context');
     expect(await refused(shown, 'AAAA')).toBe('wrong_context');
+  });
+
+  it('is not tried again and again if it is not the certified one', async () => {
+    await expect(signOpen(booth, open(), gateway.proof, ['blank'])).rejects.toMatchObject({ code: 'wrong_context', isTransient: false });
   });
 });
 
