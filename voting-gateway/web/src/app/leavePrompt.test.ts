@@ -39,6 +39,13 @@ it('asks about links away, and not about steps of the page or redirections', () 
   expect(go).toHaveBeenCalled();
 });
 
+it('goes on asking for one part of a page when another no longer needs to', () => {
+  const asked = ask();
+  askBeforeLeaving(() => expect.unreachable())();
+  leave(() => expect.unreachable());
+  expect(asked).toHaveBeenCalledOnce();
+});
+
 it('keeps the page and its address when the browser goes back, until somebody lets go', () => {
   const asked = ask();
   const back = vi.spyOn(history, 'back').mockImplementation(() => undefined);

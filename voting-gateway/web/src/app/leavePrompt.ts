@@ -8,22 +8,24 @@ import type { AroundNavHandler } from 'wouter';
 /** Asks the user, and calls `go` if they confirm. */
 type LeavePrompt = (go: () => void) => void;
 
-let activePrompt: LeavePrompt | null = null;
+/** Several parts of a page may each have one. The last one asks for all. */
+let prompts: LeavePrompt[] = [];
 
 /** Installs a prompt, and returns a function that removes it. */
 export function askBeforeLeaving(ask: LeavePrompt): () => void {
-  activePrompt = ask;
+  prompts.push(ask);
   return () => {
-    if (activePrompt === ask) activePrompt = null;
+    prompts = prompts.filter((one) => one !== ask);
   };
 }
 
 /** Calls `go`, after confirmation if a prompt is installed. */
 export function leave(go: () => void): void {
-  if (activePrompt === null) go();
+  const ask = prompts.at(-1);
+  if (ask === undefined) go();
   else
-    activePrompt(() => {
-      activePrompt = null;
+    ask(() => {
+      prompts = [];
       go();
     });
 }
@@ -45,7 +47,7 @@ const recordLocation = (): void => {
 /** Guards Back and Forward. Install it before the router, which reacts to `popstate` immediately. */
 export function watchHistory(): () => void {
   const onPopState = (event: Event): void => {
-    if (activePrompt === null || location.pathname === path) return recordLocation();
+    if (prompts.length === 0 || location.pathname === path) return recordLocation();
     event.stopImmediatePropagation();
     // Restore the address. The destination is then exactly one step back.
     history.pushState(null, '', address);
