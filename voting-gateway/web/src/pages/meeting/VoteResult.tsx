@@ -20,6 +20,7 @@ import { lengthsOf } from '../result/lengths';
 import { MisleadingSides } from '../result/MisleadingSides';
 import { OtherResult } from '../result/OtherResult';
 import { type Part, partOf } from '../result/outcome';
+import { ReplacedElsewhere } from '../result/ReplacedElsewhere';
 import { useSentence } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
 import { Unopened } from '../result/Unopened';
@@ -64,6 +65,7 @@ export function VoteResult({ vote, meeting, isBelowSummary, mostBars = Infinity 
                 mostBars={mostBars}
               />
             ))}
+            <ReplacedElsewhere voters={result.replaced_elsewhere} />
             <UnitsNote election={election} />
           </div>
         )}

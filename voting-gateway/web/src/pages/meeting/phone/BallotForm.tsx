@@ -6,7 +6,7 @@ import type { Election } from 'voting-sdk/api/types';
 import type { Mandate } from 'voting-sdk/meeting/standing';
 import { Notice } from '../../../ui/Notice';
 import { linked, QuestionTerms, Ruled, Wording } from '../../elections/Extras';
-import { Secrecy } from '../../elections/Secrecy';
+import { mayExpose, Secrecy } from '../../elections/Secrecy';
 import { useTranslated } from '../../elections/useTranslated';
 import { CastButton } from '../../vote/CastButton';
 import { ContestField } from '../../vote/ContestField';
@@ -87,7 +87,7 @@ export function BallotForm({ election: original, mandates, optional, drafts, isB
       <div ref={form} className="stack">
         {election.description && <p>{linked(election.description)}</p>}
         {/* A warning must come before the button that casts. */}
-        {election.weights_may_reveal && <Secrecy election={election} />}
+        {mayExpose(election) && <Secrecy election={election} />}
         {showsNames && (
           <Notice tone="warning" title={t('byName')}>
             <p>{t('byNameBody')}</p>
@@ -139,7 +139,7 @@ export function BallotForm({ election: original, mandates, optional, drafts, isB
         </CastButton>
         <div className="small muted stack-tight">
           <p>{t(election.revote === 'last-counts' ? 'revote' : 'once')}</p>
-          {!showsNames && !election.weights_may_reveal && <Secrecy election={election} />}
+          {!showsNames && !mayExpose(election) && <Secrecy election={election} />}
         </div>
       </div>
       {ballots && children(ballots)}
