@@ -27,10 +27,12 @@ interface BallotsProps {
   mandates: readonly Mandate[];
   losses: readonly Loss[];
   isByName: boolean;
+  /** False where the member's own ballot has pages of its own. */
+  withOwn: boolean;
 }
 
 /** Failures are not shown here, because they lead the page. */
-export function Ballots({ seat, standing, vote, election, mandates, losses, isByName }: BallotsProps) {
+export function Ballots({ seat, standing, vote, election, mandates, losses, isByName, withOwn }: BallotsProps) {
   const t = useTranslations('phone.ballots');
   const box = useRef<HTMLDivElement>(null);
   const [isChanging, setChanging] = useState(false);
@@ -59,7 +61,7 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
     <>
       <div ref={box} tabIndex={-1} className="outcome stack" role="status">
         <Outcomes seat={seat} only={(one) => one.slot.vote === vote && !isSettled(one)} />
-        <Recorded seat={seat} vote={vote} rules={election} mandates={mandates} left={left} losses={losses} />
+        <Recorded seat={seat} vote={vote} rules={election} mandates={mandates} left={left} losses={losses} withOwn={withOwn} />
       </div>
       {/* It stays mounted, so that the choices are still there if the ballot cannot be sent. */}
       {election && asked.length > 0 && (

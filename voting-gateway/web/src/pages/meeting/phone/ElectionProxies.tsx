@@ -134,6 +134,7 @@ function Whole({ seat, election, standing, isAfterOwn }: SeatedProps) {
         mandates={mandates}
         losses={losses}
         isByName={false}
+        withOwn={false}
       />
       <Receipts seat={seat} vote={election.id} losses={losses} />
     </div>

@@ -1,5 +1,5 @@
 /** What has become of a member's recorded ballots in one vote. Only one that counts looks like success. */
-import { useQueries } from '@tanstack/react-query';
+import { queryOptions, useQueries } from '@tanstack/react-query';
 import { Fragment, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, Receipt } from 'voting-sdk/api/types';
@@ -12,7 +12,7 @@ import { Notice } from '../../../ui/Notice';
 import { FateNotice, isVoid } from '../../check/FateNotice';
 import { useCastings } from '../../vote/useCastings';
 import { isLost, type Loss, useReceipts } from './losses';
-import type { Seat } from './seat';
+import { RETRY_MS, type Seat } from './seat';
 
 interface RecordedProps {
   seat: Seat;
@@ -23,16 +23,19 @@ interface RecordedProps {
   /** The mandates whose ballots are still to be cast. */
   left: readonly Mandate[];
   losses: readonly Loss[];
+  /** Whether to tell of the member's own ballot too. */
+  withOwn: boolean;
 }
 
 const namesOf = (ballots: readonly { for?: string }[]): string => ballots.flatMap((one) => one.for ?? []).join(', ');
 const hasOwn = (ballots: readonly { for?: string }[]): boolean => ballots.some((one) => one.for === undefined);
 
-export function Recorded({ seat, vote, rules, mandates, left, losses }: RecordedProps): ReactNode {
+export function Recorded({ seat, vote, rules, mandates, left, losses, withOwn }: RecordedProps): ReactNode {
   const t = useTranslations('phone');
   const castings = useCastings(seat.castings).filter(({ slot }) => slot.vote === vote);
   const receipts = useReceipts(seat, [vote]).filter(
-    ({ proxy, receipt }) => !isLost(losses, receipt) && !left.some((mandate) => mandate.proxy === proxy),
+    ({ proxy, receipt }) =>
+      (withOwn || proxy !== IN_PERSON) && !isLost(losses, receipt) && !left.some((mandate) => mandate.proxy === proxy),
   );
   const isNew = (proxy: number): boolean => castings.some(({ slot, state }) => slot.proxy === proxy && state.at === 'recorded');
   const fates = useQueries({
@@ -41,7 +44,11 @@ export function Recorded({ seat, vote, rules, mandates, left, losses }: Recorded
       const isFinal = isNew(proxy) && proxy === IN_PERSON && rules?.revote === 'first-counts' && !rules.paper;
       const mandate = mandates.find((one) => one.proxy === proxy);
       const occasion = [rules === undefined, mandate?.last_sequence, mandate?.in_person, mandate?.standing?.paper];
-      return { ...fateQuery(receipt.ballot_hash, occasion), enabled: !isFinal };
+      return queryOptions({
+        ...fateQuery(receipt.ballot_hash, occasion),
+        enabled: !isFinal,
+        refetchInterval: ({ state }) => (state.error ? RETRY_MS : false),
+      });
     }),
   });
   // Casting has verified its own receipts. Those of an earlier visit or of another tab include any that proved nothing.
@@ -54,12 +61,15 @@ export function Recorded({ seat, vote, rules, mandates, left, losses }: Recorded
     ...kept,
     isVerified: isProven(kept.receipt) || checks[at]?.data?.check.verdict === 'recorded',
     fate: fates[at]?.data ?? undefined,
+    // An older ballot may have been replaced since, so it waits for the gateway's word.
+    isAsking: !isProven(kept.receipt) && fates[at]?.isLoading && !fates[at]?.isFetched,
   }));
   // Whoever was to cast the ballot has done so, and not the member in place of their proxy, or the other way round.
   const isAsAsked = (mandate: Mandate): boolean => (mandate.for === undefined) === mandate.in_person;
   const byOthers = mandates.filter((mandate) => mandate.voted && !isAsAsked(mandate) && !isNew(mandate.proxy));
   const counted = held.filter(
     (kept) =>
+      !kept.isAsking &&
       isSuccess({ ...kept, castings: castings.filter(({ slot }) => isSameSlot(slot, kept)) }) &&
       !byOthers.some(({ proxy }) => proxy === kept.proxy),
   );

@@ -128,7 +128,16 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
       {isOpen && <OwnQuorum vote={vote} />}
       {/* The ballot warns of weights, as in any election. */}
       {mandates.length > 0 && <SecrecyNotice warning={vote.warning && { ...vote.warning, weights: false }} />}
-      <Ballots seat={seat} standing={standing} vote={vote.id} election={election} mandates={mandates} losses={losses} isByName />
+      <Ballots
+        seat={seat}
+        standing={standing}
+        vote={vote.id}
+        election={election}
+        mandates={mandates}
+        losses={losses}
+        isByName
+        withOwn
+      />
       <Receipts seat={seat} vote={vote.id} losses={losses} />
     </Suspense>
   );

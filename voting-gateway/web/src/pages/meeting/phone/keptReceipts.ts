@@ -3,7 +3,7 @@ import type { Receipt } from 'voting-sdk/api/types';
 import { ownerOf } from 'voting-sdk/meeting/membership';
 import { IN_PERSON } from 'voting-sdk/meeting/standing';
 import type { Slot } from 'voting-sdk/vote/castings';
-import { loadReceipt, storeReceipt } from '../../../services/receipts';
+import { isForeign, loadReceipt, storeReceipt } from '../../../services/receipts';
 import { browserStorage } from '../../../storage';
 
 export interface KeptReceipt extends Slot {
@@ -30,5 +30,5 @@ export function keepReceipt(accountId: string, meeting: string, slot: Slot, rece
 export const keptReceipts = (accountId: string, vote: string): KeptReceipt[] =>
   [{ vote, proxy: IN_PERSON }, ...represented(accountId, vote)].flatMap((slot) => {
     const receipt = loadReceipt(ownerOf(accountId, slot.proxy), vote);
-    return receipt ? { ...slot, receipt } : [];
+    return receipt && !isForeign(receipt) ? { ...slot, receipt } : [];
   });
