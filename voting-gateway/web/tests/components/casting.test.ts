@@ -4,6 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
 import type { Meeting } from '../../src/pages/meeting/api';
 import { apiOf } from '../../src/pages/vote/station';
+import { lastReceipts } from '../../src/services/receipts';
 import { session } from '../../src/session';
 import {
   all,
@@ -37,6 +38,7 @@ import {
   signOut,
   stored,
   tick,
+  toggle,
   user,
   VOTERS,
   visit,
@@ -47,6 +49,7 @@ import {
 const ROLL = VOTERS.map((name) => ({ email: emailOf(name), name: name.toUpperCase() }));
 const POINTS = { title: 'Directors', method: 'score', max_score: 5, options: options('Ash', 'Birch'), rules: { total_points: 10 } };
 const UNSENT = 'Your vote has not been sent yet';
+const UNKNOWN = 'We don’t know yet whether your vote has arrived';
 const REFUSED = 'This ballot was not recorded';
 
 /** Opens a meeting in which Alice is present. */
@@ -73,11 +76,13 @@ async function codeOfAlice(id: string): Promise<string> {
   return (await api<Schemas['VotingLink']>('POST', `/elections/${id}/links/hand-out`, { label: emailOf('alice') })).code;
 }
 
+const lost = (): Promise<never> => Promise.reject(new TypeError('Failed to fetch'));
+
 /** Fails the requests that sign and send a ballot, and returns what ends that. The meeting's news still arrive. */
 function cutOff(paths = /^\/(votes|ballots)\/|\/proof$/): () => void {
   const isOnline = vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false);
   onTestFinished(() => isOnline.mockRestore());
-  const stops = ['GET', 'PUT'].map((method) => intercept(method, paths, () => Promise.reject(new TypeError('Failed to fetch'))));
+  const stops = ['GET', 'PUT'].map((method) => intercept(method, paths, lost));
   dispatchEvent(new Event('offline'));
   return () => {
     for (const stop of stops) stop();
@@ -245,20 +250,82 @@ it('changes only the ballots that a holder fills in again', async () => {
 });
 
 it('shows no success in a meeting for a ballot that was replaced, or cast elsewhere', async () => {
-  const { id, path, motion } = await sitting();
-  await motion('Boat', { revote: 'last-counts' });
+  const { id, path, motion, close } = await sitting();
+  const boat = await motion('Boat', { revote: 'last-counts' });
   const link = await votingLink(id);
   const { pathname, hash } = new URL(link);
   await visit(pathname + hash);
   await castFor('For');
   await sees('You have voted');
+  const receipts = () => lastReceipts(null, (vote) => vote === boat);
+  const kept = receipts();
   voting(['vote', link, '--choice', 'Against']);
+  // The receipt is verified before the gateway says what has become of it.
+  const successes: HTMLElement[] = [];
+  const stop = intercept('GET', /^\/ballots\/\w+$/, async (request, send) => {
+    await toggle('Your receipt');
+    await sees('This browser has checked the proof');
+    successes.push(...all('.notice-success'));
+    stop();
+    return send(request);
+  });
   await visit(path);
   await sees('It was replaced from another device');
-  expect(all('.notice-success')).toEqual([]);
+  expect([...successes, ...all('.notice-success')]).toEqual([]);
+  expect(receipts()).toEqual(kept);
   localStorage.clear();
   await visit(path);
   await sees('A vote has already been cast in your name');
+  expect(all('.notice-success')).toEqual([]);
+  await close(boat);
+  await sees('1 voter’s ballot was replaced from another device.');
+});
+
+it('warns above an early ballot that a sum could give the member away', async () => {
+  const { id, path, motion } = await sitting();
+  await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });
+  const boat = await motion('Boat', { secret: true, when: 'ahead' });
+  await eventually(async () => expect((await stored(boat)).phase).toBe('open'));
+  await signIn('carol');
+  await visit(path);
+  await toggle('Boat');
+  await find('button', 'Cast my vote');
+  expect(shownText()).toMatch(/Your vote may not stay secret.*Cast my vote/);
+});
+
+it('stops doubting a ballot once the receipt’s page has fetched its receipt', async () => {
+  const id = await openElection('Left too soon');
+  await openBallot('alice', id);
+  await tick('Ada');
+  await review();
+  const stop = intercept('GET', /^\/ballots\//, lost);
+  intercept('PUT', /^\/votes\//, (request, send) => send(request).then(lost));
+  await press('Cast my vote');
+  await sees(UNKNOWN);
+  await eventually(async () => expect(await votesIn(id)).toBe(1));
+  await visit(`/app/elections/${id}`);
+  await sees(UNKNOWN);
+  stop();
+  await follow('My receipt');
+  await sees('This browser has checked the proof');
+  await visit(`/app/elections/${id}`);
+  expect(allByText(UNKNOWN)).toEqual([]);
+  expect(all('.notice-success')).toHaveLength(1);
+});
+
+it('shows no success on an election’s page for a receipt that proves nothing', async () => {
+  const id = await openElection('Forged');
+  await openBallot('alice', id);
+  await tick('Ada');
+  await review();
+  intercept('GET', /^\/ballots\//, lost);
+  intercept('PUT', /^\/votes\//, async (request, send) =>
+    Response.json({ ...(await (await send(request)).json()), proof: 'AAAA' }),
+  );
+  await press('Cast my vote');
+  await sees('The receipt for your vote is not valid');
+  await visit(`/app/elections/${id}`);
+  await sees('The receipt for your vote is not valid');
   expect(all('.notice-success')).toEqual([]);
 });
 

@@ -204,5 +204,6 @@ function noteOf({ id, slot, state }: Casting): Note | undefined {
   if (state.at === 'recorded') return undefined;
   if (isFailure(state)) return { id, slot, at: state.at, problem: { ...state.problem } };
   const ballotHash = 'ballot' in state ? state.ballot.hash : undefined;
-  return { id, slot, at: ballotHash ? 'untraced' : 'unsent', problem: { code: 'interrupted', status: 0, ballotHash } };
+  const code = state.at === 'unproven' ? 'receipt_invalid' : 'interrupted';
+  return { id, slot, at: ballotHash ? 'untraced' : 'unsent', problem: { code, status: 0, ballotHash } };
 }

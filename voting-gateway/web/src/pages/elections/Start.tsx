@@ -6,7 +6,7 @@ import type { Election, VoterStanding } from 'voting-sdk/api/types';
 import { loginPath } from '../../app/Guard';
 import { withTexts } from '../../i18n/sections';
 import { canVote } from '../../services/elections';
-import { loadReceipt } from '../../services/receipts';
+import { isForeign, loadReceipt } from '../../services/receipts';
 import { useAccount } from '../../session';
 import { isOwnAccount, realAddress } from '../../session/person';
 import { announce } from '../../ui/announcer';
@@ -16,6 +16,7 @@ import { RelativeTime, TimeText } from '../../ui/TimeText';
 import { CancelReason } from '../cancelled';
 import { isHidden } from '../sealed/sealing';
 import { EarlierFate } from '../vote/EarlierFate';
+import { readJournal } from '../vote/station';
 import { Extra, Ruled } from './Extras';
 import { OwnWeight } from './OwnWeight';
 import { Secrecy } from './Secrecy';
@@ -94,9 +95,11 @@ export function Start({ election, path }: StartProps) {
     return <OtherLink electionId={election.id} email={realAddress(account.email)} />;
   }
   const known = EXPLAINED.find((one) => one === status);
-  const isFromElsewhere = known === 'already-voted' && !loadReceipt(account?.id ?? '', election.id);
+  const kept = loadReceipt(account?.id ?? '', election.id);
+  const isFromElsewhere = known === 'already-voted' && (!kept || isForeign(kept));
+  const isInDoubt = readJournal(`${account?.id}.${election.id}`).some(({ at }) => at === 'untraced');
   return (
-    <Notice tone={known === 'already-voted' && !due && !isFromElsewhere ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
+    <Notice tone={known === 'already-voted' && !due && !isFromElsewhere && !isInDoubt ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
       {known === 'not-open-yet' && hasFixedDates(election) && <VotingPeriod election={election} />}
       {known && <p>{t(`reasons.${known}.body`)}</p>}
       {isFromElsewhere && <p>{receipt('notFromHere')}</p>}

@@ -11,6 +11,13 @@ export function Unsettled({ id }: { id: string }): ReactNode {
   const account = useAccount();
   const [note] = account ? readJournal(`${account.id}.${id}`) : [];
   if (!note) return null;
+  if (note.problem.code === 'receipt_invalid') {
+    return (
+      <Notice tone="danger" title={t('cast.unprovenTitle')}>
+        <ButtonLink to={`/app/elections/${id}/vote`}>{t('cast.checkAgain')}</ButtonLink>
+      </Notice>
+    );
+  }
   const isOpen = note.at === 'untraced';
   return (
     <Notice tone={isOpen ? 'warning' : 'danger'} title={t(isOpen ? 'cast.unknownTitle' : 'cast.refusedTitle')}>

@@ -9,13 +9,20 @@ import { Castings, type Note, type Slot } from 'voting-sdk/vote/castings';
 import { sendAuthenticated } from '../../api/client';
 import { send } from '../../api/http';
 import { HOME } from '../../basePath';
+import { lastReceipts } from '../../services/receipts';
 import { session } from '../../session';
 import { browserStorage } from '../../storage';
 import { despiteUpgrade, reloadAfterUpgrade } from './upgrade';
 
 export const JOURNAL_PREFIX = 'voting.unsettled.';
 
-export const readJournal = (journal: string): Note[] => browserStorage.getJson<Note[]>(JOURNAL_PREFIX + journal) ?? [];
+/** Whether a ballot's receipt has arrived after all. The receipt's page fetches one that the voter did not wait for. */
+const isAnswered = ({ slot, problem }: Note): boolean =>
+  problem.code === 'interrupted' &&
+  lastReceipts(null, (id) => id === slot.vote).some((receipt) => receipt.ballot_hash === problem.ballotHash);
+
+export const readJournal = (journal: string): Note[] =>
+  (browserStorage.getJson<Note[]>(JOURNAL_PREFIX + journal) ?? []).filter((note) => !isAnswered(note));
 
 /** Returns a client that never sends another person's session. A first ballot would otherwise be cast in their name. */
 export function apiOf(accountId: string): Api {
