@@ -8,6 +8,7 @@ use voting_core::entry::{Determination, OfficerAct, StruckVoter};
 use voting_core::ids::Pseudonym;
 
 use super::pair::{Pair, board, members};
+use super::site::seen;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn striking_somebody_who_was_never_on_the_roll_raises_an_alarm() {
@@ -29,6 +30,8 @@ async fn striking_somebody_who_was_never_on_the_roll_raises_an_alarm() {
 async fn a_roll_that_is_pinned_long_after_the_first_ballot_is_called_late() {
     let pair = Pair::start().await;
     pair.partner.clock.advance(Duration::from_mins(10));
+    // The jump makes its continuous copy look out of date for a moment.
+    seen(async || pair.partner.partners().list().await.unwrap().has_copy, |works: &bool| *works).await;
     let id = pair.open(board(), members(3)).await;
     assert!(!pair.page(id, |page| page.roll_pinned_at.is_some()).await.is_roll_late);
     pair.vote(id, 1..=1, "Ada").await;

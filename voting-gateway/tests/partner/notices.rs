@@ -48,7 +48,9 @@ async fn carry_motion(pair: &Pair) -> Hall {
     let vote = hall.meeting.ask(Question::motion("Sell the boathouse")).await.unwrap();
     hall.vote(&vote, &["For", "For", "Against"]).await;
     vote.close_full().await.unwrap();
-    pair.home.reaches(vote.id(), Phase::Published).await;
+    // The figures show how the holder of the proxy voted, so they are held.
+    pair.home.reaches(vote.id(), Phase::Tallied).await;
+    vote.publish().await.unwrap();
     hall
 }
 

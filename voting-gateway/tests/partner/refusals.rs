@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use serde_json::json;
-use voting_api::{GuardAlarmKind, GuardWait};
+use voting_api::{GuardAlarmKind, GuardWait, RulesDocument};
 use voting_client::error::VoteError;
-use voting_client::{Choice, Error, Question, RevoteRule};
+use voting_client::office::WaitsFor;
+use voting_client::{Choice, Draft, Error, Question, RevoteRule};
 use voting_core::crypto::HashRng;
 use voting_core::entry::{Certification, CertifiedVoter, TrusteeAct};
 use voting_core::ids::Pseudonym;
@@ -122,10 +123,13 @@ async fn cancelling_after_the_partner_has_sent_its_part_leaves_an_alarm() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cancelling_a_result_that_was_decrypted_and_never_published_leaves_an_alarm() {
     let pair = Pair::start().await;
-    let id = pair.open(board(), members(3)).await;
-    pair.vote(id, 1..=3, "Ada").await;
-    pair.home.election(id).close().await.unwrap();
-    pair.home.reaches(id, Phase::Tallied).await;
+    // A count that is certified cannot be cancelled, but one that waits at a tie can.
+    let rules: RulesDocument = serde_json::from_value(json!({"ties": ["person"]})).unwrap();
+    let question = Question::choose_one("Chair", ["Ada", "Bob"]).rules(rules);
+    let id = pair.open(Draft::new("Board").partner().question(question), members(4)).await;
+    pair.vote(id, 1..=2, "Ada").await;
+    pair.vote(id, 3..=4, "Bob").await;
+    assert_eq!(pair.home.election(id).close().await.unwrap().waits_for, Some(WaitsFor::Tie));
     pair.home.election(id).cancel("The wrong date").await.unwrap();
     pair.alarm(id, GuardAlarmKind::CountDropped).await;
     pair.stop().await;

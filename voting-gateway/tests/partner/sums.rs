@@ -111,12 +111,13 @@ async fn ballots_that_paper_has_replaced_count_like_struck_ones() {
     let marked: PaperVoters = serde_json::from_value(json!({"labels": ["1", "2", "3", "4"]})).unwrap();
     election.mark_paper(&marked).await.unwrap();
     election.settle_paper_full(None).await.unwrap();
-    pair.home.gateway().create_account("olga@example.org", "Olga", "olgapass", &[Role::Admin], PasswordRule::Demo).await.unwrap();
-    let olga = pair.home.client();
-    drop(olga.sign_in("olga@example.org", "olgapass").await.unwrap());
     let figures: FiguresModel = serde_json::from_value(json!({"valid": 4, "blank": 0, "invalid": 0, "votes": [3, 1]})).unwrap();
-    election.count_paper_full(0, &figures).await.unwrap();
-    olga.office().election(id).count_paper_full(0, &figures).await.unwrap();
+    for (address, name) in [("olga@example.org", "Olga"), ("theo@example.org", "Theo")] {
+        pair.home.gateway().create_account(address, name, "tellerpass", &[Role::Admin], PasswordRule::Demo).await.unwrap();
+        let teller = pair.home.client();
+        drop(teller.sign_in(address, "tellerpass").await.unwrap());
+        teller.office().election(id).count_paper_full(0, &figures).await.unwrap();
+    }
 
     let alarm = held_up(&pair, id, id).await;
     assert_eq!((alarm.sums[0].ballots, alarm.sums[0].replaced), (3, 4));
