@@ -29,6 +29,7 @@ import {
   openElection,
   options,
   press,
+  reset,
   review,
   sees,
   sessionOf,
@@ -252,26 +253,27 @@ it('changes only the ballots that a holder fills in again', async () => {
 it('shows no success in a meeting for a ballot that was replaced, or cast elsewhere', async () => {
   const { id, path, motion, close } = await sitting();
   const boat = await motion('Boat', { revote: 'last-counts' });
-  const link = await votingLink(id);
-  const { pathname, hash } = new URL(link);
-  await visit(pathname + hash);
+  const link = `/vote/${id}#${await codeOfAlice(id)}`;
+  await visit(link);
   await castFor('For');
   await sees('You have voted');
   const receipts = () => lastReceipts(null, (vote) => vote === boat);
   const kept = receipts();
-  voting(['vote', link, '--choice', 'Against']);
+  voting(['vote', location.origin + link, '--choice', 'Against']);
   // The receipt is verified before the gateway says what has become of it.
-  const successes: HTMLElement[] = [];
-  const stop = intercept('GET', /^\/ballots\/\w+$/, async (request, send) => {
-    await toggle('Your receipt');
-    await sees('This browser has checked the proof');
-    successes.push(...all('.notice-success'));
-    stop();
-    return send(request);
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
   });
-  await visit(path);
+  intercept('GET', /^\/ballots\/\w+$/, (request, send) => released.then(() => send(request)));
+  const loaded = visit(path);
+  await toggle('Your receipt');
+  await sees('This browser has checked the proof');
+  expect(all('.notice-success')).toEqual([]);
+  release();
+  await loaded;
   await sees('It was replaced from another device');
-  expect([...successes, ...all('.notice-success')]).toEqual([]);
+  expect(all('.notice-success')).toEqual([]);
   expect(receipts()).toEqual(kept);
   localStorage.clear();
   await visit(path);
@@ -346,6 +348,8 @@ it('numbers a ballot after one that another tab has cast, and tells of the first
   await settled();
   await follow('Back');
   await sees('It was replaced from another device');
+  // Without a new choice, so quick a press would count as a double tap.
+  await tick('Bob');
   await review();
   await cast();
 });
@@ -423,4 +427,25 @@ it.each([true, false])('goes on sending on the tablet after the member has walke
   expect(
     [...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter((key) => /unsettled|draft|receipt/.test(key)),
   ).toEqual([]);
+});
+
+it('keeps the tablet’s ballots when a member’s page fails', async () => {
+  const { id, motion, close } = await sitting();
+  const boat = await motion('Boat');
+  const timeOut = await onTablet(id);
+  await tick('For');
+  const reconnect = cutOff();
+  await press('Cast my vote');
+  await sees(UNSENT);
+  await close(boat);
+  const stop = intercept('GET', new RegExp(`^/elections/(?!${id}|${boat})\\w+$`), async (request, send) =>
+    Response.json({ ...(await (await send(request)).json()), contests: null }),
+  );
+  await motion('Shed');
+  await sees('Sorry, there is a problem with this page');
+  stop();
+  reconnect();
+  timeOut();
+  await sees(REFUSED);
+  expect(reset()).toHaveLength(1);
 });

@@ -12,6 +12,7 @@ import { enterWith } from 'voting-sdk/vote/enter';
 import { LinkSession } from 'voting-sdk/vote/linkSession';
 import { textWallet } from 'voting-sdk/vote/textWallet';
 import { publicApi, send } from '../../../api/http';
+import { ErrorBoundary } from '../../../app/ErrorBoundary';
 import { HOME } from '../../../basePath';
 import { isDue } from '../../../services/elections';
 import { useAccount } from '../../../session';
@@ -185,7 +186,10 @@ function Turn({ seat, meeting, onEnd }: { seat: Seat; meeting: Meeting; onEnd: (
           {t('finish')}
         </Button>
       </div>
-      <MemberView seat={seat} meeting={meeting} onStanding={setStanding} />
+      {/* A fault here must not take the ballots with it, which exist nowhere else. */}
+      <ErrorBoundary>
+        <MemberView seat={seat} meeting={meeting} onStanding={setStanding} />
+      </ErrorBoundary>
       <Dialog
         open={asked !== undefined}
         title={t(asked?.hasVoted ? 'uncast' : 'notVoted', { title: asked?.title ?? '' })}
