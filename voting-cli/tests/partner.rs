@@ -186,6 +186,7 @@ fn voters_and_the_organiser_are_warned_of_a_count_of_two_people_and_the_partner_
     secretary.line("elections create --title Shed --candidate Ada --candidate Bob --partner --proxies 1").exits(0);
     secretary.with_stdin("Member no;Name\n1;Ann\n2;Ben\n3;Cyd\n", &["voters", "import", "-", "--election", "Shed"]).exits(0);
     let id = secretary.json(&["elections", "show", "Shed"])["id"].as_str().unwrap().to_owned();
+    secretary.json(&["elections", "announce", &id]);
     secretary.json(&["elections", "open", &id]);
     secretary.run(&["meetings", "proxy", &id, "2", "--holder", "1"]).exits(0);
     let links = pair.home.ask(&format!("GET /elections/{id}/links"));
