@@ -437,8 +437,8 @@ fn a_server_that_shows_another_key_gets_no_ballot() {
         (sealing["key"].as_str().unwrap().to_owned(), known),
         (sealing["ceremony_hash"].as_str().unwrap().to_owned(), "0".repeat(128)),
         (trustee(0), trustee(1)),
-        // Nor does one that asks for an open ballot, or shows another option.
-        (r#""secrecy":"sealed""#.to_owned(), r#""secrecy":"open"  "#.to_owned()),
+        // Nor does one that hides the seal to get an open ballot, or shows another option.
+        (r#""sealing":"#.to_owned(), r#""ignored":"#.to_owned()),
         (r#""name":"No""#.to_owned(), r#""name":"Ok""#.to_owned()),
     ];
     for (truth, lie) in lies {

@@ -36,7 +36,7 @@ impl Member {
 
 /// Creates the meeting `Spring` with six members, and returns its id.
 pub(super) fn spring(admin: &Person, options: &str) -> String {
-    let created = admin.line(&format!("meetings create --output json --title Spring {options}")).exits(0).json();
+    let created = admin.line(format!("meetings create --output json --title Spring {options}").trim_end()).exits(0).json();
     admin.with_stdin(ROLL, &["voters", "add", "Spring", "-"]).exits(0);
     created["id"].as_str().unwrap().to_owned()
 }
