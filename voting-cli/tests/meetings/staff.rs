@@ -29,7 +29,7 @@ fn the_door_checks_in_and_gets_no_links_and_a_teller_only_counts() {
     dora.line("meetings check-out Spring 2").exits(3).says("you are a teller");
     secretary.line("meetings ask Spring --title Boat --motion --paper online-wins").exits(0);
     secretary.line("paper mark Boat --voter 1 --voter 2 --voter 3").exits(0);
-    dora.line("paper status Boat").exits(0);
+    dora.line("paper status Boat").exits(0).says("You can start counting once");
     dora.line("paper unmark Boat --voter 1").exits(3).says("outside_duty");
 }
 

@@ -69,7 +69,11 @@ pub(super) async fn print(election: &Election, status: &PaperStatus, context: &C
         if !status.contests.is_empty() {
             parts.push(count_table(&status.contests, &contests, &terms, units.scale()));
         }
-        parts.push(next_step(status.stage, election.id()));
+        if !lists_voters && matches!(status.stage, PaperStage::Marking | PaperStage::Settling) {
+            parts.push("You can start counting once voting has closed and an organiser has settled the paper.\n".to_owned());
+        } else {
+            parts.push(next_step(status.stage, election.id()));
+        }
         parts.join("\n")
     })
 }
