@@ -42,7 +42,9 @@ it('offers the door first, and gives each duty a page with only its own work', a
   await sees('You are helping at the door.');
   await press('Check in: Una Pell');
   await find('button', 'Check out: Una Pell');
-  expect([...allByRole('button', /Hand out a code/), ...allByRole('link', /Open the card|Members|Minutes/)]).toEqual([]);
+  // The site's own menu leads to the organisation's member list, which every organiser's account may read.
+  const page = await find('main');
+  expect([...allByRole('button', /Hand out a code/), ...allByRole('link', /Open the card|Members|Minutes/, page)]).toEqual([]);
   await toggle('Record a written proxy');
   await fill('Member who grants it', 'ivo');
   await press('Ivo Marsh (2)');
