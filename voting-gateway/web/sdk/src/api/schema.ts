@@ -778,6 +778,8 @@ export interface paths {
          * Get a ballot's status
          * @description Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code. If `pending` turns into
          *     `unknown`, the ballot was lost in a crash: send it again.
+         *
+         *     `final` means that the ballot is recorded. Only `fate` says whether it counts: a later one may have replaced it, for example.
          */
         get: operations["getBallot"];
         put?: never;
@@ -956,12 +958,13 @@ export interface paths {
         /**
          * Download an election's bundle
          * @description The file lets `voting verify` check the election offline; docs/SPEC.md defines it. The bundle of a sealed election is
-         *     public. That of an open election reveals the result, so it needs the same permission. It ends at the newest block. With
-         *     `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
+         *     public until its decryption. From then on it reveals the result, as that of an open election always does, so it needs the same
+         *     permission. It ends at the newest block. With `short=true`, the bundle of an archived election ends soon after its result, and
+         *     does not grow with the ledger.
          *
          *     A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
-         *     While the figures of a vote are held, it is only for those who run the meeting and for its trustees. The same holds for
-         *     any secret vote from a teller's first figures until its count. Others get `results_hidden`.
+         *     From the decryption of a secret vote until its result is published, it is only for those who run the meeting and for its
+         *     trustees. The same holds for any secret vote from a teller's first figures until its count. Others get `results_hidden`.
          */
         get: operations["getBundle"];
         put?: never;
@@ -1275,8 +1278,10 @@ export interface paths {
         get: operations["getHelpers"];
         /**
          * Set an election's helpers
-         * @description For those who run the election. Replaces the whole list. Helpers have the same permissions as the organiser. To detect a
-         *     concurrent edit, send the team's `version` in quotes as `If-Match`.
+         * @description For those who run the election. Replaces each list that the request has. `helpers` have the same permissions as the
+         *     organiser. Those in `door` and `tellers` see what a member sees, from the announcement on, and may call the operations
+         *     whose `x-helper-duty` is theirs. Other operations for organisers refuse them with `outside_duty`. To detect a concurrent
+         *     edit, send the team's `version` in quotes as `If-Match`.
          */
         put: operations["setHelpers"];
         post?: never;
@@ -1431,7 +1436,7 @@ export interface paths {
         /**
          * List voting links
          * @description For those who run the election. Paged. Keep the links secret: anyone with a link can vote in that voter's place. Voters
-         *     whose keys were generated offline have no link, nor do those who have been struck from the roll.
+         *     whose keys were generated offline have no link, nor do those who have been struck from the roll. Each call is in the audit log.
          */
         get: operations["listLinks"];
         put?: never;
@@ -1797,7 +1802,8 @@ export interface paths {
         /**
          * Propose a candidate or a motion
          * @description For members until the deadline, and for those who run the election until nominations are closed. A nominee who has yet to
-         *     accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute.
+         *     accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute. It is safe to repeat: the
+         *     same proposal from the same proposer returns the first one.
          */
         post: operations["proposeNomination"];
         /**
@@ -1842,7 +1848,8 @@ export interface paths {
         /**
          * List the call for nominations as letters
          * @description For those who run the election. Paged. There is one for each member whom mail does not reach, or for everybody if the server
-         *     sends no mail. Keep them secret: anyone with a member's link can nominate and vote in their place.
+         *     sends no mail. Keep them secret: anyone with a member's link can nominate and vote in their place. Each call is in the
+         *     audit log.
          */
         get: operations["listNominationLetters"];
         put?: never;
@@ -1925,7 +1932,8 @@ export interface paths {
         get?: never;
         /**
          * Change a nomination's words
-         * @description For its nominee, the proposer of a motion, and those who run the election. Any change to a motion voids its support.
+         * @description For its nominee, the proposer of a motion, and those who run the election. Any change to a motion voids its support, and
+         *     its supporters get a mail. After the deadline for support, such a change is refused, unless all of it came on paper.
          */
         put: operations["rewordNomination"];
         post?: never;
@@ -2095,7 +2103,8 @@ export interface paths {
         };
         /**
          * Get the state of the paper ballots
-         * @description For those who run the election. It shows the caller's own figures, and those of other tellers only once two agree.
+         * @description For those who run the election, and its tellers. It shows the caller's own figures, and those of other tellers only once two
+         *     agree. Until the result is published, somebody who is only a teller gets these only for questions that they have counted.
          */
         get: operations["getPaper"];
         put?: never;
@@ -2117,8 +2126,8 @@ export interface paths {
         put?: never;
         /**
          * Read a file of ranked paper ballots
-         * @description For those who run the election. Returns the figures to enter, and records nothing. A name that is not on the ballot is
-         *     refused. A ballot with irregular marks counts as far as its order is clear. The file counts votes as the roll has them, and the
+         * @description For tellers and those who run the election. Returns the figures to enter, and records nothing. A name that is not on the ballot
+         *     is refused. A ballot with irregular marks counts as far as its order is clear. The file counts votes as the roll has them, and the
          *     figures are in the ledger's whole units.
          */
         post: operations["readBallotFile"];
@@ -2138,8 +2147,8 @@ export interface paths {
         get?: never;
         /**
          * Enter a teller's figures
-         * @description For people who run the election, once the paper is settled. The figures replace the caller's earlier ones, and go on the
-         *     ledger under the caller's name. When two tellers' figures are equal, they are final. What they leave out counts as invalid;
+         * @description For tellers and people who run the election, once the paper is settled. The figures replace the caller's earlier ones, and go on
+         *     the ledger under the caller's name. When two tellers' figures are equal, they are final. What they leave out counts as invalid;
          *     if that is more than half of the paper's weight, they are refused with `paper_figures`.
          */
         put: operations["countPaper"];
@@ -2379,8 +2388,8 @@ export interface paths {
         };
         /**
          * List proxies
-         * @description For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name, and warns of
-         *     proxies under which nobody will vote.
+         * @description For those who run the meeting or election, and for the door. Lists the members who have granted a proxy, sorted by name, and
+         *     warns of proxies under which nobody will vote.
          */
         get: operations["listProxies"];
         put?: never;
@@ -2389,7 +2398,7 @@ export interface paths {
          * @description For those who run the meeting or election, from its announcement until it closes. The proxy replaces the member's earlier
          *     one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. While a holder has yet to
          *     cast the member's ballot in a called vote, a new holder is refused with 409 `proxy_in_use`. Holders are told by mail. It
-         *     is safe to repeat.
+         *     is safe to repeat. Whoever only works the door may do this too.
          */
         post: operations["setProxy"];
         delete?: never;
@@ -3476,7 +3485,7 @@ export interface paths {
         /**
          * Read what is recorded in a member's name
          * @description The code from the member's mail is the only authority. It is in the body so that no log has it. A wrong one gets
-         *     `unknown_notice`, as does any code after the election's erasure.
+         *     `unknown_notice`, as does any code once this server has erased the election's addresses.
          */
         post: operations["getMemberNotice"];
         delete?: never;
@@ -3496,7 +3505,7 @@ export interface paths {
         /**
          * Say "That was not me", or take it back
          * @description The code from the member's mail is the only authority. The scrutineer learns the member's name, and the public only the
-         *     number of objections. No objection removes a ballot.
+         *     number of objections. No objection removes a ballot. After the agreed period, a new one gets `objections_closed`.
          */
         put: operations["setObjection"];
         post?: never;
@@ -3916,7 +3925,7 @@ export interface paths {
         };
         /**
          * Find out whether the chair takes proxies
-         * @description For anyone who may see the meeting. Only those who run it are told who that is.
+         * @description For anyone who may see the meeting. Only those who run it or work its door are told who that is.
          */
         get: operations["getProxyChair"];
         /**
@@ -3943,8 +3952,8 @@ export interface paths {
         put?: never;
         /**
          * Check a member in
-         * @description For those who run the meeting, while it is open. The member need not have used their link. A representative is
-         *     checked in the same way. It is safe to repeat.
+         * @description For those who run the meeting or work its door, while it is open. The member need not have used their link. A representative
+         *     is checked in the same way. It is safe to repeat.
          */
         post: operations["checkIn"];
         delete?: never;
@@ -3964,8 +3973,8 @@ export interface paths {
         put?: never;
         /**
          * Check a member out
-         * @description For those who run the meeting, while it is open. The member stays entitled in a vote that is already called. It is safe to
-         *     repeat.
+         * @description For those who run the meeting or work its door, while it is open. The member stays entitled in a vote that is already called.
+         *     It is safe to repeat.
          */
         post: operations["checkOut"];
         delete?: never;
@@ -4097,8 +4106,8 @@ export interface paths {
         };
         /**
          * List a meeting's members
-         * @description For those who run the meeting. Sorted by name. A search returns at most 200 members. Without one, it returns them all.
-         *     Representatives who are not members are listed apart.
+         * @description For those who run the meeting or work its door. Sorted by name. A search returns at most 200 members. Without one, it returns
+         *     them all. Representatives who are not members are listed apart. Whoever only works the door gets no times and no sheet.
          */
         get: operations["listMeetingMembers"];
         put?: never;
@@ -4476,8 +4485,8 @@ export interface paths {
          * @description For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous. A secret vote is `held`
          *     instead if fewer than three people voted, or if weights would reveal a vote; closing it again does not publish it. If it has
          *     to wait for paper or for trustees, `waiting_for` says so, and the gateway finishes later by itself. A secret vote in which
-         *     nobody voted is cancelled. With a partner, closing is refused with `too_few_people` while one or two people have cast all of a
-         *     question's three or more ballots. The result is at `/elections/{vote}/results`.
+         *     nobody voted is cancelled. With a partner of release 0.1.3, closing is refused with `too_few_people` while one or two people
+         *     have cast all of a question's three or more ballots. The result is at `/elections/{vote}/results`.
          */
         post: operations["closeVote"];
         delete?: never;
@@ -6083,7 +6092,7 @@ export interface components {
             groups?: components["schemas"]["ContestAudience"][];
             /**
              * @description With a partner and proxies, the names of the audiences that are so small that one or two people may well cast all their
-             *     ballots. No question could then be counted. For a meeting, these are about its secret votes. Omitted if there are none.
+             *     ballots. The partner would then raise an alarm. For a meeting, these are about its secret votes. Omitted if there are none.
              */
             proxy_risks?: string[];
         };
@@ -6262,6 +6271,11 @@ export interface components {
             struck?: boolean;
         };
         /**
+         * @description What has become of a recorded ballot. Only `counts` is good news, so treat a word that you do not know like the others.
+         * @enum {string}
+         */
+        BallotFate: "counts" | "replaced" | "replaced-elsewhere" | "overruled" | "replaced-by-paper" | "left-sealed" | "set-aside" | "struck" | "cancelled";
+        /**
          * BallotFileFigures
          * @description What a ballot file contains.
          */
@@ -6293,6 +6307,8 @@ export interface components {
             ballot_hash: string;
             /** @description The ballot code: a readable form of the hash. */
             code: string;
+            /** @description Whether a recorded ballot counts, and if not, why. Omitted by older gateways. */
+            fate?: components["schemas"]["BallotFate"];
             /**
              * Format: uint64
              * @description Height of its block.
@@ -7786,6 +7802,8 @@ export interface components {
              *     see this field, between count and publication.
              */
             discloses?: components["schemas"]["DisclosureModel"];
+            /** @description Present if the caller does not run the election, but helps with this one duty. */
+            duty?: components["schemas"]["HelperDuty"];
             /**
              * Format: uint8
              * @description Present if the election's own rules are applied by an earlier edition of the count: the number of that edition.
@@ -7857,6 +7875,11 @@ export interface components {
             opened_at?: string;
             /** @description Present if the election allows paper ballots: which ballot counts if somebody votes both ways. */
             paper?: components["schemas"]["PaperRule"];
+            /**
+             * @description Present with `lacks_voters` if the partner's administrator can accept a count of too few people. Otherwise the partner runs
+             *     release 0.1.3, and the step that would lead there is refused.
+             */
+            partner_can_accept?: boolean;
             /** @description draft, ready, scheduled, open, closed, tallied, published or cancelled. */
             phase: components["schemas"]["Phase"];
             /** @description Present if the election or meeting allows proxies. A vote has those of its meeting, and omits this field. */
@@ -7902,6 +7925,12 @@ export interface components {
             sealing?: components["schemas"]["SealingModel"];
             /** @description sealed (choices are encrypted) or open (the ledger stores them unencrypted, under a pseudonym). */
             secrecy: string;
+            /**
+             * @description Present until a sealed election closes if so few people are behind one of its sums that it may show how they voted. A voter
+             *     gets only the sums that have their own ballot, or one for which they hold a proxy. Tell them before they cast. A meeting's
+             *     vote has this until it is called, and then its own `warning`.
+             */
+            small_sums?: components["schemas"]["SecrecyWarning"];
             /** @description Where the caller stands. Omitted for a meeting, and by older gateways. */
             standing?: components["schemas"]["VoterStanding"];
             /**
@@ -7949,6 +7978,8 @@ export interface components {
         ElectionListItem: {
             /** @description Description. */
             description: string;
+            /** @description Present if the caller does not run the election, but helps with this one duty. */
+            duty?: components["schemas"]["HelperDuty"];
             /** @description Whether the caller is on the roll. */
             eligible: boolean;
             /**
@@ -8056,6 +8087,12 @@ export interface components {
             phase: components["schemas"]["Phase"];
             /** @description The posts that were filled, or stayed vacant, when nominations closed. Show them with the `outcomes`. Omitted if there are none. */
             posts_without_vote?: components["schemas"]["PostWithoutVote"][];
+            /**
+             * Format: uint64
+             * @description The number of voters who had a ballot replaced by one from another device. Omitted if there are none, before the count is
+             *     certified, and on the live channel.
+             */
+            replaced_elsewhere?: number;
             /** @description Digest of the certified report. */
             report?: string;
             /**
@@ -8364,6 +8401,43 @@ export interface components {
             next: string;
         };
         /**
+         * ExposingSum
+         * @description A sum of sealed ballots that could show how people voted: fewer than three people cast it, or most of it was taken out.
+         */
+        ExposingSum: {
+            /**
+             * Format: uint64
+             * @description The ballots that are left in it.
+             */
+            ballots: number;
+            /** @description The names of the groups that none of them is in, if `within` does not single them out. */
+            outside: string[];
+            /**
+             * Format: uint64
+             * @description The number of people who cast those. Present if they are fewer than three. A holder of proxies is one person.
+             */
+            people?: number;
+            /** @description The title of its question. Omitted if the sum is that of all ballots. */
+            question?: string;
+            /**
+             * Format: uint64
+             * @description The ballots that paper ballots have replaced.
+             */
+            replaced: number;
+            /**
+             * Format: uint64
+             * @description How many of the ballots that are left have replaced one from another device. Whoever cast them could subtract them.
+             */
+            replaced_elsewhere: number;
+            /**
+             * Format: uint64
+             * @description The ballots that strikes have taken out.
+             */
+            struck: number;
+            /** @description The names of the groups that all its voters are in, if the question's rules add those up separately. */
+            within: string[];
+        };
+        /**
          * FactCorrection
          * @description A detail that differs between the roll and the list.
          */
@@ -8600,6 +8674,10 @@ export interface components {
             kind: components["schemas"]["GuardAlarmKind"];
             /** @description What home's history has lost. */
             losses?: components["schemas"]["GuardLosses"];
+            /** @description The public reasons for the strikes that took ballots out of them. At most five are listed. */
+            strike_reasons?: string[];
+            /** @description The sums that could expose voters. At most five are listed. */
+            sums?: components["schemas"]["ExposingSum"][];
             /** @description Present if it concerns only this vote of a meeting. The other votes go on. */
             vote?: string;
         };
@@ -8607,7 +8685,7 @@ export interface components {
          * @description The cause of an alarm.
          * @enum {string}
          */
-        GuardAlarmKind: "restored" | "rolled-back" | "second-history" | "changed-weight" | "unknown-voter" | "other-terms" | "closed-early" | "most-struck" | "too-few-voters" | "count-dropped" | "invalid-history" | "vanished" | "partner-restored" | "key-missing" | "other";
+        GuardAlarmKind: "restored" | "rolled-back" | "second-history" | "changed-weight" | "unknown-voter" | "other-terms" | "closed-early" | "most-struck" | "too-few-voters" | "count-dropped" | "invalid-history" | "vanished" | "partner-restored" | "key-missing" | "exposing-sum" | "other";
         /**
          * GuardCode
          * @description The code from a link that a partner has mailed to a member or to the scrutineer.
@@ -8648,6 +8726,32 @@ export interface components {
             trustee_steps: number;
         };
         /**
+         * GuardNotices
+         * @description What the number of objections is worth: how many members could object, and for how long.
+         */
+        GuardNotices: {
+            /**
+             * Format: uint64
+             * @description The members on the roll, including any who were struck.
+             */
+            members: number;
+            /**
+             * Format: uint16
+             * @description How many days they have to object, from the end of voting or the last notice, whichever is later.
+             */
+            objection_days: number;
+            /**
+             * Format: date-time
+             * @description When that time ends, by the partner's clock. Omitted while voting goes on. A late notice extends it.
+             */
+            objections_until?: string;
+            /**
+             * Format: uint64
+             * @description The members for whom the partner's mail server has accepted a notice that is up to date. A later bounce is not noticed.
+             */
+            told: number;
+        };
+        /**
          * GuardStanding
          * @description How a guarded election or meeting stands with its partner.
          */
@@ -8668,6 +8772,11 @@ export interface components {
              * @description When it destroyed its half of the key.
              */
             key_destroyed_at?: string;
+            /**
+             * @description How many members were told, and how long they can object. Present with `objections` or `awaits_scrutineer`, unless the
+             *     partner ran release 0.1.3 when it got their addresses.
+             */
+            notices?: components["schemas"]["GuardNotices"];
             /**
              * Format: uint64
              * @description The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
@@ -8693,10 +8802,12 @@ export interface components {
         GuardedBallot: {
             /** @description Its code. */
             code: string;
-            /** @description False if a later ballot, or one on paper, has replaced it. */
+            /** @description Whether it counts. If not, `fate` says why. */
             counts: boolean;
             /** @description The id of its election, or of its vote in a meeting. */
             election: string;
+            /** @description What has become of it. Omitted by older servers. */
+            fate?: components["schemas"]["BallotFate"];
             /**
              * Format: date-time
              * @description When it was recorded.
@@ -8723,6 +8834,11 @@ export interface components {
              * @description The number of voters whose online ballot counts.
              */
             voted: number;
+            /**
+             * @description Present if its sums may show how people voted. This server works that out from the roll that it has pinned, or for a
+             *     meeting's vote from who is entitled, while that vote is open.
+             */
+            warning?: components["schemas"]["SecrecyWarning"];
         };
         /**
          * GuardedElection
@@ -8915,12 +9031,22 @@ export interface components {
             v: 1;
         };
         /**
+         * @description The one job to which a helper is limited.
+         * @enum {string}
+         */
+        HelperDuty: "door" | "teller";
+        /**
          * Helpers
-         * @description A request to set the helpers of an election.
+         * @description A request to set the helpers of an election. Each list has e-mail addresses of accounts with the role `organiser`, and nobody
+         *     is in two lists.
          */
         Helpers: {
-            /** @description The complete new list of helpers: e-mail addresses of accounts with the role `organiser`. */
+            /** @description The complete new list of those who only work a meeting's door. If it is omitted, they stay, unless another list has them. */
+            door?: string[];
+            /** @description The complete new list of helpers who have all of the organiser's rights. */
             helpers: string[];
+            /** @description The complete new list of those who only count paper ballots. If it is omitted, they stay, unless another list has them. */
+            tellers?: string[];
         };
         /**
          * Holder
@@ -10834,6 +10960,8 @@ export interface components {
             is_closed: boolean;
             /** @description Whether it is a meeting. */
             is_meeting: boolean;
+            /** @description Present once that time has passed by the partner's clock. */
+            is_too_late?: boolean;
             /**
              * Format: uint64
              * @description How often their key was replaced, as it is on a new device.
@@ -10841,6 +10969,11 @@ export interface components {
             key_changes: number;
             /** @description The member's name. */
             name: string;
+            /**
+             * Format: date-time
+             * @description Until when they can object. Omitted while voting goes on.
+             */
+            objections_until?: string;
             /** @description The address of the partner's page about the election, with a pass if that needs one. */
             page: string;
             /**
@@ -13014,6 +13147,11 @@ export interface components {
             last_seen_at?: string;
             /** @description The organisation that operates the other server. */
             name: string;
+            /**
+             * Format: uint16
+             * @description How many days members have to object. Omitted if the partner runs release 0.1.3, which takes objections until home erases.
+             */
+            objection_days?: number;
             /** @description What keeps the pairing from working, in one English sentence. */
             problem?: string;
             /** @description What the other server is to this one. */
@@ -13037,6 +13175,11 @@ export interface components {
          * @description A change of a pairing. What is omitted stays as it is.
          */
         PairingChange: {
+            /**
+             * Format: uint16
+             * @description At the partner: how many days members have to object, from 3 to 90. An election that is announced keeps its period.
+             */
+            objection_days?: number;
             /** @description At the partner: who approves them. With an empty address, members are no longer told. */
             scrutineer?: components["schemas"]["Scrutineer"];
             /** @description At home: whether the partner gets the names and addresses of the voters. */
@@ -14790,6 +14933,8 @@ export interface components {
             home_name: string;
             /** @description Whether there is no earlier list to compare with. */
             is_first: boolean;
+            /** @description How many members were told, and how long they can object. */
+            notices?: components["schemas"]["GuardNotices"];
             /** @description The members who say "That was not me". */
             objections: components["schemas"]["ScrutinyMember"][];
             /** @description Members who are no longer there. */
@@ -14937,7 +15082,7 @@ export interface components {
             few?: number;
             /** @description The same for the groups that a question's rules add up separately. Omitted if none is at risk. */
             groups?: components["schemas"]["GroupDisclosure"][];
-            /** @description Present with `few` if a partner guards the vote. It decrypts nothing that so few people have voted on. */
+            /** @description Present with `few` if a partner guards the vote. It raises an alarm before it decrypts what so few people have voted on. */
             uncountable?: boolean;
             /** @description Whether the totals are likely to add up in only one way. A holder's ballots count as one weight. */
             weights: boolean;
@@ -15517,13 +15662,17 @@ export interface components {
         };
         /**
          * Team
-         * @description The people who run an election, apart from administrators.
+         * @description The people who run an election or help with it, apart from administrators.
          */
         Team: {
-            /** @description The organisers who were added to the team. */
+            /** @description The helpers who only work the door. Omitted if there are none. */
+            door?: components["schemas"]["TeamMember"][];
+            /** @description The helpers who have all of the organiser's rights. */
             helpers: components["schemas"]["TeamMember"][];
             /** @description The election's creator. Omitted if the office created it or the account no longer exists. */
             organiser?: components["schemas"]["TeamMember"] & unknown;
+            /** @description The helpers who only count paper ballots. Omitted if there are none. */
+            tellers?: components["schemas"]["TeamMember"][];
             /** @description The value for `If-Match`. It changes with every update. */
             version: string;
         };
