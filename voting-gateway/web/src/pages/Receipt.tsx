@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { useQueries, useQuery } from '@tanstack/react-query';
 import { lazy, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link, useParams } from 'wouter';
@@ -13,6 +13,7 @@ import { fateQuery } from '../services/fate';
 import { reduceMe } from '../services/live';
 import { ownReceipt } from '../services/ownReceipt';
 import { isFresh } from '../services/receipts';
+import { verifiedQuery } from '../services/verifyReceipt';
 import { useAccount } from '../session';
 import { browserStorage } from '../storage';
 import { ButtonLink } from '../ui/Button';
@@ -39,6 +40,7 @@ export default function Receipt() {
   const { id = '' } = useParams();
   const t = useTranslations('receipt');
   const about = useTranslations('election');
+  const casting = useTranslations('cast');
   const account = useAccount();
   const { data, error, isLoading } = useQuery(electionQuery(id));
   const election = useTranslated(data);
@@ -52,6 +54,8 @@ export default function Receipt() {
     placeholderData: (shown) => (shown?.receipt.ballot_hash === hash ? shown : undefined),
   });
   const own = receipt.data?.receipt;
+  const [verified] = useQueries({ queries: own ? [verifiedQuery(own)] : [] });
+  const verdict = verified?.data?.check.verdict;
   const canStaySealed = !!election?.sealing && isOver(election.phase);
   // Otherwise only a strike or a cancellation can undo a ballot, and the standing tells of those.
   const canBeUndone = election?.revote === 'last-counts' || !!election?.paper || !!election?.meeting || canStaySealed;
@@ -104,6 +108,16 @@ export default function Receipt() {
     );
   }
   if (own && !isFresh(own) && (isLoading || fate.isLoading)) return <Skeleton />;
+  // The stub asks again after a failure, and must stay on the page meanwhile.
+  if (verified?.isLoading && !verified.isFetched) return <Skeleton />;
+  if (own && verdict === 'invalid') {
+    return (
+      <Page key="unproven" title={casting('unprovenTitle')} lead={casting('unprovenBody')} mark="danger" back={back} narrow>
+        <Stub receipt={own} election={election} />
+        <WayBack />
+      </Page>
+    );
+  }
   // Somebody who has voted on paper has still voted, and is told below which ballot counts.
   if (own && isVoid(fate.data) && fate.data !== 'replaced-by-paper') {
     return (
@@ -121,7 +135,7 @@ export default function Receipt() {
     );
   }
   const isContradicted = own !== undefined && !isFresh(own) && hash !== undefined && hash !== own.ballot_hash;
-  const counts = fate.data ? fate.data === 'counts' : !fate.error && !isContradicted;
+  const counts = verdict === 'recorded' && (fate.data ? fate.data === 'counts' : !fate.error && !isContradicted);
   // The gateway may be about to name a ballot that was cast on another device.
   if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (

@@ -10,7 +10,7 @@ const keyOf = (accountId: string, electionId: string): string => `${PREFIX}${acc
 const earlierKeyOf = (accountId: string, electionId: string): string => `voting.earlier-receipts.${accountId}.${electionId}`;
 
 /** The key of the query that verifies a receipt. */
-export const verifiedKey = ({ ballot_hash, proof }: Receipt) => ['verified', ballot_hash, proof.length];
+export const verifiedKey = ({ proof }: Receipt) => ['verified', proof];
 
 /** The proofs of the receipts that have arrived since the page was loaded. */
 const fresh = new Set<string>();

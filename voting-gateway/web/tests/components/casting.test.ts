@@ -329,6 +329,9 @@ it('shows no success on an election’s page for a receipt that proves nothing',
   await visit(`/app/elections/${id}`);
   await sees('The receipt for your vote is not valid');
   expect(all('.notice-success')).toEqual([]);
+  await follow('My receipt');
+  await sees('Your code');
+  expect(all('h1').map((title) => title.textContent)).toEqual(['The receipt for your vote is not valid']);
 });
 
 it('numbers a ballot after one that another tab has cast, and tells of the first one’s fate', async () => {
