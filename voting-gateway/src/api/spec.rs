@@ -155,6 +155,7 @@ const WITH_LATER_FIELDS: &[&str] = &[
     "Election",
     "ElectionResult",
     "ErasureStatus",
+    "GuardAlarm",
     "GuardedElection",
     "LateRequest",
     "LiveTally",
