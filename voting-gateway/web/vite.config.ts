@@ -20,6 +20,9 @@ const LOCALES = fileURLToPath(new URL('src/locales', import.meta.url));
 
 const ALWAYS_LOADED = new RegExp(`/(${APPLICATION}|index|rolldown-runtime)-[\\w-]{8}\\.js$`);
 
+/** What only a link that fails needs. It can spare a round trip, whereas every voter would load the list of its files. */
+const FOR_FAILED_LINKS = /\/(DeadLink|LostCode|Refused|ResendLink)-[\w-]{8}\.js$/;
+
 const openapi = JSON.parse(readFileSync(new URL('../openapi.json', import.meta.url), 'utf8')) as { paths: object };
 
 /** The oldest browsers that can vote, named as in MDN's compatibility data. `tests/unit/compat/` checks the build against them. */
@@ -67,19 +70,35 @@ const tablesOfForms: Plugin = {
 };
 
 /**
- * The chunk `casting` gets its own copy of small modules that organisers' pages use too. Those pages would otherwise load all of it.
- * Only a module without state may be listed.
+ * The chunk `casting` gets its own copy of modules that other pages use too. Those pages would otherwise load all of it, and it would
+ * hold the exports that only they need. Only a module without state may be listed.
  */
 const copiesForCasting: Plugin = {
   name: 'copies-for-casting',
   apply: 'build',
   enforce: 'pre',
   resolveId: {
-    filter: { id: /(^uqr|\/(bar|enums|question|text)\.js|^\.\/(cancelled|partner)|\/(Operators|QrCode|saveReceipt))$/ },
+    filter: { id: /(^uqr|^@noble\/.+|\/(_md|_u64|curve|edwards|modular|utils)\.js|\/(bar|enums|question|text)\.js|^\.\/(cancelled|partner)|\/(Operators|QrCode|saveReceipt))$/ },
     async handler(id, importer = '') {
-      if (!/\/src\/(ballot\/(definition|genesis|statutes)\.|bylaws\/codec\.|pages\/(Receipt\.|check\/Stub\.|meeting\/phone\/(Attendance|Receipts)\.))|\?casting$/.test(importer)) return null;
+      if (!/\/src\/(ballot\/(definition|genesis|statutes|strict)\.|bylaws\/codec\.|pages\/(Receipt\.|check\/Stub\.|meeting\/phone\/(Attendance|Receipts)\.))|\?casting$/.test(importer)) return null;
       const found = await this.resolve(id, importer);
       return found && `${found.id}?casting`;
+    },
+  },
+};
+
+/** Shortens that chunk's copy of the curve, which every voter loads before their ballot is signed. */
+const leanCurve: Plugin = {
+  name: 'lean-curve',
+  apply: 'build',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /\/@noble\/.+\?casting$/ },
+    handler(code) {
+      // Only Ristretto's classes have static fields at this depth. Rewritten for older browsers, those would keep the unused classes alive.
+      const withoutRistretto = code.replace(/^ {4}static \w+(;| =[^;]+;)/gm, '');
+      // The library still throws. Its messages are for programmers, and no page shows them.
+      return { code: withoutRistretto.replace(/(throw new \w*Error)\([^;]*\);$/gm, '$1();'), map: null };
     },
   },
 };
@@ -91,7 +110,7 @@ const transform = { assumptions: { setPublicClassFields: true } };
 const PROOF_TESTS = ['sdk/src/{audit,sealing}/**/*.test.ts', 'sdk/src/ballot/{epochs,receipt.vectors}.test.ts', 'src/pages/trustee/tasks.test.ts'];
 
 export default defineConfig({
-  plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesForCasting],
+  plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesForCasting, leanCurve],
   // Safari 14.0 lacks logical shorthands, and Vite cannot rewrite those that hold a variable. Every language here runs left to right.
   css: { postcss: { plugins: [logical()] } },
   // Relative URLs work below any base path. The gateway rewrites those in index.html.
@@ -104,11 +123,19 @@ export default defineConfig({
     },
   },
   build: {
-    target: [`chrome${oldest.chrome}`, `edge${oldest.edge}`, `firefox${oldest.firefox}`, `safari${oldest.safari}`, `ios${oldest.safari_ios}`],
+    // The oldest browsers know this edition. Naming them would spell out every `?.`, for a fault that `tests/unit/compat/` rules out.
+    target: 'es2020',
+    cssTarget: [`chrome${oldest.chrome}`, `edge${oldest.edge}`, `firefox${oldest.firefox}`, `safari${oldest.safari}`, `ios${oldest.safari_ios}`],
     // The content security policy allows no data: addresses.
     assetsInlineLimit: 0,
     // Each chunk lists the files that its lazy imports need. Those that index.html loads would only lengthen the lists.
-    modulePreload: { polyfill: false, resolveDependencies: (_, files, { hostType }) => files.filter((file) => hostType === 'html' || !ALWAYS_LOADED.test(file)) },
+    modulePreload: {
+      polyfill: false,
+      resolveDependencies(name, files, { hostType }) {
+        if (hostType === 'html') return files;
+        return FOR_FAILED_LINKS.test(name) ? [] : files.filter((file) => !ALWAYS_LOADED.test(file));
+      },
+    },
     reportCompressedSize: false,
     rolldownOptions: {
       transform,

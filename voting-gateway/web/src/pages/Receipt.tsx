@@ -1,4 +1,4 @@
-import { useQueries, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link, useParams } from 'wouter';
@@ -54,8 +54,8 @@ export default function Receipt() {
     placeholderData: (shown) => (shown?.receipt.ballot_hash === hash ? shown : undefined),
   });
   const own = receipt.data?.receipt;
-  const [verified] = useQueries({ queries: own ? [verifiedQuery(own)] : [] });
-  const verdict = verified?.data?.check.verdict;
+  const verified = useQuery(verifiedQuery(own));
+  const verdict = verified.data?.check.verdict;
   const canStaySealed = !!election?.sealing && isOver(election.phase);
   // Otherwise only a strike or a cancellation can undo a ballot, and the standing tells of those.
   const canBeUndone = election?.revote === 'last-counts' || !!election?.paper || !!election?.meeting || canStaySealed;
@@ -109,7 +109,7 @@ export default function Receipt() {
   }
   if (own && !isFresh(own) && (isLoading || fate.isLoading)) return <Skeleton />;
   // The stub asks again after a failure, and must stay on the page meanwhile.
-  if (verified?.isLoading && !verified.isFetched) return <Skeleton />;
+  if (verified.isLoading && !verified.isFetched) return <Skeleton />;
   if (own && verdict === 'invalid') {
     return (
       <Page key="unproven" title={casting('unprovenTitle')} lead={casting('unprovenBody')} mark="danger" back={back} narrow>

@@ -10,7 +10,7 @@ const keyOf = (accountId: string, electionId: string): string => `${PREFIX}${acc
 const earlierKeyOf = (accountId: string, electionId: string): string => `voting.earlier-receipts.${accountId}.${electionId}`;
 
 /** The key of the query that verifies a receipt. */
-export const verifiedKey = ({ proof }: Receipt) => ['verified', proof];
+export const verifiedKey = (receipt: Receipt | undefined) => ['verified', receipt?.proof];
 
 /** The proofs of the receipts that have arrived since the page was loaded. */
 const fresh = new Set<string>();

@@ -1,5 +1,5 @@
 /** Verifies a receipt, and compares its genesis with the pinned one. */
-import { queryOptions } from '@tanstack/react-query';
+import { queryOptions, skipToken } from '@tanstack/react-query';
 import type { Receipt } from 'voting-sdk/api/types';
 import type { ReceiptCheck } from 'voting-sdk/ballot';
 import { checkSavedReceipt } from 'voting-sdk/vote/receipts';
@@ -19,5 +19,6 @@ export async function verifyReceipt(receipt: Receipt): Promise<CheckedReceipt> {
   return { receipt, check, knownNetwork: isKnownNetwork(check.genesis) };
 }
 
-export const verifiedQuery = (receipt: Receipt) =>
-  queryOptions({ queryKey: verifiedKey(receipt), queryFn: () => verifyReceipt(receipt), staleTime: Infinity });
+/** It waits while there is no receipt. */
+export const verifiedQuery = (receipt: Receipt | undefined) =>
+  queryOptions({ queryKey: verifiedKey(receipt), queryFn: receipt ? () => verifyReceipt(receipt) : skipToken, staleTime: Infinity });

@@ -1,34 +1,25 @@
 /**
- * Builds, signs and parses ballots (docs/SPEC.md, section 10). A ballot binds selections to one election, key and sequence
+ * Builds and signs ballots (docs/SPEC.md, section 10). A ballot binds selections to one election, key and sequence
  * number. Sealed elections use the same format, with selections that `../sealing` has encrypted.
  */
 import { isAbsent } from './absent.js';
-import { toBase64 } from './base64.js';
-import { codeOfHash } from './code.js';
+import { concat, encode } from './codec.js';
+import { contextOf, type ShownDefinition } from './definition.js';
 import {
-  type Codec,
-  concat,
-  constant,
-  decode,
-  encode,
-  enumeration,
-  fixed,
-  Malformed,
-  struct,
-  u16,
-  u32,
-  vec,
-} from './codec.js';
-import type { ShownDefinition } from './definition.js';
-import { digest, digestParts, tagged } from './hash.js';
+  type BallotContent,
+  ballotContent,
+  MAX_BALLOT_BYTES,
+  parseSignedBallot,
+  type Selection,
+  type SignedBallot,
+  SKIPPED,
+  TAG,
+} from './format.js';
+import { digestParts, tagged } from './hash.js';
 import type { VoterKey } from './key.js';
-import { type SealedSelection, sealedSelection } from './sealed.js';
 
-/** A voter's choice in one contest, in the API's form. Options are indices from 0; rankings are best first. */
-export type Selection = 'blank' | { marks: number[] } | { scores: [number, number][] } | { ranking: number[][] };
-
-/** A selection on a ballot: plain or encrypted. */
-export type BallotSelection = Selection | { sealed: SealedSelection };
+export type { BallotContent, BallotSelection, Selection, SignedBallot } from './format.js';
+export { ballotContent, parseSignedBallot, ranking } from './format.js';
 
 /** The election and sequence number that a ballot is bound to. */
 export interface BallotContext {
@@ -43,32 +34,6 @@ export interface BallotContext {
   definition?: ShownDefinition;
 }
 
-/** The signed part of a ballot. */
-export interface BallotContent {
-  election: string;
-  /** Binds the ballot to one definition in one chain, and in a sealed election also to H_E. */
-  context: string;
-  voter: string;
-  sequence: number;
-  selections: BallotSelection[];
-}
-
-/** A signed ballot. Resending it is safe: the same bytes count once. */
-export interface SignedBallot {
-  electionId: string;
-  /** The encoded content, followed by the signature. */
-  bytes: Uint8Array;
-  base64: string;
-  /** Digest of the content, which identifies the ballot. */
-  hash: string;
-  /** The short form of the hash that voters note down. */
-  code: string;
-  selections: BallotSelection[];
-  /** The key that signed it. */
-  voter: string;
-  madeAt: string;
-}
-
 /** Why no ballot could be made. */
 export class BallotError extends Error {
   override readonly name = 'BallotError';
@@ -81,65 +46,7 @@ export class BallotError extends Error {
   }
 }
 
-const TAG = 'voting/ballot/v1';
-/** Longest ballot in bytes. */
-const MAX_BALLOT_BYTES = 61_440;
-const SIGNATURE_BYTES = 64;
 const MAX_CONTESTS = 50;
-/** Set where an option shares the rank of the one before it. */
-const SHARED = 0x8000;
-/** A rank that nobody is given. */
-const SKIPPED = 0x7fff;
-
-export const ranking: Codec<number[][]> = {
-  read(from) {
-    const tiers: number[][] = [];
-    for (const entry of vec(u16).read(from)) {
-      const option = entry & ~SHARED;
-      if ((entry & SHARED) === 0) tiers.push(option === SKIPPED ? [] : [option]);
-      else if (option === SKIPPED || !tiers.at(-1)?.length) throw new Malformed('a rank is shared with nobody');
-      else tiers.at(-1)?.push(option);
-    }
-    return tiers;
-  },
-  write(to, tiers) {
-    const value = tiers.slice(0, tiers.findLastIndex((tier) => tier.length > 0) + 1);
-    const entries = value.map((tier) => [...tier].sort((one, other) => one - other));
-    vec(u16).write(
-      to,
-      entries.flatMap((tier) =>
-        tier.length === 0 ? [SKIPPED] : tier.map((option, at) => (at > 0 ? option | SHARED : option)),
-      ),
-    );
-  },
-};
-
-const score: Codec<[number, number]> = {
-  read: (from) => [u16.read(from), u16.read(from)],
-  write(to, [option, points]) {
-    u16.write(to, option);
-    u16.write(to, points);
-  },
-};
-
-const selection: Codec<BallotSelection> = enumeration<BallotSelection>(
-  [
-    constant('blank'),
-    struct<{ marks: number[] }>({ marks: vec(u16) }),
-    struct<{ scores: [number, number][] }>({ scores: vec(score) }),
-    struct<{ ranking: number[][] }>({ ranking }),
-    struct<{ sealed: SealedSelection }>({ sealed: sealedSelection }),
-  ],
-  (value) => (value === 'blank' ? 0 : 'marks' in value ? 1 : 'scores' in value ? 2 : 'ranking' in value ? 3 : 4),
-);
-
-export const ballotContent: Codec<BallotContent> = struct<BallotContent>({
-  election: fixed(16),
-  context: fixed(32),
-  voter: fixed(32),
-  sequence: u32,
-  selections: vec(selection),
-});
 
 /** Makes a ballot and signs it. Options may be named in any order; the order of ranks is kept. */
 export async function makeBallot(
@@ -180,22 +87,6 @@ export async function signBallot(content: BallotContent, key: VoterKey): Promise
   return parseSignedBallot(concat(bytes, signature), new Date().toISOString());
 }
 
-/** Parses a signed ballot without verifying the signature. Throws `Malformed`. */
-export async function parseSignedBallot(bytes: Uint8Array, madeAt: string): Promise<SignedBallot> {
-  const value = decode(ballotContent, bytes.subarray(0, Math.max(0, bytes.length - SIGNATURE_BYTES)), MAX_BALLOT_BYTES);
-  const hash = await digest(TAG, ballotContent, value);
-  return {
-    electionId: value.election,
-    bytes,
-    base64: toBase64(bytes),
-    hash,
-    code: codeOfHash(hash),
-    selections: value.selections,
-    voter: value.voter,
-    madeAt,
-  };
-}
-
 /** Hash of the ledger's entry that casts a signed ballot. */
 export function entryHash(signedBallot: Uint8Array): Promise<string> {
   return digestParts('voting/entry/v1', Uint8Array.of(2), signedBallot);
@@ -213,8 +104,6 @@ async function checkContext({ electionId, context, chain, sequence, definition }
     throw new BallotError('invalid_context', `the sequence is ${sequence}, it must be a whole number from 1`);
   }
   if (!definition) return;
-  // A page that only shows a ballot, or resumes one, does without this code.
-  const { contextOf } = await import('./definition.js');
   if (definition.id !== electionId || (await contextOf(definition, chain)) !== context) {
     throw new BallotError('wrong_context', 'the ballot would be bound to another election than the one shown');
   }

@@ -6,6 +6,8 @@ import { Problem } from '../api/problem.js';
 import { concat, equal, hex, unhex } from './codec.js';
 import { digestParts } from './hash.js';
 import { normalizeInput } from './input.js';
+import { keyProof } from './keyProof.js';
+import { publicKey } from './strict.js';
 
 const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const CHECKSUM_BYTES = 3;
@@ -23,7 +25,6 @@ export async function parseLinkKey(code: string, electionId: string | undefined)
   const seed = await decodeSeed(normalizeInput(code));
   if (seed === null || !/^[0-9a-f]{32}$/.test(electionId ?? '')) throw new Problem({ code: 'invalid_voter_key', status: 422 });
   const election = electionId as string;
-  const [{ publicKey }, { keyProof }] = await Promise.all([import('./strict.js'), import('./keyProof.js')]);
   return { proof: await keyProof(election, seed), seed, publicKey: hex(publicKey(seed)) };
 }
 

@@ -1,6 +1,6 @@
 /** Stores signed ballots until their outcome is known. The bytes are enough, and resending them is always safe. */
-import { parseSignedBallot, type SignedBallot } from './ballot.js';
 import { Malformed } from './codec.js';
+import { parseSignedBallot, type SignedBallot } from './format.js';
 import { read, remove, write } from './store.js';
 
 interface StoredBallot {

@@ -48,8 +48,6 @@ export function castSeams(given: Booth, filled: Paper | undefined, hooks: CastHo
         const [{ signOpen }, proof] = await Promise.all([
           import('./open.js'),
           given.electionProof?.() ?? gateway.electionProof(election.id),
-          // Signing would load this one round trip later.
-          import('../ballot/definition.js'),
           // Verifying the receipt then needs no further request.
           loadVerifier(),
         ]);

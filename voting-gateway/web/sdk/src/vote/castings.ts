@@ -117,7 +117,7 @@ export class Castings {
       const note = notes[at];
       if (note && this.runs.has(note.id)) continue;
       if (note && (note.at !== 'untraced' || note.problem.ballotHash !== ballot?.hash)) {
-        this.show({ id: note.id, slot, state: { at: note.at, problem: new Problem(note.problem) } });
+        this.put({ id: note.id, slot, state: { at: note.at, problem: new Problem(note.problem) } });
       } else if (ballot && !taken.has(ballot.hash)) {
         taken.add(ballot.hash);
         const run = new CastRun(station.seams(slot));
@@ -174,7 +174,7 @@ export class Castings {
     run.subscribe(() => {
       const casting = { id, slot, state: run.current() };
       this.record(id, noteOf(casting));
-      this.show(casting);
+      this.put(casting);
     });
   }
 
@@ -186,7 +186,7 @@ export class Castings {
     this.station.writeJournal(notes);
   }
 
-  private show(casting: Casting): void {
+  private put(casting: Casting): void {
     const isKnown = this.all.some(({ id }) => id === casting.id);
     this.publish(isKnown ? this.all.map((one) => (one.id === casting.id ? casting : one)) : [...this.all, casting]);
   }

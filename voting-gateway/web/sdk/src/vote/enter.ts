@@ -1,6 +1,5 @@
 import type { Account } from '../api/types.js';
 import { isKey } from '../ballot/input.js';
-import { parseLinkKey } from '../ballot/linkKey.js';
 import type { Wallet } from './wallet.js';
 
 /**
@@ -13,7 +12,8 @@ export async function enterWith(
   secret: string,
   signIn: (code: string) => Promise<Account>,
 ): Promise<Account> {
-  const key = isKey(secret) ? await parseLinkKey(secret, electionId) : null;
+  // Most links hold an access code, and do without this code.
+  const key = isKey(secret) ? await (await import('../ballot/linkKey.js')).parseLinkKey(secret, electionId) : null;
   const account = await signIn(key?.proof ?? secret);
   if (key && electionId) await wallet.storeKey([account.id, electionId], key.seed, key.publicKey);
   return account;

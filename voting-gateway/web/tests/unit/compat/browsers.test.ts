@@ -33,9 +33,12 @@ describe('the oldest browsers', () => {
 });
 
 describe('the check', () => {
-  it.each(['await a', 'a ??= b', 'class A { #b }', 'class A { static {} }', '/a/v'])('refuses the syntax %s', (code) => {
-    expect(() => tooNewInScript(code)).toThrow(SyntaxError);
-  });
+  it.each(['await a', 'a ??= b', 'class A { #b }', 'class A { static {} }', '/a/v', 'a?.b(...c, d).e'])(
+    'refuses the syntax %s',
+    (code) => {
+      expect(() => tooNewInScript(code)).toThrow(SyntaxError);
+    },
+  );
 
   it.each([
     ['AbortSignal.any(a)', 'any_static'],

@@ -13,7 +13,7 @@ export interface Handled {
 }
 
 const PAGES = /^(?!(counter|keeper|mixer|verifier|worker)-)/;
-const CURVE = /^(casting|keeper|verifier|worker)-/;
+const CURVE = /^(casting|keeper|SealCheck|sha2|verifier|worker)-/;
 
 export const HANDLED: readonly Handled[] = [
   { feature: /Array\.(at|findLastIndex)|Object\.hasOwn|setBigUint64/, where: /^(?!(counter|mixer)-)/, why: 'polyfills.ts' },
@@ -30,8 +30,9 @@ export const HANDLED: readonly Handled[] = [
     where: /^(meetings|useOpenQuestion|Wizard)-/,
     why: 'the editor has a function of this name',
   },
-  { feature: /BarcodeDetector/, where: /^Paper(Problem)?-/, why: 'asked for first' },
+  { feature: /BarcodeDetector/, where: /^codeField-/, why: 'asked for first' },
   { feature: /ArrayBuffer\.resize/, where: /^qrReader-/, why: 'the library has a function of this name' },
+  { feature: /Intl\.supportedValuesOf/, where: /^decisions-/, why: 'asked for first' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
   { feature: /Navigator\.wakeLock/, where: /^useWakeLock-/, why: 'asked for first' },
   { feature: /Navigator\.share/, where: /^casting-/, why: 'asked for first' },

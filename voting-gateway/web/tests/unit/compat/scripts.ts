@@ -111,10 +111,22 @@ function* featuresOf(node: AnyNode): Iterable<string> {
   }
 }
 
+/** Chrome before 91 crashes on a call that spreads its arguments within an optional chain. */
+function refuseSpreadInChain(node: AnyNode): void {
+  let link: AnyNode | undefined = node.type === 'ChainExpression' ? node.expression : undefined;
+  while (link?.type === 'CallExpression' || link?.type === 'MemberExpression') {
+    if (link.type === 'CallExpression' && link.arguments.some(({ type }) => type === 'SpreadElement')) {
+      throw new SyntaxError(`an optional chain spreads its arguments at ${link.start}`);
+    }
+    link = link.type === 'CallExpression' ? link.callee : link.object;
+  }
+}
+
 /** Returns the features that are too new. Throws `SyntaxError` if the syntax is. */
 export function tooNewInScript(code: string): Set<string> {
   const used = new Set<string>();
   full(parse(code, { ecmaVersion: EDITION, sourceType: 'module' }), (node) => {
+    refuseSpreadInChain(node as AnyNode);
     for (const feature of featuresOf(node as AnyNode)) used.add(feature);
   });
   return new Set([...used].filter((feature) => isTooNew(feature)));

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Change } from '../../account/Change';
-import './words.css';
+import '../../../styles/desk.css';
 import { confirmPairing, endPairing, type Pairing } from './service';
 
 export function Words({ pairing: { id, name, role, state, words } }: { pairing: Pairing }): ReactNode {
