@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use voting_api::{GuardNotices, GuardStanding, PairingChange, PairingList, PairingState, Scrutineer, ScrutinyMember};
+use voting_api::{
+    GuardNotices, GuardStanding, PairingChange, PairingList, PairingState, Scrutineer, ScrutinyList, ScrutinyMember, VoterFacts,
+};
 use voting_client::minutes::MinutesOptions;
 use voting_client::{Choice, Question};
 use voting_core::seams::Clock as _;
@@ -227,6 +229,29 @@ async fn a_member_whose_notice_the_mail_server_refuses_does_not_count_as_told() 
     let text = minutes(&pair, id).await;
     assert_has(&text, &[&format!("{PARTNER} had told 0 of 3 members")]);
     assert!(!text.contains("no objections"), "{text}");
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_notice_to_an_address_that_was_then_replaced_does_not_count_as_told() {
+    let pair = Pair::start().await;
+    tell_members(&pair).await;
+    pair.partner.refuse_mail_to(NEW_ADDRESS);
+    let id = pair.open(board(), members(3)).await;
+    approve(&pair, id).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    let former = code_in_mail(&pair, MEMBERS[1].1, id, "notice", "A ballot was cast in your name").await;
+    let moved = VoterFacts { email: Some(NEW_ADDRESS.to_owned()), ..VoterFacts::default() };
+    pair.home.election(id).correct_voter("2", &moved).await.unwrap();
+    let public = pair.partner.client().guarded(id);
+    let scrutineers = code_in_mail(&pair, SCRUTINEER, id, "list", "until you approve").await;
+    let list = seen(async || public.scrutiny(&scrutineers).await.unwrap(), |list: &ScrutinyList| !list.changed.is_empty()).await;
+    pair.finish(id).await;
+    told(&pair, id, 3).await;
+
+    public.approve(&scrutineers, &list.version).await.unwrap();
+    assert_refused(public.notice(&former).await, "unknown_notice", "");
+    assert_eq!(told(&pair, id, 2).await.members, 3);
     pair.stop().await;
 }
 

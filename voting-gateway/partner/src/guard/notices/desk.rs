@@ -6,7 +6,7 @@
 //! | `notices-list-DIGEST` | the offered list, and the approved one |
 //! | `notices-mark:HASH` | a [`Mark`], by the hash of the code in its address's links |
 //! | `notices-objection:PSEUDONYM` | a member who objects, with their name and address |
-//! | `notices-sent:PSEUDONYM:DEEDS:IS_FINAL` | when the mail server accepted the notice that told a member this |
+//! | `notices-sent:PSEUDONYM:HASH:IS_FINAL` | when the mail server accepted a notice, by the hash of its deeds and its address's code |
 
 use std::sync::Arc;
 

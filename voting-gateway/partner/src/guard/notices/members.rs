@@ -68,7 +68,7 @@ impl Progress {
         }
         // The queue is looked at first, so that no mail slips through between the two.
         let are_under_way = desk.guard.mail.has_guest_mail(desk.record.id).await?;
-        desk.count_told(&self.replayed.deeds, self.stage).await?;
+        desk.count_told(&self.list, &self.replayed.deeds, self.stage).await?;
         self.count_from = Instant::now() + COUNT_GAP_PER_MEMBER.saturating_mul(self.list.0.len() as u32);
         Ok(if are_under_way { Next::Soon } else { Next::Idle })
     }
@@ -135,7 +135,7 @@ impl Turn<'_> {
             Account { title: title_in(&replayed.election, language), done, holder: progress.list.name_of(done.holder), votes };
         let told = mark.told.after(&done, stage);
         let letter = self.writer.notice(language, (&member.name, email), &code, due, &account);
-        let sent = self.desk.sent_key(&pseudonym, &done, stage.has_ended())?;
+        let sent = self.desk.sent_key(&pseudonym, email, &done, stage.has_ended())?;
         self.post.add_notice(self.desk, sent, &format!("{code} {}", digest_of(&told)), letter)?;
         self.marks.push(put(Mark::key(self.desk.record.id, &code)?, &Mark { member: pseudonym, told, is_replaced: false })?);
         Ok(())

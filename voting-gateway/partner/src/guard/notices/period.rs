@@ -14,6 +14,7 @@ use super::Next;
 use super::deeds::{Deeds, Done};
 use super::desk::{Desk, SENT_PREFIX, State};
 use super::due::Stage;
+use super::list::List;
 use crate::guard::Guard;
 use crate::guard::record::{Guarded, HomeRecord};
 use crate::guard::storage::{TAG, data_key, data_path};
@@ -27,14 +28,16 @@ const LAST_MAILS_WITHIN: Duration = DAY.saturating_mul(7);
 const SCRUTINY_AFTERWARDS: Duration = DAY.saturating_mul(7);
 
 impl Desk<'_> {
-    /// Returns where the mail queue notes that a notice was accepted. The name says what the notice has told.
-    pub(super) fn sent_key(&self, member: &Pseudonym, done: &Done, is_final: bool) -> Result<StoreKey, StoreError> {
+    /// Returns where the mail queue notes that a notice was accepted. The name says what the notice has told, and at which address.
+    pub(super) fn sent_key(&self, member: &Pseudonym, email: &str, done: &Done, is_final: bool) -> Result<StoreKey, StoreError> {
         let deeds = done.digest.unwrap_or(Digest::ZERO);
-        data_key(self.record.id, &format!("{SENT_PREFIX}{member}:{deeds}:{is_final}"))
+        let code = self.member_code(member, email);
+        let notice = Digest::of_parts("voting/partner-sent/v1", &[&deeds.0, code.as_bytes()]);
+        data_key(self.record.id, &format!("{SENT_PREFIX}{member}:{notice}:{is_final}"))
     }
 
     /// Counts the members who have had a notice that is still up to date, and moves the end of the period. It reads all their records.
-    pub(super) async fn count_told(&mut self, deeds: &Deeds, stage: Stage) -> Result<(), StoreError> {
+    pub(super) async fn count_told(&mut self, approved: &List, deeds: &Deeds, stage: Stage) -> Result<(), StoreError> {
         let Some(days) = self.state.objection_days else { return Ok(()) };
         let prefix = data_path(self.record.id, SENT_PREFIX);
         let mut pager = Pager::new(self.guard.storage.0.as_ref(), TAG, prefix.clone());
@@ -46,9 +49,11 @@ impl Desk<'_> {
                 let name = key.path().strip_prefix(prefix.as_str()).and_then(|rest| rest.split(':').next());
                 let member = name.and_then(|name| name.parse::<Pseudonym>().ok());
                 let member = member.ok_or_else(|| StoreError::Damaged(format!("{} names no member", key.path())))?;
+                // The link in a notice stops working when its address is replaced.
+                let Some(email) = approved.0.get(&member).and_then(|contact| contact.email.as_deref()) else { continue };
                 let done = deeds.of(&member);
-                let is_final = key.path() == self.sent_key(&member, &done, true)?.path();
-                let is_earlier = key.path() == self.sent_key(&member, &done, false)?.path();
+                let is_final = key.path() == self.sent_key(&member, email, &done, true)?.path();
+                let is_earlier = key.path() == self.sent_key(&member, email, &done, false)?.path();
                 if is_final || (is_earlier && !stage.needs_final_notice(&done)) {
                     told.insert(member);
                 }
