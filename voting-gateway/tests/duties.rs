@@ -10,6 +10,7 @@ use voting_gateway::Role;
 
 use crate::organisers::{audit_log, someone};
 use crate::support::{Gateway, live};
+use crate::today::today;
 
 const MEMBERS: [&str; 3] = ["ann@example.org", "ben@example.org", "cem@example.org"];
 
@@ -56,6 +57,7 @@ async fn the_door_and_a_teller_do_their_jobs_and_see_no_held_result() {
     let door = client(&gateway, &dora).office().meeting(id);
     assert!(door.attendance(None).await.unwrap_err().has_code("unknown_election"), "a duty begins with the announcement");
     meeting.open_full().await.unwrap();
+    assert_eq!(today(&gateway, &dora).await, "meeting-in-session; ");
 
     let (_, shown) = gateway.get(&format!("/elections/{id}"), Some(&dora)).await;
     assert_eq!((&shown["duty"], &shown["managed"], &shown["eligible_voters"]), (&json!("door"), &json!(false), &json!([])));
@@ -80,11 +82,14 @@ async fn the_door_and_a_teller_do_their_jobs_and_see_no_held_result() {
     assert!(teller.mark_paper(&marked).await.unwrap_err().has_code("outside_duty"));
     vote.election().mark_paper(&marked).await.unwrap();
     vote.close_full().await.unwrap();
+    assert_eq!(today(&gateway, &theo).await, "; ", "a teller cannot begin before the list is final");
     vote.election().settle_paper_full(None).await.unwrap();
+    assert_eq!(today(&gateway, &theo).await, "count-paper; ");
     let figures = FiguresModel { valid: 1, votes: Some(vec![1, 0]), ..FiguresModel::default() };
     teller.count_paper_full(0, &figures).await.unwrap();
     vote.election().count_paper_full(0, &figures).await.unwrap();
     assert_eq!(vote.close_full().await.unwrap().held, Some(true));
+    assert_eq!(today(&gateway, &theo).await, "; ");
     for token in [&dora, &theo] {
         for path in [format!("/elections/{}/results", vote.id()), format!("/elections/{id}/bundle")] {
             assert_eq!(gateway.get(&path, Some(token)).await.1["code"], "results_hidden", "{path}");

@@ -15,7 +15,7 @@ use crate::support::mailing::{Club, post};
 use crate::support::{Gateway, key_of, marks};
 
 /// Lists what needs somebody, and then what is under way, as in `print-letters 2; voting 0`.
-async fn today(gateway: &Gateway, token: &str) -> String {
+pub(crate) async fn today(gateway: &Gateway, token: &str) -> String {
     let (status, today) = gateway.get("/today", Some(token)).await;
     assert_eq!(status, 200, "{today}");
     let line = |item: &Value| {

@@ -3,10 +3,13 @@
 //! Such a helper does not [run](Access::runs) the election, so everything else is closed to them, and so is every new route.
 //! No duty shows a voting link or a held result, changes the roll, or takes a ballot out of the count.
 
+use std::sync::Arc;
+
 use voting_api::HelperDuty;
 use voting_core::state::ElectionState;
 
 use super::service::Access;
+use super::teams;
 use crate::accounts::{Account, Role};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
@@ -45,6 +48,21 @@ impl Access {
             return Ok(None);
         }
         Ok(Some(duty))
+    }
+
+    /// Returns the unfinished elections and meetings in which a person has a duty.
+    pub(crate) async fn duties(&self, account: &Account) -> Result<Vec<(Arc<ElectionState>, HelperDuty)>, Problem> {
+        let mut duties = Vec::new();
+        for (id, team) in teams::all(self.store.as_ref()).await? {
+            if !team.duties.contains_key(&account.email) {
+                continue;
+            }
+            let Some(election) = self.ledgers.chains().election(id).filter(|one| !one.phase().is_finished()) else { continue };
+            if let Some(duty) = self.duty(account, &election).await? {
+                duties.push((election, duty));
+            }
+        }
+        Ok(duties)
     }
 
     /// Whether the caller runs the election, or has a duty in it that includes the current request.

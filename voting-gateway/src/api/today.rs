@@ -36,6 +36,12 @@ impl TodayApi {
         };
         let runs = |id: ElectionId| run.has(id);
         let mut today = desk.today(&caller.account, &runs, state.clock.now()).await?;
+        if !caller.is(Role::Admin) {
+            for (election, duty) in Box::pin(state.access.duties(&caller.account)).await? {
+                today.needs.extend(desk.on_duty(&election, duty, state.clock.now()));
+            }
+            today.needs.sort_by_key(|item| item.kind);
+        }
         today.needs.splice(0..0, outdated(state, &runs).await?);
         if caller.is(Role::Admin) {
             let troubles = super::troubles::current(state).await.into_iter().map(|(trouble, detail)| {

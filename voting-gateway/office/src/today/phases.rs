@@ -46,6 +46,11 @@ pub(super) fn awaits_trustees(election: &ElectionState) -> bool {
     is_guarded(election) && !election.duties().is_empty()
 }
 
+/// Tellers can begin only once the list of paper voters is final.
+pub(super) fn awaits_tellers(election: &ElectionState) -> bool {
+    election.awaits_paper() && election.paper().is_some_and(|paper| paper.is_settled())
+}
+
 pub(super) fn is_held(election: &ElectionState) -> bool {
     election.phase() == Phase::Tallied && Disclosure::of(election).is_some()
 }
@@ -80,7 +85,7 @@ fn is_ahead(meeting: &ElectionState) -> bool {
     meeting.phase() == Phase::Scheduled || (meeting.phase() == Phase::Open && meeting.proceedings().is_adjourned())
 }
 
-fn sitting(meeting: &ElectionState, now: Timestamp) -> Option<TodayItem> {
+pub(super) fn sitting(meeting: &ElectionState, now: Timestamp) -> Option<TodayItem> {
     if !is_ahead(meeting) {
         return (meeting.phase() == Phase::Open).then(|| item(TodayKind::MeetingInSession, meeting));
     }

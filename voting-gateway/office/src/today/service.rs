@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use voting_api::{GuardStanding, Today, TodayItem, TodayKind};
+use voting_api::{GuardStanding, HelperDuty, Today, TodayItem, TodayKind};
 use voting_core::election::{Phase, SERVER_TRUSTEE};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::mailings::{lacks_result, missed, missing_links, stuck};
-use super::phases::{DAY, awaits_trustees, counted, is_guarded, is_held, item, progress, step, timed};
+use super::phases::{DAY, awaits_tellers, awaits_trustees, counted, is_guarded, is_held, item, progress, sitting, step, timed};
 use crate::accounts::Account;
 use crate::elections::Elections;
 use crate::elections::partnered::awaits_partner;
@@ -102,6 +102,19 @@ impl Desk<'_> {
             items.sort_by_cached_key(|item| (item.kind, item.at.is_none(), item.at.clone(), item.title.clone()));
         }
         Ok(today)
+    }
+
+    /// Returns what needs a helper who has only this duty in an election or a meeting.
+    pub fn on_duty(&self, election: &Arc<ElectionState>, duty: HelperDuty, now: Timestamp) -> Option<TodayItem> {
+        match duty {
+            HelperDuty::Door => sitting(election, now),
+            HelperDuty::Teller => {
+                let mut counts = self.ledgers.votes_of(election);
+                counts.push(Arc::clone(election));
+                counts.iter().any(|count| awaits_tellers(count)).then(|| item(TodayKind::CountPaper, election))
+            }
+            _ => None,
+        }
     }
 
     /// Returns the elections and meetings that somebody runs, unless they are erased. A meeting stands for its votes.

@@ -16,7 +16,7 @@ const PLACES: Record<ListedKind, readonly [ofElection: string, ofMeeting?: strin
   'close-voting': [''],
   'final-roll': [''],
   'decide-tie': ['', ''],
-  'count-paper': ['/paper'],
+  'count-paper': ['/paper', ''],
   'count-votes': [''],
   'held-result': ['/result', ''],
   'publish-result': ['/result'],
