@@ -10,7 +10,10 @@ use crate::output::pluralize;
 /// Returns a sentence for each way in which a meeting's vote may show how members voted.
 pub(crate) fn warnings(warning: &SecrecyWarning) -> Vec<String> {
     let consequence = match warning.uncountable {
-        Some(true) => "the partner would not count their ballots unless an alarm is accepted: wait for more, or vote by name",
+        Some(true) => {
+            "the result would show how they voted. The partner counts such a vote only if its administrator accepts an alarm: \
+             wait for more, or vote by name"
+        }
         _ => "the result would show how they voted",
     };
     let few = warning.few.map(|people| format!("only {} can vote, so {consequence}", pluralize(people, "person", "people")));
@@ -109,12 +112,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_vote_that_a_partner_would_not_count_reveals_nothing() {
+    fn a_vote_that_a_partner_may_yet_count_warns_of_what_it_would_reveal() {
         let mut warning = SecrecyWarning::default();
         warning.few = Some(2);
         assert!(warnings(&warning)[0].ends_with("would show how they voted"));
         warning.uncountable = Some(true);
-        assert!(warnings(&warning)[0].contains("the partner would not count"));
+        assert!(warnings(&warning)[0].contains("would show how they voted. The partner counts such a vote only if"));
     }
 
     #[test]
