@@ -158,10 +158,9 @@ fn describe_sum(sum: &ExposingSum) -> String {
     if !sum.outside.is_empty() {
         subject += &format!(", outside {}", quoted(&sum.outside));
     }
-    let mut facts = vec![format!("{} to count", pluralize(sum.ballots, "ballot", "ballots"))];
-    if let Some(people) = sum.people {
-        facts.push(format!("cast by {}", pluralize(people, "person", "people")));
-    }
+    let people = sum.people.map(|people| format!(", cast by {}", pluralize(people, "person", "people"))).unwrap_or_default();
+    let left = format!("{subject}: {} to count{people}.", pluralize(sum.ballots, "ballot", "ballots"));
+    let mut facts = Vec::new();
     if sum.struck > 0 {
         facts.push(format!("{} struck", sum.struck));
     }
@@ -171,7 +170,12 @@ fn describe_sum(sum: &ExposingSum) -> String {
     if sum.replaced_elsewhere > 0 {
         facts.push(format!("{} replaced from another device", sum.replaced_elsewhere));
     }
-    format!("{subject}: {}.", facts.join(", "))
+    if facts.is_empty() {
+        return left;
+    }
+    // A replacement from another device is among the ballots to count, so the figures cannot simply be added up.
+    let original = sum.ballots.saturating_add(sum.struck).saturating_add(sum.replaced);
+    format!("{left} Taken out of the original {original}: {}.", facts.join(", "))
 }
 
 /// Describes an alarm with its losses, or with its sums and the reasons for the strikes in them.
@@ -318,6 +322,13 @@ mod tests {
             assert!(text.contains(words), "{text}");
         }
         assert!(!text.contains("connected"), "a finished election no longer needs its partner: {text}");
+    }
+
+    #[test]
+    fn a_sum_says_of_how_many_ballots_most_were_taken_out() {
+        let sum: ExposingSum = serde_json::from_value(json!({"ballots": 5, "struck": 4, "replaced_elsewhere": 1})).unwrap();
+        let text = describe_sum(&sum);
+        assert!(text.ends_with("to count. Taken out of the original 9: 4 struck, 1 replaced from another device."), "{text}");
     }
 
     #[test]

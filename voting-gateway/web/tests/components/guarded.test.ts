@@ -109,7 +109,7 @@ it('says how many were told and until when, which sum is alarming, and that the 
   };
   intercept('GET', `/guarded/${ID}`, () => Response.json(guarded));
   await visit(`/app/guarded/${ID}`);
-  await sees('“Dues”, in “Founders”: 3 ballots to count, cast by 1 person, 4 struck.');
+  await sees('“Dues”, in “Founders”: 3 ballots to count, cast by 1 person. Taken out of the original 7: 4 struck.');
   await sees('This vote may not stay secret');
   await sees('Rowing Club has told 0 of 9 members');
   expect(shownText()).toMatch(

@@ -12,6 +12,7 @@ import { Notice } from '../../ui/Notice';
 import { TimeText } from '../../ui/TimeText';
 
 type Alarm = Schemas['GuardAlarm'];
+type SumFigure = 'ballots' | 'people' | 'struck' | 'replaced' | 'replaced_elsewhere';
 
 interface AlarmsProps {
   standing: Schemas['GuardStanding'];
@@ -64,12 +65,19 @@ function Sum({ sum }: { sum: Schemas['ExposingSum'] }): ReactNode {
   for (const side of ['within', 'outside'] as const) {
     if (sum[side].length > 0) place.push(t(side, { groups: formatList(sum[side].map(quote), region) }));
   }
-  const facts = [];
-  for (const fact of ['ballots', 'people', 'struck', 'replaced', 'replaced_elsewhere'] as const) {
-    const count = sum[fact];
-    if (count) facts.push(t(fact, { count }));
-  }
-  return <li>{t('line', { sum: place.join(', '), facts: facts.join(', ') })}</li>;
+  const list = (facts: readonly SumFigure[]): string =>
+    facts
+      .filter((fact) => sum[fact])
+      .map((fact) => t(fact, { count: sum[fact] ?? 0 }))
+      .join(', ');
+  const takenOut = list(['struck', 'replaced', 'replaced_elsewhere']);
+  // A replacement from another device is among the ballots to count, so the figures cannot simply be added up.
+  const original = sum.ballots + sum.struck + sum.replaced;
+  return (
+    <li>
+      {t('line', { sum: place.join(', '), facts: list(['ballots', 'people']) })} {takenOut && t('takenOut', { original, facts: takenOut })}
+    </li>
+  );
 }
 
 /** What has happened, and what was lost or could be exposed. It needs the texts `partner`. */
