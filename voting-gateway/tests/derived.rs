@@ -323,6 +323,26 @@ async fn a_repeat_keeps_what_a_cancelled_round_has_mended_on_closed_lists() {
     synod.gateway.stop().await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replacement_names_who_has_left_a_list_although_two_questions_share_a_title() {
+    let synod = Synod::start().await;
+    let people = [("Ada", "Red"), ("Bob", "Red"), ("Cyd", "Blue")].map(|(name, list)| json!({"name": name, "list": list}));
+    let rules = json!({"method": "dhondt", "seats": 2, "lists": {}, "candidates": people});
+    let council = json!({"title": "Council", "options": options(&["Red", "Blue"]), "rules": rules});
+    let election = synod.open(open_ballots(&json!([council, council]))).await;
+    let path = format!("/elections/{}/withdrawals", election.id());
+    // Ada leaves the second question, and still stands in the first.
+    post(&synod, &path, json!({"contest": 1, "option": 2, "reason": "Has left"})).await;
+    let olga = someone(&synod.gateway, "olga", Role::Admin).await;
+    assert_eq!(synod.gateway.post(&format!("{path}/1/agree"), Some(&olga), json!({})).await.0, 200);
+
+    let draft = replacement(&synod, &election).await;
+    let has_ada = [0, 1].map(|at: usize| draft["contests"][at]["rules"]["candidates"][0]["name"] == "Ada");
+    assert_eq!(has_ada, [true, false], "{draft}");
+    assert!(has(&draft["differences"], "“Council”: Ada has withdrawn, and is not on the ballot."), "{draft}");
+    synod.gateway.stop().await;
+}
+
 fn needing_majority(title: &str) -> Value {
     json!({"title": title, "method": "plurality", "majority": "simple", "options": options(&["Ada", "Bob", "Cid"])})
 }
