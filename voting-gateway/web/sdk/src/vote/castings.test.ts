@@ -293,3 +293,27 @@ it('shows success exactly when it is deserved, and never drops a ballot without 
   const endings = ['recorded', 'refused', 'unproven', 'unsent', 'untraced'];
   expect([...reached]).toEqual(expect.arrayContaining([...endings, 'preparing unsent', 'unknown unsent', 'unknown unknown']));
 });
+
+it('remembers an invalid receipt while the ballot is checked again, until a valid one arrives', async () => {
+  const world = new World();
+  const noted = () => (JSON.parse(world.journals.get('Ada') ?? '[]') as Note[]).map(({ problem }) => problem.code);
+  const answerAll = async (): Promise<void> => {
+    await settle();
+    while (world.requests.length > 0) {
+      world.requests.shift()?.handle()();
+      await settle();
+    }
+  };
+  world.forges = true;
+  await world.load('Ada');
+  world.cast(SLOTS[0] as Slot, false);
+  await answerAll();
+  expect(noted()).toEqual(['receipt_invalid']);
+
+  await world.load('Ada');
+  expect(world.requests).toHaveLength(1);
+  expect(noted()).toEqual(['receipt_invalid']);
+  world.forges = false;
+  await answerAll();
+  expect(noted()).toEqual([]);
+});

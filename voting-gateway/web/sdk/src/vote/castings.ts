@@ -182,6 +182,8 @@ export class Castings {
   private record(id: string, note?: Note): void {
     const notes = this.station.readJournal();
     const at = notes.findIndex((one) => one.id === id);
+    // Asking again does not make an invalid receipt any better. Only an outcome replaces that warning.
+    if (note?.problem.code === 'interrupted' && notes[at]?.problem.code === 'receipt_invalid') return;
     notes.splice(at < 0 ? notes.length : at, 1, ...(note ? [note] : []));
     this.station.writeJournal(notes);
   }
