@@ -89,7 +89,13 @@ function Objection({ id, code, notice }: { id: string; code: string; notice: Rec
   const hasDeeds = DEEDS.some((deed) => notice[deed] > 0);
   const until = notice.objections_until;
   const time = (): ReactNode => until && <TimeText iso={until} />;
-  if (notice.is_too_late && !hasObjected) return <Notice>{t.rich('tooLate', { home, time })}</Notice>;
+  if (notice.is_too_late && !hasObjected) {
+    return (
+      <Notice>
+        <p>{t.rich('tooLate', { home, time })}</p>
+      </Notice>
+    );
+  }
   return (
     <div className="stack">
       {hasObjected ? (

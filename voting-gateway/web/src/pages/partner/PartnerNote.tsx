@@ -70,7 +70,13 @@ function Objections({ name, standing }: { name: string; standing: Standing }): R
   if (standing.awaits_scrutineer) return <Notice tone="warning">{t('notTold', { name })}</Notice>;
   if (count === undefined) return null;
   const told = <Told name={name} standing={standing} />;
-  if (isNobodyTold(standing)) return <Notice tone="warning">{told}</Notice>;
+  if (isNobodyTold(standing)) {
+    return (
+      <Notice tone="warning">
+        <p>{told}</p>
+      </Notice>
+    );
+  }
   if (count === 0) {
     return (
       <p className="small muted">
