@@ -124,6 +124,10 @@ it('says how many were told and until when, which sum is alarming, and that the 
   await sees('1 person: “Unpaid”');
   await sees('Rowing Club has told 7 of 9 members');
   await sees('No member has objected');
+
+  Object.assign(guarded, { phase: 'cancelled', counts: [{ id: 'a', title: 'Dues', phase: 'published', voted: 7 }] });
+  await visit(`/app/guarded/${ID}`);
+  await sees('Votes that were already counted still stand.');
 });
 
 it('takes a member’s objection and its withdrawal, also if nothing is recorded', async () => {
@@ -166,7 +170,7 @@ it('takes a member’s objection and its withdrawal, also if nothing is recorded
 
   notice = { ...notice, objections_until: AT, is_too_late: true };
   await visit(`/app/guarded/${ID}/notice#${CODE}`);
-  await sees('The time for objections ended on');
+  await sees('The time for objections ended on', '.notice p');
   expect(allByRole('button', 'That was not me')).toEqual([]);
   await visit(`/app/guarded/${ID}/notice#${CODE.slice(1)}`);
   await heading('This link does not work');

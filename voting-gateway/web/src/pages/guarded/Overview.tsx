@@ -66,6 +66,7 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
       {isCancelled(phase) && (
         <Notice tone="warning" title={t(isMeeting ? 'cancelled.meeting' : 'cancelled.election', { home })}>
           <CancelReason of={rules.data?.cancel_reason}>{(reason) => t('cancelled.reason', { reason })}</CancelReason>
+          {isMeeting && counts.some((count) => count.phase === 'published') && <p>{t('cancelled.votesStand')}</p>}
         </Notice>
       )}
       {/* Below a long result, objections would be missed. */}
