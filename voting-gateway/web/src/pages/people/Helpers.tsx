@@ -58,20 +58,19 @@ function Members({ id, team, duties }: HelpersProps & { team: Team }) {
       <p>{organiser ? t('helpers.organiser', { name: organiser.name }) : t('helpers.office')}</p>
       <ul className="stack-tight">
         {helpers.map((helper) => (
-          <li key={helper.email} className="row">
-            <span>
-              {helper.name} <span className="muted small">{realAddress(helper.email)}</span>
-              <br />
+          <li key={helper.email}>
+            {helper.name} <span className="muted small">{realAddress(helper.email)}</span>
+            <div className="spread spread-centred">
               <span className="small">{t(`helpers.duties.${helper.list}.name`)}</span>
-            </span>
-            <Button
-              variant="quiet"
-              aria-label={t('helpers.removeOf', { name: helper.name })}
-              busy={setting.isPending}
-              onClick={() => setting.mutate({ email: helper.email, to: null })}
-            >
-              {t('remove')}
-            </Button>
+              <Button
+                variant="quiet"
+                aria-label={t('helpers.removeOf', { name: helper.name })}
+                busy={setting.isPending}
+                onClick={() => setting.mutate({ email: helper.email, to: null })}
+              >
+                {t('remove')}
+              </Button>
+            </div>
           </li>
         ))}
       </ul>
