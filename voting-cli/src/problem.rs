@@ -186,7 +186,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("return_url_not_allowed", "ask the operator to add the address to the setting `return_urls`"),
     ("support_refused", "ask another member to support it; `voting nominations show ELECTION` says how many must"),
     ("unknown_voter", "name the voter as the roll does, by member number or email address"),
-    ("paper_unsettled", "make it final first: voting paper settle ELECTION"),
+    ("paper_unsettled", "an organiser must make it final first: voting paper settle ELECTION"),
     ("roll_not_final", "when nobody else is to be struck, declare the roll final: voting elections final-roll ELECTION"),
     ("voter_struck", "no ballot of this voter can count; if you named others too, run the command again with only those"),
     ("wrong_phase", "see where it stands: voting elections show ELECTION"),
