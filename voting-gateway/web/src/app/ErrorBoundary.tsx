@@ -4,12 +4,18 @@ import { Button } from '../ui/Button';
 import { Page } from '../ui/Page';
 import { isLoadError, reloadWhenOnline } from './reload';
 
+interface Props {
+  children: ReactNode;
+  /** Whether a reload would lose something, and so must be left to the user. */
+  mustStay?: boolean;
+}
+
 interface State {
   failed: 'fault' | 'unloaded' | null;
 }
 
 /** Catches a page's render and load errors, so that the rest of the application keeps working. */
-export class ErrorBoundary extends Component<{ children: ReactNode }, State> {
+export class ErrorBoundary extends Component<Props, State> {
   override state: State = { failed: null };
 
   static getDerivedStateFromError(error: unknown): State {
@@ -18,7 +24,7 @@ export class ErrorBoundary extends Component<{ children: ReactNode }, State> {
 
   override render(): ReactNode {
     const { failed } = this.state;
-    return failed ? <ErrorPage isUnloaded={failed === 'unloaded'} /> : this.props.children;
+    return failed ? <ErrorPage isUnloaded={failed === 'unloaded' && !this.props.mustStay} /> : this.props.children;
   }
 }
 

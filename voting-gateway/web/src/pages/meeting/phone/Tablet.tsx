@@ -100,7 +100,7 @@ function Turns({ meeting }: { meeting: Meeting }) {
         <Kept key={key} {...visit} meeting={meeting} isShown={!current} onDone={forget} />
       ))}
       {current ? (
-        <Turn seat={current.seat} meeting={meeting} onEnd={end} />
+        <Turn seat={current.seat} meeting={meeting} hasEarlierBallots={visits.length > 1} onEnd={end} />
       ) : (
         <>
           {missed && (
@@ -137,7 +137,15 @@ function Kept({ seat, name, isOver, meeting, isShown, onDone }: KeptProps) {
   return isShown && <Outcomes seat={seat} votes={meeting.votes} addressee={name} />;
 }
 
-function Turn({ seat, meeting, onEnd }: { seat: Seat; meeting: Meeting; onEnd: (unfinished?: Unfinished) => void }) {
+interface TurnProps {
+  seat: Seat;
+  meeting: Meeting;
+  /** Whether the tablet still has unrecorded ballots from earlier turns. */
+  hasEarlierBallots: boolean;
+  onEnd: (unfinished?: Unfinished) => void;
+}
+
+function Turn({ seat, meeting, hasEarlierBallots, onEnd }: TurnProps) {
   const t = useTranslations('phone.tablet');
   const queries = useQueryClient();
   const [standing, setStanding] = useState<Standing>();
@@ -187,7 +195,7 @@ function Turn({ seat, meeting, onEnd }: { seat: Seat; meeting: Meeting; onEnd: (
         </Button>
       </div>
       {/* A fault here must not take the ballots with it, which exist nowhere else. */}
-      <ErrorBoundary>
+      <ErrorBoundary mustStay={hasEarlierBallots || states.some(({ at }) => at !== 'recorded')}>
         <MemberView seat={seat} meeting={meeting} onStanding={setStanding} />
       </ErrorBoundary>
       <Dialog
