@@ -33,7 +33,7 @@ describe('the oldest browsers', () => {
 });
 
 describe('the check', () => {
-  it.each(['await a', 'a ??= b', 'class A { #b }', 'class A { static {} }', '/a/v', 'a?.b(...c, d).e'])(
+  it.each(['await a', 'a ??= b', 'class A { #b }', 'class A { static {} }', '/a/v', 'a?.b(...c, d).e', 'export * as a from "b"'])(
     'refuses the syntax %s',
     (code) => {
       expect(() => tooNewInScript(code)).toThrow(SyntaxError);

@@ -122,11 +122,17 @@ function refuseSpreadInChain(node: AnyNode): void {
   }
 }
 
+/** Firefox before 80 and Safari before 14.1 cannot parse `export * as`, although it is part of the edition. */
+function refuseNamespaceExport(node: AnyNode): void {
+  if (node.type === 'ExportAllDeclaration' && node.exported) throw new SyntaxError(`a namespace is exported at ${node.start}`);
+}
+
 /** Returns the features that are too new. Throws `SyntaxError` if the syntax is. */
 export function tooNewInScript(code: string): Set<string> {
   const used = new Set<string>();
   full(parse(code, { ecmaVersion: EDITION, sourceType: 'module' }), (node) => {
     refuseSpreadInChain(node as AnyNode);
+    refuseNamespaceExport(node as AnyNode);
     for (const feature of featuresOf(node as AnyNode)) used.add(feature);
   });
   return new Set([...used].filter((feature) => isTooNew(feature)));
