@@ -25,6 +25,7 @@ import { SealingCard } from './sealed';
 import { pollInterval } from './sealed/sealing';
 import { WayBack } from './shortLink';
 import { useTranslated } from './elections/useTranslated';
+import { EarlierFate } from './vote/EarlierFate';
 import { OptionWords } from './vote/OptionWords';
 import { Unsettled } from './vote/Unsettled';
 
@@ -45,10 +46,13 @@ function About({ election: original }: { election: ElectionModel }) {
   const path = `/app/elections/${election.id}`;
   // Those who can vote read of the partner beside the button.
   const namesPartner = ['can-vote', 'not-signed-in'].includes(election.standing?.status ?? '');
+  // A strike, a cancellation and a paper ballot have notices of their own.
+  const tellsFate = ['can-vote-again', 'closed'].includes(election.standing?.status ?? '') && !election.standing?.paper;
   useRefetchOnChange(election);
   return (
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
       <Unsettled id={election.id} />
+      {tellsFate && <EarlierFate election={election} />}
       <MissingBallots election={election} />
       <Start election={election} path={path} />
       {election.standing?.status !== 'can-vote' && <WayBack />}

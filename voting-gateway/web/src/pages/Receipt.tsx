@@ -32,6 +32,8 @@ import { MissingBallots, useOwnMissing } from './elections/Restores';
 import { useTranslated } from './elections/useTranslated';
 import { PartnerNote } from './partner';
 import { WayBack } from './shortLink';
+import { readJournal } from './vote/station';
+import { Unsettled } from './vote/Unsettled';
 
 const Confirmation = lazy(() => import('./partner/Confirmation'));
 
@@ -61,7 +63,7 @@ export default function Receipt() {
   const canBeUndone = election?.revote === 'last-counts' || !!election?.paper || !!election?.meeting || canStaySealed;
   const fate = useQuery(fateQuery(canBeUndone ? own?.ballot_hash : undefined, [hash, election?.phase, election?.standing?.paper]));
   const path = `/app/elections/${id}`;
-  const back = { to: path, label: election?.title ?? t('election') };
+  const back = { to: path, label: election?.title ?? about('title') };
   const { missing, isChecking, isReplaced } = useOwnMissing(election);
   const standing = election?.standing;
   const onPaper = standing?.paper && <Extra part="standing" of={standing.paper} />;
@@ -99,7 +101,7 @@ export default function Receipt() {
   }
   if (standing?.status === 'struck') {
     return (
-      <Page key="struck" title={election?.title ?? t('election')} back={back} narrow>
+      <Page key="struck" title={election?.title ?? about('title')} back={back} narrow>
         <Ruled part="struck" election={election} />
         {own && <Stub receipt={own} election={election} />}
         {toResult}
@@ -135,7 +137,9 @@ export default function Receipt() {
     );
   }
   const isContradicted = own !== undefined && !isFresh(own) && hash !== undefined && hash !== own.ballot_hash;
-  const counts = verdict === 'recorded' && (fate.data ? fate.data === 'counts' : !fate.error && !isContradicted);
+  // The voter may take this receipt for that of a later ballot, which they left before it was recorded.
+  const isLast = readJournal(`${accountId}.${id}`).length === 0;
+  const counts = isLast && verdict === 'recorded' && (fate.data ? fate.data === 'counts' : !fate.error && !isContradicted);
   // The gateway may be about to name a ballot that was cast on another device.
   if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (
@@ -148,6 +152,9 @@ export default function Receipt() {
             mark={counts && !found.isFromElsewhere ? 'success' : undefined}
             narrow
           >
+            <Unsettled id={id}>
+              <p>{t('another')}</p>
+            </Unsettled>
             {onPaper || <FateNotice fate={fate.data} />}
             {fate.error && <ProblemNotice error={fate.error} onRetry={() => void fate.refetch()} />}
             {election?.proxies && <Extra part="proxies" election={election} brief isAfterOwn />}

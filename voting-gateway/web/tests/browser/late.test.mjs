@@ -126,7 +126,7 @@ test('of two devices without a key, the first to cast counts', async ({ browser 
   await castVote(phone.page);
   await voted(phone.page);
   await castVote(laptop.page);
-  await laptop.page.getByText('You have already voted').first().waitFor();
+  await laptop.page.getByText('already been cast in your name').first().waitFor();
   assert.equal((await call(app.url, 'GET', `/elections/${id}`)).ballots, 1);
   await phone.context.close();
   await laptop.context.close();

@@ -190,6 +190,60 @@ it('keeps an election’s refusal on the page until it is dismissed', async () =
   await sees('Voting is over');
 });
 
+it('does not let an earlier receipt pass for that of a change that never arrived', async () => {
+  const id = await openElection('Second thoughts', { revote: 'last-counts' });
+  await openBallot('alice', id);
+  await tick('Ada');
+  await review();
+  await cast();
+  await follow('Vote again');
+  await tick('Bob');
+  await review();
+  await eventually(() => expect(all('main button[aria-disabled]')).toEqual([]));
+  const stop = intercept('PUT', /^\/votes\//, lost);
+  await press('Cast my vote');
+  await sees(UNKNOWN);
+  await visit(`/app/elections/${id}/receipt`);
+  await sees('This browser has checked the proof');
+  expect(shownText()).toContain(UNKNOWN);
+  expect(shownText()).not.toContain('There is nothing more to do.');
+
+  await closeElection(id);
+  stop();
+  await follow('Check again');
+  await sees('Your ballot arrived too late and does not count.');
+  await follow('My receipt');
+  await sees('This concerns another ballot, not the one on this receipt.');
+  await sees(REFUSED);
+});
+
+it('does not tell a voter that they have voted when somebody with their link was quicker', async () => {
+  const link = await votingLink(await openElection('Taken'));
+  const { pathname, hash } = new URL(link);
+  await visit(pathname + hash);
+  await tick('Ada');
+  await review();
+  await eventually(() => expect(all('main button[aria-disabled]')).toEqual([]));
+  voting(['vote', link, '--choice', '2']);
+  await press('Cast my vote');
+  await heading(REFUSED);
+  await sees('If it was not you, tell the election office straight away.');
+});
+
+it('does not ask a holder for a ballot that is under way', async () => {
+  const id = await openElection('For two', { proxies: { most_held: 1 } }, ROLL);
+  await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });
+  await openBallot('alice', id);
+  await tick('Ada');
+  await review();
+  await cast();
+  await sees('You have yet to vote for BOB');
+  intercept('PUT', /^\/votes\//, lost);
+  await castFor('Ada');
+  await sees(UNKNOWN);
+  expect(shownText()).not.toContain('You have yet to vote');
+});
+
 it('leads a meeting’s page with a refusal, through the next vote and a reload', async () => {
   const { path, motion, close } = await sitting();
   const boat = await motion('Boat');
@@ -272,7 +326,7 @@ it('shows no success in a meeting for a ballot that was replaced, or cast elsewh
   expect(all('.notice-success')).toEqual([]);
   release();
   await loaded;
-  await sees('It was replaced from another device');
+  await sees('Your ballot was replaced from another device');
   expect(all('.notice-success')).toEqual([]);
   expect(receipts()).toEqual(kept);
   localStorage.clear();
@@ -350,7 +404,7 @@ it('numbers a ballot after one that another tab has cast, and tells of the first
   dispatchEvent(new StorageEvent('storage', { key: 'voting.unsettled.other' }));
   await settled();
   await follow('Back');
-  await sees('It was replaced from another device');
+  await sees('Your ballot was replaced from another device');
   // Without a new choice, so quick a press would count as a double tap.
   await tick('Bob');
   await review();
@@ -430,6 +484,28 @@ it.each([true, false])('goes on sending on the tablet after the member has walke
   expect(
     [...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter((key) => /unsettled|draft|receipt/.test(key)),
   ).toEqual([]);
+});
+
+it('shows a member who comes back to the tablet their unsent ballot, and offers no second one', async () => {
+  const { id, motion } = await sitting();
+  const boat = await motion('Boat');
+  const timeOut = await onTablet(id);
+  await tick('For');
+  const reconnect = cutOff();
+  await press('Cast my vote');
+  await sees(UNSENT);
+  timeOut();
+  await fill('Access code', await codeOfAlice(id));
+  await user.keyboard('{Enter}');
+  await find('region', 'Boat');
+  await sees(UNSENT);
+  expect(allByRole('button', 'Cast my vote')).toEqual([]);
+  reconnect();
+  await sees('You have voted');
+  await press('Finish');
+  await field('Access code');
+  expect(allByText('ALICE')).toEqual([]);
+  expect(await votesIn(boat)).toBe(1);
 });
 
 it('keeps the tablet’s ballots when a member’s page fails', async () => {

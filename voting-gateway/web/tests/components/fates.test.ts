@@ -60,6 +60,9 @@ it('keeps the receipt of a ballot that another device has replaced, and says so 
 
   await closeElection(id);
   await finalResult(id);
+  await visit(`/app/elections/${id}`);
+  await sees('Voting is over');
+  await sees('Your ballot was replaced from another device');
   await signIn('admin');
   await visit(`/app/elections/${id}/result`);
   await sees('1 voter’s ballot was replaced from another device.');

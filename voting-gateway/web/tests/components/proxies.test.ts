@@ -60,7 +60,7 @@ it('tells a holder on a second device that only the first can vote for others', 
   await sees(/You can only do this there/, '[role=status]');
   await press('Revoke my proxy');
   await sees(/You can only do this there/, '[role=alert]');
-  expect(shownText()).not.toContain('Your first ballot counts');
+  expect(shownText()).not.toContain('and that one counts');
 });
 
 it('lets a holder go on with a second device where the last ballot counts', async () => {

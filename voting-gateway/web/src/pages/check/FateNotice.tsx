@@ -7,11 +7,12 @@ const Reason = lazy(() => withTexts('fate', () => import('./FateReason')));
 
 export const isVoid = (fate: Fate | null | undefined): boolean => !!fate && fate !== 'counts';
 
-export function FateNotice({ fate }: { fate: Fate | null | undefined }): ReactNode {
+/** `isOwn` is for the reader's own ballot, on a page that is about something else: "it" would point at nothing there. */
+export function FateNotice({ fate, isOwn }: { fate: Fate | null | undefined; isOwn?: boolean }): ReactNode {
   if (!fate || fate === 'counts') return null;
   return (
     <Suspense>
-      <Reason fate={fate} />
+      <Reason fate={fate} isOwn={isOwn} />
     </Suspense>
   );
 }

@@ -15,7 +15,6 @@ import { Notice } from '../../ui/Notice';
 import { RelativeTime, TimeText } from '../../ui/TimeText';
 import { CancelReason } from '../cancelled';
 import { isHidden } from '../sealed/sealing';
-import { EarlierFate } from '../vote/EarlierFate';
 import { readJournal } from '../vote/station';
 import { Extra, Ruled } from './Extras';
 import { OwnWeight } from './OwnWeight';
@@ -63,7 +62,6 @@ export function Start({ election, path }: StartProps) {
   if (status === 'can-vote-again') {
     return (
       <Notice title={t('againTitle')}>
-        <EarlierFate election={election} />
         {due}
         <p>{t('againBody')}</p>
         <VotingPeriod election={election} />

@@ -79,6 +79,7 @@ function Refusal({ election, failure, onDismiss }: { election: Election; failure
 /** Shows any outcome other than "recorded". It takes the focus, so that screen readers read it. */
 function Outcome({ election, castings, casting: { id, state } }: CastProgressProps) {
   const t = useTranslations('cast');
+  const about = useTranslations('election');
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.focus(), [id, state.at]);
   return (
@@ -87,6 +88,12 @@ function Outcome({ election, castings, casting: { id, state } }: CastProgressPro
         <Refusal election={election} failure={state} onDismiss={() => castings.dismiss(id)} />
       ) : (
         <OpenNotice state={state} onCheckAgain={castings.checkAgain} />
+      )}
+      {/* A change that has failed leaves the earlier vote as it was. */}
+      {isFailure(state) && election.hasVoted && election.revote === 'last-counts' && (
+        <div>
+          <ButtonLink to={`/app/elections/${election.id}/receipt`}>{about('receipt')}</ButtonLink>
+        </div>
       )}
       {state.at === 'unknown' && (
         <div className="code-box">
@@ -97,7 +104,7 @@ function Outcome({ election, castings, casting: { id, state } }: CastProgressPro
       {state.at === 'unproven' && (
         <div>
           <p className="small muted">{state.reason}</p>
-          <ButtonLink to={`/app/elections/${election.id}/receipt`}>{t('toReceipt')}</ButtonLink>
+          <ButtonLink to={`/app/elections/${election.id}/receipt`}>{about('receipt')}</ButtonLink>
         </div>
       )}
     </div>

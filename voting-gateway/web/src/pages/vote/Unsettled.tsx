@@ -5,8 +5,8 @@ import { ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { readJournal } from './station';
 
-/** On an election's page: leads back to a ballot that the voter has left before it was recorded. */
-export function Unsettled({ id }: { id: string }): ReactNode {
+/** On an election's page and on the receipt: leads back to a ballot that the voter has left before it was recorded. */
+export function Unsettled({ id, children }: { id: string; children?: ReactNode }): ReactNode {
   const t = useTranslations();
   const account = useAccount();
   const [note] = account ? readJournal(`${account.id}.${id}`) : [];
@@ -21,6 +21,7 @@ export function Unsettled({ id }: { id: string }): ReactNode {
   const isOpen = note.at === 'untraced';
   return (
     <Notice tone={isOpen ? 'warning' : 'danger'} title={t(isOpen ? 'cast.unknownTitle' : 'cast.refusedTitle')}>
+      {children}
       <ButtonLink to={`/app/elections/${id}/vote`}>{t(isOpen ? 'cast.checkAgain' : 'vote.continue')}</ButtonLink>
     </Notice>
   );

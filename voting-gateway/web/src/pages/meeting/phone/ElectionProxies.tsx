@@ -11,6 +11,7 @@ import { isSettled } from 'voting-sdk/vote/castings';
 import { isDue } from '../../../services/elections';
 import { useAccount } from '../../../session';
 import { Notice } from '../../../ui/Notice';
+import { useCastings } from '../../vote/useCastings';
 import { ProxyWarnings } from '../ProxyWarnings';
 import { Ballots } from './Ballots';
 import { LostBallots, LostSteps } from './LossNotices';
@@ -100,6 +101,7 @@ function Whole({ seat, election, standing, isAfterOwn }: SeatedProps) {
   const barred = isKeyElsewhere ? held.filter((mandate) => isDue(mandate)) : [];
   const mandates = held.filter((mandate) => !barred.includes(mandate));
   const due = mandates.filter((mandate) => isDue(mandate));
+  const isCasting = !useCastings(seat.castings).every(isSettled);
   const hasProxyVoted = all.some((mandate) => mandate.for === undefined && isDue(mandate) && mandate.standing?.voted === 'proxy');
   const losses = useLosses(seat, useReceipts(seat, [election.id]), standing, election.restores ?? []);
   const lostStep = useLostStep(seat, standing);
@@ -114,7 +116,7 @@ function Whole({ seat, election, standing, isAfterOwn }: SeatedProps) {
         isMeeting={false}
       />
       {lostStep && election.restores && !isOver(election.phase) && <LostSteps step={lostStep} />}
-      {isAfterOwn && due.length > 0 && (
+      {isAfterOwn && due.length > 0 && !isCasting && (
         <Notice tone="warning" title={t('left', { names: due.map((mandate) => mandate.for).join(', ') })} />
       )}
       {!isAfterOwn && (isOpen || election.phase === 'scheduled') && (

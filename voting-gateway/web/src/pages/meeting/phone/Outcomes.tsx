@@ -64,8 +64,8 @@ export function Outcomes({ seat, only = () => true, votes, addressee }: Outcomes
     const names = group.flatMap((one) => one.slot.for ?? []);
     const about = (
       <>
-        {title !== undefined && <p>{t('phone.ballots.concerns', { title: isolate(title) })}</p>}
         {addressee && <p>{t('phone.ballots.addressee', { name: isolate(addressee) })}</p>}
+        {title !== undefined && <p>{t('phone.ballots.concerns', { title: isolate(title) })}</p>}
         {names.length > 0 && names.length < group.length && <p>{t('phone.form.own')}</p>}
         {names.length > 0 && <p>{t('phone.form.of', { name: names.join(', ') })}</p>}
       </>

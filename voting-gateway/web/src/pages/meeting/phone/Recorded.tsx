@@ -83,7 +83,7 @@ export function Recorded({ seat, vote, rules, mandates, left, losses, withOwn }:
       {held.map(({ proxy, for: name, fate }) => (
         <Fragment key={proxy}>
           {name !== undefined && isVoid(fate) && <p className="notice-title">{t('form.of', { name })}</p>}
-          <FateNotice fate={fate} />
+          <FateNotice fate={fate} isOwn={name === undefined} />
         </Fragment>
       ))}
       {isQuiet && counted.length + elsewhere.length > 0 && left.length > 0 && (

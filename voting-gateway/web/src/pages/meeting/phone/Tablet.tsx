@@ -86,7 +86,12 @@ function Turns({ meeting }: { meeting: Meeting }) {
   const begin = async (secret: string): Promise<void> => {
     const member = await seatOf(queries, meeting.id, secret);
     setMissed(undefined);
-    setVisits((before) => [...before, { key: (before.at(-1)?.key ?? 0) + 1, ...member, isOver: false }]);
+    setVisits((before) => {
+      // Whoever comes back to an unrecorded ballot must see it. A second seat would offer another ballot, and the two would race.
+      const kept = before.find(({ seat }) => seat.member.booth.accountId === member.seat.member.booth.accountId);
+      if (kept) return before.map((visit) => (visit === kept ? { ...visit, isOver: false } : visit));
+      return [...before, { key: (before.at(-1)?.key ?? 0) + 1, ...member, isOver: false }];
+    });
   };
   const end = useCallback((unfinished?: Unfinished) => {
     setMissed(unfinished);
