@@ -272,6 +272,14 @@ pub(crate) async fn warn_of_few_ballots(handle: &Election, out: &Output) -> bool
     false
 }
 
+/// Warns if holding an election's result back would not keep its partner from giving it away.
+pub(crate) async fn warn_of_shown_result(handle: &Election, out: &Output) {
+    let Some(Some(reported)) = out.checked("whether the partner holds the result back", handle.partner().await) else { return };
+    if reported.partner.shows_held_results == Some(true) {
+        out.warn("the partner runs an earlier release, so anybody who can open its page can count a held result from its bundle");
+    }
+}
+
 /// Formats a time of the API for use after "at".
 pub(crate) fn time(text: &str) -> String {
     text.parse::<Timestamp>().map_or_else(|_| text.to_owned(), format_relative)

@@ -36,8 +36,10 @@ async fn a_small_group_with_a_proxy_is_warned_of_and_the_election_stays_open_unt
     pair.vote(id, 4..=5, "Bob").await;
     assert!(office.today().await.unwrap().needs.iter().any(|item| item.kind == TodayKind::TooFewPeople));
     assert_eq!(election.show().await.unwrap().election.full.partner_can_accept, Some(true));
+    assert_eq!(election.partner().await.unwrap().unwrap().partner.shows_held_results, None);
     pair.stop_partner_as_released().await;
     let election = pair.home.election(id);
+    assert_eq!(election.partner().await.unwrap().unwrap().partner.shows_held_results, Some(true));
     assert_eq!(election.show().await.unwrap().election.full.partner_can_accept, None);
     assert_refused(election.close().await, "too_few_people", "`Youth seat`");
 

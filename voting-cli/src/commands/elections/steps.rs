@@ -169,6 +169,9 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     if holds && before.as_ref().is_some_and(|shown| matches!(shown.election.full.results.as_str(), "public" | "voters")) {
         context.out.warn("this election shows its figures early, so holding the result back may not hide them or the bundle");
     }
+    if holds && before.as_ref().is_some_and(|shown| shown.election.partner().is_some()) {
+        partner::warn_of_shown_result(&handle, &context.out).await;
+    }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| may_reveal) {
         match revealed(election) {
             _ if matches!(step, Step::Announce(_)) && election.full.weights_may_reveal == Some(true) => {

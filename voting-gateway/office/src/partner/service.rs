@@ -225,6 +225,8 @@ impl Partners {
         (contact.name, contact.url) = (partner.name, partner.url);
         (contact.is_present, contact.last_seen_at) = (is_present, last_seen_at.map(|at| at.to_string()));
         contact.has_copy = pairing.is_some_and(|pairing| pairing.has_copy);
+        // The test of every sum and the holding of bundles came with the same release.
+        contact.shows_held_results = pairing.is_some_and(|pairing| !pairing.tests_sums).then_some(true);
         contact
     }
 }

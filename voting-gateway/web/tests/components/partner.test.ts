@@ -26,6 +26,7 @@ import {
   switchLanguage,
   tick,
   toStep,
+  untick,
   VOTERS,
   visit,
   voting,
@@ -241,6 +242,12 @@ it('says what closing with too few ballots does, who was not told, and what eras
   await sees('Only whoever operates the server of Riverside Club');
   await press('Close voting');
   await sees('only paper ballots can be counted');
+
+  serve(`/elections/${id}/partner`, () => ({ partner: { ...contact(true), shows_held_results: true }, page: PAGE, standing }));
+  await visit(`/app/admin/${id}`);
+  await press('Close voting');
+  await untick(/Publish the result/);
+  await sees('can work out the result before you publish it');
 
   guard(id, { paper: undefined }, standing);
   await visit(`/app/admin/${id}`);

@@ -196,6 +196,9 @@ pub struct PartnerContact {
     pub last_seen_at: Option<String>,
     /// Whether its continuous copy works. Otherwise it makes no key, and decrypts nothing.
     pub has_copy: bool,
+    /// Present if it runs release 0.1.3, which hands out the bundle of a result that is not published yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shows_held_results: Option<bool>,
 }
 
 /// An election's partner, as home shows it. This is home's word: the partner's own is on its page.

@@ -13459,6 +13459,8 @@ export interface components {
             last_seen_at?: string;
             /** @description The organisation that operates it. */
             name: string;
+            /** @description Present if it runs release 0.1.3, which hands out the bundle of a result that is not published yet. */
+            shows_held_results?: boolean;
             /** @description Its address. */
             url: string;
         };

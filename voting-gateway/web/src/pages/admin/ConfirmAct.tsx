@@ -1,7 +1,9 @@
 /** The confirmation dialog for each act of an organiser. */
+import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
+import { partnerOf } from 'voting-sdk/api/partner';
 import type { Election } from 'voting-sdk/api/types';
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { Field } from '../../ui/Field';
@@ -9,6 +11,7 @@ import { formatNumber, localZone } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { GroupRisks } from '../meeting/GroupRisks';
+import { partnerQuery } from '../partner/service';
 import { areFewBallots, hasTrustees } from '../sealed/sealing';
 import { ActionDialog } from './ActionDialog';
 import { MomentField } from './MomentField';
@@ -121,6 +124,7 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
   const t = useTranslations('admin.overview');
   const region = useRegion();
   const [publishes, setPublishes] = useState(true);
+  const { data: reported } = useQuery({ ...partnerQuery(election.id), enabled: partnerOf(election.sealing) !== undefined });
   const shortfall = useShortfall(election, voted);
   const hasResult = shortfall === undefined || shortfall.outcome === 'paper';
   const isRefused = shortfall?.outcome === 'refused';
@@ -145,6 +149,11 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
           <input type="checkbox" checked={publishes} onChange={(event) => setPublishes(event.target.checked)} />
           {t(election.paper || election.struck || mayTie ? 'closePublishLater' : 'closePublish')}
         </label>
+      )}
+      {!publishes && reported?.partner.shows_held_results && (
+        <Notice tone="warning" urgent>
+          {t('closeShownByPartner')}
+        </Notice>
       )}
     </ActionDialog>
   );
