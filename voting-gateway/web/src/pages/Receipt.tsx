@@ -147,7 +147,7 @@ export default function Receipt() {
       {(found) =>
         found ? (
           <Page
-            title={t('title')}
+            title={found.isFromElsewhere ? back.label : t('title')}
             lead={found.isFromElsewhere ? t('notFromHere') : counts && !onPaper && standing?.proxies_left === 0 && t('lead')}
             mark={counts && !found.isFromElsewhere ? 'success' : undefined}
             narrow

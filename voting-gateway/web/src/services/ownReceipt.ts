@@ -3,6 +3,7 @@ import type { Receipt } from 'voting-sdk/api/types';
 import { pending } from 'voting-sdk/ballot';
 import { gateway } from './gateway';
 import { isForeign, loadReceipt, storeForeignReceipt, storeReceipt } from './receipts';
+import { verifyReceipt } from './verifyReceipt';
 
 export interface OwnReceipt {
   receipt: Receipt;
@@ -20,8 +21,12 @@ export async function ownReceipt(accountId: string, electionId: string, named: s
   const sent = (await pending.load(accountId, electionId).catch(() => null))?.hash;
   if (sent !== undefined && (named === undefined || named === sent)) {
     const receipt = await gateway.receipt(sent);
-    storeReceipt(accountId, receipt);
-    void pending.clear(accountId, electionId).catch(() => undefined);
+    const { check } = await verifyReceipt(receipt);
+    // Until it is proved, the ballot stays in doubt on every page.
+    if (check.verdict === 'recorded' && check.ballotHash === sent) {
+      storeReceipt(accountId, receipt);
+      void pending.clear(accountId, electionId).catch(() => undefined);
+    }
     return { receipt, isFromElsewhere: false };
   }
   if (named === undefined) return null;

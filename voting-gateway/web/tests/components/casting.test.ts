@@ -369,6 +369,28 @@ it('stops doubting a ballot once the receipt’s page has fetched its receipt', 
   expect(all('.notice-success')).toHaveLength(1);
 });
 
+it('goes on doubting a ballot if the receipt that its page fetches proves nothing', async () => {
+  const id = await openElection('Forged later');
+  await openBallot('alice', id);
+  await tick('Ada');
+  await review();
+  const stop = intercept('GET', /^\/ballots\//, lost);
+  intercept('PUT', /^\/votes\//, (request, send) => send(request).then(lost));
+  await press('Cast my vote');
+  await sees(UNKNOWN);
+  await eventually(async () => expect(await votesIn(id)).toBe(1));
+  await visit(`/app/elections/${id}`);
+  stop();
+  intercept('GET', /^\/ballots\/.+\/receipt$/, async (request, send) =>
+    Response.json({ ...(await (await send(request)).json()), proof: 'AAAA' }),
+  );
+  await follow('My receipt');
+  await sees('The receipt for your vote is not valid');
+  await visit(`/app/elections/${id}`);
+  await sees(UNKNOWN);
+  expect(all('.notice-success')).toEqual([]);
+});
+
 it('shows no success on an election’s page for a receipt that proves nothing', async () => {
   const id = await openElection('Forged');
   await openBallot('alice', id);

@@ -75,6 +75,7 @@ it('does not pass off a ballot from elsewhere as one from this browser', async (
   await follow(link);
   await visit(`/app/elections/${id}/receipt`);
   await sees('This browser has no record of casting this ballot.');
+  expect(shownText()).not.toContain('You have voted');
   expect(shownText()).not.toContain('There is nothing more to do.');
   expect(looksLikeSuccess()).toBe(false);
   expect(receiptsIn(id)).toEqual([]);
