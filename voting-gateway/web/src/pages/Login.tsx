@@ -52,7 +52,7 @@ function Ways({ back }: { back: string }) {
   const { data: methods, isFetched } = useQuery(methodsQuery);
   const [filled, setFilled] = useState<DemoAccount | null>(null);
   return (
-    <Page title={t('signIn.title')} lead={t('login.lead')}>
+    <Page title={t('signIn.title')} lead={t('signIn.noPassword')}>
       <WayBack />
       {/* The providers come first, and would shift everything else. */}
       {isFetched ? (
@@ -60,7 +60,7 @@ function Ways({ back }: { back: string }) {
           <section className="card stack sign-in">
             <LoginForm filled={filled} back={back}>
               <Link href="/app/forgotten">{t('signIn.forgotten')}</Link>
-              <Link href="/vote">{t('login.code')}</Link>
+              <Link href="/vote">{t('signIn.withCode')}</Link>
             </LoginForm>
             {methods?.contact && <Contact name={methods.contact} />}
           </section>
