@@ -56,7 +56,7 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
     'Dues.*but Chess Club has not published the result',
     'Chair.*was cancelled',
     'The list of voters came late.*2 voters: “Joined late”',
-    'cannot be verified or downloaded for now',
+    'cannot be verified or downloaded, because',
   ];
   expect(shownText()).toMatch(new RegExp(inOrder.join('.*')));
   expect(allByRole('link', /Check a ballot|Sign in/), 'links to this server’s own pages').toEqual([]);
