@@ -567,7 +567,7 @@ TESTED = $(CARGO) test $(WHOLE)
 STORY_SHEETS = cd $(WEB) && VOTING_STORY_RESULTS=$(CURDIR)/$(STORY_RESULTS) npm run test:stories
 VITEST = cd $(WEB) && $(BROWSER_ENV) npm test --
 PLAYWRIGHT = cd $(WEB) && $(BROWSER_ENV) npm run test:browser --
-BROWSER_ENV = VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v chromium-headless-shell)" FIREFOX="$$(command -v firefox-esr)"
+BROWSER_ENV = VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v chromium-headless-shell)" WHOLE_CHROMIUM="$$(command -v chromium)" FIREFOX="$$(command -v firefox-esr)"
 
 .PHONY: tools
 tools:
@@ -583,7 +583,7 @@ lint-tools: tools
 MONITORING_PACKAGES := curl jq promtool:prometheus prometheus-blackbox-exporter prometheus-node-exporter
 TEST_PACKAGES := $(sort $(foreach crate,$(CRATE_TESTS:test-%=%),$(NEEDS_$(crate))) $(MONITORING_PACKAGES))
 QUICK_PACKAGES := chromium-headless-shell /usr/share/fonts/truetype/liberation:fonts-liberation $(FONT_PACKAGES) pdftotext:poppler-utils python3 redis-server
-WEB_PACKAGES := $(QUICK_PACKAGES) firefox-esr
+WEB_PACKAGES := $(QUICK_PACKAGES) chromium firefox-esr
 
 # Installs the packages of the commands that are missing; COMMAND:PACKAGE where the names differ.
 install = @packaging/install-tools $(1)

@@ -2,6 +2,7 @@
 //
 //   VOTING_BIN  the `voting` program (default: ../../target/debug/voting)
 //   CHROMIUM    the browser (default: /usr/bin/chromium-headless-shell, which is lighter than /usr/bin/chromium)
+//   WHOLE_CHROMIUM  the browser for the test of the back-forward cache (default: /usr/bin/chromium)
 //   WEB_DIST    a built application to serve instead of the one in the program
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';

@@ -31,8 +31,9 @@ async function upgrade(page, scripts) {
 }
 
 test('Back never leads into the page of the member before, and the page names its member on a phone', async ({ defer }) => {
-  // Playwright turns the back-forward cache off.
-  const browser = await chromium.launch({ ...LAUNCH_OPTIONS, ignoreDefaultArgs: ['--disable-back-forward-cache'] });
+  // The headless shell has no back-forward cache, and Playwright turns that of the whole browser off.
+  const executablePath = process.env.WHOLE_CHROMIUM ?? '/usr/bin/chromium';
+  const browser = await chromium.launch({ ...LAUNCH_OPTIONS, executablePath, ignoreDefaultArgs: ['--disable-back-forward-cache'] });
   defer(() => browser.close());
   const { id, links } = await election();
   const { page } = await openWindow(browser, url, { viewport: { width: 320, height: 640 } });
@@ -62,7 +63,7 @@ test('Back never leads into the page of the member before, and the page names it
 test('the wheel leaves points alone, and a second tab’s later vote counts', async ({ browser }) => {
   const options = [{ name: 'Ash' }, { name: 'Elm' }];
   const contests = [{ title: 'Trees', method: 'score', max_score: 5, options, rules: { total_points: 5 } }];
-  const { id, links } = await election({ candidates: undefined, contests, revote: 'last-counts' });
+  const { id, links } = await election({ candidates: undefined, contests, revote: 'last-counts', results: 'public' });
   const { context, page } = await openWindow(browser, url, { viewport: { width: 1280, height: 500 } });
   const second = await context.newPage();
   await second.goto(links[ADA]);
