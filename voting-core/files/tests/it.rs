@@ -1,6 +1,7 @@
 //! All integration tests of this crate in one binary. Separate binaries would take longer to link than to run.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+mod accounting;
 mod any_wording;
 mod ballot_records;
 mod ballot_tables;

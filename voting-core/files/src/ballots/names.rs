@@ -212,7 +212,7 @@ struct DisplayName {
 }
 
 /// Returns a name's comparison key, which ignores case, invisible characters and full stops.
-fn key(tidied: &str) -> String {
+pub(super) fn key(tidied: &str) -> String {
     let key: String = distinct_part(tidied).nfkc().filter(|c| *c != '.').flat_map(char::to_lowercase).collect();
     if key.trim().is_empty() { tidied.to_owned() } else { key }
 }
@@ -227,7 +227,7 @@ fn without_markup(key: &str) -> String {
 }
 
 /// Whether two keys differ by one substituted, missing or transposed letter.
-fn differ_by_one_letter(one: &str, other: &str) -> bool {
+pub(super) fn differ_by_one_letter(one: &str, other: &str) -> bool {
     if one.len().abs_diff(other.len()) > char::MAX.len_utf8() {
         return false;
     }

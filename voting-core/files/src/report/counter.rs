@@ -3,7 +3,7 @@
 mod decisions;
 mod reading;
 
-use voting_count::bylaws::{BallotKind, Base, Bylaws, Flaw, Measure};
+use voting_count::bylaws::{BallotKind, Base, Bylaws, Flaw, IfExhausted, Measure};
 use voting_count::{BallotBox, Ballots, Contest, CountMethodId, Edition, Role, Rules, RulesError, Ties};
 
 pub use self::decisions::WaitingTie;
@@ -234,8 +234,24 @@ fn notes(bylaws: &Bylaws, contest: &Contest, edition: Edition) -> Vec<Note> {
     labels
         .into_iter()
         .filter_map(unlabelled)
+        .chain(lists_without_people(bylaws, contest))
         .chain(cautions.iter().map(ToString::to_string))
         .chain(bylaws.one_office.then(|| one_office.to_owned()))
         .map(Note)
         .collect()
+}
+
+/// Names the lists that stand, but have nobody to take a seat.
+fn lists_without_people(bylaws: &Bylaws, contest: &Contest) -> Option<String> {
+    let lists = bylaws.lists.as_ref().filter(|_| !bylaws.ballot.is_for_people_on_lists() && !bylaws.candidates.is_empty())?;
+    let mut empty = Vec::new();
+    for ((index, option), role) in (0u16..).zip(&contest.options).zip(contest.roles(bylaws)) {
+        let has_people = bylaws.candidates.iter().any(|person| bylaws.list_of(person) == Some(option.name.as_str()));
+        if role == Role::List && !has_people && !contest.withdrawn.contains(&index) {
+            empty.push(option.name.clone());
+        }
+    }
+    let outcome = if lists.if_exhausted == IfExhausted::PassOn { "go to other lists" } else { "stay vacant" };
+    (!empty.is_empty())
+        .then(|| format!("nobody is named for {}, so any seats won there {outcome}; add the people to the labels", listed(&empty)))
 }

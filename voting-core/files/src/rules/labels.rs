@@ -8,7 +8,7 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::spellings::{Spellings, key};
 use super::{RulesFileError, dates};
-use crate::ballots::people::{MAX_TITLE_ROWS, names_a_person, person_column};
+use crate::ballots::people::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
@@ -18,14 +18,13 @@ pub const MAX_LABELS_BYTES: usize = 4 * 1024 * 1024;
 const MAX_COLUMNS: usize = 100;
 /// What people write where a label has no value.
 const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
-const GIVEN_NAMES: [&str; 6] = ["firstname", "givenname", "forename", "vorname", "prénom", "nombre"];
-const FAMILY_NAMES: [&str; 8] = ["lastname", "familyname", "surname", "nachname", "name", "nom", "apellido", "apellidos"];
 
 /// Reads candidates and their labels from delimited text, or from the first sheet of a workbook.
 ///
 /// The names are under a heading such as `Name` or `Candidate`, or else in the first column. Every other heading is a label, in lower
 /// case. Values that differ only in their capitals get one spelling, and dates become `1961-04-23` unless day and month could be
-/// mixed up. A column of long texts, such as statements, is left out.
+/// mixed up. A column of long texts, such as statements, is left out. People come in the order of their rows, unless a column such as
+/// `Position` numbers those of each list.
 ///
 /// # Errors
 /// [`RulesFileError`] with the line.
@@ -35,7 +34,7 @@ pub fn read_labels(bytes: &[u8]) -> Result<Vec<Labelled>, RulesFileError> {
     }
     let table = Table::read(bytes, None).map_err(RulesFileError::new)?;
     let head = headings(&table)?;
-    let name_columns = name_columns(head, &table);
+    let name_columns = names_or_first_column(head, &table);
     let (mut people, mut rows, mut lines) = (Vec::new(), Vec::new(), HashMap::new());
     for row in table.rows().filter(|row| row.line() > head.line() && !row.cells().eq(head.cells())) {
         let wrong = |reason: &str| Err(RulesFileError::new(reason).at(row.line()));
@@ -59,7 +58,9 @@ pub fn read_labels(bytes: &[u8]) -> Result<Vec<Labelled>, RulesFileError> {
         return Err(RulesFileError::new("the table has headings, but no candidates below them").at(head.line()));
     }
     add_columns(&mut people, &rows, head, &name_columns)?;
-    Ok(people)
+    let order = by_position(head, &rows, list_column(head, "list"))
+        .map_err(|error| RulesFileError::new(&error.what).at(error.line.unwrap_or(head.line())))?;
+    Ok(order.into_iter().map(|at| people[at].clone()).collect())
 }
 
 /// Finds the headings, below any titles.
@@ -71,21 +72,13 @@ fn headings(table: &Table) -> Result<Row<'_>, RulesFileError> {
     found.ok_or_else(|| RulesFileError::new("a table of labels needs a column of names and one for each label, with headings"))
 }
 
-fn name_columns(head: Row<'_>, table: &Table) -> Vec<usize> {
-    let find = |words: &[&str]| head.cells().position(|heading| words.contains(&key(heading).as_str()));
-    let first =
-        || (0..head.len()).find(|column| table.rows().any(|row| row.line() >= head.line() && !row.cell(*column).is_empty()));
-    match (find(&GIVEN_NAMES), find(&FAMILY_NAMES)) {
-        (Some(given), Some(family)) if find(&["candidate"]).is_none() && !has_whole_names(table, head, given, family) => {
-            vec![given, family]
-        }
-        _ => person_column(head).or_else(first).into_iter().collect(),
+fn names_or_first_column(head: Row<'_>, table: &Table) -> Vec<usize> {
+    let columns = name_columns(head, table);
+    if !columns.is_empty() {
+        return columns;
     }
-}
-
-/// Beside a column of given names, `Name` may hold family names or whole ones.
-fn has_whole_names(table: &Table, head: Row<'_>, given: usize, name: usize) -> bool {
-    table.rows().filter(|row| row.line() > head.line()).all(|row| row.cell(name).contains(row.cell(given)))
+    let is_filled = |column: &usize| table.rows().any(|row| row.line() >= head.line() && !row.cell(*column).is_empty());
+    Vec::from_iter((0..head.len()).find(is_filled))
 }
 
 /// Makes a label of every column that has a heading and is not `taken`. Each person has the row at their own index.

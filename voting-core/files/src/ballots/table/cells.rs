@@ -68,6 +68,8 @@ pub(super) fn mark(cell: &str) -> Mark {
         _ => {}
     }
     match answer(cell) {
+        // Words ignore symbols, so `***` would become an empty cell.
+        Some(Answer::Skipped) if is_like_points(cell) => Mark::Other,
         Some(Answer::NoOpinion) => Mark::NoOpinion,
         Some(Answer::Skipped) => Mark::Nothing,
         // Words ignore signs, so `-1` would become 1.
@@ -78,6 +80,21 @@ pub(super) fn mark(cell: &str) -> Mark {
 
 pub(super) fn is_negative(cell: &str) -> bool {
     cell.strip_prefix(['-', '−', '–']).is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+}
+
+/// Whether a text that is no number seems to give points: `xxx`, `3 points`, `three`.
+pub(super) fn is_like_points(cell: &str) -> bool {
+    const UNITS: [&str; 14] = [
+        "point", "points", "pt", "pts", "star", "stars", "vote", "votes", "punkt", "punkte", "stimme", "stimmen", "puntos", "voix",
+    ];
+    const NUMBERS: [&str; 11] = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+    let text = cell.to_lowercase();
+    let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    let (number, unit) = text.split_once(' ').unwrap_or((&text, "points"));
+    let are_strokes = !text.is_empty() && text.chars().all(|c| matches!(c, 'x' | '*' | '|' | '★' | '☆' | '⭐' | '✓' | '✔' | ' '));
+    are_strokes
+        || (rest.len() < text.len() && UNITS.contains(&rest.trim().trim_end_matches('.')))
+        || (NUMBERS.contains(&number) && UNITS.contains(&unit))
 }
 
 /// Parses a number of ballots, which may have thousands separators. Returns `Err` if a separator could be a decimal point.

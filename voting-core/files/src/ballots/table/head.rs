@@ -72,8 +72,13 @@ impl Head {
         let numbers = rows.iter().position(|row| !are_texts(row) && row.filled() + 1 >= widest.min(3));
         let above = numbers.map_or(rows, |first| rows.get(..first).unwrap_or_default());
         // Rows of ticks are text too, and come before the first numbers if those are their sums.
-        let are_ticks =
-            |row: &Row| row.filled() > 1 && row.cells().all(|cell| cell.is_empty() || cells::mark(cell) == cells::Mark::Tick);
+        let is_tick = |cell: &str| {
+            let is_sign = matches!(cell, "" | "+" | "+1" | "-") || cells::is_negative(cell);
+            is_sign
+                || cells::mark(cell) == cells::Mark::Tick
+                || (cells::is_like_points(cell) && !cell.starts_with(char::is_uppercase))
+        };
+        let are_ticks = |row: &Row| row.filled() > 1 && row.cells().all(is_tick);
         let found = match numbers {
             Some(_) => above.iter().take_while(|row| !top.has_votes(row)).filter(|row| top.is_wide(row) && !are_ticks(row)).last(),
             None => above.iter().find(|row| top.is_wide(row)),

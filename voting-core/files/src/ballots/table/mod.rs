@@ -7,6 +7,7 @@
 //!
 //! The file is read twice, and of its rows only distinct ballots stay in memory.
 
+mod account;
 mod cells;
 mod direction;
 mod head;
@@ -20,15 +21,19 @@ mod sheet;
 mod sums;
 mod survey;
 mod ticks;
+mod totals;
 mod vocabulary;
 mod yes_no;
 
 use std::collections::HashMap;
 use std::hash::BuildHasher as _;
 
+use self::account::Account;
 use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
+use self::totals::{Entry, Subtotals};
+use self::vocabulary::Heading;
 use super::input::{Input, decode_error};
 use super::{Advice, BallotFile, Format, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::table::Table;
@@ -106,8 +111,12 @@ fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -
 }
 
 fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
-    let survey = Survey::of(sheet, plan, options)?;
-    let mut ballots = Rows { sheet, plan, survey: &survey, duplicates: vec![HashMap::new(); plan.voters.len()] };
+    let mut account = Account::new(plan.headings.iter().map(String::as_str));
+    account.use_columns(|column, _| plan.layout.uses(column) || plan.weight == Some(column));
+    skip_subtotals(sheet, plan, options, &mut account)?;
+    let survey = Survey::of(sheet, plan, options, &account)?;
+    let duplicates = vec![HashMap::new(); plan.voters.len()];
+    let mut ballots = Rows { sheet, plan, survey: &survey, account: &mut account, duplicates };
     let mut file = match &plan.layout {
         Layout::Ranks(columns) => named::ranks(&mut ballots, columns, options)?,
         Layout::OneCell(column) => named::one_cell(&mut ballots, *column, options)?,
@@ -118,22 +127,40 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
             lines::lines(&mut ballots, (*voter, *rank, *candidate, *score), options, meanings.best)?
         }
     };
-    let duplicate_notes = ballots.duplicate_notes();
-    let unread: Vec<String> = plan.unread().collect();
-    if !unread.is_empty() {
-        file.notes.insert(0, Note(format!("columns that are not read: {}", unread.join(", "))));
-    }
+    file.notes.extend(ballots.duplicate_notes());
+    account.close(&mut file.notes);
     file.notes.splice(..0, plan.note.clone());
-    file.notes.extend(duplicate_notes);
-    if !survey.non_ballot_lines.is_empty() {
-        let mut lines: Vec<u64> = survey.non_ballot_lines.iter().copied().collect();
-        lines.sort_unstable();
-        let shown: Vec<String> = lines.iter().take(MAX_ITEMS_IN_NOTE).map(u64::to_string).collect();
-        let more = if lines.len() > MAX_ITEMS_IN_NOTE { " and more" } else { "" };
-        file.notes.push(Note(format!("rows with totals or headings are not ballots: line {}{more}", shown.join(", "))));
-    }
     file.seats = file.seats.or(plan.seats);
     Ok(file)
+}
+
+/// In a table of totals, finds the rows that add up others. A name on the user's list of candidates is never one.
+fn skip_subtotals(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, account: &mut Account) -> Result<(), ReadError> {
+    let (Some(column), Some(weight)) = (plan.layout.only_column(), plan.weight) else { return Ok(()) };
+    if plan.headings.get(column).is_some_and(|heading| matches!(Heading::of(heading), Heading::Rank { .. })) {
+        return Ok(()); // these are ballots, which an export may write for options of any name
+    }
+    let listed: Vec<String> = options.candidates.iter().map(|name| vocabulary::folded(name)).collect();
+    // Where only the lists are counted, their subtotals may stand among the people.
+    let person = plan.headings.iter().position(|heading| people::names_a_person(heading));
+    let person = person.filter(|_| plan.headings.get(column).is_some_and(|heading| people::names_a_list(heading)));
+    let mut subtotals = Subtotals::default();
+    sheet.rows(&mut |row| {
+        let name = row.cell(column);
+        let is_listed = !listed.is_empty() && listed.contains(&vocabulary::folded(name));
+        if row.line > plan.head_line && !is_listed {
+            let votes = totals::votes(row.cell(weight)).unwrap_or(0);
+            // Beside a name, the first cell may be a voter's.
+            let first = if name.is_empty() || plan.voters.is_empty() { row.cell(0) } else { "" };
+            let others = [first, person.map_or("", |person| row.cell(person))];
+            subtotals.add(&Entry { line: row.line, name, list: "", others: &others, votes }, account)?;
+        }
+        Ok(true)
+    })?;
+    if !listed.is_empty() {
+        return Ok(()); // other names count for nobody, and are reported
+    }
+    subtotals.settle(account, |what| ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect))
 }
 
 impl Plan {
@@ -148,15 +175,6 @@ impl Plan {
             Layout::Lines { .. } => Format::CsvLines,
         }
     }
-
-    /// Returns the headings of the ignored columns.
-    fn unread(&self) -> impl Iterator<Item = String> + '_ {
-        let is_unread = |column: &usize| !self.layout.uses(*column) && self.weight != Some(*column);
-        (0..self.headings.len()).filter(is_unread).filter_map(|column| {
-            let name = crate::blt::clip(&self.headings[column]);
-            (!name.is_empty()).then_some(name)
-        })
-    }
 }
 
 /// The rows that are ballots.
@@ -164,6 +182,7 @@ struct Rows<'a, 's, 'f> {
     sheet: &'a mut Sheet<'s, 'f>,
     plan: &'a Plan,
     survey: &'a Survey,
+    account: &'a mut Account,
     /// Per id column, the lines of each duplicate voter.
     duplicates: Vec<HashMap<String, Vec<u64>>>,
 }
@@ -171,12 +190,17 @@ struct Rows<'a, 's, 'f> {
 impl Rows<'_, '_, '_> {
     /// Calls `visit` with each row and its number of ballots.
     fn each(&mut self, visit: &mut dyn FnMut(&Row, u64) -> Result<(), ReadError>) -> Result<(), ReadError> {
-        let Self { sheet, plan, survey, duplicates } = self;
+        let Self { sheet, plan, survey, account, duplicates } = self;
         let width = plan.headings.len();
         sheet.rows(&mut |row| {
-            if row.line <= plan.head_line || survey.non_ballot_lines.contains(&row.line) {
+            if row.line <= plan.head_line {
                 return Ok(true);
             }
+            if survey.non_ballot_lines.contains(&row.line) {
+                account.skip_row(row.line);
+                return Ok(true);
+            }
+            account.use_row(|column| row.cell(column).is_empty());
             if row.width() > width {
                 let what = format_args!("the line has {} fields, but the header has {width}", row.width());
                 return Err(

@@ -1,145 +1,225 @@
 //! Tables with a row for each person on a list, and their total of votes: `list;candidate;votes`.
 
+mod headings;
+mod roster;
+
+use std::collections::{HashMap, HashSet};
+
+use voting_count::RankedBallot;
 use voting_count::bylaws::Labelled;
 use voting_count::ranking::{Ranking, RankingWriter};
-use voting_count::{MAX_OPTIONS, RankedBallot};
 
+pub(crate) use self::headings::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
+pub(super) use self::headings::{are_parts_of_a_name, names_a_list};
+use self::headings::{identity_column, position_column};
+use self::roster::{Person, Roster};
 use super::super::names::Names;
 use super::super::words::{NonVote, non_vote};
-use super::cells;
-use super::vocabulary::{Heading, folded, is_summary_label};
-use crate::ballots::{BallotFile, Ballots, Format, Note, ReadError};
+use super::account::Account;
+use super::plan::find_column;
+use super::totals::{self, Entry, Subtotals, is_summary, names_votes};
+use super::vocabulary::folded;
+use crate::ballots::{BallotFile, Ballots, Format, Note, ReadError, Reason, Setting};
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
-/// The rows among which the headings are looked for.
-pub(crate) const MAX_TITLE_ROWS: usize = 20;
-/// Headings above the names of lists, folded.
-const LISTS: [&str; 12] =
-    ["list", "lists", "party list", "party", "parties", "slate", "liste", "partei", "wahlvorschlag", "parti", "lista", "partido"];
-/// Headings above people's names, folded, the most telling first.
-const PEOPLE: [&str; 19] = [
-    "candidate",
-    "candidate name",
-    "candidates",
-    "nominee",
-    "kandidat",
-    "kandidatin",
-    "kandidat in",
-    "kandidierende",
-    "bewerber",
-    "candidat",
-    "candidato",
-    "candidata",
-    "full name",
-    "name",
-    "names",
-    "nom",
-    "nombre",
-    "option",
-    "person",
-];
+/// Most words for blank and spoilt ballots that get a note each.
+const MAX_NOTES: usize = 20;
 
-/// Whether a heading announces people's names.
-pub(crate) fn names_a_person(heading: &str) -> bool {
-    PEOPLE.contains(&folded(heading).as_str())
-}
-
-/// Returns the column whose heading announces people's names.
-pub(crate) fn person_column(head: Row<'_>) -> Option<usize> {
-    let headings: Vec<String> = head.cells().map(folded).collect();
-    PEOPLE.iter().find_map(|word| headings.iter().position(|heading| heading == word))
-}
-
-/// The headings of such a table, and the columns that matter.
-#[derive(Clone, Copy)]
+/// The headings of such a table, and the columns that say whom a row is about.
 pub(crate) struct Columns<'a> {
     table: &'a Table,
     pub(crate) head: Row<'a>,
     list: usize,
-    person: usize,
-    votes: usize,
+    /// One column, or those of the given and the family name.
+    name: Vec<usize>,
 }
 
 /// What such a table says.
 pub(crate) struct People<'a> {
     /// One ballot for each vote. Its candidates are the `people`.
     pub(crate) file: BallotFile,
-    /// Each person with their list, in the order of the table.
+    /// Each person with their list, in the order of their positions or else of the table.
     pub(crate) people: Vec<Labelled>,
     /// The first row of each.
     pub(crate) rows: Vec<Row<'a>>,
+    /// The columns that are no further labels.
+    pub(crate) taken: Vec<usize>,
+    /// It is still open, because the rules may use further columns as labels.
+    pub(crate) account: Account,
 }
 
 impl<'a> Columns<'a> {
     /// Recognises such a table. `label` is a further heading for the lists.
     pub(crate) fn of(table: &'a Table, label: &str) -> Option<Self> {
         table.rows().take(MAX_TITLE_ROWS).find_map(|head| {
-            let list = head.cells().position(|heading| folded(heading) == folded(label));
-            let list = list.or_else(|| head.cells().position(|heading| LISTS.contains(&folded(heading).as_str())))?;
-            let has = |kind: Heading| head.cells().position(|heading| Heading::of(heading) == kind);
-            let votes = has(Heading::Weight).or_else(|| has(Heading::Sum))?;
-            Some(Self { table, head, list, person: person_column(head)?, votes })
+            let list = list_column(head, label)?;
+            let name = name_columns(head, table);
+            (!name.is_empty() && head.cells().any(names_votes)).then_some(Self { table, head, list, name })
         })
     }
 
-    /// The columns that are no further labels.
-    pub(crate) const fn taken(self) -> [usize; 3] {
-        [self.list, self.person, self.votes]
+    /// Reads the rows, and gives each person their list under `label`. `wanted` is the column of votes, if the user has named it.
+    pub(crate) fn read(&self, label: &str, wanted: Option<&str>) -> Result<People<'a>, ReadError> {
+        let mut account = Account::new(self.head.cells());
+        let rows = self.rows_below_headings(&mut account);
+        let votes = self.votes_column(&rows, wanted)?;
+        let rows = self.without_subtotals(rows, votes, &mut account)?;
+        let mut notes = Vec::new();
+        let mut ballots = Vec::new();
+        let mut named = Vec::new();
+        let mut words = HashSet::new();
+        for row in &rows {
+            account.use_row(|column| row.cell(column).is_empty());
+            let count = self.votes(*row, votes)?;
+            let name = self.name(*row);
+            let list = row.cell(self.list);
+            let word = if name.is_empty() { list } else { &name };
+            if let Some(meaning) = non_vote(word) {
+                if count > 0 && words.len() < MAX_NOTES && words.insert(folded(word)) {
+                    notes.push(Note(format!("line {}: `{}` is read as no candidate", row.line(), clip(word))));
+                }
+                ballots.push(RankedBallot { count, ranking: for_nobody(meaning) });
+            } else if list.is_empty() || name.is_empty() {
+                return Err(ReadError::wrong(row.line(), "this row needs both a list and a candidate"));
+            } else {
+                named.push((*row, count));
+            }
+        }
+        let persons = self.persons(&named, votes, &mut account, &mut notes)?;
+        let first_rows: Vec<Row<'a>> = persons.iter().filter_map(|person| Some(person.rows.first()?.0)).collect();
+        let order = by_position(self.head, &first_rows, Some(self.list))?;
+        let mut people = Vec::new();
+        for (option, person) in (0u16..).zip(order.iter().map(|at| &persons[*at])) {
+            people.push(Labelled::new(&person.name).with(label, &person.list));
+            ballots.extend(person.rows.iter().map(|(_, count)| RankedBallot { count: *count, ranking: Ranking::strict([option]) }));
+        }
+        let taken = [self.name.as_slice(), &[self.list, votes]].concat();
+        let position = position_column(self.head, &first_rows);
+        account.use_columns(|column, _| taken.contains(&column) || position == Some(column));
+        let candidates = people.iter().map(|person| person.name.clone()).collect();
+        let file = BallotFile::new(Format::CsvListTotals, candidates, Ballots::Rankings(ballots), rows.len() as u64);
+        let file = BallotFile { notes, is_workbook: !self.table.is_text(), ..file };
+        Ok(People { file, people, rows: order.iter().map(|at| first_rows[*at]).collect(), taken, account })
     }
 
-    /// Reads the rows, and gives each person their list under `label`. Several rows for one person are added up.
-    pub(crate) fn read(self, label: &str) -> Result<People<'a>, ReadError> {
-        let (mut people, mut rows, mut ballots, mut notes) = (Vec::<Labelled>::new(), Vec::new(), Vec::new(), Vec::new());
-        let (mut names, mut lists, mut list_of) = (Names::new(&[])?, Names::new(&[])?, Vec::new());
-        for row in self.table.rows().filter(|row| row.line() > self.head.line() && !row.cells().eq(self.head.cells())) {
-            let (list, name, line) = (row.cell(self.list), row.cell(self.person), row.line());
-            if is_summary_label(list) || is_summary_label(name) {
-                continue;
-            }
-            let count = self.votes(row)?;
-            let word = if name.is_empty() { list } else { name };
-            if let Some(meaning) = non_vote(word) {
-                notes.extend(Some(Note(format!("line {line}: `{}` is read as no candidate", clip(word)))).filter(|_| count > 0));
-                ballots.push(RankedBallot { count, ranking: for_nobody(meaning) });
-                continue;
-            }
-            if list.is_empty() || name.is_empty() {
-                return Err(ReadError::wrong(line, "this row needs both a list and a candidate"));
-            }
-            let (option, list) = (names.place(name, line, count)?.unwrap_or(0), lists.place(list, line, count)?.unwrap_or(0));
-            match list_of.get(usize::from(option)) {
-                Some(first) if *first == list => {}
-                Some(_) => return Err(ReadError::wrong(line, format_args!("`{}` is on two lists", clip(name)))),
-                None => {
-                    list_of.push(list);
-                    rows.push(row);
-                }
-            }
-            ballots.push(RankedBallot { count, ranking: Ranking::strict([option]) });
+    fn rows_below_headings(&self, account: &mut Account) -> Vec<Row<'a>> {
+        let line = self.head.line();
+        if self.table.rows().any(|row| row.line() < line) {
+            account.remark(format!("line {line} is read as the headings, and nothing above it is counted"));
         }
-        if rows.is_empty() || notes.len() > MAX_OPTIONS {
+        let mut rows = Vec::new();
+        for row in self.table.rows().filter(|row| row.line() > line) {
+            if row.cells().eq(self.head.cells()) {
+                account.skip_row(row.line());
+            } else {
+                rows.push(row);
+            }
+        }
+        rows
+    }
+
+    fn votes_column(&self, rows: &[Row<'a>], wanted: Option<&str>) -> Result<usize, ReadError> {
+        if let Some(wanted) = wanted {
+            let headings: Vec<String> = self.head.cells().map(str::to_owned).collect();
+            return find_column(&headings, wanted, Setting::WeightColumn).map_err(|error| error.with_choices(&headings));
+        }
+        let headings: Vec<&str> = self.head.cells().collect();
+        let of_people = rows.iter().filter(|row| !is_summary(&self.name(**row)) && !is_summary(row.cell(self.list)));
+        let cells: Vec<Vec<&str>> = of_people.map(|row| row.cells().collect()).collect();
+        let found = totals::votes_column(&headings, &cells).map_err(|error| error.at(self.head.line()))?;
+        found.ok_or_else(|| ReadError::wrong(self.head.line(), "no column has numbers of votes"))
+    }
+
+    fn without_subtotals(&self, mut rows: Vec<Row<'a>>, column: usize, account: &mut Account) -> Result<Vec<Row<'a>>, ReadError> {
+        let mut subtotals = Subtotals::default();
+        for row in &rows {
+            let name = self.name(*row);
+            let votes = totals::votes(row.cell(column)).unwrap_or(0);
+            let first = if self.name.contains(&0) { "" } else { row.cell(0) };
+            subtotals.add(&Entry { line: row.line(), name: &name, list: row.cell(self.list), others: &[first], votes }, account)?;
+        }
+        subtotals
+            .settle(account, |what| ReadError::new(Reason::Wrong, what, "delete the row if it is a total, or else rename it"))?;
+        rows.retain(|row| !account.is_skipped(row.line()));
+        for line in self.totals_of_lists(&rows, column) {
+            account.skip_row(line);
+        }
+        rows.retain(|row| !account.is_skipped(row.line()));
+        Ok(rows)
+    }
+
+    /// Returns the lines that name only a list, if those of every list equal its people's votes. Otherwise they may be votes for a
+    /// list alone.
+    fn totals_of_lists(&self, rows: &[Row<'a>], column: usize) -> Vec<u64> {
+        let mut lines = Vec::new();
+        let mut differences = HashMap::<String, i128>::new();
+        for row in rows {
+            let name = self.name(*row);
+            let list = row.cell(self.list);
+            if list.is_empty() || non_vote(list).is_some() || non_vote(&name).is_some() {
+                continue;
+            }
+            let votes = i128::from(totals::votes(row.cell(column)).unwrap_or(0));
+            let difference = differences.entry(folded(list)).or_default();
+            if name.is_empty() {
+                lines.push(row.line());
+                *difference -= votes;
+            } else {
+                *difference += votes;
+            }
+        }
+        if differences.values().all(|difference| *difference == 0) { lines } else { Vec::new() }
+    }
+
+    /// Gives every name and list one spelling, and gathers each person's rows.
+    fn persons(
+        &self,
+        rows: &[(Row<'a>, u64)],
+        votes: usize,
+        account: &mut Account,
+        notes: &mut Vec<Note>,
+    ) -> Result<Vec<Person<'a>>, ReadError> {
+        if rows.is_empty() {
             return Err(ReadError::wrong(self.head.line(), "the rows below the headings are not candidates"));
         }
-        let (names, lists) = (names.finish(), lists.finish());
-        for (place, list) in names.places.iter().zip(list_of) {
-            let list = &lists.names[usize::from(lists.places[usize::from(list)])];
-            people.push(Labelled::new(&names.names[usize::from(*place)]).with(label, list));
+        let mut names = Names::new(&[])?;
+        let mut lists = Names::new(&[])?;
+        let mut places = Vec::new();
+        for (row, count) in rows {
+            let name = names.place(&self.name(*row), row.line(), *count)?.unwrap_or(0);
+            let list = lists.place(row.cell(self.list), row.line(), *count)?.unwrap_or(0);
+            places.push((usize::from(name), usize::from(list)));
         }
-        let (candidates, lines) = (people.iter().map(|person| person.name.clone()).collect(), ballots.len() as u64);
-        let file = BallotFile::new(Format::CsvListTotals, candidates, Ballots::Rankings(ballots), lines);
-        Ok(People {
-            file: BallotFile { notes: [notes, lists.notes].concat(), is_workbook: !self.table.is_text(), ..file },
-            people,
-            rows,
-        })
+        let names = names.finish();
+        let lists = lists.finish();
+        let identity = identity_column(self.head, &rows.iter().map(|(row, _)| *row).collect::<Vec<_>>());
+        let mut roster = Roster::default();
+        for (row, (name, list)) in rows.iter().zip(places) {
+            let name = &names.names[usize::from(names.places[name])];
+            let list = &lists.names[usize::from(lists.places[list])];
+            roster.add(name, list, identity.map_or("", |column| row.0.cell(column)), *row)?;
+        }
+        notes.extend(lists.notes);
+        let others: Vec<usize> = (0..self.head.len()).filter(|at| *at != votes && !names_votes(self.head.cell(*at))).collect();
+        roster.finish(self.head, &others, account)
     }
 
-    fn votes(self, row: Row<'_>) -> Result<u64, ReadError> {
-        let cell = row.cell(self.votes);
-        let what = format_args!("field {}: `{}` is not clearly a number of votes", self.votes + 1, clip(cell));
-        cells::ballots(cell).ok().flatten().filter(|_| row.len() <= self.head.len()).ok_or(ReadError::wrong(row.line(), what))
+    fn name(&self, row: Row<'_>) -> String {
+        self.name.iter().map(|column| row.cell(*column)).collect::<Vec<_>>().join(" ").trim().to_owned()
     }
+
+    fn votes(&self, row: Row<'_>, column: usize) -> Result<u64, ReadError> {
+        let cell = row.cell(column);
+        let what = format_args!("field {}: `{}` is not clearly a number of votes", column + 1, clip(cell));
+        totals::votes(cell).filter(|_| row.len() <= self.head.len()).ok_or(ReadError::wrong(row.line(), what))
+    }
+}
+
+/// Whether somebody has the label that a heading gives.
+pub(crate) fn has_label(people: &[Labelled], heading: &str) -> bool {
+    let heading = folded(heading);
+    people.iter().flat_map(|person| person.labels.keys()).any(|label| folded(label) == heading)
 }
 
 fn for_nobody(meaning: NonVote) -> Ranking {

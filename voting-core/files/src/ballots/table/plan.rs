@@ -1,6 +1,7 @@
 //! Classifies a table's columns from the user's options, the headings and the first rows.
 
 mod questions;
+mod results;
 
 use indexmap::IndexSet;
 use voting_count::text::tidied;
@@ -8,10 +9,11 @@ use voting_count::{BallotForm, MAX_OPTIONS};
 
 use self::questions::is_question;
 use super::super::answers::{Side, side};
-use super::cells::{Mark, is_negative, mark, whole};
+use super::cells::{Mark, is_like_points, is_negative, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
 use super::vocabulary::{Heading, answer, folded, in_brackets, is_neutral, is_summary_label};
+use super::yes_no::is_sign;
 use crate::ballots::{Advice, Best, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
 use crate::blt::clip;
 
@@ -70,8 +72,10 @@ struct ColumnStats {
     /// Words such as `Yes`, which are also ticks, and words such as `No`, which are also `answers`.
     ayes: usize,
     noes: usize,
+    /// Signs and letters that mean yes or no only where the ballot asks for that.
+    signs: usize,
     texts: usize,
-    /// Short texts that start with a digit: probably mistyped numbers.
+    /// Short texts that start with a digit, and points in words or strokes: probably mistyped numbers.
     typos: usize,
     /// Dashes and answers such as `No opinion`.
     answers: usize,
@@ -86,6 +90,10 @@ impl ColumnStats {
     fn at(rows: &[&Row], column: usize, are_answers: bool) -> Self {
         let mut stats = Self { counts_up: true, least: u64::MAX, ..Self::default() };
         for cell in rows.iter().map(|row| row.cell(column)).filter(|cell| !cell.is_empty()) {
+            if are_answers && is_sign(cell) {
+                stats.signs += 1;
+                continue;
+            }
             stats.ayes += usize::from(side(cell) == Some(Side::For));
             stats.noes += usize::from(side(cell) == Some(Side::Against));
             match mark(cell) {
@@ -99,11 +107,15 @@ impl ColumnStats {
                 }
                 Mark::Tick => stats.numbers += 1,
                 Mark::Nothing | Mark::NoOpinion => stats.answers += 1,
+                Mark::Other if is_like_points(cell) => {
+                    stats.texts += 1;
+                    stats.typos += 1;
+                }
                 Mark::Other if answer(cell).is_some() || (are_answers && is_neutral(cell)) => stats.answers += 1,
                 Mark::Other => {
                     stats.texts += 1;
-                    stats.typos +=
-                        usize::from((cell.starts_with(|c: char| c.is_ascii_digit()) || is_negative(cell)) && cell.len() < 8);
+                    let is_like_number = (cell.starts_with(|c: char| c.is_ascii_digit()) || is_negative(cell)) && cell.len() < 8;
+                    stats.typos += usize::from(is_like_number);
                 }
             }
         }
@@ -116,7 +128,8 @@ impl ColumnStats {
 
     /// Whether the cells are mostly words such as `Yes` and `No`.
     const fn has_words(self) -> bool {
-        self.ayes + self.noes > 0 && self.ayes + self.noes >= self.texts + self.digits
+        let words = self.ayes + self.noes + self.signs;
+        words > 0 && words >= self.texts + self.digits
     }
 
     const fn has_texts(self) -> bool {
@@ -188,6 +201,14 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
 }
 
 impl Layout {
+    /// Returns the column of names, if each row has a single choice.
+    pub(super) fn only_column(&self) -> Option<usize> {
+        match self {
+            Self::Ranks(columns) if columns.len() == 1 => columns.first().copied(),
+            _ => None,
+        }
+    }
+
     /// Whether a column holds votes.
     pub(super) fn uses(&self, at: usize) -> bool {
         match self {
@@ -198,6 +219,19 @@ impl Layout {
             Self::Lines { voter, rank, candidate, score } => [*voter, *rank, Some(*candidate), *score].contains(&Some(at)),
         }
     }
+}
+
+/// Finds a column by heading, or by number from 1.
+pub(super) fn find_column(headings: &[String], named: &str, setting: Setting) -> Result<usize, ReadError> {
+    let exact = headings.iter().position(|name| name == tidied(named).as_ref());
+    let folded_name = folded(named);
+    let alike = || headings.iter().position(|name| !folded_name.is_empty() && folded(name) == folded_name);
+    let numbered =
+        || whole(named.trim()).and_then(|number| usize::try_from(number).ok()?.checked_sub(1)).filter(|at| *at < headings.len());
+    exact.or_else(alike).or_else(numbered).ok_or_else(|| {
+        let what = format!("no column is called `{named}`");
+        ReadError::ambiguous(setting, what, format!("name it as the file does: {}", listed(headings)))
+    })
 }
 
 /// Removes duplicates, keeping the order.
@@ -218,20 +252,8 @@ impl Table<'_> {
         self.column_stats.get(column).copied().unwrap_or_default()
     }
 
-    /// Finds a column by heading, or by number from 1.
     fn find(&self, named: &str, setting: Setting) -> Result<usize, ReadError> {
-        let exact = self.head.names.iter().position(|name| name == tidied(named).as_ref());
-        let folded_name = folded(named);
-        let alike = || self.head.names.iter().position(|name| !folded_name.is_empty() && folded(name) == folded_name);
-        let numbered = || {
-            whole(named.trim())
-                .and_then(|number| usize::try_from(number).ok()?.checked_sub(1))
-                .filter(|at| *at < self.head.names.len())
-        };
-        exact.or_else(alike).or_else(numbered).ok_or_else(|| {
-            let what = format!("no column is called `{named}`");
-            ReadError::ambiguous(setting, what, format!("name it as the file does: {}", listed(&self.head.names)))
-        })
+        find_column(&self.head.names, named, setting)
     }
 
     /// Formats columns for [`Table::find`]: by heading, or by number if the heading is ambiguous.
@@ -273,6 +295,7 @@ impl Table<'_> {
             return Ok(layout);
         }
         if let Some(column) = self.totals() {
+            self.check_namesakes(column)?;
             return Ok(Layout::Ranks(vec![column]));
         }
         if let Some(columns) = self.candidates()? {
@@ -379,31 +402,6 @@ impl Table<'_> {
         })
     }
 
-    /// Detects a table of totals, and returns its column of names.
-    fn totals(&self) -> Option<usize> {
-        let has_weight = self
-            .columns_of(&Heading::Weight)
-            .chain(self.columns_of(&Heading::Number))
-            .chain(self.columns_of(&Heading::Sum))
-            .next()
-            .is_some()
-            || self.options.weight_column.is_some();
-        let named = self.columns_of(&Heading::CandidateOfLine).find(|column| self.stats(*column).has_texts());
-        let texts = || {
-            let is_one = |column: &usize| {
-                let is_name = folded(self.name(*column)) == "name"
-                    || matches!(self.kinds.get(*column), Some(Heading::Other | Heading::MaybeMetadata));
-                is_name && self.stats(*column).has_texts()
-            };
-            let mut texts = (0..self.kinds.len()).filter(is_one);
-            texts.next().filter(|_| texts.next().is_none())
-        };
-        let has_marks = (0..self.kinds.len()).any(|column| {
-            matches!(self.kinds[column], Heading::Other | Heading::BareNumber(_)) && self.stats(column).has_numbers()
-        });
-        if has_weight && !has_marks { named.or_else(texts) } else { None }
-    }
-
     /// Detects columns headed by candidates.
     fn candidates(&self) -> Result<Option<Vec<Column>>, ReadError> {
         let most = self.rows.len().max(1);
@@ -411,7 +409,7 @@ impl Table<'_> {
         let is_one = |column: usize| {
             let stats = self.stats(column);
             // A candidate may get a `No` from everybody.
-            let is_answered = (worded.len() > 1 || self.are_answers) && (stats.has_words() || stats.ayes > 0);
+            let is_answered = (worded.len() > 1 || self.are_answers) && (stats.has_words() || stats.ayes + stats.signs > 0);
             let is_answered = is_answered || (self.are_answers && stats.texts == 0);
             let has_marks = stats.has_numbers() || is_answered || (stats.texts == 0 && stats.numbers + stats.answers < most);
             !self.name(column).is_empty()
@@ -528,6 +526,9 @@ impl Table<'_> {
     fn weight(&self, layout: &Layout) -> Result<Option<usize>, ReadError> {
         if let Some(name) = &self.options.weight_column {
             return self.find(name, Setting::WeightColumn).map(Some);
+        }
+        if let Some(column) = self.votes_of_totals(layout)? {
+            return Ok(Some(column));
         }
         let is_free = |column: &usize| !layout.uses(*column);
         let mut found: Vec<usize> = self.columns_of(&Heading::Weight).filter(is_free).collect();

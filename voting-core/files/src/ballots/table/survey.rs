@@ -7,6 +7,7 @@ use std::hash::{BuildHasher as _, RandomState};
 
 use voting_count::{BallotForm, CountMethodId, MAX_OPTIONS};
 
+use super::account::Account;
 use super::cells::{Mark, identity, mark};
 use super::direction::Direction;
 use super::plan::{Column, Layout, Plan};
@@ -14,6 +15,7 @@ use super::sheet::{Row, Sheet};
 use super::sums::Sums;
 use super::ticks::Ticks;
 use super::vocabulary::is_summary_label;
+use super::yes_no::Signs;
 use crate::ballots::{Advice, Best, ReadError, ReadOptions, Reason, Setting};
 
 /// Most distinct texts in cells that name candidates.
@@ -50,13 +52,14 @@ pub(super) struct Survey {
     pub(super) rows: u64,
     pub(super) direction: Direction,
     pub(super) ticks: Ticks,
+    pub(super) signs: Signs,
 }
 
 impl Survey {
-    pub(super) fn of(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions) -> Result<Self, ReadError> {
-        match Self::scan(sheet, plan, options, None)? {
+    pub(super) fn of(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, account: &Account) -> Result<Self, ReadError> {
+        match Self::scan(sheet, plan, options, account, None)? {
             // Sums are neither ranks nor ticks, so they have distorted the findings.
-            (_, sum_line @ Some(_)) => Ok(Self::scan(sheet, plan, options, sum_line)?.0),
+            (_, sum_line @ Some(_)) => Ok(Self::scan(sheet, plan, options, account, sum_line)?.0),
             (survey, None) => Ok(survey),
         }
     }
@@ -66,6 +69,7 @@ impl Survey {
         sheet: &mut Sheet<'_, '_>,
         plan: &Plan,
         options: &ReadOptions,
+        account: &Account,
         sum_line: Option<u64>,
     ) -> Result<(Self, Option<u64>), ReadError> {
         let mut survey = Self { is_consecutive_with_doubtful: true, is_consecutive_without_doubtful: true, ..Self::default() };
@@ -77,7 +81,7 @@ impl Survey {
             if row.line <= plan.head_line {
                 return Ok(true);
             }
-            if sum_line == Some(row.line) || survey.is_non_ballot(row, plan, options) {
+            if sum_line == Some(row.line) || account.is_skipped(row.line) || survey.is_non_ballot(row, plan, options) {
                 survey.non_ballot_lines.insert(row.line);
                 return Ok(true);
             }
@@ -144,6 +148,7 @@ impl Survey {
         for (place, column) in columns.iter().enumerate() {
             let cell = row.cell(column.at);
             let mark = mark(cell);
+            self.signs.visit(cell, mark);
             if self.highest <= 1 {
                 self.ticks.visit(cell, mark);
             }

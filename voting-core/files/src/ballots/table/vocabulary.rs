@@ -532,6 +532,11 @@ pub(super) fn is_summary_label(cell: &str) -> bool {
     SUMS.contains(&whole.as_str()) || FIGURES.contains(&whole.as_str())
 }
 
+/// Whether a folded word means a sum.
+pub(super) fn is_sum_word(word: &str) -> bool {
+    SUMS.contains(&word)
+}
+
 /// A rank in words: `1st`, `First choice`, `Rank 2`.
 pub(super) fn rank_in_words(cell: &str) -> Option<u64> {
     match rank_of(cell)? {

@@ -9,8 +9,8 @@ use voting_count::bylaws::{BallotKind, IfExhausted, Labelled, ListOrder, Lists};
 use voting_count::{CountMethodId, Digest};
 
 use super::FileCounter;
-use crate::ballots::people::{Columns, People};
-use crate::ballots::{BallotFile, Meanings, Note, ReadError, ReadOptions, Reason};
+use crate::ballots::people::{Columns, People, has_label};
+use crate::ballots::{BallotFile, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::rules::{MAX_LABELS_BYTES, add_columns};
 use crate::source::{OpenError, Source};
 use crate::table::Table;
@@ -54,7 +54,9 @@ impl FileCounter {
                 let name = path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
                 return Ok(Source { name, digest: Digest(Sha256::digest(&begin).into()), file });
             }
-            Err(error) if is_asked_for => return Err(OpenError::Content { path: path.to_owned(), error: Box::new(error) }),
+            Err(error) if is_asked_for || matches!(error.reason, Reason::Ambiguous(_)) => {
+                return Err(OpenError::Content { path: path.to_owned(), error: Box::new(error) });
+            }
             Err(error) => Some(Note(format!("the people on the lists are not named: {error}"))),
         };
         let mut source = Source::from_reader_with(path, begin.as_slice().chain(reader), &options, &meanings)?;
@@ -70,7 +72,10 @@ impl FileCounter {
 
     /// Reads a table of people and their totals, if the file is one and the user has not said that it is something else.
     fn people_with_totals(&mut self, bytes: &[u8], options: &ReadOptions) -> Result<Option<BallotFile>, ReadError> {
-        let is_plain = options.to_arguments().is_empty() && self.rules.tie_order.is_empty() && !self.rules.is_weighted;
+        let said = options.to_arguments();
+        let is_plain = said.iter().all(|(setting, _)| *setting == Setting::WeightColumn)
+            && self.rules.tie_order.is_empty()
+            && !self.rules.is_weighted;
         let table = (self.file.apportions() && is_plain && bytes.len() <= MAX_LABELS_BYTES).then(|| Table::read(bytes, None));
         let label = self.file.bylaws.lists.clone().unwrap_or_default().label;
         let Some(Ok(table)) = table else { return Ok(None) };
@@ -83,8 +88,8 @@ impl FileCounter {
                 "give a row for each ballot, which marks those who are not struck out",
             ));
         }
-        let People { mut file, mut people, rows } = columns.read(&label)?;
-        add_columns(&mut people, &rows, columns.head, &columns.taken())
+        let People { mut file, mut people, rows, taken, mut account } = columns.read(&label, options.weight_column.as_deref())?;
+        add_columns(&mut people, &rows, columns.head, &taken)
             .map_err(|error| ReadError::new(Reason::Wrong, error, "correct the file"))?;
         if self.file.bylaws.lists.is_none() && self.file.bylaws.ties.is_empty() {
             // A table of lists alone has them by name, and lots go by that order.
@@ -94,7 +99,9 @@ impl FileCounter {
             file.notes.push(Note(format!("read as {encoding}; if names look wrong, save the file in UTF-8")));
         }
         self.elect_from(people, &mut file.notes);
-        Ok(Some(file))
+        account.use_columns(|_, heading| has_label(&self.file.bylaws.candidates, heading));
+        account.close(&mut file.notes);
+        Ok(Some(BallotFile { said, ..file }))
     }
 
     /// Makes the people of a table of totals the options.

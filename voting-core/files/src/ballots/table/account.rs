@@ -1,0 +1,77 @@
+//! The account that a reader gives of a table: each column and row is used, or is named in a note.
+//!
+//! A column is unread until the reader says that it has used it, so one that nobody thought of is named too. What is unread or merged
+//! and could change the result gets no note but a [`ReadError`](crate::ballots::ReadError): see [`totals`](super::totals).
+
+use std::collections::BTreeSet;
+
+use crate::ballots::Note;
+use crate::blt::clip;
+
+/// Most lines listed in a note.
+const MAX_LINES_IN_NOTE: usize = 5;
+
+/// What has become of the columns and rows of one table.
+#[derive(Debug, Default)]
+pub(crate) struct Account {
+    /// The columns that nobody has used, from 0, with their headings.
+    unread: Vec<(usize, String)>,
+    /// The columns without a heading in which no text has been seen. They lose nothing.
+    empty: Vec<usize>,
+    /// The lines with totals or repeated headings.
+    skipped: BTreeSet<u64>,
+    remarks: Vec<Note>,
+}
+
+impl Account {
+    pub(super) fn new<'a>(headings: impl Iterator<Item = &'a str>) -> Self {
+        let unread: Vec<(usize, String)> = headings.map(str::to_owned).enumerate().collect();
+        let empty = unread.iter().filter(|(_, heading)| heading.is_empty()).map(|(column, _)| *column).collect();
+        Self { unread, empty, ..Self::default() }
+    }
+
+    /// Records the columns that are used, by their index and heading.
+    pub(crate) fn use_columns(&mut self, is_used: impl Fn(usize, &str) -> bool) {
+        self.unread.retain(|(column, heading)| !is_used(*column, heading));
+    }
+
+    /// Records a row that is read, by which of its cells are empty.
+    pub(super) fn use_row(&mut self, is_empty: impl Fn(usize) -> bool) {
+        self.empty.retain(|column| is_empty(*column));
+    }
+
+    /// Records a row that holds totals or repeats the headings.
+    pub(super) fn skip_row(&mut self, line: u64) {
+        self.skipped.insert(line);
+    }
+
+    pub(super) fn is_skipped(&self, line: u64) -> bool {
+        self.skipped.contains(&line)
+    }
+
+    /// Records something that was merged or assumed.
+    pub(super) fn remark(&mut self, text: String) {
+        self.remarks.push(Note(text));
+    }
+
+    /// Puts the unread columns before the reader's own notes, and everything else after them.
+    pub(crate) fn close(self, notes: &mut Vec<Note>) {
+        let mut columns = Vec::new();
+        for (column, heading) in &self.unread {
+            if !heading.is_empty() {
+                columns.push(clip(heading));
+            } else if !self.empty.contains(column) {
+                columns.push(format!("column {}", column + 1));
+            }
+        }
+        if !columns.is_empty() {
+            notes.insert(0, Note(format!("columns that are not read: {}", columns.join(", "))));
+        }
+        notes.extend(self.remarks);
+        if !self.skipped.is_empty() {
+            let shown: Vec<String> = self.skipped.iter().take(MAX_LINES_IN_NOTE).map(u64::to_string).collect();
+            let more = if self.skipped.len() > MAX_LINES_IN_NOTE { " and more" } else { "" };
+            notes.push(Note(format!("rows with totals or headings are not ballots: line {}{more}", shown.join(", "))));
+        }
+    }
+}

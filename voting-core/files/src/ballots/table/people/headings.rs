@@ -1,0 +1,162 @@
+//! The columns that say who a person is and where they stand, in tables of totals and of labels alike.
+
+use std::collections::BTreeMap;
+
+use super::super::cells::whole;
+use super::super::vocabulary::folded;
+use crate::ballots::ReadError;
+use crate::blt::clip;
+use crate::table::{Row, Table};
+
+/// The rows among which the headings are looked for.
+pub(crate) const MAX_TITLE_ROWS: usize = 20;
+/// Headings above the names of lists, folded.
+const LISTS: [&str; 12] =
+    ["list", "lists", "party list", "party", "parties", "slate", "liste", "partei", "wahlvorschlag", "parti", "lista", "partido"];
+/// Headings above people's names, folded, the most telling first.
+const PEOPLE: [&str; 19] = [
+    "candidate",
+    "candidate name",
+    "candidates",
+    "nominee",
+    "kandidat",
+    "kandidatin",
+    "kandidat in",
+    "kandidierende",
+    "bewerber",
+    "candidat",
+    "candidato",
+    "candidata",
+    "full name",
+    "name",
+    "names",
+    "nom",
+    "nombre",
+    "option",
+    "person",
+];
+
+/// These and the following are folded, and have no spaces.
+const GIVEN_NAMES: [&str; 8] = ["firstname", "firstnames", "givenname", "forename", "vorname", "vornamen", "prénom", "nombre"];
+const FAMILY_NAMES: [&str; 9] =
+    ["lastname", "familyname", "surname", "nachname", "familienname", "name", "nom", "apellido", "apellidos"];
+const POSITIONS: [&str; 12] = [
+    "listposition",
+    "positiononlist",
+    "placeonlist",
+    "listplace",
+    "listrank",
+    "listorder",
+    "listenplatz",
+    "listenposition",
+    "position",
+    "pos",
+    "posición",
+    "platz",
+];
+/// What tells two people of one name apart, beside their positions.
+const IDENTITIES: [&str; 9] = [
+    "candidateid",
+    "candidatenumber",
+    "candidateno",
+    "kandidatennummer",
+    "born",
+    "dateofbirth",
+    "yearofbirth",
+    "jahrgang",
+    "geburtsjahr",
+];
+
+/// Whether a heading announces people's names.
+pub(crate) fn names_a_person(heading: &str) -> bool {
+    PEOPLE.contains(&folded(heading).as_str())
+}
+
+/// Returns the column whose heading announces people's names.
+fn person_column(head: Row<'_>) -> Option<usize> {
+    let headings: Vec<String> = head.cells().map(folded).collect();
+    PEOPLE.iter().find_map(|word| headings.iter().position(|heading| heading == word))
+}
+
+/// Whether a heading announces the names of lists.
+pub(in crate::ballots::table) fn names_a_list(heading: &str) -> bool {
+    LISTS.contains(&folded(heading).as_str())
+}
+
+/// Whether two headings announce a given name and a family name.
+pub(in crate::ballots::table) fn are_parts_of_a_name(given: &str, family: &str) -> bool {
+    is_among(given, &GIVEN_NAMES) && is_among(family, &FAMILY_NAMES)
+}
+
+fn is_among(heading: &str, words: &[&str]) -> bool {
+    words.contains(&folded(heading).replace(' ', "").as_str())
+}
+
+/// Returns the first column under the earliest of these headings.
+fn find(head: Row<'_>, words: &[&str]) -> Option<usize> {
+    words.iter().find_map(|word| head.cells().position(|heading| is_among(heading, &[word])))
+}
+
+/// Returns the column with people's names, or those with their given and family names. There may be none.
+pub(crate) fn name_columns(head: Row<'_>, table: &Table) -> Vec<usize> {
+    let below = || table.rows().filter(|row| row.line() > head.line());
+    if let (Some(given), Some(family), None) = (find(head, &GIVEN_NAMES), find(head, &FAMILY_NAMES), find(head, &["candidate"])) {
+        // `Name` may hold family names or whole ones, and `Nombre` is also French for a number.
+        let are_whole = below().all(|row| row.cell(family).contains(row.cell(given)));
+        let are_numbers = below().any(|row| whole(row.cell(given)).is_some());
+        if !are_numbers {
+            return if are_whole { vec![person_column(head).unwrap_or(family)] } else { vec![given, family] };
+        }
+    }
+    Vec::from_iter(person_column(head).or_else(|| find(head, &FAMILY_NAMES)))
+}
+
+/// Returns the column of lists. `label` is a further heading for it.
+pub(crate) fn list_column(head: Row<'_>, label: &str) -> Option<usize> {
+    head.cells().position(|heading| folded(heading) == folded(label)).or_else(|| head.cells().position(names_a_list))
+}
+
+/// Returns the column with each person's place on their list. Without numbers, `Position` is a job.
+pub(crate) fn position_column(head: Row<'_>, rows: &[Row<'_>]) -> Option<usize> {
+    find(head, &POSITIONS).filter(|column| rows.iter().any(|row| whole(row.cell(*column)).is_some()))
+}
+
+/// Returns a column that tells namesakes apart.
+pub(super) fn identity_column(head: Row<'_>, rows: &[Row<'_>]) -> Option<usize> {
+    position_column(head, rows).or_else(|| find(head, &IDENTITIES))
+}
+
+/// Returns the indices of `rows`, which have a person each, with every list in the order of its positions. The lists stay where they
+/// are, because their own order can decide a lot.
+pub(crate) fn by_position(head: Row<'_>, rows: &[Row<'_>], list: Option<usize>) -> Result<Vec<usize>, ReadError> {
+    let mut order: Vec<usize> = (0..rows.len()).collect();
+    let Some(column) = position_column(head, rows) else { return Ok(order) };
+    let heading = clip(head.cell(column));
+    let mut lists = BTreeMap::<String, Vec<(u64, usize)>>::new();
+    for (at, row) in rows.iter().enumerate() {
+        let name = list.map(|list| folded(row.cell(list)));
+        if name.as_deref() == Some("") {
+            continue; // on no list
+        }
+        let Some(position) = whole(row.cell(column)) else {
+            return Err(ReadError::wrong(
+                row.line(),
+                format_args!("`{heading}` gives the order of the list, so this row needs a number there"),
+            ));
+        };
+        let people = lists.entry(name.unwrap_or_default()).or_default();
+        if let Some((_, other)) = people.iter().find(|(taken, _)| list.is_some() && *taken == position) {
+            let what = format_args!("`{heading}` is {position} here and in line {}, on the same list", rows[*other].line());
+            return Err(ReadError::wrong(row.line(), what));
+        }
+        people.push((position, at));
+    }
+    for people in lists.into_values() {
+        let mut sorted = people.clone();
+        sorted.sort_unstable();
+        for ((_, slot), (_, at)) in people.into_iter().zip(sorted) {
+            order[slot] = at;
+        }
+    }
+    Ok(order)
+}
