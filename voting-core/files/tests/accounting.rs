@@ -167,6 +167,7 @@ fn points_in_words_or_strokes_drop_no_candidate() {
         refused(SCORES, &format!("Ada,Bob,Cyd\n{cell},1,2\n{cell},2,0\n{cell},0,1\n"), &format!("`{cell}` is not a score"));
     }
     refused(SCORES, "Ada,Bob\nxxx,xx\n1,2\n", "`xxx` is not a score");
+    check("", "How many?\nTwo\nThree\nTwo\n", "Two", "is read as a question");
 }
 
 #[test]

@@ -75,8 +75,10 @@ struct ColumnStats {
     /// Signs and letters that mean yes or no only where the ballot asks for that.
     signs: usize,
     texts: usize,
-    /// Short texts that start with a digit, and points in words or strokes: probably mistyped numbers.
+    /// Short texts that start with a digit: probably mistyped numbers.
     typos: usize,
+    /// Texts such as `xxx` and `three`.
+    points: usize,
     /// Dashes and answers such as `No opinion`.
     answers: usize,
     /// Whether each number is one more than that above it.
@@ -107,15 +109,16 @@ impl ColumnStats {
                 }
                 Mark::Tick => stats.numbers += 1,
                 Mark::Nothing | Mark::NoOpinion => stats.answers += 1,
-                Mark::Other if is_like_points(cell) => {
+                Mark::Other if is_like_points(cell) && !cell.starts_with(|c: char| c.is_ascii_digit()) => {
                     stats.texts += 1;
-                    stats.typos += 1;
+                    stats.points += 1;
                 }
                 Mark::Other if answer(cell).is_some() || (are_answers && is_neutral(cell)) => stats.answers += 1,
                 Mark::Other => {
                     stats.texts += 1;
                     let is_like_number = (cell.starts_with(|c: char| c.is_ascii_digit()) || is_negative(cell)) && cell.len() < 8;
                     stats.typos += usize::from(is_like_number);
+                    stats.points += usize::from(!is_like_number && is_like_points(cell));
                 }
             }
         }
@@ -170,6 +173,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     let has_scale = options.expects_scores() || best == Some(Best::Highest);
     let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale, are_answers };
     table.reconsider_headings();
+    table.reconsider_points();
     let named_weight = options.weight_column.as_ref().and_then(|name| table.find(name, Setting::WeightColumn).ok());
     if let Some(kind) = named_weight.and_then(|column| table.kinds.get_mut(column)) {
         *kind = Heading::Weight;
@@ -264,6 +268,16 @@ impl Table<'_> {
             if is_only && !name.contains([',', '\'']) { name.to_owned() } else { (column + 1).to_string() }
         });
         labels.collect()
+    }
+
+    /// Among scores or marks, `three` is a mistyped number, and must not cost a candidate their column. Elsewhere it is an answer.
+    fn reconsider_points(&mut self) {
+        let has_marks = self.columns_of(&Heading::Other).any(|column| self.stats(column).has_numbers());
+        if has_marks || self.has_scale {
+            for stats in &mut self.column_stats {
+                stats.typos += stats.points;
+            }
+        }
     }
 
     fn layout(&self) -> Result<Layout, ReadError> {
