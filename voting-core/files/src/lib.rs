@@ -63,7 +63,7 @@ pub mod internal {
     /// TOML and JSON as people write them.
     #[cfg(feature = "tables")]
     pub mod syntax {
-        pub use crate::syntax::{Flaw, Spot, TWICE, json, toml, words};
+        pub use crate::syntax::{Flaw, Spot, TWICE, json, tidy, toml, words};
     }
 }
 

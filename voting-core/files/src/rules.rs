@@ -16,8 +16,10 @@
 mod dates;
 mod document;
 mod error;
+mod label_use;
 mod labels;
 mod method_name;
+mod slipped;
 mod spellings;
 
 use std::collections::HashSet;
@@ -28,6 +30,8 @@ use voting_count::{BallotForm, Contest, CountMethodId, Unranked};
 
 pub use self::document::MAX_RULES_BYTES;
 pub use self::error::RulesFileError;
+#[doc(hidden)]
+pub use self::label_use::{check_labels, drop_unused_labels};
 #[cfg(feature = "reports")]
 pub(crate) use self::labels::add_columns;
 pub use self::labels::{MAX_LABELS_BYTES, read_labels};
@@ -86,6 +90,9 @@ impl RulesFile {
         };
         // Vacancies follow from the number of candidates, which the next election need not share.
         (file.bylaws.method, file.bylaws.allows_vacancies) = (None, false);
+        // In a run-off, the only candidate whom a condition was about may be gone. A file that kept it would be refused.
+        let options: Vec<String> = contest.options.iter().map(|option| option.name.clone()).collect();
+        label_use::drop_idle_selectors(&mut file.bylaws, &options);
         file
     }
 

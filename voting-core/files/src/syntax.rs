@@ -1,11 +1,15 @@
 //! Parses TOML and JSON into the same values, and notes where each of them stands.
 
 pub mod json;
+mod size;
+mod tidy;
 pub mod toml;
 pub mod words;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+
+pub use self::tidy::tidy;
 
 /// The message for a key that a table of TOML has twice.
 pub const TWICE: &str = "this key appears twice";

@@ -4,7 +4,7 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 use super::Sentence;
-use super::phrases::{Context, grouped, tag};
+use super::phrases::{Context, grouped, some_of, tag};
 use crate::bylaws::{Base, Condition, Measure, TieStep};
 use crate::question::{Meaning, meaning};
 use crate::{CountMethodId, Role};
@@ -27,9 +27,22 @@ impl Context<'_> {
         let lists = bylaws.lists.iter().filter(|_| bylaws.ballot.is_for_people_on_lists());
         let used = grouped(of_limits.chain(of_conditions).chain(lists.map(|lists| (lists.label.as_str(), None))));
         let mut cautions: Vec<_> = used.into_iter().flat_map(|(label, named)| self.spellings(label, &named)).collect();
+        cautions.extend(self.gaps_in_tie_labels());
         cautions.extend(self.lets_the_rejected_win().then(|| Sentence::new("caution-more-no").with("condition", MORE_YES_THAN_NO)));
         cautions.extend(self.keeps_ties_from_a_person().then(|| Sentence::new("caution-no-tie")));
         cautions.extend(self.rejections());
+        cautions
+    }
+
+    fn gaps_in_tie_labels(self) -> Vec<Sentence> {
+        let mut cautions = Vec::new();
+        for step in &self.bylaws.ties {
+            let TieStep::Lowest(label) = step else { continue };
+            let without = self.without(label);
+            if !without.is_empty() && !self.values(label).is_empty() {
+                cautions.push(Sentence::new("caution-last-in-ties").with("label", label.as_str()).with("names", some_of(without)));
+            }
+        }
         cautions
     }
 
@@ -60,7 +73,10 @@ impl Context<'_> {
     /// `named` are the values that rules are about.
     fn spellings(self, label: &str, named: &[Option<&str>]) -> Vec<Sentence> {
         let mut values: Vec<&str> = self.values(label).into_iter().map(|(value, _)| value).collect();
-        let (has_candidates, mut cautions) = (!values.is_empty(), Vec::new());
+        let mut cautions = Vec::new();
+        // A limit on a label that nobody has is refused. A condition is not, if nominations or a run-off have made the ballot.
+        let is_of_limit = self.bylaws.limits.iter().any(|limit| limit.label == label);
+        let has_candidates = !values.is_empty() || (!is_of_limit && !self.contest.options.is_empty());
         let held = self.bylaws.limits.iter().filter(|limit| limit.label == label).flat_map(|limit| limit.held.keys());
         for value in named.iter().flatten().copied().chain(held.map(String::as_str)) {
             if !values.contains(&value) {
@@ -112,7 +128,18 @@ fn words(value: &str) -> Vec<Vec<char>> {
 fn look_alike(one: &[Vec<char>], other: &[Vec<char>]) -> bool {
     let mut different = one.iter().zip(other).filter(|(one, other)| one != other);
     let has_one_slip = different.next().is_some_and(|(one, other)| is_slip(one, other)) && different.next().is_none();
-    (has_one_slip && one.len() == other.len()) || (!one.is_empty() && one.iter().flatten().eq(other.iter().flatten()))
+    (has_one_slip && one.len() == other.len())
+        || (!one.is_empty() && one.iter().flatten().eq(other.iter().flatten()))
+        || is_longer_form(one, other)
+}
+
+/// Whether one value only adds words to the other, as "Red Hat, Inc." does. Those in "Ward 2" and "North East" are meant.
+fn is_longer_form(one: &[Vec<char>], other: &[Vec<char>]) -> bool {
+    let (short, long) = if one.len() <= other.len() { (one, other) } else { (other, one) };
+    let Some([added, ..]) = long.strip_prefix(short) else { return false };
+    let added: String = added.iter().collect();
+    let is_meant = added.contains(char::is_numeric) || matches!(added.as_str(), "east" | "west");
+    short.iter().flatten().count() >= MIN_LETTERS && !is_meant
 }
 
 /// Whether two words differ by one letter, by two that changed places, or by a plural's ending. Numbers differ on purpose.

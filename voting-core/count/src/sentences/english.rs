@@ -259,6 +259,7 @@ pub const ENGLISH: &[(&str, &str)] = &[
     // Cautions for organisers
     ("caution-alike", "{one} and {other} look alike, but count as different values. Check the spelling."),
     ("caution-unused", "A rule is about {tag}, but no candidate has that label. Check the spelling."),
+    ("caution-last-in-ties", "Anyone without the label “{label}” comes last in a tie. It is missing for {names}."),
     ("caution-not-a-name", "“{name}” counts as a vote against all the candidates. If it is somebody’s name, enter their full name."),
     ("caution-none-of-these", "Under today’s counting rules, “{name}” can win several seats, which then stay vacant."),
     ("caution-abstention", "“{name}” counts like any other option: it can win, and its votes raise the number needed for a majority. To let voters abstain, remove it and allow a blank ballot."),

@@ -34,7 +34,7 @@ impl<'a> Context<'a> {
         grouped(self.bylaws.candidates.iter().filter_map(|candidate| Some((candidate.get(label)?, candidate.name.as_str()))))
     }
 
-    fn without(self, label: &str) -> Vec<Argument> {
+    pub(super) fn without(self, label: &str) -> Vec<Argument> {
         let (bylaws, contest) = (self.bylaws, self.contest);
         let rows = || bylaws.candidates.iter().map(|candidate| candidate.name.as_str());
         // The options may be lists, or have translated names. Then only the rows say who is who.

@@ -11,7 +11,7 @@ use super::explained::Explained;
 use super::file_count::roles;
 use super::{FileCount, FileCountError, Result, by_lists};
 use crate::ballots::{Format, Note, listed};
-use crate::rules::RulesFile;
+use crate::rules::{RulesFile, check_labels};
 use crate::source::Source;
 
 /// Counts a file under a [`RulesFile`]. If that is empty, the count is that of [`Source::count`], except that seats may stay vacant and
@@ -169,6 +169,10 @@ impl FileCounter {
 
     /// Refuses the rules that this file would seem to follow, but cannot.
     fn check(&self, source: &Source, bylaws: &Bylaws) -> Result<()> {
+        // An election that was announced before these checks existed must still be counted again.
+        if self.edition != Edition::First {
+            check_labels(bylaws, &source.file.candidates).map_err(RulesError::from)?;
+        }
         let refuse_unless = |holds, field, reason| Flaw::unless(holds, field, reason).map_err(RulesError::from);
         let reason = "these rules count every voter once, but the ballots are to be weighted";
         refuse_unless(!(self.file.by_head && self.rules.is_weighted), "by_head", reason)?;

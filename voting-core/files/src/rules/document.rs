@@ -7,6 +7,7 @@ use serde_path_to_error::Segment;
 use voting_count::text::{check_line, tidied};
 use voting_count::{MAX_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES, Unranked};
 
+use super::slipped::Suspect;
 use super::{MethodName, RulesFile, RulesFileError};
 use crate::syntax::words::{choices, cut, nearest};
 use crate::syntax::{self, Flaw};
@@ -75,6 +76,10 @@ impl RulesFile {
         let Value::Object(keys) = plain(document, 0)? else {
             return Err(RulesFileError::new("rules are keys with their values, such as method = \"schulze\""));
         };
+        let suspects = Suspect::all_in(&keys);
+        for suspect in &suspects {
+            suspect.check_value()?;
+        }
         let (question, mut bylaws): (Map<_, _>, Map<_, _>) =
             keys.into_iter().partition(|(key, _)| QUESTION_KEYS.contains(&key.as_str()));
         let candidates = bylaws.get_mut("candidates").and_then(Value::as_array_mut).into_iter().flatten();
@@ -85,6 +90,9 @@ impl RulesFile {
         }
         let Question { name, method, seats, marks, points, unranked, by_head, motion } = typed(question)?;
         let file = Self { name, method, seats, marks, points, unranked, by_head, motion, bylaws: typed(bylaws)? };
+        for suspect in &suspects {
+            suspect.check_use(&file.bylaws)?;
+        }
         file.check_ranges().map(|()| file)
     }
 

@@ -1,6 +1,6 @@
 //! Bylaws compare names and labels byte by byte, but people do not type them so. This module makes one spelling of several.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use voting_count::bylaws::{Bylaws, Flaw, Labelled, Lists, TieStep};
 use voting_count::text::{distinct_part, tidied};
@@ -29,7 +29,8 @@ impl RulesFile {
     /// Adds the rows of a table of labels, which override what the file says of the same people. Labels are public, so only those
     /// that the rules use are kept: set the rules first.
     pub fn add_labels(&mut self, rows: Vec<Labelled>) {
-        let used: Vec<String> = used_labels(&self.bylaws).iter().map(|label| key(label)).collect();
+        let mut used: Vec<String> = used_labels(&self.bylaws).iter().map(|label| key(label)).collect();
+        used.extend(misspelt_headings(&self.bylaws, &rows));
         let candidates = &mut self.bylaws.candidates;
         let stated: HashMap<String, usize> = candidates.iter().map(|candidate| key(&candidate.name)).zip(0..).collect();
         for mut row in rows {
@@ -45,8 +46,23 @@ impl RulesFile {
     }
 }
 
+/// Returns the [`key`] of each heading that resembles a label which a condition needs and nobody has. Such a column is kept so that
+/// the refusal can suggest it.
+fn misspelt_headings(bylaws: &Bylaws, rows: &[Labelled]) -> Vec<String> {
+    let given: BTreeSet<&String> = bylaws.candidates.iter().chain(rows).flat_map(|row| row.labels.keys()).collect();
+    let given: Vec<&str> = given.into_iter().map(String::as_str).collect();
+    let mut headings = Vec::new();
+    for item in bylaws.conditions.iter().flat_map(|condition| condition.only.iter().chain(&condition.except)) {
+        let Some((label, _)) = item.split_once('=') else { continue };
+        if given.iter().all(|heading| key(heading) != key(label)) {
+            headings.extend(nearest(label, &given).map(key));
+        }
+    }
+    headings
+}
+
 /// Returns the labels that the bylaws mention, and those that have a meaning of their own.
-fn used_labels(bylaws: &Bylaws) -> Vec<String> {
+pub(super) fn used_labels(bylaws: &Bylaws) -> Vec<String> {
     let selectors = bylaws.conditions.iter().flat_map(|condition| condition.only.iter().chain(&condition.except));
     let for_ties = bylaws.ties.iter().filter_map(|step| if let TieStep::Lowest(label) = step { Some(label.clone()) } else { None });
     [Labelled::PERSON.to_owned(), bylaws.lists.clone().unwrap_or_default().label]

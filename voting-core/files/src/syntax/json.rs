@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use serde::de::IgnoredAny;
 use serde_json::{Deserializer, Value};
 
-use super::{Flaw, Spot};
+use super::{Flaw, Spot, size};
 
 /// Returns the values of a text, and where they stand.
 ///
 /// # Errors
 /// The first [`Flaw`].
 pub fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
+    size::check(text, b':')?;
     let value = serde_json::from_str(text).map_err(|error| flaw(text, &error))?;
     Ok((value, Scanner { text, at: 0 }.spot()))
 }

@@ -7,7 +7,7 @@ use serde_json::{Map, Number, Value};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::{Flaw, Spot, TOO_DEEP, TWICE};
+use super::{Flaw, Spot, TOO_DEEP, TWICE, size};
 
 /// Several times the depth of any election. The parser's own limit leaves room for thousands of levels.
 const MAX_DEPTH: usize = 32;
@@ -21,6 +21,7 @@ const BARE_WORDS: [&str; 5] =
 /// # Errors
 /// The first [`Flaw`].
 pub fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
+    size::check(text, b'=')?;
     let root = DeTable::parse(text).map_err(|error| {
         let span = error.span().unwrap_or_default();
         let message = reworded(error.message(), is_yes_or_no(text, span.start));

@@ -280,6 +280,7 @@ sentence-stake-was-substitute = Es ging um keinen Sitz, sondern darum, wer Ersat
 
 sentence-caution-alike = { $one } und { $other } ähneln sich, gelten aber als verschiedene Angaben. Prüfen Sie die Schreibweise.
 sentence-caution-unused = Eine Regel betrifft { $tag }, doch keine Kandidatur hat diese Angabe. Prüfen Sie die Schreibweise.
+sentence-caution-last-in-ties = Wer keine Angabe zu „{ $label }“ hat, wird bei Stimmengleichheit zuletzt berücksichtigt. Sie fehlt bei { $names }.
 sentence-caution-not-a-name = „{ $name }“ zählt als Stimme gegen alle Kandidierenden. Falls eine Person so heißt, geben Sie ihren vollen Namen ein.
 sentence-caution-none-of-these = Nach den heutigen Zählregeln kann „{ $name }“ mehrere Sitze gewinnen, die dann unbesetzt bleiben.
 sentence-caution-abstention = „{ $name }“ zählt wie jede andere Option: Sie kann gewinnen, und ihre Stimmen erhöhen die für eine Mehrheit nötige Zahl. Wenn Enthaltungen möglich sein sollen, entfernen Sie sie und lassen Sie leere Stimmzettel zu.

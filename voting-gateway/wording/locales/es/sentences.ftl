@@ -280,6 +280,7 @@ sentence-stake-was-substitute = No estaba en juego ningún puesto titular, solo 
 
 sentence-caution-alike = { $one } y { $other } se parecen, pero cuentan como valores distintos. Revise la ortografía.
 sentence-caution-unused = Una regla se refiere a { $tag }, pero ninguna candidatura tiene esa etiqueta. Revise la ortografía.
+sentence-caution-last-in-ties = Quien no tenga la etiqueta «{ $label }» queda en último lugar en un empate. Falta para { $names }.
 sentence-caution-not-a-name = «{ $name }» cuenta como un voto contra todas las candidaturas. Si es el nombre de una persona, escriba su nombre completo.
 sentence-caution-none-of-these = Con las reglas de recuento actuales, «{ $name }» puede obtener varios puestos, que entonces quedan vacantes.
 sentence-caution-abstention = «{ $name }» cuenta como cualquier otra opción: puede ganar, y sus votos elevan el número necesario para la mayoría. Para que los votantes puedan abstenerse, quítela y permita el voto en blanco.

@@ -280,6 +280,7 @@ sentence-stake-was-substitute = Aucun siège n’était en jeu, seulement la pla
 
 sentence-caution-alike = { $one } et { $other } se ressemblent, mais comptent comme des valeurs différentes. Vérifiez l’orthographe.
 sentence-caution-unused = Une règle porte sur { $tag }, mais aucune candidature n’a cette mention. Vérifiez l’orthographe.
+sentence-caution-last-in-ties = Toute candidature sans la mention « { $label } » passe en dernier en cas d’égalité. Cette mention manque pour { $names }.
 sentence-caution-not-a-name = « { $name } » compte comme un vote contre toutes les candidatures. S’il s’agit d’une personne, saisissez son nom complet.
 sentence-caution-none-of-these = Selon les règles de dépouillement actuelles, « { $name } » peut obtenir plusieurs sièges, qui demeurent alors vacants.
 sentence-caution-abstention = « { $name } » compte comme toute autre option : elle peut l’emporter, et ses voix relèvent le seuil de la majorité. Pour permettre l’abstention, supprimez-la et autorisez le vote blanc.

@@ -1,0 +1,147 @@
+//! Compares the labels that the rules need with those that the candidates have.
+//!
+//! [`Bylaws::check`] cannot do this. It also judges run-offs and copies, in which a labelled candidate may rightly be gone.
+
+use std::collections::BTreeSet;
+
+use voting_count::bylaws::{Bylaws, Flaw, Labelled, Lists, TieStep};
+use voting_count::text::join_with_and;
+
+use super::RulesFile;
+use super::spellings::{key, used_labels};
+use crate::syntax::words::{cut, nearest};
+
+/// The most labels or values that a message lists.
+const MAX_LISTED: usize = 10;
+
+/// Checks rules that somebody has typed against the options of a complete ballot.
+///
+/// # Errors
+/// A [`Flaw`] if a condition's `only` or `except` selects nobody, or if a step for ties would compare numbers with dates.
+#[doc(hidden)]
+pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
+    for (at, condition) in bylaws.conditions.iter().enumerate() {
+        for (field, items) in [("only", &condition.only), ("except", &condition.except)] {
+            let Some(first) = items.first() else { continue };
+            if items.iter().all(|item| selects_nobody(bylaws, options, item)) {
+                return Err(Flaw::new(format!("conditions[{at}].{field}"), why_nobody(bylaws, field, first)));
+            }
+        }
+    }
+    for (at, step) in bylaws.ties.iter().enumerate() {
+        if let TieStep::Lowest(label) = step {
+            check_comparable(bylaws, label).map_err(|reason| Flaw::new(format!("ties[{at}]"), reason))?;
+        }
+    }
+    Ok(())
+}
+
+/// Removes the labels that no rule needs, from bylaws that [`RulesFile::bylaws_for`] has returned.
+#[doc(hidden)]
+pub fn drop_unused_labels(bylaws: &mut Bylaws) {
+    let mut needed = used_labels(bylaws);
+    if bylaws.lists.is_none() {
+        // It stands there once in case people turn out to be on lists, and again for each rule that uses it.
+        let list = Lists::default().label;
+        if let Some(at) = needed.iter().position(|label| *label == list) {
+            needed.remove(at);
+        }
+    }
+    for candidate in &mut bylaws.candidates {
+        candidate.labels.retain(|label, _| needed.contains(label));
+    }
+}
+
+impl RulesFile {
+    /// Returns a sentence that names the labels which no rule uses, among the file's own and those of a `table` that is to be added.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn note_on_unused_labels(&self, table: &[Labelled]) -> Option<String> {
+        let mut seen: BTreeSet<String> = used_labels(&self.bylaws).iter().map(|label| key(label)).collect();
+        let given = self.bylaws.candidates.iter().chain(table).flat_map(|candidate| candidate.labels.keys());
+        let mut unused = Vec::new();
+        for label in given {
+            if seen.insert(key(label)) {
+                unused.push(format!("`{}`", cut(label)));
+            }
+        }
+        match unused.as_slice() {
+            [] => None,
+            [label] => Some(format!("no rule uses the label {label}, so it is left out")),
+            labels => Some(format!("no rule uses the labels {}, so they are left out", join_with_and(labels))),
+        }
+    }
+}
+
+/// Removes what [`check_labels`] would refuse in conditions, without changing to whom any of them applies.
+pub(super) fn drop_idle_selectors(bylaws: &mut Bylaws, options: &[String]) {
+    let is_idle = |items: &[String]| !items.is_empty() && items.iter().all(|item| selects_nobody(bylaws, options, item));
+    let mut conditions = Vec::new();
+    for condition in &bylaws.conditions {
+        if is_idle(&condition.only) {
+            continue;
+        }
+        let mut kept = condition.clone();
+        if is_idle(&kept.except) {
+            kept.except.clear();
+        }
+        conditions.push(kept);
+    }
+    bylaws.conditions = conditions;
+}
+
+/// A plain name is left for [`Bylaws::check`] to judge.
+fn selects_nobody(bylaws: &Bylaws, options: &[String], item: &str) -> bool {
+    let Some((label, value)) = item.split_once('=') else { return false };
+    if bylaws.ballot.is_for_people_on_lists() {
+        // Conditions are then about lists, which have no labels.
+        return bylaws.candidates.iter().all(|person| bylaws.list_of(person) != Some(item));
+    }
+    let has_it = |name: &str| bylaws.labels_of(name).is_some_and(|labels| labels.get(label) == Some(value));
+    !options.iter().any(|name| name == item || has_it(name))
+}
+
+fn why_nobody(bylaws: &Bylaws, field: &str, item: &str) -> String {
+    let (label, value) = item.split_once('=').unwrap_or((item, ""));
+    let effect = if field == "only" { "this condition would apply to nobody" } else { "this exception would apply to nobody" };
+    if bylaws.lists.is_some() {
+        return format!("`{}` cannot select a list, because only its people have labels, so {effect}; name the list", cut(item));
+    }
+    let values: BTreeSet<&str> = bylaws.candidates.iter().filter_map(|candidate| candidate.get(label)).collect();
+    if values.contains(value) {
+        return format!("nobody with `{}` is on the ballot, so {effect}; check the names beside the labels", cut(item));
+    }
+    if !values.is_empty() {
+        let advice = advice(value, values, "its values are");
+        return format!("no candidate has `{}`, so {effect}; {advice}", cut(item));
+    }
+    let labels: BTreeSet<&str> =
+        bylaws.candidates.iter().flat_map(|candidate| candidate.labels.keys()).map(String::as_str).collect();
+    let advice = if labels.is_empty() {
+        "give the label to those whom it is meant for (in a table, the heading must be exactly that), or remove the rule".to_owned()
+    } else {
+        advice(label, labels, "the labels are")
+    };
+    format!("no candidate has the label `{}`, so {effect}; {advice}", cut(label))
+}
+
+fn advice(typed: &str, known: BTreeSet<&str>, introduction: &str) -> String {
+    let known: Vec<&str> = known.into_iter().collect();
+    if let Some(near) = nearest(typed, &known) {
+        return format!("did you mean `{}`? Correct the spelling, or remove the rule", cut(near));
+    }
+    let listed: Vec<String> = known.iter().take(MAX_LISTED).map(|word| format!("`{}`", cut(word))).collect();
+    format!("{introduction} {}. Correct the spelling, or remove the rule", join_with_and(&listed))
+}
+
+/// The count puts shorter values first, so every year would come before every date.
+fn check_comparable(bylaws: &Bylaws, label: &str) -> Result<(), String> {
+    let values = || bylaws.candidates.iter().filter_map(|candidate| Some((&candidate.name, candidate.get(label)?)));
+    let number = values().find(|(_, value)| value.parse::<u64>().is_ok());
+    let date = values().find(|(_, value)| value.len() == 10 && value.split('-').map(str::len).eq([4, 2, 2]));
+    let (Some((one, number)), Some((other, date))) = (number, date) else { return Ok(()) };
+    Err(format!(
+        "`{label}` is {number} for {one} but {date} for {other}, and a year or number cannot be compared with a date; \
+         give everybody a full date, or everybody a number"
+    ))
+}

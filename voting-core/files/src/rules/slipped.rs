@@ -1,0 +1,85 @@
+//! Finds a setting among a candidate's labels. In TOML, a line at the end of a file belongs to the last `[[candidates]]`.
+
+use serde_json::{Map, Value};
+use voting_count::bylaws::Bylaws;
+
+use super::RulesFileError;
+use super::spellings::{key, used_labels};
+
+/// The keys of a file of rules, then those of a draft's question and of the command line that nobody would take for a label.
+const SETTINGS: [&str; 31] = [
+    "method",
+    "seats",
+    "marks",
+    "points",
+    "unranked",
+    "by_head",
+    "motion",
+    "ballot",
+    "total_points",
+    "conditions",
+    "default_option",
+    "quota",
+    "lists",
+    "limits",
+    "stv_limits",
+    "one_office",
+    "named_seats",
+    "substitutes",
+    "allows_vacancies",
+    "ties",
+    "quorum",
+    "quorum_percent",
+    "threshold",
+    "majority",
+    "at_most",
+    "at_least",
+    "min",
+    "max",
+    "max_score",
+    "allow_blank",
+    "reopen",
+];
+
+/// A label that only one candidate has, and that is called like a setting.
+pub(super) struct Suspect {
+    candidate: usize,
+    label: String,
+    /// Whether its value is a list or a table, which no label has.
+    is_nested: bool,
+}
+
+impl Suspect {
+    /// Finds them in the keys of a document.
+    pub(super) fn all_in(keys: &Map<String, Value>) -> Vec<Self> {
+        let Some(Value::Array(candidates)) = keys.get("candidates") else { return Vec::new() };
+        let mut suspects = Vec::new();
+        for setting in SETTINGS {
+            let mut holders = candidates.iter().enumerate().filter_map(|(at, labels)| Some((at, labels.get(setting)?)));
+            if let (Some((candidate, value)), None) = (holders.next(), holders.next()) {
+                suspects.push(Self { candidate, label: setting.to_owned(), is_nested: value.is_array() || value.is_object() });
+            }
+        }
+        suspects
+    }
+
+    /// Refuses it if its value cannot be a label's.
+    pub(super) fn check_value(&self) -> Result<(), RulesFileError> {
+        if self.is_nested { Err(self.refusal()) } else { Ok(()) }
+    }
+
+    /// Refuses it unless a rule goes by this label.
+    pub(super) fn check_use(&self, bylaws: &Bylaws) -> Result<(), RulesFileError> {
+        let is_used = used_labels(bylaws).iter().any(|label| key(label) == self.label);
+        if is_used { Ok(()) } else { Err(self.refusal()) }
+    }
+
+    fn refusal(&self) -> RulesFileError {
+        let label = &self.label;
+        let reason = format!(
+            "`{label}` looks like a setting, but here it is a label of one candidate, and no rule uses it; \
+             move it above the first [[candidates]], or remove it"
+        );
+        RulesFileError::new(reason).of_field(&format!("candidates[{}].{label}", self.candidate))
+    }
+}
