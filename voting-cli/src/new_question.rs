@@ -102,6 +102,7 @@ impl QuestionArgs {
         client: &Client,
         threshold: Option<Bar>,
         meeting: Option<&Meeting>,
+        out: &Output,
     ) -> Result<NewElection> {
         let saved = match self.settings.saved_rules() {
             Some(name) => {
@@ -110,7 +111,7 @@ impl QuestionArgs {
             None => RulesFile::default(),
         };
         let shared = Shared { file: self.settings.rules_file(), threshold, ties: self.ties.as_ref() };
-        let rules = self.own.file_or(saved, shared)?.unwrap_or_default();
+        let rules = self.own.file_or(saved, shared, out)?.unwrap_or_default();
         let named: Vec<String> = rules.bylaws.groups().into_iter().map(str::to_owned).collect();
         let among = self.among.clone();
         let (mut new, mut contest, files) = from_options(self, rules)?;

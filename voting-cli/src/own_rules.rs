@@ -12,6 +12,7 @@ use voting_count::bylaws::{Bar, Condition, Limit, Measure};
 use self::values::{LabelSeats, QuotaChoice, StvLimitsChoice};
 pub(crate) use self::values::{Quorum, TieRule, any_methods, parse_threshold};
 use crate::exit::{CliError, Result};
+use crate::output::Output;
 use crate::state;
 
 /// The heading of these options in the help.
@@ -57,12 +58,12 @@ pub(crate) struct Shared<'a> {
 
 impl OwnRules {
     /// Reads the files and applies the options. Returns `None` if they say nothing.
-    pub(crate) fn file(&self, shared: Shared<'_>) -> Result<Option<RulesFile>> {
-        self.file_or(RulesFile::default(), shared)
+    pub(crate) fn file(&self, shared: Shared<'_>, out: &Output) -> Result<Option<RulesFile>> {
+        self.file_or(RulesFile::default(), shared, out)
     }
 
     /// Like [`Self::file`], and begins with the `usual` rules if no file is named.
-    pub(crate) fn file_or(&self, usual: RulesFile, shared: Shared<'_>) -> Result<Option<RulesFile>> {
+    pub(crate) fn file_or(&self, usual: RulesFile, shared: Shared<'_>, out: &Output) -> Result<Option<RulesFile>> {
         let mut file = shared.file.map(read_rules).transpose()?.unwrap_or(usual);
         let bylaws = &mut file.bylaws;
         self.at_most.iter().for_each(|most| set_limit(&mut bylaws.limits, most, |limit| limit.at_most = Some(most.seats)));
@@ -74,10 +75,14 @@ impl OwnRules {
         if let Some(ties) = shared.ties {
             bylaws.ties = ties.steps().to_vec();
         }
-        if let Some(path) = &self.labels {
-            let labels = read_labels(&read(path, MAX_LABELS_BYTES)?).map_err(|error| wrong(path, error))?;
-            file.add_labels(labels);
+        let labels = match &self.labels {
+            Some(path) => read_labels(&read(path, MAX_LABELS_BYTES)?).map_err(|error| wrong(path, error))?,
+            None => Vec::new(),
+        };
+        if let Some(note) = file.note_on_unused_labels(&labels) {
+            out.note(note);
         }
+        file.add_labels(labels);
         Ok((file != RulesFile::default()).then_some(file))
     }
 

@@ -124,7 +124,7 @@ async fn organiser(context: &Context) -> Result<Client> {
 }
 
 fn check(args: Check, out: &Output) -> Result<()> {
-    let mut file = args.own.file(Shared { file: Some(args.file.as_path()), ..Shared::default() })?.unwrap_or_default();
+    let mut file = args.own.file(Shared { file: Some(args.file.as_path()), ..Shared::default() }, out)?.unwrap_or_default();
     (file.method, file.seats) = (args.method.or(file.method), args.seats.or(file.seats));
     let reading = Reading::of(&file, args.candidate);
     if let Some(flaw) = &reading.flaw {

@@ -3,7 +3,7 @@
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::count::{BallotForm, CountMethodId, Thresholds};
 use voting_core::election::MAX_SCORE;
-use voting_core::formats::rules::RulesFile;
+use voting_core::formats::rules::{RulesFile, check_labels, drop_unused_labels};
 
 use crate::full::NewContest;
 use crate::{DecidedByRules, QuorumBase, TieRule, is_kept_place};
@@ -60,6 +60,13 @@ pub fn fill_in(contest: &mut NewContest, file: &RulesFile) {
 pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Result<Bylaws, Flaw> {
     let names: Vec<_> = contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect();
     let mut bylaws = if contest.rules.is_some() { file.bylaws_for(&names)? } else { Bylaws::default() };
+    // Nominees get their labels later.
+    let is_complete = contest.nominated != Some(true) && !names.is_empty() && names.len() == contest.options.len();
+    if is_complete {
+        check_labels(&bylaws, &names)?;
+    }
+    // Labels are public for good.
+    drop_unused_labels(&mut bylaws);
     let method = CountMethodId::from(contest.method);
     let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
     if has_lists || !method.takes_thresholds() || venue != Venue::Election {
@@ -92,6 +99,28 @@ fn move_quorum(contest: &mut NewContest, bylaws: &mut Bylaws) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn fit(rules: &str, is_nominated: bool) -> Result<Bylaws, Flaw> {
+        let file = RulesFile::read(rules.as_bytes()).map_err(|error| Flaw::new("text", error.to_string()))?;
+        let usual = voting_core::election::Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
+        let mut contest = NewContest::new(String::new(), usual.method, &usual.options);
+        contest.rules = Some(crate::RulesDocument::from(&file.bylaws));
+        contest.nominated = Some(is_nominated);
+        fitted(&mut contest, &file, Venue::Election)
+    }
+
+    #[test]
+    fn a_condition_for_nobody_is_refused_unless_nominees_are_still_to_come() {
+        let rules = "conditions = [{ measure = 'votes', needs = '3/4', only = ['majority=3:1'] }]";
+        assert_eq!(fit(rules, false).err().map(|flaw| flaw.field).as_deref(), Some("conditions[0].only"));
+        assert_eq!(fit(rules, true).map(|bylaws| bylaws.conditions.len()), Ok(1));
+    }
+
+    #[test]
+    fn a_label_that_no_rule_uses_is_not_published() {
+        let rules = "candidates = [{ name = 'Ada', born = '1961-04-23' }]";
+        assert_eq!(fit(rules, false).map(|bylaws| bylaws.candidates.iter().any(|ada| ada.get("born").is_some())), Ok(false));
+    }
 
     #[test]
     fn a_total_of_points_implies_the_highest_score() {

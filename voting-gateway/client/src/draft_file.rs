@@ -22,6 +22,7 @@
 //! ```
 
 mod apply;
+mod cautions;
 mod changes;
 mod corrections;
 mod describe;
@@ -99,7 +100,11 @@ impl DraftFile {
     pub fn warnings(&self) -> Vec<String> {
         let ignored = self.reading.ignored.iter().map(|mistake| self.source.error(mistake).to_string());
         let reordered = put_in_order(&mut self.reading.setup.request.clone());
-        self.source.doubt().into_iter().chain(ignored).chain(reordered).collect()
+        let mut warnings: Vec<String> = self.source.doubt().into_iter().chain(ignored).chain(reordered).collect();
+        for (question, files) in self.reading.setup.request.contests.iter().flatten().zip(&self.reading.files) {
+            warnings.extend(cautions::of(question, files));
+        }
+        warnings
     }
 
     /// Uploads the files that it names, and returns the request. It lacks `short_ceremony`, and has only the trustees of `key_of`.

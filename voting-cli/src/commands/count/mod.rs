@@ -16,6 +16,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::majority::MajorityArgs;
 use crate::naming::find_listed_option;
+use crate::output::Output;
 use crate::output::{Format, sanitize};
 use crate::own_rules::{HEADING, OwnRules, Quorum, Shared, TieRule, any_methods, parse_threshold};
 use crate::rules::{MarkArgs, PaperArgs, QuorumOfChoice, SettingArgs};
@@ -197,7 +198,7 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
-    let mut counter = counter(&args)?;
+    let mut counter = counter(&args, &context.out)?;
     let mut source = ballots::read_for(&mut counter, &args.file, &args.columns, &context.out)?;
     source.file = args.marks.apply_to(source.file);
     if let Some(answer) = &args.in_favour {
@@ -245,9 +246,9 @@ fn describe_tie(waiting: WaitingTie, title: String, edition: Edition) -> Option<
 }
 
 /// Puts the options on top of the file of rules.
-fn counter(args: &Args) -> Result<FileCounter> {
+fn counter(args: &Args, out: &Output) -> Result<FileCounter> {
     let shared = Shared { file: args.settings.rules_file(), threshold: args.threshold, ties: args.ties.as_ref() };
-    let (mut file, mut arguments) = (args.own.file(shared)?.unwrap_or_default(), args.own.arguments(shared));
+    let (mut file, mut arguments) = (args.own.file(shared, out)?.unwrap_or_default(), args.own.arguments(shared));
     file.method = args.method.or(args.settings.method(None).map(MethodName::from)).or(file.method);
     file.motion |= args.motion;
     let method = file.contest_method(None).ok_or_else(|| {

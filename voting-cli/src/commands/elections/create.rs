@@ -205,7 +205,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     let created = match file {
         Some(file) => file.create(client, terms.as_ref()).await?,
         None => {
-            let mut new = request(args, thresholds, client).await?;
+            let mut new = request(args, thresholds, client, &context.out).await?;
             for note in put_in_order(&mut new) {
                 context.out.warn(note);
             }
@@ -221,12 +221,12 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
 }
 
 /// Returns the request that the options define.
-async fn request(args: Args, (trustees, share): (Option<u16>, Option<Bar>), client: &Client) -> Result<NewElection> {
+async fn request(args: Args, (trustees, share): (Option<u16>, Option<Bar>), client: &Client, out: &Output) -> Result<NewElection> {
     let (opens, closes) = match (Timing::from(args.timing), args.opens, args.closes) {
         (Timing::Officer, None, None) => (NO_START, NO_END),
         (_, opens, closes) => (opens.unwrap_or_else(now), closes.unwrap_or_else(|| now().saturating_add(DEFAULT_PERIOD))),
     };
-    let mut new = args.question.into_request(client, share, None).await?;
+    let mut new = args.question.into_request(client, share, None, out).await?;
     new.start_date = opens.to_string();
     new.end_date = closes.to_string();
     new.timing = Some(Timing::from(args.timing).into());

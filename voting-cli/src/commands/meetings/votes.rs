@@ -195,7 +195,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     let (file, is_early) = (args.question.read_file(&context.out)?, args.early);
     let mut election = match &file {
         Some(file) => file.request(&client).await?,
-        None => args.question.into_request(&client, args.threshold, Some(&meeting)).await?,
+        None => args.question.into_request(&client, args.threshold, Some(&meeting), &context.out).await?,
     };
     if !election.description.is_empty() || election.sealing.is_some() || election.proxies.is_some() {
         let next = "give the wording with --text; trustees and proxies belong to `voting meetings create`";

@@ -1,7 +1,7 @@
 //! Reads a file of rules back, and tries it on a question.
 
 use serde::Serialize;
-use voting_ballot_files::rules::RulesFile;
+use voting_ballot_files::rules::{RulesFile, check_labels};
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::count::{BallotForm, Thresholds, Ties};
 use voting_core::election::{Contest, CountMethodId, MAX_SCORE};
@@ -40,6 +40,7 @@ impl<'a> Reading<'a> {
         };
         bylaws.allows_vacancies = is_checked && usize::from(contest.seats) > options.len() && !method.is_list_method();
         let flaw = flaw.or_else(|| if is_checked { bylaws.check(&contest).err() } else { bylaws.check_alone(rules.seats).err() });
+        let flaw = flaw.or_else(|| if is_checked { check_labels(&bylaws, &options).err() } else { None });
         let cautions = if is_checked { bylaws.cautions(&contest).iter().map(ToString::to_string).collect() } else { Vec::new() };
         let sentences = bylaws.sentences(&contest, rules.by_head).iter().map(ToString::to_string).collect();
         Self { rules, sentences, is_checked, cautions, flaw }

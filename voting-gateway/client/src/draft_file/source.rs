@@ -43,10 +43,11 @@ impl Source {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let is_json = text.trim_start().starts_with('{') || file.extension().is_some_and(|end| end.eq_ignore_ascii_case("json"));
         let parsed = if is_json { syntax::json::parse(&text) } else { syntax::toml::parse(&text) };
-        let (value, root) = parsed.map_err(|Flaw { span, message }| {
+        let (mut value, root) = parsed.map_err(|Flaw { span, message }| {
             let hint = if message == syntax::TWICE { "; each further question begins with a line [[contests]]" } else { "" };
             mistake_in(file, &text, span, format!("{message}{hint}"))
         })?;
+        syntax::tidy(&mut value, names_files);
         Ok((Self { file: file.to_owned(), text, root, guessed, is_json }, value))
     }
 
@@ -79,6 +80,11 @@ impl Source {
         // Of several that lead equally far, this takes the first.
         paths.iter().rev().filter(|path| depth(path) > 0).max_by_key(|path| depth(path)).map(|path| self.place(path))
     }
+}
+
+/// Whether a text under this key may be the name of a file.
+fn names_files(key: &str) -> bool {
+    key.ends_with("_file") || matches!(key, "attachment_files" | "rules" | "labels")
 }
 
 /// Returns the paths of what a file keeps in another table than the request does.

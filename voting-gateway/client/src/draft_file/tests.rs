@@ -4,6 +4,7 @@ use std::path::Path;
 
 use proptest::prelude::*;
 use serde_json::{Value, json};
+use unicode_normalization::UnicodeNormalization as _;
 use voting_api::full::{self, NewContest, NewElection};
 use voting_api::{CorrectionModel, ProxyRulesModel, TranslatedContest, TranslationModel};
 use voting_api::{LanguagesModel, NewAudience, NewSealing, NewTerms, NewTrustee, OptionModel, PresentationModel};
@@ -39,7 +40,9 @@ fn everything() -> Value {
         "motion": true, "text": "One \"line\"\n\nAnother", "attachments": [{"name": "a.pdf", "sha256": hash, "bytes": 7}],
         "reopen": 1, "presentations": [{"option": 1, "photo": hash, "statement": hash}], "by_head": true, "nominated": true,
         "audience": {"name": "Youth", "groups": [{"column": "Section", "value": ""}, {"column": "a=b", "value": "c"}], "except": ["7"]},
-        "rules": {"substitutes": 2, "candidates": [{"name": "Ada", "club house": "North"}]},
+        "rules": {
+            "substitutes": 2, "limits": [{"label": "club house", "at_most": 1}], "candidates": [{"name": "Ada", "club house": "North"}],
+        },
         "groups": [
             {"name": "Lay people", "groups": [{"column": "Order", "value": "Laity"}], "except": []},
             {"name": "Others", "groups": [], "except": ["7"]},
@@ -332,7 +335,7 @@ fn corrections_are_made_and_undone_in_every_place() {
     let file = |word: &str| {
         let own = "title = '@1'\ndescription = '@2'\n[[contests]]\ntitle = '@3'\ntext = '@4'\n\
             options = ['Ada', { name = '@5', description = '@6' }]\ntie_order = ['Ada', '@5']\n\
-            rules.candidates = [{ name = '@5', region = 'North' }]";
+            rules.limits = [{ label = 'region', at_most = 1 }]\nrules.candidates = [{ name = '@5', region = 'North' }]";
         parse(&own.replace('@', word)).reading.setup
     };
     let (question, option) = (0, 1);
@@ -356,9 +359,32 @@ fn corrections_are_made_and_undone_in_every_place() {
     assert_eq!(describe(&setup), describe(&file("old")));
 }
 
+#[test]
+fn texts_are_read_as_editors_save_them() {
+    let typed = "title = 'Comite\u{301} '\r\ncandidates = [' Zoe\u{308}', 'Bob\u{a0}']\r\n";
+    let utf_16: Vec<u8> = format!("\u{feff}{typed}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let windows_1252 = b"title = 'Comit\xe9 '\ncandidates = ['Zo\xeb', 'Bob ']\n".to_vec();
+    for bytes in [typed.as_bytes().to_vec(), utf_16, windows_1252] {
+        let file = DraftFile::parse(Path::new("board"), &bytes).unwrap();
+        assert_eq!(describe(&file.reading.setup), described("title = 'Comité'\ncandidates = ['Zoë', 'Bob']"));
+    }
+}
+
+#[test]
+fn names_that_look_alike_and_unused_labels_get_a_warning() {
+    let file = parse("title = 'A'\n[[contests]]\noptions = ['Dan', 'dan']\nrules.candidates = [{ name = 'Dan', phone = '555' }]");
+    assert_eq!(
+        file.warnings(),
+        ["A: `Dan` and `dan` look alike, but are separate options", "A: no rule uses the label `phone`, so it is left out"]
+    );
+}
+
+/// Texts that are composed and trimmed, as a file's are once it is read.
 fn words() -> impl Strategy<Value = String> {
     let awkward = prop::sample::select(vec!['"', '\'', '\\', '\n', '\r', ' ', '#', '=', ',', '}', '“', '\u{7f}', '\u{202e}']);
-    prop::collection::vec(prop_oneof![awkward, any::<char>()], 1..12).prop_map(|letters| letters.into_iter().collect::<String>())
+    prop::collection::vec(prop_oneof![awkward, any::<char>()], 1..12)
+        .prop_map(|letters| letters.into_iter().collect::<String>().trim().nfc().collect::<String>())
+        .prop_filter("a text must not be empty", |text| !text.is_empty())
 }
 
 proptest! {
