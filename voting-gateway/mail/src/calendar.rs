@@ -1,4 +1,4 @@
-//! A meeting as an entry for calendars: RFC 5545, published as in RFC 5546, 3.2.1.
+//! A meeting as an entry for calendars: RFC 5545, published and cancelled as in RFC 5546, 3.2.1 and 3.2.5.
 //!
 //! People share their calendars, so an entry has no link at all: even a viewing link would show a members-only meeting.
 
@@ -15,6 +15,8 @@ use crate::one_line;
 const LENGTH: Duration = Duration::from_secs(2 * 3_600);
 /// The longest line, in bytes (RFC 5545, 3.1).
 const MAX_LINE_BYTES: usize = 75;
+/// Stands in for a contact address, because every entry must have an organiser. No mail can reach this domain (RFC 2606).
+const NO_ADDRESS: &str = "noreply@voting.invalid";
 
 /// A calendar file with one meeting.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,7 +25,7 @@ pub struct CalendarEntry(String);
 impl CalendarEntry {
     /// The name that its file should have.
     pub const FILE_NAME: &str = "meeting.ics";
-    /// The Content-Type that its part of a mail must have.
+    /// The Content-Type of an entry that is no cancellation. [`Self::content_type`] is right for every entry.
     pub const CONTENT_TYPE: &str = "text/calendar; charset=utf-8; method=PUBLISH";
 
     #[doc(hidden)]
@@ -35,6 +37,13 @@ impl CalendarEntry {
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
+    }
+
+    /// Returns the Content-Type that its part of a mail must have. It names the same method as the file.
+    #[must_use]
+    pub fn content_type(&self) -> &'static str {
+        let is_cancellation = self.0.lines().any(|line| line == "METHOD:CANCEL");
+        if is_cancellation { "text/calendar; charset=utf-8; method=CANCEL" } else { Self::CONTENT_TYPE }
     }
 }
 
@@ -55,7 +64,8 @@ pub struct Event<'a> {
 impl Event<'_> {
     /// Writes the entry as of `now`.
     pub fn entry(&self, organisation: &OrganisationProfile, now: Timestamp) -> CalendarEntry {
-        let head = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//voting//meetings//EN", "METHOD:PUBLISH", "BEGIN:VEVENT"];
+        let method = if self.is_cancelled { "METHOD:CANCEL" } else { "METHOD:PUBLISH" };
+        let head = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//voting//meetings//EN", method, "BEGIN:VEVENT"];
         let mut lines = Vec::from(head.map(str::to_owned));
         lines.extend([
             // It has no host's name, because a server can move.
@@ -69,16 +79,17 @@ impl Event<'_> {
         let texts = [("SUMMARY", self.title), ("LOCATION", self.place), ("DESCRIPTION", self.description)];
         lines
             .extend(texts.into_iter().filter(|(_, text)| !text.is_empty()).map(|(name, text)| format!("{name}:{}", escaped(text))));
-        lines.extend(organiser(organisation));
+        lines.push(organiser(organisation));
         lines.extend(["END:VEVENT", "END:VCALENDAR"].map(str::to_owned));
         CalendarEntry(lines.iter().map(|line| folded(line)).collect())
     }
 }
 
-/// An organiser needs an address. A parameter cannot escape a quotation mark (RFC 5545, 3.2).
-fn organiser(OrganisationProfile { name, email, .. }: &OrganisationProfile) -> Option<String> {
+/// A parameter cannot escape a quotation mark (RFC 5545, 3.2).
+fn organiser(OrganisationProfile { name, email, .. }: &OrganisationProfile) -> String {
     let name = if name.is_empty() { String::new() } else { format!(";CN=\"{}\"", one_line(name).replace('"', "'")) };
-    (!email.is_empty()).then(|| format!("ORGANIZER{name}:mailto:{}", one_line(email)))
+    let address = if email.is_empty() { NO_ADDRESS.to_owned() } else { one_line(email) };
+    format!("ORGANIZER{name}:mailto:{address}")
 }
 
 fn utc(at: Timestamp) -> String {
@@ -144,6 +155,22 @@ END:VCALENDAR
         assert_eq!(written(event("Hall A\\B; upstairs\n1 Quay, Leeds"), "The \"Otters\""), expected.replace('\n', "\r\n"));
         let cancelled = written(Event { is_cancelled: true, ..event("") }, "");
         assert!(cancelled.contains("SEQUENCE:3\r\nSTATUS:CANCELLED\r\n") && !cancelled.contains("LOCATION"), "{cancelled}");
+    }
+
+    #[test]
+    fn a_cancellation_names_its_method_in_the_file_and_in_its_type() {
+        let cancelled = CalendarEntry(written(Event { is_cancelled: true, ..event("") }, ""));
+        assert!(cancelled.0.contains("\r\nMETHOD:CANCEL\r\n") && !cancelled.0.contains("PUBLISH"), "{cancelled:?}");
+        assert_eq!(cancelled.content_type(), "text/calendar; charset=utf-8; method=CANCEL");
+        let published = CalendarEntry(written(event("Hall\nMETHOD:CANCEL\nupstairs"), ""));
+        assert_eq!(published.content_type(), "text/calendar; charset=utf-8; method=PUBLISH");
+    }
+
+    #[test]
+    fn an_entry_has_an_organiser_before_a_contact_address_is_set() {
+        let organisation = OrganisationProfile { name: "Otters".into(), ..Default::default() };
+        let entry = event("").entry(&organisation, "2027-04-01T08:00:00Z".parse().unwrap()).0;
+        assert!(entry.contains("\r\nORGANIZER;CN=\"Otters\":mailto:noreply@voting.invalid\r\n"), "{entry}");
     }
 
     proptest! {

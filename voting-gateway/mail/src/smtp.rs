@@ -10,6 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use data_encoding::BASE64;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Attachment, Mailbox, MultiPart, SinglePart};
 use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS, Mechanism};
@@ -40,6 +41,8 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 const ID_HEADER: &str = "X-Voting-Id";
 /// A shorter id in a relay's reply is only its number in a queue, and could be guessed.
 const MIN_RELAY_ID_LEN: usize = 20;
+/// The text in one encoded word. With the header's name, its line stays within 76 characters (RFC 2047, 2).
+const MAX_WORD_BYTES: usize = 39;
 
 impl SmtpPostman {
     /// Creates the transport without connecting.
@@ -268,7 +271,7 @@ impl Inner {
         let mut message = Message::builder()
             .from(self.sender.clone())
             .to(Mailbox::new(name, recipient.clone()))
-            .subject(one_line(&letter.subject))
+            .subject(literal_subject(&letter.subject))
             .message_id(Some(id.clone()));
         // Omit a `Reply-To` that would be the only reason to require SMTPUTF8.
         let may_be_wide = needs_smtputf8(&recipient);
@@ -288,7 +291,7 @@ impl Inner {
             }
         };
         if let Some(entry) = enclosures.calendar {
-            let kind = ContentType::parse(CalendarEntry::CONTENT_TYPE).map_err(|error| PostError::Refused(unusable(&error)))?;
+            let kind = ContentType::parse(entry.content_type()).map_err(|error| PostError::Refused(unusable(&error)))?;
             let file = Attachment::new(CalendarEntry::FILE_NAME.to_owned()).body(entry.as_str().to_owned(), kind);
             body = MultiPart::mixed().multipart(body).singlepart(file);
         }
@@ -300,6 +303,25 @@ impl Inner {
         let content = String::from_utf8(message.formatted()).map_err(|error| PostError::Refused(unusable(&error)))?;
         Ok((recipient, content))
     }
+}
+
+/// Returns a subject that mail programs show as it was typed.
+///
+/// They decode whatever looks like an encoded word, so such text must itself be encoded (RFC 2047, 7). `lettre` does that for
+/// names, but in a subject it encodes only what is not ASCII.
+fn literal_subject(subject: &str) -> String {
+    let subject = one_line(subject);
+    if !subject.contains("=?") {
+        return subject;
+    }
+    let mut words = Vec::new();
+    let mut rest = subject.as_str();
+    while !rest.is_empty() {
+        let (word, after) = rest.split_at(rest.floor_char_boundary(MAX_WORD_BYTES));
+        words.push(format!("=?utf-8?b?{}?=", BASE64.encode(word.as_bytes())));
+        rest = after;
+    }
+    words.join(" ")
 }
 
 async fn sign_in(connection: &mut AsyncSmtpConnection, login: &Login) -> Result<(), String> {
@@ -491,6 +513,42 @@ mod tests {
             assert_eq!(relay_id(&reply).as_deref(), Some(id));
         }
         assert_eq!(relay_id("2.0.0 Ok: queued as 4F2A91C0"), None);
+    }
+
+    fn composed(name: &str, subject: &str, calendar: Option<&CalendarEntry>) -> String {
+        let letter = Letter {
+            name: name.to_owned(),
+            address: "ada@example.org".to_owned(),
+            reply_to: None,
+            subject: subject.to_owned(),
+            text: "Hello".to_owned(),
+            html: "<p>Hello</p>".to_owned(),
+            id: "1".to_owned(),
+        };
+        let postman = SmtpPostman::new(&settings("none", "127.0.0.1")).unwrap();
+        postman.0.compose(&letter, &Enclosures::new(None, calendar)).unwrap().1
+    }
+
+    #[test]
+    fn text_that_looks_encoded_arrives_as_it_was_typed() {
+        let name = "=?utf-8?q?X?=";
+        let long = format!("Wahl =?utf-8?b?WA==?= {}", "für 5 € ".repeat(20).trim_end());
+        for subject in ["Board", "=?utf-8?q?X?=", "Vote on a=?utf-8?q?X?=b today", long.as_str()] {
+            let mail = composed(name, subject, None);
+            let read = mail_parser::MessageParser::default().parse(mail.as_bytes()).unwrap();
+            assert_eq!(read.subject(), Some(subject), "{mail}");
+            assert_eq!(read.to().unwrap().first().unwrap().name(), Some(name), "{mail}");
+            assert!(mail.lines().filter(|line| line.contains("=?")).all(|line| line.len() <= 76), "{mail}");
+        }
+    }
+
+    #[test]
+    fn a_calendar_entry_is_sent_with_its_own_method() {
+        for method in ["PUBLISH", "CANCEL"] {
+            let entry = CalendarEntry::new(format!("BEGIN:VCALENDAR\r\nMETHOD:{method}\r\nEND:VCALENDAR\r\n"));
+            let mail = composed("Ada", "Annual meeting", Some(&entry));
+            assert!(mail.contains(&format!("method={method}")), "{mail}");
+        }
     }
 
     #[test]
