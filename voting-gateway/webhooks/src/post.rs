@@ -4,9 +4,9 @@
 //! followed, and the body of the response is never read.
 
 use std::net::SocketAddr;
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
-use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
+use reqwest::header::{CONTENT_TYPE, DATE, HeaderMap, RETRY_AFTER};
 use reqwest::redirect::Policy;
 use reqwest::{Client, Response};
 use url::Url;
@@ -42,15 +42,27 @@ pub(crate) async fn send(to: Option<Destination>, delivery: &Delivery, allows_pr
     };
     match answered {
         Ok(response) => {
-            let seconds = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
             let attempt = WebhookAttempt::answered(now.to_string(), response.status().as_u16());
-            Outcome { attempt, retry_after: Duration::from_secs(seconds.unwrap_or(0)) }
+            Outcome { attempt, retry_after: retry_after(response.headers(), now).unwrap_or_default() }
         }
         Err(error) => {
             let error = error.chars().filter(|letter| !letter.is_control()).take(MAX_ERROR_CHARS).collect();
             Outcome { attempt: WebhookAttempt::unanswered(now.to_string(), error), retry_after: Duration::ZERO }
         }
     }
+}
+
+/// Returns the pause that a receiver asks for, in seconds or until a date (RFC 9110, 10.2.3).
+fn retry_after(headers: &HeaderMap, now: Timestamp) -> Option<Duration> {
+    let asked = headers.get(RETRY_AFTER)?.to_str().ok()?;
+    if let Ok(seconds) = asked.parse::<u64>() {
+        return Some(Duration::from_secs(seconds));
+    }
+    let until = httpdate::parse_http_date(asked).ok()?;
+    // The date is by the receiver's clock, which may differ from ours.
+    let theirs = headers.get(DATE).and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok());
+    let ours = UNIX_EPOCH + Duration::from_millis(now.as_millis());
+    until.duration_since(theirs.unwrap_or(ours)).ok()
 }
 
 async fn request(to: &Destination, delivery: &Delivery, allows_private: bool, now: Timestamp) -> Result<Response, String> {
@@ -89,4 +101,34 @@ async fn client_for(url: Url, addresses: Vec<SocketAddr>) -> Result<Client, Stri
 
 fn cause(error: reqwest::Error) -> String {
     root_cause(&error.without_url())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn seconds(asked: &str, date: Option<&str>) -> Option<u64> {
+        let mut headers = HeaderMap::new();
+        headers.insert(RETRY_AFTER, asked.parse().unwrap());
+        if let Some(date) = date {
+            headers.insert(DATE, date.parse().unwrap());
+        }
+        retry_after(&headers, "2027-01-04T10:00:00Z".parse().unwrap()).map(|pause| pause.as_secs())
+    }
+
+    #[test]
+    fn a_pause_is_given_in_seconds_or_as_a_date_in_any_of_its_three_forms() {
+        for asked in ["120", "Mon, 04 Jan 2027 10:02:00 GMT", "Monday, 04-Jan-27 10:02:00 GMT", "Mon Jan  4 10:02:00 2027"] {
+            assert_eq!(seconds(asked, None), Some(120), "{asked}");
+        }
+        for asked in ["Mon, 04 Jan 2027 09:59:00 GMT", "soon", "-5", ""] {
+            assert_eq!(seconds(asked, None), None, "{asked}");
+        }
+    }
+
+    #[test]
+    fn a_date_is_compared_with_the_receivers_own_clock() {
+        assert_eq!(seconds("Mon, 04 Jan 2027 09:02:00 GMT", Some("Mon, 04 Jan 2027 09:00:00 GMT")), Some(120));
+        assert_eq!(seconds("Mon, 04 Jan 2027 10:02:00 GMT", Some("today")), Some(120));
+    }
 }
