@@ -8,7 +8,7 @@ use serde::Serialize;
 use voting_client::transport::{root_cause, with_tls};
 use voting_cluster::deploy::{
     BackupSettings, ChainSettings, ConfigError, GatewaySettings, NodeSettings, Overrides, PartnerSettings, RedisSettings,
-    ServeSettings, ShortLinkSettings, SmtpSettings, WebhookSettings, read_key,
+    ServeSettings, ShortLinkSettings, SmtpSettings, WebhookSettings, read_key, read_settings_text,
 };
 use voting_gateway::mail::{MailAccountSettings, Post, SmtpPostman};
 use voting_gateway::{SignIn, local_url};
@@ -53,7 +53,7 @@ impl Integration {
 impl Settings {
     /// Loads the settings. A key that is unique to one kind of server identifies the kind.
     pub(crate) fn load(path: &Path) -> Result<Self, ConfigError> {
-        let text = std::fs::read_to_string(path).unwrap_or_default();
+        let text = read_settings_text(path)?;
         let has = |setting: &str| text.lines().any(|line| line.split('=').next().is_some_and(|name| name.trim() == setting));
         let overrides = Overrides::default();
         Ok(if has("organisation") {

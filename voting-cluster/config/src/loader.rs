@@ -2,11 +2,13 @@
 //!
 //! The setting `redis.namespace` is `VOTING__REDIS__NAMESPACE` in the environment and `--set redis.namespace=x` as a flag.
 
+use std::io;
 use std::path::{Path, PathBuf};
 
 use config::{Config, Environment, File, FileFormat, Map, Source as _, Value};
 use serde::de::DeserializeOwned;
 
+use crate::encoding::decode;
 use crate::error::ConfigError;
 use crate::passwords::hide_passwords;
 
@@ -57,12 +59,14 @@ pub fn invalid(path: &Path) -> impl Fn(config::ConfigError) -> ConfigError + Cop
     move |error| ConfigError::Setting { path: path.to_owned(), reason: hide_passwords(&error.to_string()) }
 }
 
-/// Returns the text of a settings file.
+/// Returns the text of a settings file in UTF-8, UTF-16 or, where that leaves no doubt, Windows-1252.
 ///
 /// # Errors
 /// [`ConfigError::File`].
 pub fn read(path: &Path) -> Result<String, ConfigError> {
-    std::fs::read_to_string(path).map_err(|source| ConfigError::File { path: path.to_owned(), source })
+    let refuse = |source: io::Error| ConfigError::File { path: path.to_owned(), source };
+    let bytes = std::fs::read(path).map_err(refuse)?;
+    decode(&bytes).map_err(|reason| refuse(io::Error::new(io::ErrorKind::InvalidData, reason)))
 }
 
 /// Returns the settings of a file, with the environment and the overrides applied. `more_lists` names the settings that

@@ -225,6 +225,48 @@ mod tests {
         assert_eq!(settings.redis.to_config().unwrap().addresses(), ["one:7000", "two:7000"]);
     }
 
+    fn load_bytes(bytes: &[u8]) -> Result<NodeSettings, String> {
+        let (_folder, path) = written("");
+        std::fs::write(&path, bytes).unwrap();
+        NodeSettings::load(&path, &Overrides::default()).map_err(|error| error.to_string())
+    }
+
+    /// Settings whose second line has this name.
+    fn with_name(name: &[u8]) -> Vec<u8> {
+        [b"# Se\xF1or Li\x92s server\r\nname = \"".as_slice(), name, b"\"\r\n".as_slice(), NODE.as_bytes()].concat()
+    }
+
+    #[test]
+    fn unicode_is_read_with_and_without_a_byte_order_mark() {
+        for mark in ["", "\u{feff}"] {
+            let text = format!("{mark}name = \"Dvořák 🗳\"\r\n{NODE}");
+            let little: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+            let big: Vec<u8> = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
+            for bytes in [text.into_bytes(), little, big] {
+                assert_eq!(load_bytes(&bytes).unwrap().name.as_deref(), Some("Dvořák 🗳"));
+            }
+        }
+    }
+
+    #[test]
+    fn windows_1252_is_read_unless_a_setting_is_in_doubt() {
+        let settings = load_bytes(&with_name(b"Gr\xF6\xDFe Caf\xE9")).unwrap();
+        assert_eq!(settings.name.as_deref(), Some("Größe Café"));
+        // Czech, Russian, and UTF-8 in a file that is otherwise not.
+        for name in [b"Dvo\xF8\xE1k".as_slice(), b"\xC4\xEE\xED".as_slice(), "Müller".as_bytes()] {
+            let reason = load_bytes(&with_name(name)).unwrap_err();
+            assert!(reason.contains("line 2") && reason.contains("save it as UTF-8"), "{reason}");
+        }
+    }
+
+    #[test]
+    fn a_damaged_encoding_is_named() {
+        let reason = |bytes: &[u8]| load_bytes(bytes).unwrap_err();
+        assert!(reason(b"\xFF\xFEa\0b").contains("begins as UTF-16"));
+        assert!(reason(b"\xEF\xBB\xBFname = \"\xFC\"").contains("marked as UTF-8"));
+        assert!(reason(b"\xFF\xFE\0\0a\0\0\0").contains("not text in UTF-8, UTF-16 or Windows-1252"));
+    }
+
     #[test]
     fn overrides_win_lists_included() {
         let (_folder, path) = written(NODE);

@@ -1,11 +1,11 @@
 //! Configuration, key and folder of an authority that joins a network.
 
-use std::fs;
 use std::io;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
+use voting_config::{ConfigError, read};
 use voting_core::crypto::PublicKey;
 
 use super::config::{AuthorityLinks, NodeSettings};
@@ -41,7 +41,10 @@ impl Newcomer {
     pub fn write(&self) -> Result<NewcomerFiles, PlanError> {
         let Self { name, like, listen } = self;
         let refuse = |path: &Path, source: io::Error| PlanError::File { path: path.to_owned(), source };
-        let text = fs::read_to_string(like).map_err(|source| refuse(like, source))?;
+        let text = read(like).map_err(|error| match error {
+            ConfigError::File { source, .. } => refuse(like, source),
+            other => PlanError::from(other),
+        })?;
         let mut template: toml::Table = toml::from_str(&text).map_err(|error| refuse(like, io::Error::other(error)))?;
         let chains = template.remove("chains");
         let template: NodeSettings = template.try_into().map_err(|error| refuse(like, io::Error::other(error)))?;

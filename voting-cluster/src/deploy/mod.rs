@@ -50,6 +50,8 @@ pub use directory::{DirectoryEntry, coordinator_of, handovers_of, heartbeats_of}
 pub use error::{DeployError, PlanError};
 pub use keys::{KeyFileError, generate_key, read_key, write_key};
 pub use process::AuthorityProcess;
+#[doc(hidden)]
+pub use voting_config::read as read_settings_text;
 pub use voting_config::{ConfigError, Overrides};
 
 #[cfg(feature = "gateways")]

@@ -11,7 +11,7 @@ use std::path::Path;
 
 use thiserror::Error;
 use voting_cluster::clock::SystemClock;
-use voting_cluster::deploy::{ConfigError, GatewaySettings, Overrides, read_genesis, read_key};
+use voting_cluster::deploy::{ConfigError, GatewaySettings, Overrides, read_genesis, read_key, read_settings_text};
 use voting_cluster::embedded::{EmbeddedConfig, Identity};
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
@@ -63,7 +63,7 @@ impl WebSettings {
             (Ok(settings), _) => Ok(Self::Gateway(Box::new(settings))),
             (_, Ok(settings)) => Ok(Self::Server(Box::new(settings))),
             (Err(gateway), Err(server)) => {
-                let is_gateway = std::fs::read_to_string(path).is_ok_and(|text| text.contains("officer_key"));
+                let is_gateway = read_settings_text(path).is_ok_and(|text| text.contains("officer_key"));
                 Err(if is_gateway { gateway } else { server })
             }
         }
