@@ -63,6 +63,7 @@ mod selection;
 mod server;
 mod service;
 mod session;
+mod share;
 mod sign_in;
 mod signals;
 mod standing;

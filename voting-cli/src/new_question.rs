@@ -104,6 +104,9 @@ impl QuestionArgs {
         meeting: Option<&Meeting>,
         out: &Output,
     ) -> Result<NewElection> {
+        if let Some(warning) = self.quorum.and_then(Quorum::warning) {
+            out.warn(warning);
+        }
         let saved = match self.settings.saved_rules() {
             Some(name) => {
                 saved_rules::parse(&saved_rules::find(client, name, "there is no file, statute or set of saved rules").await?)?

@@ -10,7 +10,7 @@ use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, r
 use voting_count::bylaws::{Bar, Condition, Limit, Measure};
 
 use self::values::{LabelSeats, QuotaChoice, StvLimitsChoice};
-pub(crate) use self::values::{Quorum, TieRule, any_methods, parse_threshold};
+pub(crate) use self::values::{Quorum, TieRule, any_methods};
 use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::state;

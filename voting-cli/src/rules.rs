@@ -19,6 +19,7 @@ use voting_core::report::Rules;
 use voting_gateway::api::{NewSealing, NewTrustee, ProxyRulesModel, RunOffKeep};
 
 use crate::exit::{CliError, Result};
+use crate::share::parse_whole_percent;
 
 /// Rules for irregular marks, which occur only on paper ballots.
 #[derive(Debug, Clone, Copy, clap::Args)]
@@ -228,7 +229,7 @@ pub(crate) struct ProxyArgs {
     #[arg(long, value_name = "MOST", num_args = 0..=1, default_missing_value = "2", value_parser = clap::value_parser!(u16).range(1..=1_000))]
     proxies: Option<u16>,
     /// Also limit a holder's votes, including their own, to this percentage of all votes
-    #[arg(long, value_name = "PERCENT", requires = "proxies", value_parser = clap::value_parser!(u8).range(1..=100))]
+    #[arg(long, value_name = "PERCENT", requires = "proxies", value_parser = parse_whole_percent)]
     proxy_percent: Option<u8>,
     /// Let a holder exceed one of the two limits while they stay within the other
     #[arg(long, requires = "proxy_percent")]

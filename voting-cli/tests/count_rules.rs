@@ -38,6 +38,19 @@ fn options_state_limits_and_override_a_file() {
 }
 
 #[test]
+fn a_quorum_of_a_bare_half_keeps_its_meaning_with_a_warning() {
+    let person = Person::at(&nobody());
+    let file = person.path("motion.csv").display().to_string();
+    std::fs::write(&file, "vote\nYes\nYes\nYes\nYes\nYes\nYes\nNo\nNo\nNo\nNo\n").unwrap();
+    let count = |quorum: &str| person.run(&["count", &file, "--motion", "--roll", "40", "--quorum", quorum]).exits(0);
+    let bare = count("0.5");
+    let stated = count("0.5%");
+    assert!(bare.stderr.contains("half a percent; write 50%"), "{bare:?}");
+    assert!(!stated.stderr.contains("--quorum"), "{stated:?}");
+    assert_eq!(bare.stdout, stated.stdout);
+}
+
+#[test]
 fn lists_take_a_threshold_and_largest_remainders() {
     let person = Person::at(&nobody());
     let file = person.path("lists.csv").display().to_string();

@@ -11,6 +11,7 @@ use voting_count::text::tidied;
 use voting_count::{Comparison, QuorumOf, Ties};
 
 use crate::rules::choices;
+use crate::share::{is_bare, parse_share_or_percent};
 
 /// The steps for ties that need no label.
 const STEPS: [(&str, TieStep); 8] = [
@@ -30,18 +31,6 @@ pub(crate) fn any_methods() -> impl TypedValueParser<Value = MethodName> {
     PossibleValuesParser::new(MethodName::all().into_iter().map(value)).try_map(|name| name.parse::<MethodName>())
 }
 
-/// Parses a share of the votes. A bare number is refused, since 4 could mean votes or percent.
-pub(crate) fn parse_threshold(text: &str) -> Result<Bar, String> {
-    text.parse::<Bar>()
-        .ok()
-        .filter(|bar| is_share(*bar))
-        .ok_or_else(|| "write a share, such as 4/100, 4% or more-than-1/2".to_owned())
-}
-
-fn is_share(bar: Bar) -> bool {
-    bar.denominator().is_some_and(|whole| bar.needed(whole.into()) <= u128::from(whole))
-}
-
 /// Writes a share as one word.
 pub(super) fn share_text(bar: Bar) -> String {
     bar.to_string().trim_start_matches("at least ").replace(' ', "-")
@@ -49,13 +38,29 @@ pub(super) fn share_text(bar: Bar) -> String {
 
 /// The value of `--quorum`: a share, or a bare number of percent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Quorum(Bar);
+pub(crate) struct Quorum {
+    share: Bar,
+    is_bare: bool,
+}
 
 impl Quorum {
+    /// Returns a warning for a bare number below 1, which was probably meant as a part of the whole.
+    pub(crate) fn warning(self) -> Option<String> {
+        let part = self.share.numerator();
+        let whole = self.share.denominator()?;
+        if !self.is_bare || part == 0 || part * 100 >= whole {
+            return None;
+        }
+        let read = f64::from(part) * 100.0 / f64::from(whole);
+        let meant = f64::from(part) * 10_000.0 / f64::from(whole);
+        let size = if part * 200 == whole { "half a percent" } else { "less than one percent" };
+        Some(format!("--quorum {read} means {read}%, which is {size}; write {meant}% if you meant that, or {read}% to confirm it"))
+    }
+
     /// Returns the percentage, if it is a whole one. Only that fits a question's own `quorum_percent`.
     pub(crate) fn whole_percent(self) -> Option<u8> {
-        let is_percent = self.0.comparison() == Comparison::AtLeast && self.0.denominator() == Some(100);
-        u8::try_from(self.0.numerator()).ok().filter(|_| is_percent)
+        let is_percent = self.share.comparison() == Comparison::AtLeast && self.share.denominator() == Some(100);
+        u8::try_from(self.share.numerator()).ok().filter(|_| is_percent)
     }
 
     /// Replaces the file's quorum. If the question `takes_percent` and this is a whole one, it is returned for the question to state;
@@ -65,7 +70,7 @@ impl Quorum {
         conditions.retain(|condition| condition.measure != Measure::Turnout || condition.among.is_some());
         let percent = self.whole_percent().filter(|percent| takes_percent || *percent == 0);
         if percent.is_none() {
-            let mut condition = Condition::new(Measure::Turnout, self.0);
+            let mut condition = Condition::new(Measure::Turnout, self.share);
             condition.by = (of == QuorumOf::Weight).then_some(Unit::Weight);
             conditions.insert(0, condition);
         }
@@ -77,15 +82,15 @@ impl FromStr for Quorum {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let share = if text.contains(['/', '%']) { text.to_owned() } else { format!("{text}%") };
-        let bar = share.parse::<Bar>().ok().filter(|bar| is_share(*bar));
-        bar.map(Self).ok_or("write a percentage up to 100 or a fraction, such as 25, 33.33% or 1/3")
+        const FORM: &str = "write a percentage up to 100 or a fraction, such as 25, 33.33% or 1/3";
+        let share = parse_share_or_percent(text).map_err(|_| FORM)?;
+        Ok(Self { share, is_bare: is_bare(text) })
     }
 }
 
 impl fmt::Display for Quorum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&share_text(self.0))
+        f.write_str(&share_text(self.share))
     }
 }
 
@@ -195,6 +200,19 @@ mod tests {
     }
 
     #[test]
+    fn only_a_bare_quorum_below_one_gets_a_warning() {
+        let warning = |text: &str| text.parse::<Quorum>().unwrap().warning();
+        let half = "--quorum 0.5 means 0.5%, which is half a percent; write 50% if you meant that, or 0.5% to confirm it";
+        for text in ["0.5", "0,5", ".50"] {
+            assert_eq!(warning(text).as_deref(), Some(half), "{text}");
+        }
+        assert!(warning("0.333").unwrap().contains("less than one percent; write 33.3%"));
+        for text in ["0.5%", "1/200", "0", "1", "25", "33.33"] {
+            assert_eq!(warning(text), None, "{text}");
+        }
+    }
+
+    #[test]
     fn values_are_written_as_they_are_read() {
         for text in ["lot", "beats-more,lowest:born,person"] {
             assert_eq!(text.parse::<TieRule>().unwrap().to_string(), text);
@@ -203,6 +221,6 @@ mod tests {
             assert_eq!(text.parse::<LabelSeats>().unwrap().to_string(), text);
         }
         assert!(["employer", "=2", "employer:=2", "employer=two"].iter().all(|text| text.parse::<LabelSeats>().is_err()));
-        assert!("coin".parse::<TieRule>().is_err() && parse_threshold("4").is_err() && parse_threshold("4%").is_ok());
+        assert!("coin".parse::<TieRule>().is_err());
     }
 }

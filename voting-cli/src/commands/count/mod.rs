@@ -16,10 +16,10 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::majority::MajorityArgs;
 use crate::naming::find_listed_option;
-use crate::output::Output;
-use crate::output::{Format, sanitize};
-use crate::own_rules::{HEADING, OwnRules, Quorum, Shared, TieRule, any_methods, parse_threshold};
+use crate::output::{Format, Output, sanitize};
+use crate::own_rules::{HEADING, OwnRules, Quorum, Shared, TieRule, any_methods};
 use crate::rules::{MarkArgs, PaperArgs, QuorumOfChoice, SettingArgs};
+use crate::share::parse_share;
 use crate::{files, open_tie};
 
 /// Count a file of ballots, by any method, without a server
@@ -183,7 +183,7 @@ pub(crate) struct Args {
     #[arg(long)]
     force: bool,
     /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
-    #[arg(long, value_name = "SHARE", value_parser = parse_threshold, help_heading = HEADING)]
+    #[arg(long, value_name = "SHARE", value_parser = parse_share, help_heading = HEADING)]
     threshold: Option<Bar>,
     #[command(flatten)]
     own: OwnRules,
@@ -198,6 +198,9 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
+    if let Some(warning) = args.quorum.and_then(Quorum::warning) {
+        context.out.warn(warning);
+    }
     let mut counter = counter(&args, &context.out)?;
     let mut source = ballots::read_for(&mut counter, &args.file, &args.columns, &context.out)?;
     source.file = args.marks.apply_to(source.file);

@@ -17,9 +17,10 @@ use crate::local_time::{format_compact, parse_time};
 use crate::naming::resolve;
 use crate::new_question::QuestionArgs;
 use crate::output::Output;
-use crate::own_rules::{self, parse_threshold};
+use crate::own_rules;
 use crate::rules::{ProxyArgs, ResultsChoice, RevoteChoice, TimingChoice, TrusteeArgs};
 use crate::session::now;
+use crate::share::parse_share;
 
 /// The default of --closes, from now.
 const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
@@ -155,7 +156,7 @@ impl Threshold {
     fn parse(text: &str) -> Result<Self, String> {
         match text.parse::<u16>() {
             Ok(trustees @ 1..) => Ok(Self::Trustees(trustees)),
-            _ => parse_threshold(text).map(Self::Share).map_err(|advice| format!("{advice}, or a number of trustees")),
+            _ => parse_share(text).map(Self::Share).map_err(|advice| format!("{advice}, or a number of trustees")),
         }
     }
 }

@@ -15,6 +15,7 @@ use crate::exit::Result;
 use crate::local_time::parse_time;
 use crate::partner;
 use crate::rules::{ProxyArgs, SealingArgs};
+use crate::share::parse_attendance;
 
 const HEADING: &str = "Further rules";
 
@@ -48,13 +49,13 @@ pub(super) struct Args {
     #[arg(long, value_name = "TEXT")]
     place: Option<String>,
     /// The share of the members who must attend
-    #[arg(long, value_name = "SHARE")]
+    #[arg(long, value_name = "SHARE", value_parser = parse_attendance)]
     quorum: Option<RequiredMajority>,
     /// The number of members who must attend
     #[arg(long, value_name = "N")]
     quorum_members: Option<u32>,
     /// The share of all votes that those who attend must have
-    #[arg(long, value_name = "SHARE")]
+    #[arg(long, value_name = "SHARE", value_parser = parse_attendance)]
     quorum_weight: Option<RequiredMajority>,
     /// Do not count members towards the quorum who are represented by a proxy
     #[arg(long, requires = "proxies")]
@@ -91,7 +92,7 @@ struct RuleArgs {
     #[arg(long, help_heading = HEADING, value_name = "N")]
     second_call_members: Option<u32>,
     /// The share of all votes that those who attend must have then
-    #[arg(long, help_heading = HEADING, value_name = "SHARE")]
+    #[arg(long, help_heading = HEADING, value_name = "SHARE", value_parser = parse_attendance)]
     second_call_weight: Option<RequiredMajority>,
     /// Let people who are not members hold proxies
     #[arg(long, help_heading = HEADING, requires = "proxies")]
@@ -116,7 +117,7 @@ fn parse_second_call(text: &str) -> Result<QuorumRule, String> {
     if text.eq_ignore_ascii_case("any") {
         return Ok(QuorumRule::default());
     }
-    let share = text.parse::<RequiredMajority>().map_err(|error| format!("{error}; write `any` if any attendance is enough"))?;
+    let share = parse_attendance(text).map_err(|error| format!("{error}; write `any` if any attendance is enough"))?;
     Ok(QuorumRule { of_members: Some(share.into()), ..QuorumRule::default() })
 }
 

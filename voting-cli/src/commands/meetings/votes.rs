@@ -23,9 +23,10 @@ use crate::meeting::{find_vote_or_current, find_vote_or_warn};
 use crate::naming::find_question;
 use crate::new_question::QuestionArgs;
 use crate::output::Output;
-use crate::own_rules::{HEADING, parse_threshold};
+use crate::own_rules::HEADING;
 use crate::question::indented;
 use crate::rules::{KeepChoice, RevoteChoice};
+use crate::share::parse_share;
 use crate::vote_numbers::ambiguity;
 
 /// Put a question to the meeting (organisers).
@@ -69,7 +70,7 @@ pub(super) struct AskArgs {
     #[arg(long, value_name = "VOTE", conflicts_with = "early")]
     replace: Option<String>,
     /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
-    #[arg(long, value_name = "SHARE", value_parser = parse_threshold, help_heading = HEADING, conflicts_with = "file")]
+    #[arg(long, value_name = "SHARE", value_parser = parse_share, help_heading = HEADING, conflicts_with = "file")]
     threshold: Option<Bar>,
 }
 

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use voting_client::api::{CalledPost, MemberGroup, NominationCall, NominationRules, SupporterShare, TooFewCandidates};
 use voting_core::{ElectionId, Timestamp};
+use voting_count::Comparison;
 
 use super::show;
 use crate::client::Client;
@@ -12,6 +13,7 @@ use crate::exit::{CliError, Result};
 use crate::local_time::parse_time;
 use crate::meeting::find_vote;
 use crate::naming::{find_question, resolve};
+use crate::share::parse_share;
 use crate::state;
 
 /// Call for nominations, or change the call (organisers).
@@ -70,7 +72,7 @@ struct RuleArgs {
     #[arg(long, value_name = "NUMBER", conflicts_with = "supporter_share")]
     supporters: Option<u32>,
     /// The same as a share of those who may support, rounded up
-    #[arg(long, value_name = "FRACTION", value_parser = parse_share)]
+    #[arg(long, value_name = "FRACTION", value_parser = parse_supporter_share)]
     supporter_share: Option<SupporterShare>,
     /// The fewest supporters, whatever that share is
     #[arg(long, value_name = "NUMBER", requires = "supporter_share")]
@@ -105,9 +107,14 @@ enum TooFew {
     Elect,
 }
 
-fn parse_share(text: &str) -> Result<SupporterShare, String> {
-    let share = text.split_once('/').and_then(|(above, below)| Some(SupporterShare::new(above.parse().ok()?, below.parse().ok()?)));
-    share.ok_or_else(|| format!("`{text}` is not a fraction such as 1/20"))
+fn parse_supporter_share(text: &str) -> Result<SupporterShare, String> {
+    let refusal = || format!("`{text}` is not a share such as 1/20 or 5%");
+    let share = parse_share(text).map_err(|_| refusal())?;
+    // A call cannot ask for more than a share.
+    match (share.comparison(), share.denominator()) {
+        (Comparison::AtLeast, Some(denominator)) => Ok(SupporterShare::new(share.numerator(), denominator)),
+        _ => Err(refusal()),
+    }
 }
 
 impl RuleArgs {
@@ -189,4 +196,18 @@ async fn find_post(client: &Client, id: ElectionId, typed: &str) -> Result<Calle
     }
     let vote = find_vote(&client.office().meeting(id).show_full().await?, typed)?;
     Ok(CalledPost::new(Some(vote.to_string()), 0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn supporters_are_a_fraction_or_a_percentage() {
+        assert_eq!(parse_supporter_share("1/20"), Ok(SupporterShare::new(1, 20)));
+        assert_eq!(parse_supporter_share("2.5%"), Ok(SupporterShare::new(25, 1_000)));
+        for text in ["5", "0.05", "more-than-1/20", "3/2"] {
+            assert!(parse_supporter_share(text).is_err(), "{text}");
+        }
+    }
 }
