@@ -93,6 +93,8 @@ impl RulesFile {
         // In a run-off, the only candidate whom a condition was about may be gone. A file that kept it would be refused.
         let options: Vec<String> = contest.options.iter().map(|option| option.name.clone()).collect();
         label_use::drop_idle_selectors(&mut file.bylaws, &options);
+        // So would an unused label that is called like a setting.
+        drop_unused_labels(&mut file.bylaws);
         file
     }
 

@@ -81,6 +81,14 @@ fn the_rules_of_a_run_off_can_be_counted_without_the_labelled_candidate() {
 }
 
 #[test]
+fn the_exported_rules_can_be_read_when_a_label_has_lost_its_condition() {
+    let run_off = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
+    let rules = read(&condition("only = ['majority=3:1']", "majority = '1:1'"));
+    let exported = read(&RulesFile::of(&run_off, &rules.bylaws).to_toml());
+    assert_eq!(exported.bylaws.candidates, [Labelled::new("Ada")]);
+}
+
+#[test]
 fn years_and_dates_are_not_compared() {
     let born = |ada: &str, bob: &str| {
         format!(

@@ -66,7 +66,12 @@ pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Resul
         check_labels(&bylaws, &names)?;
     }
     // Labels are public for good.
+    let had_labels = bylaws.candidates.iter().any(|row| !row.labels.is_empty());
     drop_unused_labels(&mut bylaws);
+    // Files and the editor leave out bare names, and would see a change in them. A name that is no option stays, and is refused.
+    if had_labels && bylaws.candidates.iter().all(|row| row.labels.is_empty() && names.contains(&row.name)) {
+        bylaws.candidates.clear();
+    }
     let method = CountMethodId::from(contest.method);
     let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
     if has_lists || !method.takes_thresholds() || venue != Venue::Election {
@@ -120,6 +125,13 @@ mod tests {
     fn a_label_that_no_rule_uses_is_not_published() {
         let rules = "candidates = [{ name = 'Ada', born = '1961-04-23' }]";
         assert_eq!(fit(rules, false).map(|bylaws| bylaws.candidates.iter().any(|ada| ada.get("born").is_some())), Ok(false));
+    }
+
+    #[test]
+    fn unused_labels_leave_no_rules_behind_and_hide_no_stranger() {
+        let rows = |rules: &str| fit(rules, false).map(|bylaws| bylaws.candidates.len());
+        assert_eq!(rows("candidates = [{ name = 'Ada', phone = '555' }]"), Ok(0));
+        assert_eq!(rows("candidates = [{ name = 'Wilhelmine', list = 'Red' }]"), Ok(1));
     }
 
     #[test]
