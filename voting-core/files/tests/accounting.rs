@@ -137,6 +137,42 @@ fn no_subtotal_is_elected() {
     check("", "option,votes\nAda,6\nBob,3\nZusammen,9\n", "Zusammen", "as many votes as the rows above it");
 }
 
+#[test]
+fn a_last_row_that_equals_the_others_is_refused() {
+    let table = "list,votes\nRed,60\nBlue,33\nAlle,93\n";
+    for changed in [table.to_owned(), format!("{table}Invalid,2\n"), table.replace("Alle,93", "Invalid,2\nAlle,95")] {
+        refused(LISTS, &changed, "`Alle` could be a name, or the total");
+    }
+    let named = ReadOptions { candidates: ["Red", "Blue", "Alle"].map(str::to_owned).to_vec(), ..ReadOptions::default() };
+    assert_eq!(count_with(counter("method = 'dhondt'"), table, &named).0, "Alle");
+    assert_eq!(count_with(counter("method = 'dhondt'"), &format!("{table}Green,4\n"), &ReadOptions::default()).0, "Alle");
+    check("", "voter,option,weight\na,Ada,30\nb,Bob,20\nc,Cyd,50\n", "Cyd", "as many votes as the rows above it");
+}
+
+#[test]
+fn the_total_is_checked_in_every_row() {
+    let table = format!("list,votes,postal votes,total\n{}", "Red,2,3,5\nBlue,3,1,4\n".repeat(200));
+    check("method = 'dhondt'", &table, "Red", "not read: votes, postal votes");
+    refused(LISTS, &format!("{table}Blue,3,1,400\n"), "`total` differs from the sum");
+    let late = format!("list,votes,postal votes\n{}Blue,3,900\n", "Red,5,\nBlue,4,\n".repeat(200));
+    refused(LISTS, &late, "`votes` differs from the sum");
+}
+
+#[test]
+fn one_way_of_voting_is_not_taken_for_all() {
+    refused(LISTS, "list,online,hall\nRed,20,30\nBlue,40,5\n", "`online` may hold only some of the votes");
+}
+
+#[test]
+fn seats_are_not_votes() {
+    check(PEOPLE, "list,candidate,votes,total seats\nRed,Ada,60,1\nBlue,Dan,40,1\n", "Ada; Dan", "not read: total seats");
+}
+
+#[test]
+fn a_table_of_people_has_few_columns() {
+    refused(PEOPLE, &format!("list,candidate{}\nRed,Ada{}\n", ",votes".repeat(200), ",1".repeat(200)), "at most 100 columns");
+}
+
 fn with_labels(labels: &str) -> (String, String) {
     let mut file = RulesFile::read(LISTS.as_bytes()).unwrap();
     file.add_labels(read_labels(labels.as_bytes()).unwrap());
@@ -147,6 +183,7 @@ fn with_labels(labels: &str) -> (String, String) {
 fn positions_give_the_order_of_a_list() {
     assert_eq!(with_labels("name,list,position\nAbe,Red,3\nBen,Blue,2\nUma,Blue,1\nYan,Red,2\nZoe,Red,1\n").0, "Uma; Yan; Zoe");
     assert_eq!(with_labels("name,list,position\nAbe,Red,Nurse\nBen,Blue,Cook\nYan,Red,\nZoe,Red,Clerk\n").0, "Abe; Ben; Yan");
+    assert_eq!(read_labels(b"Name;Liste;Listenplatz\nAbe;Red;2.\nZoe;Red;1.\n").unwrap()[0].name, "Zoe");
     for (row, cause) in [("Zoe,Red,1", "is 1 here and in line 2"), ("Zoe,Red,", "needs a number")] {
         let error = read_labels(format!("name,list,position\nAbe,Red,1\n{row}\n").as_bytes()).unwrap_err().to_string();
         assert!(error.contains(cause), "{error}");
@@ -182,6 +219,7 @@ fn yes_and_no_may_be_signs_or_letters() {
         assert_eq!(scores, [&[(0, 0), (1, 0), (2, 0)][..], &[(0, 1), (2, 0)], &[(0, 1), (1, 1), (2, 0)]], "{table}");
     }
     refused(YES_NO, "Ada,Bob\nJ,N\nO,J\n", "`O` is not known");
+    refused(YES_NO, "Ada,Bob\n1,0\n0,1\n+,0\n", "`0` is not known");
 }
 
 /// A valid table of each kind, with its rules.

@@ -8,14 +8,12 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::spellings::{Spellings, key};
 use super::{RulesFileError, dates};
-use crate::ballots::people::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
+use crate::ballots::people::{MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
 /// The largest table of labels: a workbook with a thousand candidates and their statements.
 pub const MAX_LABELS_BYTES: usize = 4 * 1024 * 1024;
-/// More columns than any list of candidates has.
-const MAX_COLUMNS: usize = 100;
 /// What people write where a label has no value.
 const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
 

@@ -153,7 +153,12 @@ fn skip_subtotals(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions,
             // Beside a name, the first cell may be a voter's.
             let first = if name.is_empty() || plan.voters.is_empty() { row.cell(0) } else { "" };
             let others = [first, person.map_or("", |person| row.cell(person))];
-            subtotals.add(&Entry { line: row.line, name, list: "", others: &others, votes }, account)?;
+            let has_voter = plan.voters.iter().any(|column| !row.cell(*column).is_empty());
+            subtotals.add(&Entry { line: row.line, name, list: "", others: &others, votes, has_voter }, account)?;
+        }
+        // The total was chosen by the first rows alone.
+        if row.line > plan.head_line && !account.is_skipped(row.line) {
+            totals::check_total(row, weight, &plan.parts, &plan.headings)?;
         }
         Ok(true)
     })?;

@@ -25,6 +25,8 @@ use crate::table::{Row, Table};
 
 /// Most words for blank and spoilt ballots that get a note each.
 const MAX_NOTES: usize = 20;
+/// Most columns of a table of people or labels. Each is looked at in every row, however short the rows are.
+pub(crate) const MAX_COLUMNS: usize = 100;
 
 /// The headings of such a table, and the columns that say whom a row is about.
 pub(crate) struct Columns<'a> {
@@ -61,6 +63,10 @@ impl<'a> Columns<'a> {
 
     /// Reads the rows, and gives each person their list under `label`. `wanted` is the column of votes, if the user has named it.
     pub(crate) fn read(&self, label: &str, wanted: Option<&str>) -> Result<People<'a>, ReadError> {
+        if self.head.len() > MAX_COLUMNS {
+            let what = format!("a table of people can have at most {MAX_COLUMNS} columns");
+            return Err(ReadError::new(Reason::TooLarge, what, "delete the ones you do not need").at(self.head.line()));
+        }
         let mut account = Account::new(self.head.cells());
         let rows = self.rows_below_headings(&mut account);
         let votes = self.votes_column(&rows, wanted)?;
@@ -137,7 +143,10 @@ impl<'a> Columns<'a> {
             let name = self.name(*row);
             let votes = totals::votes(row.cell(column)).unwrap_or(0);
             let first = if self.name.contains(&0) { "" } else { row.cell(0) };
-            subtotals.add(&Entry { line: row.line(), name: &name, list: row.cell(self.list), others: &[first], votes }, account)?;
+            let others = [first];
+            let entry =
+                Entry { line: row.line(), name: &name, list: row.cell(self.list), others: &others, votes, has_voter: false };
+            subtotals.add(&entry, account)?;
         }
         subtotals
             .settle(account, |what| ReadError::new(Reason::Wrong, what, "delete the row if it is a total, or else rename it"))?;

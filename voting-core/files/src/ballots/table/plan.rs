@@ -29,6 +29,8 @@ pub(super) struct Plan {
     pub(super) layout: Layout,
     /// The column with the number of ballots.
     pub(super) weight: Option<usize>,
+    /// In a table of totals, the further columns of votes, which must add up to `weight`.
+    pub(super) parts: Vec<usize>,
     /// Columns that identify voters or ballots.
     pub(super) voters: Vec<usize>,
     pub(super) seats: Option<u16>,
@@ -188,6 +190,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     let (weight, layout) = found.map_err(|error| error.with_choices(&head.names))?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
     let voters = table.columns_of(&Heading::Voter).filter(|column| !used(*column)).collect();
+    let parts = table.parts_of_total(&layout, weight);
     let seats = match &layout {
         Layout::Grid { columns, .. } => columns.first().and_then(|(_, mark)| mark.seats),
         _ => None,
@@ -201,7 +204,17 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
         }
         _ => None,
     };
-    Ok(Plan { head_line: head.line, layout, weight, voters, seats, has_known_heading, note: note.map(Note), headings: head.names })
+    Ok(Plan {
+        head_line: head.line,
+        layout,
+        weight,
+        parts,
+        voters,
+        seats,
+        has_known_heading,
+        note: note.map(Note),
+        headings: head.names,
+    })
 }
 
 impl Layout {

@@ -49,6 +49,7 @@ pub(super) fn is_sign(cell: &str) -> bool {
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Signs {
     has_plus: bool,
+    has_one: bool,
     has_minus_one: bool,
     has_n: bool,
     /// Whether yes is written in any other way than `O`.
@@ -58,6 +59,7 @@ pub(super) struct Signs {
 impl Signs {
     pub(super) fn visit(&mut self, cell: &str, mark: Mark) {
         self.has_plus |= cell == "+";
+        self.has_one |= cell == "1";
         self.has_minus_one |= MINUS_ONE.contains(&cell);
         self.has_n |= matches!(cell, "N" | "n");
         self.has_other_yes |= matches!(cell, "+" | "+1" | "J" | "j") || matches!(mark, Mark::Tick | Mark::Number(1));
@@ -71,6 +73,8 @@ impl Signs {
             "O" | "o" if self.has_n && !self.has_other_yes => Some(Some(Side::For)),
             "-" | "−" | "–" | "—" if self.has_plus => Some(Some(Side::Against)),
             _ if MINUS_ONE.contains(&cell) => Some(Some(Side::Against)),
+            // One `+` among ones and zeros must not turn every no into an abstention.
+            _ if self.has_plus && self.has_one && !self.has_minus_one && mark(cell) == Mark::Number(0) => None,
             _ if (self.has_plus || self.has_minus_one) && mark(cell) == Mark::Number(0) => Some(None),
             _ => answer(cell),
         }

@@ -118,7 +118,12 @@ pub(crate) fn list_column(head: Row<'_>, label: &str) -> Option<usize> {
 
 /// Returns the column with each person's place on their list. Without numbers, `Position` is a job.
 pub(crate) fn position_column(head: Row<'_>, rows: &[Row<'_>]) -> Option<usize> {
-    find(head, &POSITIONS).filter(|column| rows.iter().any(|row| whole(row.cell(*column)).is_some()))
+    find(head, &POSITIONS).filter(|column| rows.iter().any(|row| position_in(row.cell(*column)).is_some()))
+}
+
+/// Parses a position, which German writes with a full stop: `1.`
+fn position_in(cell: &str) -> Option<u64> {
+    whole(cell.strip_suffix('.').unwrap_or(cell))
 }
 
 /// Returns a column that tells namesakes apart.
@@ -138,7 +143,7 @@ pub(crate) fn by_position(head: Row<'_>, rows: &[Row<'_>], list: Option<usize>) 
         if name.as_deref() == Some("") {
             continue; // on no list
         }
-        let Some(position) = whole(row.cell(column)) else {
+        let Some(position) = position_in(row.cell(column)) else {
             return Err(ReadError::wrong(
                 row.line(),
                 format_args!("`{heading}` gives the order of the list, so this row needs a number there"),

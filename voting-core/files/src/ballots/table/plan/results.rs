@@ -36,8 +36,9 @@ impl Table<'_> {
             let mut texts = columns().filter(is_one);
             texts.next().filter(|_| texts.next().is_none())
         };
+        let has_names = named().next().is_some();
         let has_marks = columns().any(|column| {
-            let has_more_votes = named().next().is_some() && names_votes(self.name(column));
+            let has_more_votes = has_names && names_votes(self.name(column));
             matches!(self.kinds[column], Heading::Other | Heading::BareNumber(_))
                 && self.stats(column).has_numbers()
                 && !has_more_votes
@@ -52,6 +53,15 @@ impl Table<'_> {
         let rows = self.rows.iter().filter(|row| !is_summary(row.cell(names)));
         let cells: Vec<Vec<&str>> = rows.map(|row| row.cells().collect()).collect();
         votes_column(&headings, &cells).map_err(|error| error.at(self.head.line))
+    }
+
+    /// Returns the columns of votes beside `total` in a table of totals, unless the user has chosen that column.
+    pub(super) fn parts_of_total(&self, layout: &Layout, total: Option<usize>) -> Vec<usize> {
+        if self.options.weight_column.is_some() || layout.only_column().is_none() || layout.only_column() != self.totals() {
+            return Vec::new();
+        }
+        let is_part = |column: &usize| total != Some(*column) && !layout.uses(*column) && names_votes(self.name(*column));
+        (0..self.kinds.len()).filter(is_part).collect()
     }
 
     /// Refuses to add up people who share only their family name.
