@@ -75,7 +75,8 @@ function Sum({ sum }: { sum: Schemas['ExposingSum'] }): ReactNode {
   const original = sum.ballots + sum.struck + sum.replaced;
   return (
     <li>
-      {t('line', { sum: place.join(', '), facts: list(['ballots', 'people']) })} {takenOut && t('takenOut', { original, facts: takenOut })}
+      {t('line', { sum: place.join(', '), facts: list(['ballots', 'people']) })}{' '}
+      {takenOut && t('takenOut', { original, facts: takenOut })}
     </li>
   );
 }
