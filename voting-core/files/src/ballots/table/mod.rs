@@ -18,6 +18,7 @@ mod named;
 pub(crate) mod people;
 mod plan;
 mod sheet;
+mod signs;
 mod sums;
 mod survey;
 mod ticks;

@@ -12,8 +12,8 @@ use super::super::answers::{Side, side};
 use super::cells::{Mark, is_like_points, is_negative, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
+use super::signs::is_sign;
 use super::vocabulary::{Heading, answer, folded, in_brackets, is_neutral, is_summary_label};
-use super::yes_no::is_sign;
 use crate::ballots::{Advice, Best, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
 use crate::blt::clip;
 

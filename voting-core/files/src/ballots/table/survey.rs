@@ -12,10 +12,10 @@ use super::cells::{Mark, identity, mark};
 use super::direction::Direction;
 use super::plan::{Column, Layout, Plan};
 use super::sheet::{Row, Sheet};
+use super::signs::Signs;
 use super::sums::Sums;
 use super::ticks::Ticks;
 use super::vocabulary::is_summary_label;
-use super::yes_no::Signs;
 use crate::ballots::{Advice, Best, ReadError, ReadOptions, Reason, Setting};
 
 /// Most distinct texts in cells that name candidates.
