@@ -284,3 +284,18 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn an_answer_or_a_voters_choice_is_not_taken_for_a_total() {
+    let winner = |table: &str| count_with(counter("method = 'plurality'"), table, &ReadOptions::default()).0;
+    assert_eq!(winner("count,answer\n10,Good\n30,Average\n5,Poor\n"), "Average");
+    assert_eq!(winner("voter,option,weight\na,Media,30\nb,Sport,10\nc,Sport,5\n"), "Media");
+    assert_eq!(winner("voter,option,weight\na,Abba,2\nb,Total Eclipse,2\nc,Total Eclipse,1\n"), "Total Eclipse");
+}
+
+#[test]
+fn a_total_beside_another_number_is_not_taken_for_the_votes() {
+    let table = "option,n,total\nAda,60,100\nBob,40,100\n";
+    let refusal = read(&mut counter("method = 'plurality'"), table, &ReadOptions::default()).err().unwrap();
+    assert!(refusal.contains("could each be the number of ballots"), "{refusal}");
+}

@@ -5,11 +5,9 @@
 
 use std::collections::BTreeSet;
 
+use super::MAX_ITEMS_IN_NOTE;
 use crate::ballots::Note;
 use crate::blt::clip;
-
-/// Most lines listed in a note.
-const MAX_LINES_IN_NOTE: usize = 5;
 
 /// What has become of the columns and rows of one table.
 #[derive(Debug, Default)]
@@ -69,8 +67,8 @@ impl Account {
         }
         notes.extend(self.remarks);
         if !self.skipped.is_empty() {
-            let shown: Vec<String> = self.skipped.iter().take(MAX_LINES_IN_NOTE).map(u64::to_string).collect();
-            let more = if self.skipped.len() > MAX_LINES_IN_NOTE { " and more" } else { "" };
+            let shown: Vec<String> = self.skipped.iter().take(MAX_ITEMS_IN_NOTE).map(u64::to_string).collect();
+            let more = if self.skipped.len() > MAX_ITEMS_IN_NOTE { " and more" } else { "" };
             notes.push(Note(format!("rows with totals or headings are not ballots: line {}{more}", shown.join(", "))));
         }
     }

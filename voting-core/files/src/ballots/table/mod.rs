@@ -5,7 +5,7 @@
 //!                                       (first rows)           (first reading)              (second reading)
 //! ```
 //!
-//! The file is read twice, and of its rows only distinct ballots stay in memory.
+//! The file is read twice, a table of totals three times, and of its rows only distinct ballots stay in memory.
 
 mod account;
 mod cells;
@@ -143,18 +143,20 @@ fn skip_subtotals(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions,
     }
     let listed: Vec<String> = options.candidates.iter().map(|name| vocabulary::folded(name)).collect();
     // Where only the lists are counted, their subtotals may stand among the people.
-    let person = plan.headings.iter().position(|heading| people::names_a_person(heading));
-    let person = person.filter(|_| plan.headings.get(column).is_some_and(|heading| people::names_a_list(heading)));
+    let counts_lists = plan.headings.get(column).is_some_and(|heading| people::names_a_list(heading));
+    let person = if counts_lists { plan.headings.iter().position(|heading| people::names_a_person(heading)) } else { None };
     let mut subtotals = Subtotals::default();
     sheet.rows(&mut |row| {
         let name = row.cell(column);
         let is_listed = !listed.is_empty() && listed.contains(&vocabulary::folded(name));
-        if row.line > plan.head_line && !is_listed {
+        let has_voter = plan.voters.iter().any(|column| !row.cell(*column).is_empty());
+        // `Average` is a statistic at the start of a row, and an answer anywhere else.
+        let is_an_answer = vocabulary::is_figure(name) && row.cells().find(|cell| !cell.is_empty()) != Some(name);
+        if row.line > plan.head_line && !is_listed && !is_an_answer {
             let votes = totals::votes(row.cell(weight)).unwrap_or(0);
             // Beside a name, the first cell may be a voter's.
             let first = if name.is_empty() || plan.voters.is_empty() { row.cell(0) } else { "" };
             let others = [first, person.map_or("", |person| row.cell(person))];
-            let has_voter = plan.voters.iter().any(|column| !row.cell(*column).is_empty());
             subtotals.add(&Entry { line: row.line, name, list: "", others: &others, votes, has_voter }, account)?;
         }
         // The total was chosen by the first rows alone.

@@ -554,17 +554,19 @@ impl Table<'_> {
         if let Some(name) = &self.options.weight_column {
             return self.find(name, Setting::WeightColumn).map(Some);
         }
-        if let Some(column) = self.votes_of_totals(layout)? {
-            return Ok(Some(column));
-        }
         let is_free = |column: &usize| !layout.uses(*column);
+        let is_no_index = |column: &usize| !self.stats(*column).counts_up || self.rows.len() < 2;
+        let numbers: Vec<usize> = self.columns_of(&Heading::Number).filter(is_free).filter(is_no_index).collect();
         let mut found: Vec<usize> = self.columns_of(&Heading::Weight).filter(is_free).collect();
-        if found.is_empty() {
-            found = self
-                .columns_of(&Heading::Number)
-                .filter(is_free)
-                .filter(|column| !self.stats(*column).counts_up || self.rows.len() < 2)
-                .collect();
+        if let Some(column) = self.votes_of_totals(layout)? {
+            let is_lone_total = found.is_empty() && self.columns_of(&Heading::Sum).any(|sum| sum == column);
+            if !is_lone_total || numbers.is_empty() {
+                return Ok(Some(column));
+            }
+            // Beside `n`, a total may be all the votes cast. Beside a list's `number`, it is that list's votes.
+            found = [numbers, vec![column]].concat();
+        } else if found.is_empty() {
+            found = numbers;
         }
         if found.is_empty() {
             found = self.columns_of(&Heading::Sum).filter(is_free).filter(|column| !self.adds_up(*column, layout)).collect();

@@ -231,12 +231,14 @@ impl Subtotals {
         // Beside a name, `Valid votes` says what kind of votes it has.
         let has_name = entry.name.contains(char::is_alphabetic);
         let says_total = |label: &&str| if has_name { is_summary_label(label) } else { is_summary(label) };
-        if is_summary(entry.name) || labels.iter().any(says_total) {
+        // A named voter's choice may be called anything.
+        let is_a_ballot = entry.has_voter && has_name && entry.others.iter().all(|other| other.is_empty());
+        if !is_a_ballot && (is_summary(entry.name) || labels.iter().any(says_total)) {
             account.skip_row(entry.line);
             self.block = 0;
             return Ok(());
         }
-        if let Some((label, subject)) = labels.iter().find_map(|label| Some((clip(label), subject(label)?))) {
+        if !is_a_ballot && let Some((label, subject)) = labels.iter().find_map(|label| Some((clip(label), subject(label)?))) {
             if self.suspects.len() == MAX_LABELS {
                 return Err(ReadError::new(Reason::TooLarge, "too many rows look like totals", "delete them").at(entry.line));
             }

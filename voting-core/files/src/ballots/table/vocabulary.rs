@@ -532,6 +532,11 @@ pub(super) fn is_summary_label(cell: &str) -> bool {
     SUMS.contains(&whole.as_str()) || FIGURES.contains(&whole.as_str())
 }
 
+/// Whether a cell names a statistic other than a sum, such as `Average`.
+pub(super) fn is_figure(cell: &str) -> bool {
+    FIGURES.contains(&folded(cell).as_str())
+}
+
 /// Whether a folded word means a sum.
 pub(super) fn is_sum_word(word: &str) -> bool {
     SUMS.contains(&word)
