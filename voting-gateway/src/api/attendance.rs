@@ -18,7 +18,7 @@ use super::models::{DoorRequest, HelperDuty, NewProxy, NewRepresentative, Signed
 use super::voters::parse_key;
 use crate::access::duties::outside_duty;
 use crate::accounts::Account;
-use crate::attendance::{sheet, without_times};
+use crate::attendance::{hide_times, sheet, without_times};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::limits::MAX_UNCONFIRMED_VOTERS;
@@ -277,11 +277,7 @@ impl AttendanceApi {
             return Ok(());
         }
         for person in people {
-            person.steps.clear();
-            for holder in &mut person.holders {
-                holder.granted_at = None;
-                holder.ended_at = None;
-            }
+            hide_times(person);
         }
         Ok(())
     }

@@ -22,4 +22,4 @@ mod untimed;
 
 pub use service::Door;
 pub use sheet::sheet;
-pub use untimed::without_times;
+pub use untimed::{hide_times, without_times};

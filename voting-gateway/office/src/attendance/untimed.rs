@@ -9,13 +9,18 @@ use voting_api::full::MeetingMember;
 /// holder did is represented.
 pub fn without_times(mut people: Vec<MeetingMember>) -> Vec<MeetingMember> {
     for person in &mut people {
-        person.steps.clear();
         person.status = person.attended.unwrap_or(person.status);
-        for holder in &mut person.holders {
-            (holder.granted_at, holder.ended_at) = (None, None);
-        }
-        person.holders.sort_by(|one, other| (&one.name, &one.label).cmp(&(&other.name, &other.label)));
-        person.holders.dedup();
+        hide_times(person);
     }
     people
+}
+
+/// Leaves out a member's steps, and the times and order of their holders.
+pub fn hide_times(person: &mut MeetingMember) {
+    person.steps.clear();
+    for holder in &mut person.holders {
+        (holder.granted_at, holder.ended_at) = (None, None);
+    }
+    person.holders.sort_by(|one, other| (&one.name, &one.label).cmp(&(&other.name, &other.label)));
+    person.holders.dedup();
 }
