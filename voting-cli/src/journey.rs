@@ -12,7 +12,7 @@ use voting_client::office::Election;
 use voting_core::election::{Phase, Timing};
 
 use crate::decisions::awaited_step;
-use crate::exit::{CliError, Result};
+use crate::exit::CliError;
 use crate::output::Output;
 use crate::partner;
 
@@ -48,16 +48,19 @@ pub(crate) async fn wind_up(handle: &Election, out: &Output) {
 }
 
 /// Warns that an email with the result will lack a meeting's votes, or an election's later rounds, that are still held.
-pub(crate) async fn warn_of_held_results(handle: &Election, is_meeting: bool, out: &Output) -> Result<()> {
+pub(crate) async fn warn_of_held_results(handle: &Election, is_meeting: bool, out: &Output) {
+    let what = "whether a result is held back";
     let mut titles = Vec::new();
     if is_meeting {
-        for vote in handle.client().meeting_full(handle.id()).await?.votes {
+        let Some(meeting) = out.checked(what, handle.client().meeting_full(handle.id()).await) else { return };
+        for vote in meeting.votes {
             if vote.held.is_some() && vote.phase() == Ok(Phase::Tallied) {
                 titles.push(vote.title);
             }
         }
     } else {
-        for outcome in handle.client().reported_result_full(handle.id()).await?.outcomes {
+        let Some(result) = out.checked(what, handle.client().reported_result_full(handle.id()).await) else { return };
+        for outcome in result.outcomes {
             if outcome.awaits == Some(OutcomeWait::Publication) {
                 titles.push(outcome.title);
             }
@@ -66,7 +69,6 @@ pub(crate) async fn warn_of_held_results(handle: &Election, is_meeting: bool, ou
     for title in titles {
         out.warn(format!("the latest result of `{title}` is still held back, so the email will leave out its figures"));
     }
-    Ok(())
 }
 
 /// Names the step that is missing, if a command that needs the phase `needed` was refused as too early.

@@ -251,7 +251,8 @@ fn describe_tie(waiting: WaitingTie, title: String, edition: Edition) -> Option<
 /// Puts the options on top of the file of rules.
 fn counter(args: &Args, out: &Output) -> Result<FileCounter> {
     let shared = Shared { file: args.settings.rules_file(), threshold: args.threshold, ties: args.ties.as_ref() };
-    let (mut file, mut arguments) = (args.own.file(shared, out)?.unwrap_or_default(), args.own.arguments(shared));
+    let mut file = args.own.file(shared, out)?.unwrap_or_default();
+    let mut arguments = args.own.arguments(shared);
     file.method = args.method.or(args.settings.method(None).map(MethodName::from)).or(file.method);
     file.motion |= args.motion;
     let method = file.contest_method(None).ok_or_else(|| {

@@ -44,7 +44,7 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         return context.out.result(&all.iter().map(to_json).collect::<Vec<_>>(), || describe(&all));
     }
     if args.results {
-        journey::warn_of_held_results(&meeting.roll(), true, &context.out).await?;
+        journey::warn_of_held_results(&meeting.roll(), true, &context.out).await;
     }
     let what = if args.notice { "the notice" } else { "the results" };
     if args.consent.needs_prompt(&context.out) {

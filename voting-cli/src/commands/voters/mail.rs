@@ -193,7 +193,7 @@ pub(super) async fn run(args: &MailArgs, purpose: Purpose, context: &Context) ->
     match purpose.check(&election) {
         Err(error) if args.dry_run => out.warn(format!("{error}, so this cannot be sent now")),
         Err(error) => return Err(error),
-        Ok(()) if purpose == Purpose::Result => journey::warn_of_held_results(&handle, journey::is_meeting(&election), out).await?,
+        Ok(()) if purpose == Purpose::Result => journey::warn_of_held_results(&handle, journey::is_meeting(&election), out).await,
         Ok(()) => {}
     }
     if purpose == Purpose::Reminder && !all.mailings.iter().any(|earlier| earlier.kind == MailKind::Invitation) {
