@@ -97,7 +97,7 @@ const leanCurve: Plugin = {
     handler(code) {
       // Only Ristretto's classes have static fields at this depth. Rewritten for older browsers, those would keep the unused classes alive.
       const withoutRistretto = code.replace(/^ {4}static \w+(;| =[^;]+;)/gm, '');
-      // The library still throws. Its messages are for programmers, and no page shows them.
+      // The library still throws. Its messages are for programmers, and the checks of keys and signatures discard them.
       return { code: withoutRistretto.replace(/(throw new \w*Error)\([^;]*\);$/gm, '$1();'), map: null };
     },
   },

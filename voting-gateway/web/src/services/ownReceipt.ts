@@ -25,7 +25,9 @@ export async function ownReceipt(accountId: string, electionId: string, named: s
     // Until it is proved, the ballot stays in doubt on every page.
     if (check.verdict === 'recorded' && check.ballotHash === sent) {
       storeReceipt(accountId, receipt);
-      void pending.clear(accountId, electionId).catch(() => undefined);
+      // Another tab may have stored a ballot of its own since.
+      const kept = await pending.load(accountId, electionId).catch(() => null);
+      if (kept?.hash === sent) void pending.clear(accountId, electionId).catch(() => undefined);
     }
     return { receipt, isFromElsewhere: false };
   }

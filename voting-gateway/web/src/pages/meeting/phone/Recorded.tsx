@@ -98,7 +98,7 @@ export function Recorded({ seat, vote, rules, mandates, left, losses, withOwn }:
         </Notice>
       )}
       {isQuiet && elsewhere.length > 0 && (
-        <Notice title={t('ballots.inYourName')}>
+        <Notice title={t(hasOwn(elsewhere) ? 'ballots.inYourName' : 'ballots.inTheirName')}>
           {namesOf(elsewhere) && hasOwn(elsewhere) && <p>{t('form.own')}</p>}
           {namesOf(elsewhere) && <p>{t('form.of', { name: namesOf(elsewhere) })}</p>}
           <p>{t('ballots.inYourNameBody')}</p>

@@ -73,7 +73,12 @@ export function createSeat(queries: QueryClient, id: string, { accountId, signed
   const drafts: Drafts = isShared ? new Map() : draftsInTab(accountId);
   // Choices are kept until their ballot is signed, so that a reload before that does not lose them.
   castings.subscribe(() => {
-    for (const { slot, state } of castings.current()) if (state.at === 'sending' && state.first) drafts.delete(slot.vote);
+    const all = castings.current();
+    for (const { slot, state } of all) {
+      // One draft holds all of a holder's sheets, which are signed in turn.
+      const hasUnsigned = all.some((one) => one.slot.vote === slot.vote && one.state.at === 'preparing');
+      if (state.at === 'sending' && state.first && !hasUnsigned) drafts.delete(slot.vote);
+    }
   });
   return { member, castings, drafts, isShared };
 }
