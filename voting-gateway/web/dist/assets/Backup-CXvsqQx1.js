@@ -1,1 +1,0 @@
-import{Zt as e,ut as t,vn as n}from"./application-zbZ4PzvK.js";import"./index-D9AeB2HH.js";/* empty css              */import{t as r}from"./BackupSetup-pE30JHqq.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Zt as e,vn as t}from"./application-zbZ4PzvK.js";var n=t();function r({name:t}){let r=e(`sealed`);return(0,n.jsx)(`p`,{className:`stub-verified small`,children:r(`confirmed`,{name:t})})}export{r as default};

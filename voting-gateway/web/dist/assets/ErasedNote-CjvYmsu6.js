@@ -1,1 +1,0 @@
-import{Zt as e,it as t,jt as n,vn as r}from"./application-zbZ4PzvK.js";var i=r();function a({at:r}){let a=e(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:n(r,t())})})}export{a as default};

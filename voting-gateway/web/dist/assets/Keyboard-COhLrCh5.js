@@ -1,1 +1,0 @@
-import{Zt as e,ut as t,vn as n}from"./application-zbZ4PzvK.js";import r from"./ShortcutTable-BPCiqtq5.js";var i=n();function a(){let n=e(`keyboard`);return(0,i.jsx)(t,{title:n(`title`),lead:n(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

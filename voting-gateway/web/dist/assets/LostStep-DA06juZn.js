@@ -1,1 +1,0 @@
-import{Zt as e,nt as t,vn as n}from"./application-zbZ4PzvK.js";var r=n();function i({step:n}){let i=e(`restore.step`);return(0,r.jsx)(t,{tone:`warning`,title:i(`${n}Title`),urgent:!0,children:(0,r.jsx)(`p`,{children:i(n)})})}export{i as default};

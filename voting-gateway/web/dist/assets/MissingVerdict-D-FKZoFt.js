@@ -1,1 +1,0 @@
-import{Zt as e,ut as t,vn as n,wt as r}from"./application-zbZ4PzvK.js";import i from"./MissingNotice-DQ8noRPH.js";var a=n();function o({ballot:n,onAgain:o}){let s=e();return(0,a.jsxs)(t,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:n}),(0,a.jsx)(`div`,{children:(0,a.jsx)(r,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

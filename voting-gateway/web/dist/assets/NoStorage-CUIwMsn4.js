@@ -1,1 +1,0 @@
-import{Zt as e,nt as t,vn as n}from"./application-zbZ4PzvK.js";var r=n();function i({of:n}){let i=e(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(t,{tone:`warning`,title:i(`${n}.title`),children:(0,r.jsx)(`p`,{children:i(`${n}.body`)})})})}export{i as default};

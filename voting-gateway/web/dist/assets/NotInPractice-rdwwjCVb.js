@@ -1,1 +1,0 @@
-import{Zt as e,ut as t,vn as n}from"./application-zbZ4PzvK.js";import{r}from"./place-CkAwqQsY.js";var i=n();function a(){let n=e(`desk.practice`);return(0,i.jsx)(t,{title:n(`nothingNew.title`),lead:n(`nothingNew.lead`),narrow:!0,children:(0,i.jsx)(`p`,{children:(0,i.jsx)(`a`,{href:`${r}/`,children:n(`toRealSite`)})})})}export{a as default};

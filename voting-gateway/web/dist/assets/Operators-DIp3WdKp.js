@@ -1,1 +1,0 @@
-import{Ht as e,Zt as t,on as n,vn as r}from"./application-zbZ4PzvK.js";var i=r();function a(){let r=t(`receipt`),{data:a,isPending:o}=n(e);return o?null:(0,i.jsx)(`p`,{children:r(a!=null&&a.single_server?`oneOperator`:`someOperators`)})}export{a as t};

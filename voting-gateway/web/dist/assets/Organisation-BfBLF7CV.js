@@ -1,1 +1,0 @@
-import{Zt as e,ut as t,vn as n}from"./application-zbZ4PzvK.js";import{t as r}from"./OrganisationForm-DlpC-cup.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

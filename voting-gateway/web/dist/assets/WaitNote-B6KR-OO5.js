@@ -1,1 +1,0 @@
-import{Zt as e,nt as t,vn as n}from"./application-zbZ4PzvK.js";var r=n();function i({awaited:n}){let i=e(`paper.wait`);return(0,r.jsx)(t,{title:i(`title`),children:(0,r.jsx)(`p`,{role:`status`,children:i(n)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Zt as e,nt as t,vn as n}from"./application-zbZ4PzvK.js";import{P as r}from"./ballot-B5m41xhJ.js";var i=n();function a({threshold:n,trustees:a}){let o=e(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?(0,i.jsx)(t,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

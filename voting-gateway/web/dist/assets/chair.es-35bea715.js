@@ -1,0 +1,1 @@
+export{default}from"./chair.en-35bea715.js"

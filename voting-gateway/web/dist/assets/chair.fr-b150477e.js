@@ -1,1 +1,0 @@
-export{default}from"./chair.en-b150477e.js"

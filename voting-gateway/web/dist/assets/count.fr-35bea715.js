@@ -1,0 +1,1 @@
+export{default}from"./count.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-b150477e.js"

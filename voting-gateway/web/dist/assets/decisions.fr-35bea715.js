@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-b150477e.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-b150477e.js"

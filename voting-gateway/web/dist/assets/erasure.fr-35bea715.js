@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-35bea715.js"

@@ -1,1 +1,0 @@
-import{Kt as e,Mt as t,tn as n}from"./ballot-B5m41xhJ.js";import{h as r,m as i}from"./casting-BPOmwMYD.js";async function a(a,o){let s=i(o),c=r(o,n(await t(`voting/key-proof/v1`,n(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

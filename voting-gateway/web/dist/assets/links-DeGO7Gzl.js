@@ -1,1 +1,0 @@
-import{i as e}from"./sealTest-B7yrZawQ.js";var t=e=>e.replace(/(#|$)/,`/check$1`);function n(n,r){let[i,a]=t(n).split(`#`);return`${i}#${e(r)}${a?`&${a}`:``}`}var r=e=>{var t;return(t=/[#&]pass=([\w-]+)/.exec(e))==null?void 0:t[1]};export{n,r,t};

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-b150477e.js"

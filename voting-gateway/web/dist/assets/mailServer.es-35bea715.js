@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-b150477e.js"

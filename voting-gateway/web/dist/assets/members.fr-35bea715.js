@@ -1,0 +1,1 @@
+export{default}from"./members.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-b150477e.js"

@@ -1,1 +1,0 @@
-var e=({name:e,label:t})=>e||t,t=({name:e,label:t})=>e&&e!==t?`${e} (${t})`:t;function n(t){let n=new Map,r=t=>e(t).normalize().toLowerCase();for(let e of t)n.set(r(e),(n.get(r(e))??0)+1);return e=>(n.get(r(e))??0)>1}function r({holders:e=[]}){let t=e.at(-1);return t!=null&&t.declined?t:void 0}export{n as i,t as n,e as r,r as t};

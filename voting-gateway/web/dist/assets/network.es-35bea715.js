@@ -1,0 +1,1 @@
+export{default}from"./network.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-b150477e.js"

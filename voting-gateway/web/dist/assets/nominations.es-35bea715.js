@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-35bea715.js"

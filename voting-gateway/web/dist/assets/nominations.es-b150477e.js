@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-b150477e.js"

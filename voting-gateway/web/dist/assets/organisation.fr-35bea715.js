@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-35bea715.js"

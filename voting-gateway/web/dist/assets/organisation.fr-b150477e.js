@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-b150477e.js"

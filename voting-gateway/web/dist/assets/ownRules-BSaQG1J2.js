@@ -1,1 +1,0 @@
-import{T as e,V as t,Z as n}from"./index-D9AeB2HH.js";var r=(r,i,a=!1)=>n({queryKey:[`sentences`,r,i,a],queryFn:()=>t(e.GET(`/elections/{id}/rules`,{params:{path:{id:r},query:{language:i}}}))});export{r as t};

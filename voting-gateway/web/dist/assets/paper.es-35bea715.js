@@ -1,0 +1,1 @@
+export{default}from"./paper.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./partners.en-b150477e.js"

@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-35bea715.js"

@@ -1,1 +1,0 @@
-import{T as e,V as t,Z as n}from"./index-D9AeB2HH.js";var r=n({queryKey:[`copy-setup`],queryFn:()=>t(e.GET(`/network/copy/setup`))}),i=n=>t(e.PUT(`/network/copy/setup`,{body:n})),a=()=>t(e.DELETE(`/network/copy/setup`));export{a as n,i as r,r as t};

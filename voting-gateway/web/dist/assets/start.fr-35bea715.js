@@ -1,0 +1,1 @@
+export{default}from"./start.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-35bea715.js"

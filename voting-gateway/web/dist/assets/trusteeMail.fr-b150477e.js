@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-b150477e.js"

@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-35bea715.js"

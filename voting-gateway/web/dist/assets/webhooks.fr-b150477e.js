@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-b150477e.js"
