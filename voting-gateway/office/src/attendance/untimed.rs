@@ -24,3 +24,30 @@ pub fn hide_times(person: &mut MeetingMember) {
     person.holders.sort_by(|one, other| (&one.name, &one.label).cmp(&(&other.name, &other.label)));
     person.holders.dedup();
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn granted_in_turn(holders: &[&str]) -> MeetingMember {
+        let mut listed = Vec::new();
+        for (minute, name) in holders.iter().enumerate() {
+            listed.push(json!({ "label": name, "name": name, "granted_at": format!("2030-05-01T18:0{minute}:00Z") }));
+        }
+        let member =
+            json!({ "label": "1", "name": "Ann", "weight": 1, "status": "absent", "holds": 0, "steps": [], "holders": listed });
+        serde_json::from_value(member).unwrap()
+    }
+
+    #[test]
+    fn the_order_of_a_members_proxies_is_hidden_with_their_times() {
+        let mut one = granted_in_turn(&["Cem", "Ben", "Cem"]);
+        let mut other = granted_in_turn(&["Ben", "Cem"]);
+        hide_times(&mut one);
+        hide_times(&mut other);
+        assert_eq!(one, other);
+        assert_eq!(one.holders.len(), 2);
+    }
+}
