@@ -13,6 +13,7 @@ use voting_api::{
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
 use voting_core::Canonical as _;
+use voting_core::count::bylaws::{Bylaws, Limit};
 use voting_core::seams::{Clock as _, Condition, KeyClass, ManualClock};
 use voting_core::testing::key;
 use voting_gateway::Backend;
@@ -519,4 +520,40 @@ async fn a_backup_restores_the_record_and_erasures_remove_it() {
     election.erase_full().await.unwrap();
     assert!(stored().await.is_empty() && office.record().await.is_err());
     club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_a_nominee_who_stands_for_the_reserved_seat_gets_its_label() {
+    let club = Club::start().await;
+    let mut rules = Bylaws::default();
+    rules.limits.push(Limit::at_least("gender", 1).only_for("woman"));
+    let board = Question::choose_any("Board", Vec::<String>::new()).seats(2).nominated().rules(&rules);
+    let election = club.office.create(Draft::new("Board").question(board).open_ballots()).await.unwrap().with_patience(PATIENCE);
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    let office = election.nominations();
+    let list = office.call(&from_value(json!({"deadline": DEADLINE})).unwrap()).await.unwrap();
+    assert_eq!(json!(list.posts[0].reserved_for), json!(["gender=woman"]));
+
+    let ada = club.member(&election, "Ada").await;
+    let proposal = |new: Value| from_value::<NewNomination>(new).unwrap();
+    let for_dee =
+        json!({"post": 1, "member": ada.find_members("Dee").await.unwrap().members[0].id, "stands_for": ["gender=woman"]});
+    for wrong in [for_dee, json!({"post": 1, "stands_for": ["gender=man"]})] {
+        assert!(ada.propose(&proposal(wrong)).await.is_err_and(|error| error.has_code("invalid_nomination")));
+    }
+    let proposed = ada.propose(&NewNomination::for_post(1)).await.unwrap();
+    let mut consent = NomineeConsent::new(true);
+    consent.stands_for = Some(vec!["gender=woman".to_owned()]);
+    assert_eq!(ada.answer(proposed.number, &consent).await.unwrap().revision, proposed.revision + 1);
+    for number in [proposed.number, club.stand(&election, "Ben").await, club.stand(&election, "Cem").await] {
+        office.decide(number, &NominationDecision::admit()).await.unwrap();
+    }
+    consent.stands_for = Some(Vec::new());
+    assert!(ada.answer(proposed.number, &consent).await.is_err_and(|error| error.has_code("nomination_settled")));
+
+    office.close_early().await.unwrap();
+    assert!(json!(office.record().await.unwrap()).to_string().contains("Stands for the seats reserved for: gender=woman"));
+    election.open().await.unwrap();
+    let shown = club.get(&format!("/elections/{}", election.id())).await;
+    assert_eq!(shown["contests"][0]["rules"]["candidates"], json!([{"name": "Ada Lee", "gender": "woman"}]));
 }

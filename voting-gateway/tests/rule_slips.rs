@@ -41,3 +41,26 @@ async fn impossible_rules_are_not_saved() {
     let (_, refused) = gateway.ask(Method::PUT, "/rules/bad", Some(&token), Some(json!({"document": document}))).await;
     assert_eq!(refused["code"], "invalid_rules", "{refused}");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn labels_that_no_rule_needs_are_named_and_not_stored() {
+    let gateway = Gateway::start().await;
+    let token = gateway.login("admin").await;
+    let options = ["Ada", "Bob", "Cyd"].map(|name| json!({"name": name, "description": ""}));
+    let limits = json!([{"label": "gender", "value": "woman", "at_least": 1}]);
+    let candidates = json!([{"name": "Ada", "gender": "woman", "born": "1961"}, {"name": "Bob", "gender": "man"}]);
+    let rules = json!({"limits": limits, "candidates": candidates});
+    let contest = json!({"title": "Board", "method": "approval", "seats": 2, "options": options, "rules": rules});
+    // The table is "name,phone\nAda,555\n".
+    let request = json!({"contest": contest, "labels": "bmFtZSxwaG9uZQpBZGEsNTU1Cg=="});
+    let (_, read) = gateway.post("/rules/reading", Some(&token), request).await;
+    assert_eq!(read["unused_columns"], json!(["phone"]), "{read}");
+    for (label, name) in [("born", "Ada"), ("gender=man", "Bob")] {
+        let caution = format!("No rule needs the label “{label}”, so it will not be published. It was entered for {name}.");
+        assert!(read["cautions"].as_array().unwrap().contains(&json!(caution)), "{read}");
+    }
+
+    let (_, created) = gateway.post("/elections", Some(&token), json!({"title": "Board", "contests": [contest]})).await;
+    assert_eq!(created["dropped_labels"], json!(["born", "gender=man"]), "{created}");
+    assert_eq!(created["contests"][0]["rules"]["candidates"], json!([{"name": "Ada", "gender": "woman"}]));
+}

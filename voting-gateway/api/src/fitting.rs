@@ -3,9 +3,10 @@
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::count::{BallotForm, CountMethodId, Thresholds};
 use voting_core::election::MAX_SCORE;
-use voting_core::formats::rules::{RulesFile, check_labels, drop_unused_labels};
+use voting_core::formats::rules::{RulesFile, check_labels};
 
 use crate::full::NewContest;
+use crate::published_labels::drop_unneeded;
 use crate::{DecidedByRules, QuorumBase, TieRule, is_kept_place};
 
 /// Where a question is put.
@@ -66,12 +67,7 @@ pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Resul
         check_labels(&bylaws, &names)?;
     }
     // Labels are public for good.
-    let had_labels = bylaws.candidates.iter().any(|row| !row.labels.is_empty());
-    drop_unused_labels(&mut bylaws);
-    // Files and the editor leave out bare names, and would see a change in them. A name that is no option stays, and is refused.
-    if had_labels && bylaws.candidates.iter().all(|row| row.labels.is_empty() && names.contains(&row.name)) {
-        bylaws.candidates.clear();
-    }
+    drop_unneeded(&mut bylaws, &names);
     let method = CountMethodId::from(contest.method);
     let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
     if has_lists || !method.takes_thresholds() || venue != Venue::Election {

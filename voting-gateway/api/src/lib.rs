@@ -6,6 +6,9 @@ pub mod cursor;
 pub mod fitting;
 pub mod live;
 mod models;
+#[cfg(feature = "rules-files")]
+#[doc(hidden)]
+pub mod published_labels;
 // For the crates of this workspace only.
 #[doc(hidden)]
 pub mod motions;

@@ -26,7 +26,7 @@ use super::models::{
     AwaitedDecision, AwaitedPaper, Cancel, Candidate, Close, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
     RollPlace, StruckModel, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
 };
-use super::own_rules::{Venue, add_groups, check_not_dropped, fill_in, fitted, flawed, requested_file};
+use super::own_rules::{Venue, add_groups, check_not_dropped, dropped_labels, fill_in, fitted, flawed, requested_file};
 use super::paging::{Paging, chronological};
 use super::questions::{default_contest, requested_contest, requested_question};
 use super::sealing::{Keys, default_secrecy, name_partner, requested_secrecy, sealing_model, secrecy_word};
@@ -149,6 +149,7 @@ impl ElectionsApi {
             }
             None => self.0.rolls.keyring().new_id(chain)?,
         };
+        let dropped = dropped_labels(new.contests.as_deref().unwrap_or_default());
         if self.0.ledgers.chains().election(id).is_none() {
             let is_members_only = new.members_only == Some(true);
             let (charter, audiences) = self.charter(id, new, None, &[])?;
@@ -160,7 +161,9 @@ impl ElectionsApi {
         }
         // The draft may have been deleted since the first attempt.
         self.0.access.election_for(Some(&caller), &id.to_string()).await?;
-        Ok(CreateResponse::Created(self.show(id, Some(&caller)).await?))
+        let mut shown = self.show(id, Some(&caller)).await?;
+        shown.0.dropped_labels = dropped;
+        Ok(CreateResponse::Created(shown))
     }
 
     /// Get an election
@@ -226,13 +229,16 @@ impl ElectionsApi {
         check_not_dropped(&election, new.contests.as_deref().unwrap_or_default())?;
         new.striking.get_or_insert(election.terms().allow_striking());
         self.0.nominations.keep_open(&election, new.contests.as_deref_mut().unwrap_or_default()).await?;
+        let dropped = dropped_labels(new.contests.as_deref().unwrap_or_default());
         let (charter, audiences) = self.charter(id, new, Some(&election), &earlier)?;
         let charter = self.0.nominations.keep_record(&election, charter).await?;
         self.0.elections.replace_draft(&election, charter, &audiences, expected).await?;
         if let Some(is_members_only) = members_only {
             self.0.access.set_members_only(&election, is_members_only).await?;
         }
-        self.show(id, Some(&caller)).await
+        let mut shown = self.show(id, Some(&caller)).await?;
+        shown.0.dropped_labels = dropped;
+        Ok(shown)
     }
 
     /// List an election's candidates

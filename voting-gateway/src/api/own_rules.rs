@@ -4,9 +4,12 @@
 //!  `rules` ─▶ requested_file ─▶ the question's method, seats and ballot ─▶ its options ─▶ fitted ─▶ Bylaws ─▶ add_groups
 //! ```
 
-use voting_api::NewAudience;
+use std::collections::BTreeSet;
+
 pub(super) use voting_api::fitting::{Venue, decided_by, fill_in, fitted};
 use voting_api::full::NewContest;
+use voting_api::published_labels::drop_unneeded;
+use voting_api::{NewAudience, is_kept_place};
 use voting_core::count::bylaws::{Bylaws, Flaw, Measure};
 use voting_core::election::DefinitionError;
 use voting_core::formats::rules::RulesFile;
@@ -22,6 +25,19 @@ pub(super) fn requested_file(index: usize, contest: &NewContest) -> Result<Rules
         let key = error.field().map(|key| format!(".{key}")).unwrap_or_default();
         Problem::invalid_field(format!("contests[{index}].rules{key}"), error.reason())
     })
+}
+
+/// Returns the labels in a request that no rule needs, if it has any. Rules that cannot be read are refused elsewhere.
+pub(super) fn dropped_labels(contests: &[NewContest]) -> Option<Vec<String>> {
+    let mut dropped = BTreeSet::new();
+    for (index, contest) in contests.iter().enumerate() {
+        let names: Vec<String> =
+            contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect();
+        let Ok(file) = requested_file(index, contest) else { continue };
+        let Ok(mut bylaws) = file.bylaws_for(&names) else { continue };
+        dropped.extend(drop_unneeded(&mut bylaws, &names).into_keys());
+    }
+    if dropped.is_empty() { None } else { Some(dropped.into_iter().collect()) }
 }
 
 /// Returns what a request says of each group that these conditions name, in their order. It may be no more than the name.

@@ -1,9 +1,11 @@
 //! Reads rules back before an election has them. It tries them on a question in the way that creating the election would.
 
+use std::collections::BTreeSet;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use voting_api::full::{NewContest, RulesToRead};
-use voting_api::{RulesDocument, RulesReading, awaits_nominations};
+use voting_api::{RulesDocument, RulesReading, awaits_nominations, is_kept_place};
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::election::{Contest, CountMethodId};
 use voting_core::formats::rules::{MethodName, RulesFile, read_labels};
@@ -13,12 +15,15 @@ use super::questions::{requested_contest, requested_question};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::AudienceBuilder;
-use crate::rulebook::{in_words, unreadable};
+use crate::rulebook::{in_words, unpublished_labels, unreadable};
 
 /// Reads a request. It may have a workbook, so call this off the runtime's threads.
 pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
-    let file = file_in(&request)?;
+    let mut file = file_in(&request)?;
     let mut reading = RulesReading::default();
+    if let Some(table) = &request.labels {
+        reading.unused_columns = Some(add_table(&mut file, table)?).filter(|columns| !columns.is_empty());
+    }
     (reading.document, reading.text) = (RulesDocument::of(&file), file.to_toml());
     reading.contest = decided_by(&file, request.contest.as_ref().map(|contest| contest.method.into()));
     let mut new = request.contest.unwrap_or_else(|| NewContest::new(String::new(), CountMethodId::Plurality, &[]));
@@ -30,15 +35,24 @@ pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     contest.thresholds = question.complete(contest.thresholds);
     let flaw = bylaws.as_ref().map_or_else(|flaw| Some(flaw.clone()), |bylaws| flaw_in(bylaws, &contest));
     reading.problem = flaw.filter(|_| !contest.options.is_empty()).map(Into::into);
-    let (bylaws, language) = (bylaws.unwrap_or_else(|_| as_written(file)), request.language.as_deref());
+    let language = request.language.as_deref();
+    let names: Vec<String> = contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect();
+    let given = if names.is_empty() { None } else { file.bylaws_for(&names).ok() };
+    let bylaws = bylaws.unwrap_or_else(|_| as_written(file));
     reading.sentences = in_words(&bylaws.sentences(&contest, question.is_by_head), language);
-    reading.cautions = in_words(&bylaws.cautions(&contest), language);
+    // The labels as they were given, so that a misspelt value is pointed out before it is dropped.
+    let mut labelled = bylaws;
+    if let Some(given) = &given {
+        labelled.candidates.clone_from(&given.candidates);
+    }
+    reading.cautions = in_words(&labelled.cautions(&contest), language);
+    reading.cautions.extend(unpublished_labels(given.unwrap_or_default(), language));
     Ok(reading)
 }
 
 fn file_in(request: &RulesToRead) -> Result<RulesFile, Problem> {
     let of_contest = request.contest.as_ref().and_then(|contest| contest.rules.as_ref());
-    let mut file = match (&request.text, request.document.as_ref().or(of_contest)) {
+    let file = match (&request.text, request.document.as_ref().or(of_contest)) {
         (Some(_), _) if request.document.is_some() => {
             return Err(Problem::about_field(Code::InvalidRules, "text", "give either this or `document`"));
         }
@@ -46,11 +60,17 @@ fn file_in(request: &RulesToRead) -> Result<RulesFile, Problem> {
         (None, Some(document)) => RulesFile::from_json(&document.to_value()).map_err(|error| unreadable("document", &error))?,
         (None, None) => RulesFile::default(),
     };
-    if let Some(table) = &request.labels {
-        let bytes = STANDARD.decode(table).map_err(|_| Problem::about_field(Code::InvalidRules, "labels", "it is not Base64"))?;
-        file.add_labels(read_labels(&bytes).map_err(|error| unreadable("labels", &error))?);
-    }
     Ok(file)
+}
+
+/// Adds a table of labels in Base64, and returns the headings of the columns that are left out.
+fn add_table(file: &mut RulesFile, table: &str) -> Result<Vec<String>, Problem> {
+    let bytes = STANDARD.decode(table).map_err(|_| Problem::about_field(Code::InvalidRules, "labels", "it is not Base64"))?;
+    let rows = read_labels(&bytes).map_err(|error| unreadable("labels", &error))?;
+    let mut columns: BTreeSet<String> = rows.iter().flat_map(|row| row.labels.keys().cloned()).collect();
+    file.add_labels(rows);
+    columns.retain(|column| file.bylaws.candidates.iter().all(|candidate| candidate.get(column).is_none()));
+    Ok(columns.into_iter().collect())
 }
 
 /// Nominees have no labels yet, so contradictions have to wait for them.

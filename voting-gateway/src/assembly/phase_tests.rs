@@ -3,6 +3,7 @@
 use voting_api::{NewCorrection, RulesDocument, ServerReason};
 use voting_client::{Choice, Draft, Question};
 use voting_core::count::Edition;
+use voting_core::count::bylaws::{Bylaws, Labelled, Limit};
 use voting_core::crypto::SigningKey;
 use voting_core::election::{CountMethodId, NEWEST_FORMAT, Phase, Secrecy, Trustee, Trustees};
 use voting_core::entry::Wording;
@@ -42,6 +43,30 @@ async fn a_request_that_is_overtaken_after_it_has_read_the_election_still_succee
         elections.publish_result(&seen).await.unwrap();
     }
     assert_eq!(now().phase(), Phase::Published);
+    server.shutdown().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_draft_from_an_earlier_release_is_announced_without_the_labels_that_no_rule_needs() {
+    let server = Server::builder().start().await.unwrap();
+    let draft = Draft::new("Board").question(Question::choose_any("Board", ["Ada", "Bob", "Cyd"]).seats(2));
+    let election = server.office().create(draft).await.unwrap();
+    election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
+    let state = server.gateway();
+    let now = || state.ledgers.chains().election(election.id()).unwrap();
+    let ada = Labelled::new("Ada").with("gender", "woman");
+    let mut bylaws = Bylaws::default();
+    bylaws.limits.push(Limit::at_least("gender", 1).only_for("woman"));
+    bylaws.candidates = vec![ada.clone().with("phone", "555"), Labelled::new("Bob").with("gender", "man")];
+    let stored = now().charter().with_bylaws(vec![bylaws]);
+    state.ledgers.act_if(election.id(), stored.into_act(), &|_| Ok(())).await.unwrap();
+
+    let seen = now();
+    assert!(state.elections.publish(&seen, Some(Digest::ZERO)).await.is_err());
+    assert_eq!(now().terms().bylaws(0).candidates.len(), 2, "a stale request changes nothing");
+    state.elections.publish(&seen, Some(seen.context())).await.unwrap();
+    assert_eq!(now().phase(), Phase::Scheduled);
+    assert_eq!(now().terms().bylaws(0).candidates, [ada]);
     server.shutdown().await.unwrap();
 }
 

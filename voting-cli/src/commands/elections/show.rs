@@ -1,5 +1,6 @@
 //! `voting elections show`: prints an election.
 
+use voting_client::api::published_labels::drop_unneeded;
 use voting_client::office::Election;
 use voting_core::election::{CountMethodId, Order, Phase};
 use voting_gateway::api::{
@@ -97,8 +98,13 @@ pub(super) fn note_single_votes(election: &ParsedElection, out: &Output) {
 /// Warns of own rules that are valid, but may not do what their author means.
 pub(super) fn warn_of_rules(election: &ParsedElection, out: &Output) {
     for (contest, shown) in election.contests.iter().zip(&election.full.contests) {
-        for caution in shown.bylaws().unwrap_or_default().cautions(contest) {
+        let mut bylaws = shown.bylaws().unwrap_or_default();
+        for caution in bylaws.cautions(contest) {
             out.warn(format!("{}: {caution}", contest.title));
+        }
+        // Only a draft from an earlier release has any.
+        for label in drop_unneeded(&mut bylaws, &[]).into_keys() {
+            out.warn(format!("{}: no rule needs the label `{label}`, so announcing leaves it out", contest.title));
         }
     }
 }

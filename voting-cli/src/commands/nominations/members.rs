@@ -50,6 +50,9 @@ pub(super) struct ProposeArgs {
     /// As an organiser: the member who proposed it on paper, by their number or else their email address
     #[arg(long, value_name = "MEMBER")]
     proposer: Option<String>,
+    /// Stand yourself for a reserved seat, as in gender=woman; this label is published with your name
+    #[arg(long, value_name = "LABEL=VALUE", conflicts_with = "motion")]
+    stands_for: Vec<String>,
 }
 
 #[derive(Debug, clap::Args)]
@@ -96,6 +99,18 @@ pub(super) struct AnswerArgs {
     on_paper: bool,
 }
 
+#[derive(Debug, clap::Args)]
+pub(super) struct AcceptArgs {
+    #[command(flatten)]
+    answer: AnswerArgs,
+    /// Stand for a reserved seat, as in gender=woman; this label is published with the nominee's name
+    #[arg(long, value_name = "LABEL=VALUE")]
+    stands_for: Vec<String>,
+    /// Stand for no reserved seat after all
+    #[arg(long, conflicts_with = "stands_for")]
+    no_reserved_seat: bool,
+}
+
 /// Support a nomination, or stop supporting it (members).
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
@@ -133,7 +148,27 @@ pub(super) async fn propose(args: ProposeArgs, context: &Context) -> Result<()> 
     }
     (new.label, new.email, new.proposer) = (args.label, args.email, args.proposer);
     (new.name, new.text) = (args.motion.or(args.name), args.text.read()?);
-    report(&nominations.propose(&new).await?, context)
+    new.stands_for = Some(args.stands_for).filter(|tags| !tags.is_empty());
+    let nomination = nominations.propose(&new).await?;
+    if nomination.mine.nominee {
+        mention_reserved_seats(&nominations, &nomination, context).await;
+    }
+    report(&nomination, context)
+}
+
+/// Tells a nominee of reserved seats that they may have overlooked. Their request has succeeded, so this must not fail.
+async fn mention_reserved_seats(nominations: &Nominations, nomination: &Nomination, context: &Context) {
+    if nomination.stands_for.is_some() {
+        return;
+    }
+    let Ok(list) = nominations.show().await else { return };
+    let Some(post) = list.posts.iter().find(|post| Some(post.number) == nomination.post) else { return };
+    for tag in post.reserved_for.iter().flatten() {
+        let tag = sanitize(tag);
+        context.out.note(format!(
+            "a seat is reserved for `{tag}`. To stand for it, and have that label published, run `voting nominations accept` with --stands-for"
+        ));
+    }
 }
 
 async fn only_post(nominations: &Nominations) -> Result<u16> {
@@ -200,8 +235,21 @@ fn may_void_support(nomination: &Nomination, words: &NominationWords, is_office:
     (is_renamed || is_rewritten) && nomination.support > kept
 }
 
-pub(super) async fn answer(args: &AnswerArgs, accepted: bool, context: &Context) -> Result<()> {
-    let mut consent = NomineeConsent::new(accepted);
+pub(super) async fn accept(args: AcceptArgs, context: &Context) -> Result<()> {
+    let nominations = args.answer.one.which.open(context).await?;
+    let mut consent = NomineeConsent::new(true);
+    consent.on_paper = args.answer.on_paper.then_some(true);
+    let has_chosen = args.no_reserved_seat || !args.stands_for.is_empty();
+    consent.stands_for = has_chosen.then_some(args.stands_for);
+    let nomination = nominations.answer(args.answer.one.number, &consent).await?;
+    if !has_chosen {
+        mention_reserved_seats(&nominations, &nomination, context).await;
+    }
+    report(&nomination, context)
+}
+
+pub(super) async fn decline(args: &AnswerArgs, context: &Context) -> Result<()> {
+    let mut consent = NomineeConsent::new(false);
     consent.on_paper = args.on_paper.then_some(true);
     report(&args.one.which.open(context).await?.answer(args.one.number, &consent).await?, context)
 }

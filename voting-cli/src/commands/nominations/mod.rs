@@ -35,7 +35,7 @@ enum Command {
     #[command(
         after_long_help = "Examples:\n  voting nominations accept LINK 3\n  voting nominations accept \"Board 2031\" 3 --on-paper"
     )]
-    Accept(members::AnswerArgs),
+    Accept(members::AcceptArgs),
     /// Decline a nomination (nominees).
     #[command(after_long_help = "Examples:\n  voting nominations decline LINK 3")]
     Decline(members::AnswerArgs),
@@ -102,8 +102,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Show(args) => show::run(&args, context).await,
         Command::Propose(args) => members::propose(*args, context).await,
         Command::Edit(args) => members::edit(args, context).await,
-        Command::Accept(args) => members::answer(&args, true, context).await,
-        Command::Decline(args) => members::answer(&args, false, context).await,
+        Command::Accept(args) => members::accept(args, context).await,
+        Command::Decline(args) => members::decline(&args, context).await,
         Command::Support(args) => members::support(args, context).await,
         Command::Withdraw(one) => members::withdraw(&one, context).await,
         Command::Admit(one) => office::admit(&one, context).await,

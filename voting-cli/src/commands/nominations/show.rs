@@ -68,6 +68,9 @@ pub(super) fn describe(list: &NominationList) -> String {
         let names = if post.candidates.is_empty() { nobody.to_owned() } else { post.candidates.join(", ") };
         let seats = pluralize(post.seats, "seat", "seats");
         text.push_str(&format!("Post {}: {} ({seats}): {names}{outcome}\n", post.number, post.title));
+        if let Some(tags) = &post.reserved_for {
+            text.push_str(&format!("  Seats are reserved for: {}\n", tags.join(", ")));
+        }
     }
     if list.nothing_to_vote_on == Some(true) {
         text.push_str("Nothing is left to vote on.\n");
@@ -115,6 +118,7 @@ fn describe_in_full(nomination: &Nomination) -> String {
     };
     let mut rows = vec![("supporters", nomination.support.to_string())];
     rows.extend(nomination.nominee.iter().map(|nominee| ("nominee", party(nominee))));
+    rows.extend(nomination.stands_for.iter().map(|tags| ("stands for", tags.join(", "))));
     rows.extend(nomination.proposer.iter().map(|proposer| ("proposed by", party(proposer))));
     rows.extend(nomination.supporters.iter().flatten().map(|supporter| ("supported by", party(supporter))));
     rows.extend(nomination.reason.clone().map(|reason| ("reason", reason)));

@@ -84,6 +84,9 @@ pub struct RulesReading {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub cautions: Vec<String>,
+    /// The columns of the table of `labels` that were left out, because no rule uses them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unused_columns: Option<Vec<String>>,
     /// Why an election would refuse them. Omitted if they are sound, and if there is no question to try them on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<RulesProblem>,

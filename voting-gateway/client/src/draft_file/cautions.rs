@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use voting_api::full::NewContest;
+use voting_api::published_labels::note_on_unselected_values;
 use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, read_labels};
 
 use super::local_files::{LocalFiles, read_bytes};
@@ -20,13 +21,13 @@ pub(super) fn of(question: &NewContest, files: &LocalFiles) -> Vec<String> {
             cautions.push(format!("`{other}` and `{}` look alike, but are separate options", option.name));
         }
     }
-    cautions.extend(unused_labels(question, files));
+    cautions.extend(unused_labels(question, files).unwrap_or_default());
     cautions.iter().map(|caution| format!("{}: {caution}", question.title)).collect()
 }
 
 /// A file that cannot be read is reported when the request is made. A pipe is left for that too, because it can be read only once.
-fn unused_labels(question: &NewContest, files: &LocalFiles) -> Option<String> {
-    let rules = match &files.rules {
+fn unused_labels(question: &NewContest, files: &LocalFiles) -> Option<Vec<String>> {
+    let mut rules = match &files.rules {
         Some(path) if path.is_file() => RulesFile::read(&read_bytes(path, MAX_RULES_BYTES).ok()?).ok()?,
         Some(_) => return None,
         None => rules_of(question).unwrap_or_default(),
@@ -35,5 +36,7 @@ fn unused_labels(question: &NewContest, files: &LocalFiles) -> Option<String> {
         Some(path) if path.is_file() => read_labels(&read_bytes(path, MAX_LABELS_BYTES).ok()?).ok()?,
         _ => Vec::new(),
     };
-    rules.note_on_unused_labels(&table)
+    let unused = rules.note_on_unused_labels(&table);
+    rules.add_labels(table);
+    Some(unused.into_iter().chain(note_on_unselected_values(&rules.bylaws)).collect())
 }

@@ -14,6 +14,7 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
 
 use super::custody::{is_server_alone, server_in};
+use super::labels::with_needed_labels;
 use super::partnered::{has_partner, is_guarded_by_people};
 use super::preconditions::check_draft;
 use super::service::Elections;
@@ -135,6 +136,7 @@ impl Elections {
 
     /// Puts a charter on the ledger if `check` accepts the election's state, and the authorities can read it.
     pub(crate) async fn define(&self, charter: Charter, check: &ActCheck<'_>) -> Result<(), Problem> {
+        let charter = with_needed_labels(charter);
         self.prepare(&charter).await?;
         self.ledgers.act_if(charter.definition.id, charter.into_act(), check).await
     }

@@ -16,6 +16,7 @@ mod editions;
 pub mod exposing_sums;
 pub mod few_people;
 pub mod forget;
+mod labels;
 pub mod motions;
 pub mod namesakes;
 mod open_ties;

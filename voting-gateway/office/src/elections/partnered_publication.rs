@@ -137,7 +137,7 @@ impl Elections {
         self.context_of(&charter)
     }
 
-    fn context_of(&self, charter: &Charter) -> Digest {
+    pub(super) fn context_of(&self, charter: &Charter) -> Digest {
         charter.context(self.ledgers.chains().of(charter.definition.id).replica.state().chain())
     }
 }

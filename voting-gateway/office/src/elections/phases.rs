@@ -56,6 +56,9 @@ impl Elections {
     /// Publishes an election, or starts the ceremony if it needs people as trustees. It must still have the `expected`
     /// context, or else that of `election`.
     pub async fn publish(&self, election: &ElectionState, expected: Option<Digest>) -> Result<(), Problem> {
+        let saved = Box::pin(self.drop_stored_labels(election, expected)).await?;
+        let expected = if saved.is_some() { None } else { expected };
+        let election = saved.as_deref().unwrap_or(election);
         let id = election.id();
         self.rolls.keyring().check_stored(id).await?;
         if let Some((partner, _)) = PartnerName::of(election.definition()) {

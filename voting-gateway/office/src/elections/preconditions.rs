@@ -1,6 +1,7 @@
 //! Preconditions that reject an unworkable election before anyone votes.
 
 use voting_api::awaits_nominations;
+use voting_api::published_labels::is_reserved_seat;
 use voting_core::count::Role;
 use voting_core::count::bylaws::Flaw;
 use voting_core::election::{Charter, DefinitionError, ElectionDefinition, Timing};
@@ -58,7 +59,8 @@ pub fn check_draft(charter: &Charter) -> Result<(), DefinitionError> {
 }
 
 /// Refuses a ballot that nominations have filled while its candidates lack the labels that its rules go by. Elsewhere a candidate
-/// without labels may be meant to have none, but a nominee who was overlooked would escape every limit.
+/// without labels may be meant to have none, but a nominee who was overlooked would escape every limit. The label of a reserved seat
+/// is only for those who stand for it.
 pub(crate) fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
     if charter.terms.nominations().is_none() {
         return Ok(());
@@ -67,7 +69,9 @@ pub(crate) fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
         let roles = contest.roles(bylaws);
         let is_answer =
             |option: u16| roles.get(usize::from(option)) != Some(&Role::Person) || default_option(bylaws, contest) == Some(option);
-        for label in needed_labels(bylaws) {
+        let mut for_everybody = bylaws.clone();
+        for_everybody.limits.retain(|limit| !is_reserved_seat(limit));
+        for label in needed_labels(&for_everybody) {
             let standing =
                 (0_u16..).zip(&contest.options).filter(|(option, _)| !contest.withdrawn.contains(option) && !is_answer(*option));
             let lacking = standing.filter(|(_, option)| !is_given(bylaws, label) || bylaws.labels_of(&option.name).is_none());

@@ -35,6 +35,9 @@ impl Meetings {
             Phase::Draft | Phase::Ready => {
                 // The audience of a vote that was taken off the agenda would be certified with every key.
                 self.set_audiences(&meeting, &self.audiences_beside(&meeting, &[], None).await?).await?;
+                for vote in self.ledgers.votes_of(&meeting) {
+                    Box::pin(self.elections.drop_stored_labels(&vote, None)).await?;
+                }
                 self.elections.publish(&*self.current(id)?, None).await
             }
             _ => Err(Problem::new(Code::WrongPhase, "the meeting is over")),

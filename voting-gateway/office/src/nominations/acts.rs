@@ -82,7 +82,11 @@ fn is_repeated_by(known: &Nomination, new: &Nomination) -> bool {
     let has_same_subject = match (&known.nominee, &new.nominee) {
         // The nominee may have written their statement meanwhile.
         (Some(first), Some(second)) => {
-            first.label == second.label && first.email == second.email && (new.text.is_empty() || known.text == new.text)
+            let has_same_seats = second.stands_for.is_empty() || first.stands_for == second.stands_for;
+            has_same_seats
+                && first.label == second.label
+                && first.email == second.email
+                && (new.text.is_empty() || known.text == new.text)
         }
         _ => known.text == new.text,
     };
@@ -129,6 +133,9 @@ impl Book {
         if !nomination.text.is_empty() && !nomination.has_consent() && !actor.is_office {
             return Err(invalid("text", "the nominee writes their own statement"));
         }
+        if !nomination.stands_for().is_empty() && !nomination.has_consent() {
+            return Err(invalid("stands_for", "the nominee says this when they accept"));
+        }
         if let Some(known) = self.nominations.iter().find(|known| is_repeated_by(known, &nomination)) {
             return Ok(known.clone());
         }
@@ -143,12 +150,13 @@ impl Book {
     }
 
     fn nominee(&self, actor: &Actor, new: &NewNomination, candidate: &Candidate, at: &Moment) -> Result<Nominee, Problem> {
+        let stands_for = new.stands_for.clone().unwrap_or_default();
         let member = match candidate {
             Candidate::Proposer => actor.member.as_ref().ok_or_else(|| invalid("label", "say who is to stand"))?,
             Candidate::Member(member) => member,
             Candidate::Outsider(email) if self.call.rules.outsiders == Some(true) => {
                 let name = ballot_name(new.name.as_deref().unwrap_or_default())?;
-                return Ok(Nominee { label: None, email: email.clone(), name, answer: None });
+                return Ok(Nominee { label: None, email: email.clone(), name, answer: None, stands_for });
             }
             Candidate::Outsider(_) => return Err(Problem::new(Code::NominationNotAllowed, "only members may stand")),
         };
@@ -157,7 +165,7 @@ impl Book {
         }
         let is_proposer = actor.label() == Some(member.label.as_str());
         let answer = is_proposer.then_some(Answer { accepts: true, at: at.now, on_paper: actor.is_office });
-        Ok(Nominee { label: Some(member.label.clone()), email: None, name: member.name.clone(), answer })
+        Ok(Nominee { label: Some(member.label.clone()), email: None, name: member.name.clone(), answer, stands_for })
     }
 
     /// Somebody who has declined counts too, so that they are not asked again.

@@ -2,6 +2,7 @@
 //!
 //! A charter refers to options and questions by index, in many places. Here each carries what belongs to it.
 
+use voting_api::published_labels::is_reserved_seat;
 use voting_api::{is_kept_place, kept_places, takes_all};
 use voting_core::count::Role;
 use voting_core::count::bylaws::{Bylaws, Measure};
@@ -234,6 +235,11 @@ impl Sheet {
         }
     }
 
+    /// Labels a candidate as standing for these reserved seats.
+    pub(super) fn add_labels(&mut self, name: &str, tags: &[String]) {
+        super::reserved::add_labels(&mut self.bylaws, name, tags);
+    }
+
     pub(super) fn remove(&mut self, is_removed: impl Fn(&str) -> bool) {
         self.lines.retain(|line| !is_removed(&line.option.name));
     }
@@ -258,9 +264,10 @@ impl Sheet {
         let mut contest = closed.contest();
         contest.thresholds = closed.question().complete(contest.thresholds);
         let bylaws = narrowed(&self.bylaws, &contest);
-        // Nominees get their labels after the close, and until then a limit cannot say whom it would stop.
+        // Nominees get their other labels after the close, and until then a limit cannot say whom it would stop.
         let has_label = |name: &String, label: &str| bylaws.labels_of(name).is_some_and(|labels| labels.get(label).is_some());
-        let are_labelled = bylaws.limits.iter().all(|limit| self.candidates().iter().all(|name| has_label(name, &limit.label)));
+        let mut for_everybody = bylaws.limits.iter().filter(|limit| !is_reserved_seat(limit));
+        let are_labelled = for_everybody.all(|limit| self.candidates().iter().all(|name| has_label(name, &limit.label)));
         are_labelled && is_unopposed(&contest, &bylaws)
     }
 

@@ -108,6 +108,9 @@ pub(super) struct Nominee {
     pub(super) email: Option<String>,
     pub(super) name: String,
     pub(super) answer: Option<Answer>,
+    /// The reserved seats that their consent covers, such as `gender=woman`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) stands_for: Vec<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -242,6 +245,10 @@ impl Nomination {
 
     pub(super) fn answer(&self) -> Option<Answer> {
         self.nominee.as_ref()?.answer
+    }
+
+    pub(super) fn stands_for(&self) -> &[String] {
+        self.nominee.as_ref().map(|nominee| nominee.stands_for.as_slice()).unwrap_or_default()
     }
 
     /// A motion needs nobody's consent.

@@ -58,6 +58,10 @@ impl Book {
             sheet.awaits = true;
             sheet.remove(|name| self.has_left(post, name));
             for admitted in self.of_post(post).filter(|nomination| nomination.is_admitted()) {
+                // Only once: after that, the labels are the organiser's to correct.
+                if !sheet.has(&admitted.name) {
+                    sheet.add_labels(&admitted.name, admitted.stands_for());
+                }
                 if !sheet.has(&admitted.name) || refreshed == Some(admitted.number) {
                     sheet.put(&admitted.name, admitted.photo, admitted.statement());
                 }

@@ -112,6 +112,7 @@ impl Nominations {
                 return Err(problem);
             }
         };
+        self.check_reserved(&book, new.post, new.stands_for.as_deref())?;
         let act = |book: &Book, at: &Moment| book.propose(&actor, new, &candidate, at);
         let changed = self.change(election.id(), &act, None).await?;
         if changed.is_new && !changed.nomination.has_consent() {
@@ -212,9 +213,11 @@ impl Nominations {
         number: u32,
         consent: &NomineeConsent,
     ) -> Result<Nomination, Problem> {
-        let (_, viewer) = self.enter(id, visitor).await?;
+        let (book, viewer) = self.enter(id, visitor).await?;
         let actor = acting(&viewer, consent.on_paper == Some(true))?;
-        let act = |book: &Book, at: &Moment| book.answer(&actor, number, consent.accepted, at);
+        let post = Tally::of(&book).seen_by(&actor, number)?.post;
+        self.check_reserved(&book, post, consent.stands_for.as_deref())?;
+        let act = |book: &Book, at: &Moment| book.consent(&actor, number, consent, at);
         let changed = self.change(id, &act, None).await?;
         self.follow(&changed, &viewer).await
     }

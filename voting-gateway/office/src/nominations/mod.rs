@@ -22,6 +22,7 @@ mod guard;
 mod members;
 mod permissions;
 mod record;
+mod reserved;
 mod service;
 mod settle;
 pub mod storage;

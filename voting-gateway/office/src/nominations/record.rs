@@ -136,6 +136,9 @@ fn nomination_entry(nomination: &Nomination, closing: Option<&Closing>) -> Nomin
     if let Some(answer) = nomination.answer() {
         lines.push(format!("{} {} {}", if answer.accepts { "Accepted" } else { "Declined" }, how(answer.on_paper), answer.at));
     }
+    if !nomination.stands_for().is_empty() {
+        lines.push(format!("Stands for the seats reserved for: {}", nomination.stands_for().join("; ")));
+    }
     let counted = closing.and_then(|closing| closing.support.iter().find(|(number, _)| *number == nomination.number));
     lines.extend(counted.map(|(_, count)| format!("Supporters who count: {count}")));
     lines.extend(nomination.is_withdrawn.then(|| "Withdrawn".to_owned()));

@@ -12,6 +12,7 @@ use voting_core::state::ElectionState;
 use super::acts::Moment;
 use super::admission::Visitor;
 use super::book::{Actor, Book, Call, Member, Nomination, Post};
+use super::reserved::ReservedSeat;
 use super::support::Tally;
 use super::{storage, view};
 use crate::agenda::venue;
@@ -171,7 +172,10 @@ impl Nominations {
             called.extend(question.map(|index| CalledPost::new(post.vote.map(|vote| vote.to_string()), index)));
             let fixed = book.call.closing.as_ref().and_then(|closing| closing.slates.get(at));
             let slate = fixed.cloned().unwrap_or_else(|| book.slate(post, charter.as_ref()));
-            list.posts.push(view::post(post, slate, fixed.is_some() || list.managed));
+            let mut model = view::post(post, slate, fixed.is_some() || list.managed);
+            let reserved: Vec<String> = ReservedSeat::of_post(post, charter.as_ref()).iter().map(ReservedSeat::tag).collect();
+            model.reserved_for = Some(reserved).filter(|tags| !tags.is_empty());
+            list.posts.push(model);
         }
         list.call.posts = Some(called);
     }

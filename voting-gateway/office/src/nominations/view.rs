@@ -68,6 +68,7 @@ pub(super) fn nomination(tally: &Tally<'_>, known: &Nomination, actor: &Actor, n
     (model.number, model.post, model.status) = (known.number, known.post, tally.status(known));
     (model.name, model.text, model.photo) = (known.name.clone(), known.text.clone(), known.photo.map(|hash| hash.to_string()));
     (model.revision, model.proposed_at, model.support) = (known.revision, known.proposed_at.to_string(), tally.count(known));
+    model.stands_for = Some(known.stands_for().to_vec()).filter(|tags| !tags.is_empty());
     model.mine = own_part(tally, known, &privately(actor), now);
     if actor.is_office || model.mine.nominee || model.mine.proposer {
         model.reason = known.refusal().map(str::to_owned);

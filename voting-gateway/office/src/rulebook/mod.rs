@@ -7,4 +7,4 @@ mod words;
 
 pub use service::{Rulebook, unreadable};
 pub use ties::{tie_in_words, tie_without_election};
-pub use words::{in_words, rules_of};
+pub use words::{in_words, rules_of, unpublished_labels};

@@ -1,6 +1,8 @@
 //! Puts an election's own rules, and what they did to its result, into a reader's language.
 
+use voting_api::published_labels::drop_unneeded;
 use voting_api::{ContestRules, ElectionRules, ResultAccount, Scale};
+use voting_core::count::bylaws::Bylaws;
 use voting_core::count::sentences::Sentence;
 use voting_core::count::working::Working;
 use voting_core::election::Contest;
@@ -9,6 +11,7 @@ use voting_gateway_mail::template;
 use voting_gateway_mail::template::own_rules::{Place, as_read, read_back};
 use voting_wording::Language;
 
+use crate::elections::derive::listed;
 use crate::rule_words::in_language;
 
 /// Words the rules of each question that has some. With the `scale` of its roll, it also explains the certified result, so pass
@@ -58,6 +61,17 @@ fn explain(account: &ResultAccount, working: &Working, contest: &Contest, scale:
 /// Words sentences in the language with this tag.
 pub fn in_words(sentences: &[Sentence], language: Option<&str>) -> Vec<String> {
     in_language(sentences, found(language))
+}
+
+/// Names each label that a question with these bylaws would not publish, and those who have it.
+pub fn unpublished_labels(mut bylaws: Bylaws, language: Option<&str>) -> Vec<String> {
+    let language = found(language);
+    let mut sentences = Vec::new();
+    for (label, names) in drop_unneeded(&mut bylaws, &[]) {
+        let names = listed(&names, language);
+        sentences.push(language.say("result-label-unpublished", &[("label", label.as_str()), ("names", names.as_str())]));
+    }
+    sentences
 }
 
 /// Pages may have languages that the server lacks, so English stands in for those.

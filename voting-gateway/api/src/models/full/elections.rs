@@ -211,6 +211,10 @@ pub struct Election {
     /// The salted hash of the record of the nominations that led to the options, in hex. Ballots are bound to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nominations_hash: Option<String>,
+    /// In the response to creating or replacing a draft: the request's labels that were left out because no rule needs them, such
+    /// as `born` or `gender=man`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub dropped_labels: Option<Vec<String>>,
     /// The corrections of typos, the oldest first. A meeting also lists those of its votes. Show them wherever you show the wording.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -118,6 +118,9 @@ pub struct NominationPost {
     pub seats: u16,
     /// The names on the ballot, with any that the organiser has entered. Without *re-open nominations*.
     pub candidates: Vec<String>,
+    /// The labels for which it reserves seats, such as `gender=woman`. Ask each nominee whether they stand for those.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reserved_for: Option<Vec<String>>,
     /// What closing did with it. The office also sees, until then, what closing now would do.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<PostOutcome>,
@@ -187,7 +190,10 @@ pub struct Nomination {
     /// The SHA-256 of the candidate's photo, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub photo: Option<String>,
-    /// It rises whenever the name, the text or the photo changes.
+    /// The reserved seats that the nominee stands for. These labels go on the ballot with their name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stands_for: Option<Vec<String>>,
+    /// It rises whenever the name, the text, the photo or `stands_for` changes.
     pub revision: u32,
     /// When it was proposed.
     pub proposed_at: String,

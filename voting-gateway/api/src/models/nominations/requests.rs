@@ -30,6 +30,9 @@ pub struct NewNomination {
     /// For the office: the label of the member who proposed it on paper. It is empty if nobody did, as with a committee's candidate.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proposer: Option<String>,
+    /// For somebody who proposes themselves: those of the post's `reserved_for` that they stand for, and agree to have published.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stands_for: Option<Vec<String>>,
 }
 
 impl NewNomination {
@@ -71,13 +74,17 @@ pub struct NomineeConsent {
     /// For the office: the answer came on paper.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_paper: Option<bool>,
+    /// Those of the post's `reserved_for` that they stand for, and agree to have published. If omitted, their earlier choice stays.
+    /// They can change it by accepting again, until they are admitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stands_for: Option<Vec<String>>,
 }
 
 impl NomineeConsent {
     /// Creates the caller's own answer.
     #[must_use]
     pub const fn new(accepted: bool) -> Self {
-        Self { accepted, on_paper: None }
+        Self { accepted, on_paper: None, stands_for: None }
     }
 }
 

@@ -27,6 +27,7 @@ pub use self::differences::Differences;
 pub(crate) use self::history::History;
 use self::sheet::{Sheet, with_sheets};
 pub(crate) use self::words::{difference, in_every_language, listed, number_of};
+use super::labels::with_needed_labels;
 pub use crate::current_charter::standing;
 use crate::current_charter::{in_bound_words, is_withdrawn_for_office, reworded};
 use crate::problem::Problem;
@@ -89,6 +90,9 @@ fn derive_from(
         Start::Replacement(history) => afresh::without_withdrawn(posts::with_called_seats(stands.clone(), &announced, history)),
         Start::NextYear(history) => afresh::without_withdrawn(posts::for_next_year(stands.clone(), &announced, history)),
     };
+    let is_new_ballot = matches!(start, Start::Afresh | Start::Replacement(_) | Start::NextYear(_));
+    // Saving the new charter would drop unneeded labels too, but the differences would not say so.
+    let first = if is_new_ballot { with_needed_labels(first) } else { first };
     let charter = change(first.with_nominations_of(&announced))?;
     let corrected = || reworded(charter.clone(), &carried_corrections(source, &charter));
     let mut differences = match start {
@@ -97,7 +101,7 @@ fn derive_from(
         Start::Amendment => Differences::between(&stands, &in_words_of(&stands, charter.clone())),
         _ => Differences::between(&stands, &charter),
     };
-    if matches!(start, Start::Afresh | Start::Replacement(_) | Start::NextYear(_)) {
+    if is_new_ballot {
         differences.ballot.extend(afresh::still_withdrawn(&charter));
     }
     if !matches!(start, Start::RunOff) {

@@ -47,7 +47,7 @@ fn a_post_with_too_few_left_keeps_its_seats_and_brings_nobody_back() {
 
 #[test]
 fn somebody_whom_the_rules_need_stays_on_the_ballot_as_withdrawn() {
-    let rules = json!({"limits": [{"label": "gender", "value": "woman", "at_least": 1}], "candidates": [{"name": "Ada", "gender": "woman"}]});
+    let rules = json!({"limits": [{"label": "employer", "at_most": 1}], "candidates": [{"name": "Ada", "employer": "Acme"}]});
     let board = Contest { withdrawn: vec![0], ..post("Board", 2, &["Ada", "Bob", "Cyd"]) };
     let chair = Contest { withdrawn: vec![0], ..post("Chair", 1, &["Ada", "Bob"]) };
     let old = charter(vec![board.clone(), chair]).with_bylaws(vec![from_value(rules).unwrap()]);

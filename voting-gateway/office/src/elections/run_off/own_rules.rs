@@ -150,9 +150,10 @@ pub(super) fn lost_limit(earlier: &ElectionState, contest: u16, mended: &Mended,
     None
 }
 
-/// Whether a limit makes a difference among the candidates of these bylaws.
+/// Whether a limit makes a difference among the candidates of these bylaws. A minimum stays even if nobody has its label,
+/// because only those who stand for it do.
 fn can_bind(limit: &Limit, bylaws: &Bylaws) -> bool {
-    is_given(bylaws, &limit.label) || (limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant)
+    is_given(bylaws, &limit.label) || limit.at_least > 0
 }
 
 /// Returns the limits for so many further `seats`, once these options of `earlier` have won.

@@ -1,0 +1,135 @@
+//! Decides which of the candidates' labels a question publishes: those that its count can depend on.
+
+use std::collections::BTreeMap;
+
+use voting_core::count::bylaws::{Bylaws, Labelled, Limit, TieStep};
+use voting_core::formats::rules::drop_unused_labels;
+use voting_core::text::{join_with_and, tidied};
+
+/// The most values that a note lists.
+const MAX_LISTED: usize = 10;
+
+/// Whether a limit does nothing but reserve seats for one value. Only those who stand for them need its label.
+#[must_use]
+pub fn is_reserved_seat(limit: &Limit) -> bool {
+    limit.value.is_some() && limit.at_least > 0 && limit.at_most.is_none()
+}
+
+/// Removes the labels that no count depends on. Returns each, as `born` or `gender=man`, with the names of those who had it.
+pub fn drop_unneeded(bylaws: &mut Bylaws, options: &[String]) -> BTreeMap<String, Vec<String>> {
+    let given = bylaws.clone();
+    drop_unused_labels(bylaws);
+    let mut dropped: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (before, candidate) in given.candidates.iter().zip(&mut bylaws.candidates) {
+        for (label, value) in &before.labels {
+            if candidate.get(label).is_none() {
+                dropped.entry(label.clone()).or_default().push(before.name.clone());
+            } else if is_unselected(&given, label, value) {
+                candidate.labels.remove(label);
+                dropped.entry(format!("{label}={value}")).or_default().push(before.name.clone());
+            }
+        }
+    }
+    // Files and the editor leave out bare names, and would see a change in them. A name that is no option stays, and is refused.
+    if !dropped.is_empty() && bylaws.lists.is_none() {
+        bylaws.candidates.retain(|row| !row.labels.is_empty() || !options.contains(&row.name));
+    }
+    dropped
+}
+
+/// Returns a sentence that names the values for which no seat is reserved. One of them may be a misspelling that costs somebody theirs.
+#[must_use]
+pub fn note_on_unselected_values(bylaws: &Bylaws) -> Option<String> {
+    let mut tags = Vec::new();
+    for (label, value) in bylaws.candidates.iter().flat_map(|candidate| &candidate.labels) {
+        let tag = format!("`{label}={value}`");
+        if is_unselected(bylaws, label, value) && !tags.contains(&tag) {
+            tags.push(tag);
+        }
+    }
+    if tags.len() > MAX_LISTED {
+        tags.truncate(MAX_LISTED);
+        tags.push("others".to_owned());
+    }
+    match tags.as_slice() {
+        [] => None,
+        [tag] => Some(format!("no seat is reserved for {tag}, so that label is not published")),
+        _ => Some(format!("no seat is reserved for {}, so those labels are not published", join_with_and(&tags))),
+    }
+}
+
+/// Whether only reserved seats use a label, and none of them is for this value.
+fn is_unselected(bylaws: &Bylaws, label: &str, value: &str) -> bool {
+    let limits: Vec<&Limit> = bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)).collect();
+    if limits.is_empty() || has_other_use(bylaws, label) {
+        return false;
+    }
+    limits.into_iter().all(|limit| is_reserved_seat(limit) && limit.value.as_deref().is_some_and(|own| !is_same(own, value)))
+}
+
+/// Whether anything but a limit goes by a label.
+fn has_other_use(bylaws: &Bylaws, label: &str) -> bool {
+    let mut selectors = bylaws.conditions.iter().flat_map(|condition| condition.only.iter().chain(&condition.except));
+    is_same(label, Labelled::PERSON)
+        || bylaws.lists.as_ref().is_some_and(|lists| is_same(&lists.label, label))
+        || bylaws.ties.iter().any(|step| matches!(step, TieStep::Lowest(own) if is_same(own, label)))
+        || selectors.any(|item| item.split_once('=').is_some_and(|(own, _)| is_same(own, label)))
+}
+
+/// A file's spellings are unified only when it meets its options.
+fn is_same(one: &str, other: &str) -> bool {
+    tidied(one).to_lowercase() == tidied(other).to_lowercase()
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::count::bylaws::{Condition, Lists, Measure};
+
+    use super::*;
+
+    fn with_reserved_seat() -> Bylaws {
+        let mut bylaws = Bylaws::default();
+        bylaws.limits.push(Limit::at_least("gender", 1).only_for("woman"));
+        bylaws.candidates.push(Labelled::new("Ada").with("gender", "woman").with("born", "1961"));
+        bylaws.candidates.push(Labelled::new("Bob").with("gender", "man"));
+        bylaws
+    }
+
+    fn options() -> Vec<String> {
+        vec!["Ada".to_owned(), "Bob".to_owned()]
+    }
+
+    #[test]
+    fn a_reserved_seat_labels_only_those_who_stand_for_it() {
+        let mut bylaws = with_reserved_seat();
+        let note = note_on_unselected_values(&bylaws);
+        assert_eq!(note.as_deref(), Some("no seat is reserved for `gender=man`, so that label is not published"));
+        let dropped = drop_unneeded(&mut bylaws, &options());
+        assert_eq!(format!("{dropped:?}"), r#"{"born": ["Ada"], "gender=man": ["Bob"]}"#);
+        assert_eq!(bylaws.candidates, [Labelled::new("Ada").with("gender", "woman")]);
+        assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
+    }
+
+    #[test]
+    fn every_value_stays_if_another_rule_uses_the_label() {
+        let changes: [fn(&mut Bylaws); 6] = [
+            |bylaws| bylaws.limits.push(Limit::at_most("gender", 2)),
+            |bylaws| bylaws.limits.push(Limit::at_least("gender", 1)),
+            |bylaws| bylaws.limits.push(Limit::at_least("gender", 1).only_for("man")),
+            |bylaws| bylaws.ties.push(TieStep::Lowest("gender".to_owned())),
+            |bylaws| "gender".clone_into(&mut bylaws.lists.insert(Lists::default()).label),
+            |bylaws| {
+                let Ok(needs) = "1/2".parse() else { return };
+                let mut condition = Condition::new(Measure::Votes, needs);
+                condition.except.push("gender=man".to_owned());
+                bylaws.conditions.push(condition);
+            },
+        ];
+        for (at, change) in changes.into_iter().enumerate() {
+            let mut bylaws = with_reserved_seat();
+            change(&mut bylaws);
+            drop_unneeded(&mut bylaws, &options());
+            assert_eq!(bylaws.labels_of("Bob").and_then(|bob| bob.get("gender")), Some("man"), "change {at}");
+        }
+    }
+}
