@@ -517,3 +517,33 @@ it('the page of a nominee who is no member names them, and ends when somebody si
   await settled();
   await expectMembersPage();
 });
+
+const WOMAN = 'gender=woman';
+const AS_A_WOMAN = 'Yes, publish “gender: woman” with my name';
+const RULES = { limits: [{ label: 'gender', value: 'woman', at_least: 1 }] };
+const BOARD = { ...CHAIR, title: 'Board', method: 'approval', seats: 2, rules: RULES };
+
+it('a nominee is asked about a reserved seat before consenting, and can change the answer', async () => {
+  const id = await called('Reserved', {}, [BOARD]);
+  await propose(id, { post: 1, label: 'bob@example.com', proposer: '' });
+  const standsFor = async () => (await listOf(id)).nominations[0]?.stands_for;
+  await open('bob', id);
+  await sees('Are you standing for the seat reserved for “woman”?');
+  await tick(AS_A_WOMAN);
+  await press('Yes, I will stand');
+  await eventually(async () => expect(await standsFor()).toEqual([WOMAN]));
+  await visit(`/vote/${id}/nominations`);
+  (await field(AS_A_WOMAN)).click();
+  await eventually(async () => expect(await standsFor()).toBeUndefined());
+});
+
+it('the checklist warns of a label that a nominee never saw', async () => {
+  const id = await called('Unseen', {}, [BOARD]);
+  for (const person of ['alice', 'bob', 'carol'] as const) await admit(id, await propose(id, { post: 1 }, person));
+  await api('POST', route(id, '/close'), { early: true });
+  await signIn('admin');
+  await visit(`/app/admin/${id}/edit?step=questions`);
+  await fill('gender of Alice Archer', 'woman');
+  await toStep('Checklist');
+  await sees(/Alice Archer was not asked about the label “gender=woman”/);
+});

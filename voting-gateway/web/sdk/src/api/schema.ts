@@ -11837,6 +11837,8 @@ export interface components {
             proposer?: string;
             /** @description The motion's wording, or the statement of somebody who proposes themselves. */
             text?: string;
+            /** @description The reserved seats that they stand for. */
+            stands_for?: string[];
         };
         /**
          * NewPairing
@@ -12208,6 +12210,8 @@ export interface components {
             supporters?: components["schemas"]["NominationParty"][];
             /** @description The candidate's statement, or the motion's wording. It may be empty. */
             text: string;
+            /** @description The reserved seats that the nominee stands for. */
+            stands_for?: string[];
         };
         /**
          * NominationCall
@@ -12420,6 +12424,8 @@ export interface components {
             title: string;
             /** @description In a meeting, the id of the vote. */
             vote?: string;
+            /** @description The labels for which it reserves seats. */
+            reserved_for?: string[];
         };
         /**
          * NominationRecord
@@ -12530,6 +12536,8 @@ export interface components {
             accepted: boolean;
             /** @description For the office: the answer came on paper. */
             on_paper?: boolean;
+            /** @description The reserved seats that they stand for. */
+            stands_for?: string[];
         };
         /**
          * NomineeLink
@@ -14795,6 +14803,8 @@ export interface components {
             sentences: string[];
             /** @description The same as a rules file, in TOML. */
             text: string;
+            /** @description The columns that were left out. */
+            unused_columns?: string[];
         };
         /**
          * RulesToRead

@@ -7,8 +7,9 @@ import { Dialog } from '../../ui/Dialog';
 import { Icon } from '../../ui/Icon';
 import { toast } from '../../ui/toasts';
 import { editPath } from './addresses';
-import { hasEnded, isMotion, kindOf, lackOf, needsOf } from './facts';
+import { hasEnded, isMotion, kindOf, lackOf, needsOf, reservedFor } from './facts';
 import { NomineePhoto } from './NomineePhoto';
+import { ReservedSeats } from './ReservedSeats';
 import { useSending } from './sending';
 import { consent, type Nomination, type NominationList, support, withdraw } from './service';
 import { Prose } from './Words';
@@ -61,10 +62,28 @@ export function Card({ list, nomination }: CardProps): ReactNode {
           <Icon name="check" /> {t(`card.own.${part}`, { kind })}
         </p>
       )}
+      {mine.nominee && mine.may_edit && ['collecting', 'ready'].includes(nomination.status) && (
+        <OwnSeats list={list} nomination={nomination} />
+      )}
       {/* The button that was pressed goes away, so the name takes the focus. */}
       <Actions list={list} nomination={nomination} onEnded={() => heading.current?.focus()} />
     </li>
   );
+}
+
+/** Lets a nominee change which reserved seats they stand for. That is a new consent. */
+function OwnSeats({ list, nomination }: CardProps): ReactNode {
+  const t = useTranslations('nominate');
+  const { send } = useSending();
+  const { number, name, post, stands_for: chosen = [] } = nomination;
+  const offered = reservedFor(list, post);
+  const change = (seats: string[]): void =>
+    send(
+      `${t('edit.save')}: ${name}`,
+      (access) => consent(access, number, { accepted: true, stands_for: seats }),
+      () => toast(t('said.saved')),
+    );
+  return <ReservedSeats offered={offered} chosen={chosen.filter((seat) => offered.includes(seat))} onChange={change} />;
 }
 
 function Status({ list, nomination }: CardProps): ReactNode {

@@ -1,5 +1,5 @@
 /** The nominations of an election or a meeting, for a member or a nominee. */
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';
 import { serverNow } from '../../api/http';
@@ -14,7 +14,8 @@ import { WayBack } from '../shortLink';
 import { ballotPath, editPath, proposePath } from './addresses';
 import { CallRules, useStageText } from './CallWords';
 import { Card, EndButton } from './Card';
-import { isOpen, kindOf, needsOf, type Part, partsOf } from './facts';
+import { isOpen, kindOf, needsOf, type Part, partsOf, reservedFor } from './facts';
+import { ReservedSeats } from './ReservedSeats';
 import { SendingNotice } from './SendingNotice';
 import { useSending } from './sending';
 import { consent, type Nomination, type NominationList } from './service';
@@ -65,10 +66,11 @@ function Asked({ list, nomination, isMain }: { list: NominationList; nomination:
   const { number, post, proposer } = nomination;
   const { send, isBusy } = useSending();
   const title = list.posts.find((one) => one.number === post)?.title ?? '';
+  const [seats, setSeats] = useState<string[]>([]);
   const accept = (): void =>
     send(
       `${t('accept')}: ${title}`,
-      (access) => consent(access, number, { accepted: true }),
+      (access) => consent(access, number, { accepted: true, stands_for: seats.length > 0 ? seats : undefined }),
       () => navigate(editPath(list.election, number)),
     );
   return (
@@ -77,6 +79,7 @@ function Asked({ list, nomination, isMain }: { list: NominationList; nomination:
         {t('title')}
       </h2>
       <p>{proposer?.name ? t('by', { name: proposer.name, title }) : t('for', { title })}</p>
+      <ReservedSeats offered={reservedFor(list, post)} chosen={seats} onChange={setSeats} />
       <p>{t('consent')}</p>
       <div className="row">
         <Button variant={isMain ? 'primary' : 'secondary'} large className="stretch" busy={isBusy} onClick={accept}>

@@ -6,8 +6,9 @@ import { Field } from '../../ui/Field';
 import { optionClass } from '../../ui/option';
 import { toast } from '../../ui/toasts';
 import { editPath, listPath } from './addresses';
-import { hasEnded, needsOf } from './facts';
+import { hasEnded, needsOf, reservedFor } from './facts';
 import { MemberSearch } from './MemberSearch';
+import { ReservedSeats } from './ReservedSeats';
 import { Step } from './Step';
 import { useSending } from './sending';
 import { type FoundMember, type Nomination, type NominationList, type NominationPost, propose } from './service';
@@ -31,6 +32,7 @@ export function ProposeCandidate({
   const [who, setWho] = useState<Who>(choices[0] ?? 'member');
   const [member, setMember] = useState<FoundMember | null>(null);
   const [[name, email], setOutsider] = useState(['', '']);
+  const [seats, setSeats] = useState<string[]>([]);
   const [isTried, setIsTried] = useState(false);
   const { send } = useSending();
   const asksName = who === 'outsider' || (who === 'self' && !list.me?.name);
@@ -50,6 +52,7 @@ export function ProposeCandidate({
       member: who === 'member' ? member?.id : undefined,
       name: asksName ? name.trim() : undefined,
       email: who === 'outsider' ? email.trim() : undefined,
+      stands_for: who === 'self' && seats.length > 0 ? seats : undefined,
     };
     const onSent = ({ number, name, mine }: Nomination): void => {
       if (!mine.nominee) toast(t('said.proposed', { name }));
@@ -87,6 +90,7 @@ export function ProposeCandidate({
           onChange={({ target }) => setOutsider([name, target.value])}
         />
       )}
+      {who === 'self' && <ReservedSeats offered={reservedFor(list, post)} chosen={seats} onChange={setSeats} />}
       <p>{t(who === 'self' ? 'propose.ownConsent' : 'propose.theirConsent')}</p>
     </Step>
   );

@@ -39,3 +39,18 @@ export function partsOf({ posts, for_motions: motions, nominations }: Nomination
 
 /** Counts as the gateway does: white space separates words. */
 export const countWords = (text: string): number => text.split(/[\s\u0085]+/).filter(Boolean).length;
+
+/** Returns the labels for which a post reserves seats, such as `gender=woman`. */
+export const reservedFor = (list: NominationList, post: number | undefined): string[] =>
+  list.posts.find(({ number }) => number === post)?.reserved_for ?? [];
+
+export function partsOfLabel(seat: string): { label: string; value: string } {
+  const [label = '', ...rest] = seat.split('=');
+  return { label, value: rest.join('=') };
+}
+
+/** Adds a reserved seat to a choice, or takes it out. A candidate has only one value of each label. */
+export function withSeat(chosen: string[], seat: string, isChosen: boolean): string[] {
+  const others = chosen.filter((other) => partsOfLabel(other).label !== partsOfLabel(seat).label);
+  return isChosen ? [...others, seat] : others;
+}

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Field, FieldError } from '../../../ui/Field';
 import { Notice } from '../../../ui/Notice';
-import { isMotion, kindOf, needsOf, partsOf } from '../../nominations/facts';
+import { isMotion, kindOf, needsOf, partsOf, reservedFor, withSeat } from '../../nominations/facts';
 import { NomineePhotoInput } from '../../nominations/NomineePhoto';
 import { type Access, consent, type Nomination, type NominationList, propose, reword, support } from '../../nominations/service';
 import { useWords, WordsFields } from '../../nominations/Words';
@@ -23,6 +23,26 @@ const Missing = ({ text }: { text: string }): ReactNode => (
   </div>
 );
 
+interface PaperSeatsProps {
+  list: NominationList;
+  post: number | undefined;
+  chosen: string[];
+  onChange: (chosen: string[]) => void;
+}
+
+/** The reserved seats that a nominee's written consent covers. */
+export function PaperSeats({ list, post, chosen, onChange }: PaperSeatsProps): ReactNode {
+  const t = useTranslations('nominations.paper');
+  return reservedFor(list, post).map((seat) => (
+    <CheckField
+      key={seat}
+      label={t('reserved', { label: seat })}
+      checked={chosen.includes(seat)}
+      onChange={(isChosen) => onChange(withSeat(chosen, seat, isChosen))}
+    />
+  ));
+}
+
 export function PaperNomination({ list, onLeave }: DialogProps): ReactNode {
   const t = useTranslations('nominations.paper');
   const parts = partsOf(list).filter((part) => !isMotion(part) || list.for_motions);
@@ -31,6 +51,8 @@ export function PaperNomination({ list, onLeave }: DialogProps): ReactNode {
   const [outsider, setOutsider] = useState<{ name: string; email: string } | null>(null);
   const [proposer, setProposer] = useState<Person | null>(null);
   const [hasAccepted, setHasAccepted] = useState(false);
+  const [ticked, setTicked] = useState<string[]>([]);
+  const seats = ticked.filter((seat) => reservedFor(list, post).includes(seat));
   const [isTried, setIsTried] = useState(false);
   /** Kept, so that pressing again after a failed second step proposes nobody twice. */
   const [made, setMade] = useState<Nomination>();
@@ -42,8 +64,12 @@ export function PaperNomination({ list, onLeave }: DialogProps): ReactNode {
     const nomination = made ?? (await propose(access, { post, ...subject, proposer: proposer?.label ?? '' }));
     setMade(nomination);
     motion.forget();
-    if (isPost && hasAccepted && nomination.status === 'proposed')
-      await consent(access, nomination.number, { accepted: true, on_paper: true });
+    if (isPost && hasAccepted && (nomination.status === 'proposed' || seats.length > 0))
+      await consent(access, nomination.number, {
+        accepted: true,
+        on_paper: true,
+        stands_for: seats.length > 0 ? seats : undefined,
+      });
   };
   const isReady = (): boolean => {
     setIsTried(true);
@@ -88,6 +114,7 @@ export function PaperNomination({ list, onLeave }: DialogProps): ReactNode {
       {!isPost && <WordsFields state={motion} />}
       <Picker id={list.election} label={t('proposer')} value={proposer} onChange={setProposer} />
       {isPost && <CheckField label={t('accepted')} checked={hasAccepted} onChange={setHasAccepted} />}
+      {hasAccepted && <PaperSeats list={list} post={post} chosen={seats} onChange={setTicked} />}
     </ChangeDialog>
   );
 }

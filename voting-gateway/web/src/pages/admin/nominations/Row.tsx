@@ -15,7 +15,7 @@ import { focusError, Prose } from '../../nominations/Words';
 import { AdminProblem } from '../AdminProblem';
 import { TextArea } from '../fields';
 import { ChangeDialog, focusOn, Opener } from './Asking';
-import { PaperSupporter, PaperWords } from './PaperDialogs';
+import { PaperSeats, PaperSupporter, PaperWords } from './PaperDialogs';
 import { decide, getNomineeLink } from './service';
 
 interface RowProps {
@@ -157,6 +157,8 @@ function Facts({ list, nomination }: RowProps): ReactNode {
             <dd>{words(nominee)}</dd>
           </>
         )}
+        {nomination.stands_for && <dt>{t('reserved')}</dt>}
+        {nomination.stands_for && <dd>{nomination.stands_for.join(', ')}</dd>}
         <dt>{t('proposer')}</dt>
         <dd>{proposer ? words(proposer) : t('byOffice')}</dd>
         {supporters.length > 0 && <dt>{t('supporters')}</dt>}
@@ -195,6 +197,8 @@ function Records({ list, nomination }: RowProps): ReactNode {
   const focusId = idOf(nomination);
   const linking = useChange((access) => getNomineeLink(access, number));
   const isLive = !hasEnded(nomination);
+  const [seats, setSeats] = useState<string[]>([]);
+  const accepted = { accepted: true, stands_for: seats.length > 0 ? seats : undefined };
   const confirmed = (act: 'accept' | 'decline' | 'withdraw'): ReactNode => (
     <Opener label={t(`${act}.action`)}>
       {(leave) => (
@@ -202,12 +206,15 @@ function Records({ list, nomination }: RowProps): ReactNode {
           title={t(`${act}.ask`, { name })}
           action={t(`${act}.action`)}
           run={(access) =>
-            act === 'withdraw' ? withdraw(access, number) : consent(access, number, { accepted: act === 'accept', on_paper: true })
+            act === 'withdraw'
+              ? withdraw(access, number)
+              : consent(access, number, { ...(act === 'accept' ? accepted : { accepted: false }), on_paper: true })
           }
           focusId={focusId}
           onLeave={leave}
         >
           <p>{t(`${act}.body`)}</p>
+          {act === 'accept' && <PaperSeats list={list} post={nomination.post} chosen={seats} onChange={setSeats} />}
         </ChangeDialog>
       )}
     </Opener>

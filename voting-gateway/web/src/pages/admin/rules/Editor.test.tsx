@@ -285,6 +285,24 @@ it('loads labels from a table, and says who is not on the ballot', async () => {
   await sends({ ...CAP, candidates: candidates.slice(0, 1) });
 });
 
+it('names the columns of a table that no rule uses', async () => {
+  await open({ rules: CAP });
+  vi.mocked(readRules).mockImplementation(async (request) => ({
+    ...answer(request),
+    unused_columns: request.labels ? ['born', 'phone'] : undefined,
+  }));
+  await pick('Load labels from a table', 'table');
+  expect(await screen.findByText('No rule uses the columns born and phone, so they were left out.')).toBeTruthy();
+});
+
+it('says that the label of a reserved seat may stay empty', async () => {
+  await show({ rules: { limits: [{ label: 'gender', value: 'woman', at_least: 1 }] } });
+  const hints = await screen.findAllByText(
+    'Enter “woman” only for those who stand for the reserved seat. Otherwise leave it empty.',
+  );
+  expect(hints).toHaveLength(current.options.length);
+});
+
 it('opens by itself in the organiser’s language, shows a contradiction, and can be led to', async () => {
   vi.mocked(readRules).mockImplementation(async (request) => ({
     ...answer(request),

@@ -82,9 +82,10 @@ export default function Editor({ onUpdate, onShown, ...fields }: EditorProps): R
   );
 }
 
-function LoadingNotes({ error, isTooLarge, strangers }: Loading): ReactNode {
+function LoadingNotes({ error, isTooLarge, strangers, unusedColumns }: Loading): ReactNode {
   const t = useTranslations('ownRules');
-  const names = formatList(strangers.slice(0, MAX_STRANGERS_NAMED), useRegion());
+  const region = useRegion();
+  const names = formatList(strangers.slice(0, MAX_STRANGERS_NAMED), region);
   return (
     <>
       {error && (
@@ -95,6 +96,11 @@ function LoadingNotes({ error, isTooLarge, strangers }: Loading): ReactNode {
       {isTooLarge && (
         <Notice tone="danger" urgent>
           {t('tooLarge')}
+        </Notice>
+      )}
+      {unusedColumns.length > 0 && (
+        <Notice tone="warning" urgent>
+          {t('labels.unusedColumns', { count: unusedColumns.length, names: formatList(unusedColumns, region) })}
         </Notice>
       )}
       {strangers.length > 0 && (

@@ -1,6 +1,7 @@
 /** What the rules need to know of one option: a candidate's labels, or a list's people. */
 import { type ReactNode, useRef } from 'react';
 import { useTranslations } from 'use-intl';
+import type { Limit } from 'voting-sdk/bylaws/types';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { moved } from '../draft';
@@ -16,11 +17,13 @@ interface LabelsProps {
   labels: string[];
   /** The labels that draw a warning if they are left empty. */
   expected: string[];
+  /** The limits of the question. */
+  limits: Limit[];
   isList: boolean;
   onChange: (changes: Partial<OptionDraft>) => void;
 }
 
-export default function Labels({ option, name, labels, expected, isList, onChange }: LabelsProps): ReactNode {
+export default function Labels({ option, name, labels, expected, limits, isList, onChange }: LabelsProps): ReactNode {
   return isList ? (
     <People list={name} people={option.people ?? []} labels={labels} onChange={(people) => onChange({ people })} />
   ) : (
@@ -28,6 +31,7 @@ export default function Labels({ option, name, labels, expected, isList, onChang
       name={name}
       labels={labels}
       expected={expected}
+      limits={limits}
       values={option.labels}
       onChange={(values) => onChange({ labels: values })}
     />
@@ -38,14 +42,23 @@ interface ValuesProps {
   name: string;
   labels: string[];
   expected?: string[];
+  limits?: Limit[];
   values: LabelValues | undefined;
   onChange: (values: LabelValues) => void;
 }
 
-function Values({ name, labels, expected = [], values = {}, onChange }: ValuesProps): ReactNode {
+function Values({ name, labels, expected = [], limits = [], values = {}, onChange }: ValuesProps): ReactNode {
   const t = useTranslations('ownRules.labels');
   // A label may be called "constructor".
   const own = new Map(Object.entries(values));
+  const hintFor = (label: string): string | undefined => {
+    if (own.get(label)?.trim()) return undefined;
+    if (expected.includes(label)) return t('missing');
+    const ofLabel = limits.filter((limit) => limit.label.trim() === label);
+    const isReserved = ofLabel.every(({ value, at_least: least, at_most: most }) => value?.trim() && least && most === undefined);
+    if (ofLabel.length === 0 || !isReserved) return undefined;
+    return t('reserved', { values: ofLabel.map(({ value }) => value?.trim()).join(' / ') });
+  };
   return (
     labels.length > 0 && (
       <div className="row">
@@ -54,7 +67,7 @@ function Values({ name, labels, expected = [], values = {}, onChange }: ValuesPr
             key={label}
             label={label}
             aria-label={t('of', { label, name })}
-            hint={expected.includes(label) && !own.get(label)?.trim() ? t('missing') : undefined}
+            hint={hintFor(label)}
             value={own.get(label) ?? ''}
             autoComplete="off"
             onChange={({ target }) => onChange({ ...values, [label]: target.value })}

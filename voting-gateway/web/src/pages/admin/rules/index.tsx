@@ -1,6 +1,7 @@
 /** The doors to the editor for a question's own rules. Its code and texts load only when one of them opens. */
 import { lazy, type ReactNode, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
+import type { Election } from 'voting-sdk/api/types';
 import { withTexts } from '../../../i18n/sections';
 import { rolesOfNames } from '../../elections/roles';
 import { hasRules } from '../draft';
@@ -13,6 +14,7 @@ import type { EditorProps } from './parts';
 const Editor = lazy(() => withTexts('ownRules', () => import('./Editor')));
 const Labels = lazy(() => withTexts('ownRules', () => import('./Labels')));
 const ReadBack = lazy(() => withTexts('ownRules', () => import('./ReadBack')));
+const UnseenLabels = lazy(() => withTexts('ownRules', () => import('./UnseenLabels')));
 
 export function OwnRules(props: EditorProps): ReactNode {
   const t = useTranslations('admin.statutes');
@@ -44,6 +46,7 @@ export function labelFields(question: QuestionDraft): OptionFields | undefined {
         name={name}
         labels={labels}
         expected={option.name.trim() && !option.isReopen && rolesOfNames([option.name])[0] === 'person' ? capped : []}
+        limits={question.rules.limits ?? []}
         isList={isList}
         onChange={onChange}
       />
@@ -55,6 +58,16 @@ export function RulesInWords({ question }: { question: QuestionDraft }): ReactNo
   return (
     <Suspense>
       <ReadBack question={question} />
+    </Suspense>
+  );
+}
+
+/** Compares a question's labels with what its nominees have agreed to. */
+export function NomineesLabels({ question, saved }: { question: QuestionDraft; saved: Election }): ReactNode {
+  if (labelNames(question).length === 0 || saved.nominations_hash === undefined) return null;
+  return (
+    <Suspense>
+      <UnseenLabels question={question} id={saved.id} />
     </Suspense>
   );
 }

@@ -21,6 +21,8 @@ export interface Reading {
   sentences: string[];
   /** What is allowed but probably not meant. */
   cautions?: string[];
+  /** The columns of a table of labels that no rule uses. */
+  unused_columns?: string[];
   /** A contradiction. Its reason is in English. */
   problem?: { field: string; reason: string };
 }

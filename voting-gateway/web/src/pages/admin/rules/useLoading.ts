@@ -24,6 +24,8 @@ export interface Loading {
   isTooLarge: boolean;
   /** The candidates whose labels the last source had, but who are not on the ballot. */
   strangers: string[];
+  /** The columns of the last table that no rule uses. */
+  unusedColumns: string[];
 }
 
 async function requestFor(source: Source, question: QuestionDraft): Promise<Omit<ReadingRequest, 'language'>> {
@@ -39,13 +41,15 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
   const language = useLocale();
   const asKind = useAsKind();
   const [strangers, setStrangers] = useState<string[]>([]);
+  const [unusedColumns, setUnusedColumns] = useState<string[]>([]);
   const [isTooLarge, setIsTooLarge] = useState(false);
-  const apply = ({ document, contest }: Reading, isLabels: boolean): void => {
+  const apply = ({ document, contest, unused_columns: unused = [] }: Reading, isLabels: boolean): void => {
     const applied = (now: QuestionDraft) => {
       if (isLabels) return withLabels(now, document.candidates ?? []);
       return withFile(contest.motion && now.kind !== 'formalMotion' ? asKind(now, 'formalMotion') : now, document, contest);
     };
     setStrangers(applied(question).strangers);
+    setUnusedColumns(unused);
     onUpdate((now) => applied(now).question);
     announce(t(isLabels ? 'labels.loaded' : 'loaded'));
   };
@@ -61,6 +65,7 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
     latest.current = source;
     setIsTooLarge(isLarge);
     setStrangers([]);
+    setUnusedColumns([]);
     if (isLarge) reset();
     else mutate(source);
   };
@@ -70,5 +75,5 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
     setIsTooLarge(false);
     apply(reading, false);
   };
-  return { load, adopt, isPending, error, isTooLarge, strangers };
+  return { load, adopt, isPending, error, isTooLarge, strangers, unusedColumns };
 }

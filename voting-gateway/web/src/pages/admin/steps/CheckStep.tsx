@@ -28,7 +28,7 @@ import { ProxyLimits } from '../ProxyLimits';
 import { ResultReaders } from '../ResultReaders';
 import { stepOfField } from '../refusal';
 import { RemedyNotices } from '../remedies';
-import { RulesInWords } from '../rules';
+import { NomineesLabels, RulesInWords } from '../rules';
 import { votersQuery } from '../service';
 import { thresholdOf, trusteesOf } from '../trustees';
 import { useAudiences } from '../useAudiences';
@@ -113,6 +113,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
     return (
       <>
         <RulesInWords question={question} />
+        {saved && <NomineesLabels question={question} saved={saved} />}
         <GroupWords question={question} place={place} saved={saved} />
       </>
     );

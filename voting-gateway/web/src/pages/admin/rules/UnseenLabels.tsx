@@ -1,0 +1,22 @@
+/** Warns where a nominee's labels on the ballot are not those that they have agreed to. */
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { Notice } from '../../../ui/Notice';
+import { nominationsQuery } from '../../nominations/service';
+import type { QuestionDraft } from '../model';
+import { labelMismatches } from './nominees';
+
+export default function UnseenLabels({ question, id }: { question: QuestionDraft; id: string }): ReactNode {
+  const t = useTranslations('ownRules.labels');
+  const { data: list } = useQuery(nominationsQuery({ id }));
+  const lines = list ? labelMismatches(question, list).map(({ kind, ...values }) => t(kind, values)) : [];
+  if (lines.length === 0) return null;
+  return (
+    <Notice tone="warning">
+      {lines.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </Notice>
+  );
+}
