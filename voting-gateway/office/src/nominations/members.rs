@@ -14,6 +14,7 @@ use voting_gateway_base::address::normalized;
 use super::acts::{Candidate, Moment, invalid};
 use super::admission::Visitor;
 use super::book::{Actor, Book, Call, Member, spelling};
+use super::reserved::{ReservedSeat, check_choice};
 use super::service::{Changed, Nominations};
 use super::storage;
 use super::support::Tally;
@@ -70,6 +71,16 @@ impl Nominations {
     async fn named(&self, election: &ElectionState, call: &Call, typed: &str) -> Result<Member, Problem> {
         let found = self.rolls.participant_named(election, typed).await?;
         self.member(call, found.member()?).await
+    }
+
+    /// Refuses to let somebody stand for seats that a post does not reserve.
+    fn check_reserved(&self, book: &Book, post: Option<u16>, tags: Option<&[String]>) -> Result<(), Problem> {
+        let Some(tags) = tags else { return Ok(()) };
+        let offered = match post.and_then(|number| book.call.post(number)) {
+            Some(post) => ReservedSeat::of_post(post, self.charter_of(book, post).as_ref()),
+            None => Vec::new(),
+        };
+        check_choice(&offered, tags)
     }
 
     /// Finds members by name, for somebody who may propose them. Addresses are neither searched nor shown.

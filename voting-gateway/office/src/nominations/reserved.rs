@@ -7,7 +7,6 @@ use voting_core::election::Charter;
 use super::acts::{Moment, invalid};
 use super::book::{Actor, Answer, Book, Nomination, Post};
 use super::permissions::settled;
-use super::service::Nominations;
 use crate::problem::Problem;
 
 /// A value of a label for which a question has a minimum.
@@ -61,7 +60,8 @@ pub(super) fn add_labels(bylaws: &mut Bylaws, name: &str, tags: &[String]) {
     }
 }
 
-fn check_choice(offered: &[ReservedSeat], tags: &[String]) -> Result<(), Problem> {
+/// Refuses seats that are not among those `offered`, and two values of one label.
+pub(super) fn check_choice(offered: &[ReservedSeat], tags: &[String]) -> Result<(), Problem> {
     let mut labels: Vec<&str> = Vec::new();
     for tag in tags {
         let Some(seat) = offered.iter().find(|seat| seat.tag() == *tag) else {
@@ -75,18 +75,6 @@ fn check_choice(offered: &[ReservedSeat], tags: &[String]) -> Result<(), Problem
         labels.push(&seat.label);
     }
     Ok(())
-}
-
-impl Nominations {
-    /// Refuses to let somebody stand for seats that a post does not reserve.
-    pub(super) fn check_reserved(&self, book: &Book, post: Option<u16>, tags: Option<&[String]>) -> Result<(), Problem> {
-        let Some(tags) = tags else { return Ok(()) };
-        let offered = match post.and_then(|number| book.call.post(number)) {
-            Some(post) => ReservedSeat::of_post(post, self.charter_of(book, post).as_ref()),
-            None => Vec::new(),
-        };
-        check_choice(&offered, tags)
-    }
 }
 
 impl Book {
