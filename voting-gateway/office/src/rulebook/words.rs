@@ -11,7 +11,6 @@ use voting_gateway_mail::template;
 use voting_gateway_mail::template::own_rules::{Place, as_read, read_back};
 use voting_wording::Language;
 
-use crate::elections::derive::listed;
 use crate::rule_words::in_language;
 
 /// Words the rules of each question that has some. With the `scale` of its roll, it also explains the certified result, so pass
@@ -68,7 +67,7 @@ pub fn unpublished_labels(mut bylaws: Bylaws, language: Option<&str>) -> Vec<Str
     let language = found(language);
     let mut sentences = Vec::new();
     for (label, names) in drop_unneeded(&mut bylaws, &[]) {
-        let names = listed(&names, language);
+        let names = language.list(&names);
         sentences.push(language.say("result-label-unpublished", &[("label", label.as_str()), ("names", names.as_str())]));
     }
     sentences
