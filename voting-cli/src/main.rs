@@ -63,7 +63,6 @@ mod selection;
 mod server;
 mod service;
 mod session;
-mod share;
 mod sign_in;
 mod signals;
 mod standing;

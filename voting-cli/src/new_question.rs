@@ -121,7 +121,11 @@ impl QuestionArgs {
         }
         let named: Vec<String> = rules.bylaws.groups().into_iter().map(str::to_owned).collect();
         let among = self.among.clone();
-        let (mut new, mut contest, files) = from_options(self, rules)?;
+        let (mut new, mut contest, files) = from_options(self, rules.clone())?;
+        let options: Vec<String> = contest.options.iter().map(|option| option.name.clone()).collect();
+        if let Some(note) = rules.note_on_unused_list(&options) {
+            out.note(note);
+        }
         contest.groups = groups::describe(named, &among, client, meeting).await?;
         files.add_to(&mut contest, client).await?;
         new.contests = Some(vec![contest]);

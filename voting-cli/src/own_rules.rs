@@ -6,7 +6,7 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum as _;
-use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, read_labels};
+use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, read_labels_with_notes};
 use voting_count::bylaws::{Bar, Condition, Limit, Measure};
 
 use self::values::{LabelSeats, QuotaChoice, StvLimitsChoice};
@@ -75,10 +75,13 @@ impl OwnRules {
         if let Some(ties) = shared.ties {
             bylaws.ties = ties.steps().to_vec();
         }
-        let labels = match &self.labels {
-            Some(path) => read_labels(&read(path, MAX_LABELS_BYTES)?).map_err(|error| wrong(path, error))?,
-            None => Vec::new(),
+        let (labels, unread) = match &self.labels {
+            Some(path) => read_labels_with_notes(&read(path, MAX_LABELS_BYTES)?).map_err(|error| wrong(path, error))?,
+            None => (Vec::new(), Vec::new()),
         };
+        for note in unread {
+            out.note(format!("in the table of labels, {note}"));
+        }
         if let Some(note) = file.note_on_unused_labels(&labels) {
             out.note(note);
         }

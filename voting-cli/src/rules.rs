@@ -10,6 +10,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::error::{ContextKind, ContextValue};
 use voting_ballot_files::BallotFile;
 use voting_ballot_files::ballots::{Best, Repeated, WriteIns};
+use voting_ballot_files::internal::syntax::shares::parse_whole_percent;
 use voting_core::count::{
     EarlierStages, MajorityBase, Overvote, QuorumOf, STATUTES, Setting, Settings, SkippedRanks, Statute, Unranked,
 };
@@ -19,7 +20,6 @@ use voting_core::report::Rules;
 use voting_gateway::api::{NewSealing, NewTrustee, ProxyRulesModel, RunOffKeep};
 
 use crate::exit::{CliError, Result};
-use crate::share::parse_whole_percent;
 
 /// Rules for irregular marks, which occur only on paper ballots.
 #[derive(Debug, Clone, Copy, clap::Args)]

@@ -48,6 +48,8 @@ mod nominations;
 mod one_owner;
 mod order;
 mod organisation;
+#[cfg(target_os = "linux")]
+mod oversize;
 mod own_rules;
 mod paper;
 mod partner;

@@ -28,7 +28,11 @@ fn a_file_is_read_back_and_checked_without_a_server() {
         .exits(2)
         .says("at most 1")
         .says("--at-most");
-    person.run(&["rules", "check", &rules, "--labels", &labels, "--at-most", "employer:Acne=1"]).exits(0).says("warning: ");
+    person
+        .run(&["rules", "check", &rules, "--labels", &labels, "--at-most", "employer:Acne=1"])
+        .exits(2)
+        .says("did you mean `Acme`?");
+    person.run(&["rules", "check", &rules, "--labels", &labels, "--at-least", "gender:woman=1"]).exits(0).says("gender: woman");
     person.line("elections create --title Board --candidate Ada --threshold 5").exits(2).says("--threshold 5%");
 }
 

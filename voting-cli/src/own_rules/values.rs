@@ -5,13 +5,13 @@ use std::str::FromStr;
 
 use clap::ValueEnum;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use voting_ballot_files::internal::syntax::shares::{is_bare, parse_share_or_percent};
 use voting_ballot_files::rules::{MethodName, RulesFile};
 use voting_count::bylaws::{Bar, Condition, Measure, Quota, StvLimits, TieStep, Unit};
 use voting_count::text::tidied;
 use voting_count::{Comparison, QuorumOf, Ties};
 
 use crate::rules::choices;
-use crate::share::{is_bare, parse_share_or_percent};
 
 /// The steps for ties that need no label.
 const STEPS: [(&str, TieStep); 8] = [

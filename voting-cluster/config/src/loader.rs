@@ -2,7 +2,7 @@
 //!
 //! The setting `redis.namespace` is `VOTING__REDIS__NAMESPACE` in the environment and `--set redis.namespace=x` as a flag.
 
-use std::io;
+use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
 use config::{Config, Environment, File, FileFormat, Map, Source as _, Value};
@@ -12,6 +12,8 @@ use crate::encoding::decode;
 use crate::error::ConfigError;
 use crate::passwords::hide_passwords;
 
+/// The largest settings file. Parsing TOML can take 800 times the size of the text.
+const MAX_BYTES: usize = 128 * 1024;
 /// Prefix and separator of variables in the environment.
 const PREFIX: &str = "VOTING";
 const SEPARATOR: &str = "__";
@@ -65,7 +67,13 @@ pub fn invalid(path: &Path) -> impl Fn(config::ConfigError) -> ConfigError + Cop
 /// [`ConfigError::File`].
 pub fn read(path: &Path) -> Result<String, ConfigError> {
     let refuse = |source: io::Error| ConfigError::File { path: path.to_owned(), source };
-    let bytes = std::fs::read(path).map_err(refuse)?;
+    let file = std::fs::File::open(path).map_err(refuse)?;
+    let mut bytes = Vec::new();
+    file.take(MAX_BYTES as u64 + 1).read_to_end(&mut bytes).map_err(refuse)?;
+    if bytes.len() > MAX_BYTES {
+        let reason = format!("a settings file can have at most {} KiB; check that it is the right file", MAX_BYTES / 1024);
+        return Err(refuse(io::Error::new(io::ErrorKind::InvalidData, reason)));
+    }
     decode(&bytes).map_err(|reason| refuse(io::Error::new(io::ErrorKind::InvalidData, reason)))
 }
 

@@ -7,29 +7,11 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use crate::Comparison;
+use crate::share_text::{comparison, fraction};
+
 /// The largest denominator of a majority: enough for a percentage with two decimals.
 pub const MAX_DENOMINATOR: u16 = 10_000;
-
-/// Whether reaching the fraction exactly is enough.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Comparison {
-    /// It is not.
-    MoreThan,
-    /// It is.
-    AtLeast,
-}
-
-impl Comparison {
-    /// Returns the least whole number that compares in this way with a fraction.
-    pub(crate) fn least(self, numerator: u128, denominator: u128) -> u128 {
-        let denominator = denominator.max(1);
-        match self {
-            Self::AtLeast => numerator.div_ceil(denominator),
-            Self::MoreThan => (numerator / denominator).saturating_add(1),
-        }
-    }
-}
 
 /// What a majority is a fraction of.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
@@ -95,10 +77,8 @@ impl RequiredMajority {
     /// # Errors
     /// [`MajorityError`] if the fraction is out of range.
     pub fn new(numerator: u16, denominator: u16, comparison: Comparison, base: MajorityBase) -> Result<Self, MajorityError> {
-        let (mut divisor, mut rest) = (numerator, denominator);
-        while rest > 0 {
-            (divisor, rest) = (rest, divisor % rest);
-        }
+        // It divides both, so it fits.
+        let divisor = common_divisor(numerator.into(), denominator.into()) as u16;
         if numerator == 0 || numerator > denominator || denominator / divisor > MAX_DENOMINATOR {
             return Err(MajorityError::Range);
         }
@@ -175,36 +155,24 @@ impl fmt::Display for RequiredMajority {
     }
 }
 
-/// Reads a fraction of the votes cast, such as `3/4`, `75%` or `66,67 %`. It means *at least*, unless it begins with `>` or
-/// `more than`.
+/// Reads a fraction of the votes cast, such as `3/4`, `75%`, `66,67 %` or `two-thirds`. It means *at least*, unless it begins with
+/// `>` or `more than`.
 impl FromStr for RequiredMajority {
     type Err = MajorityError;
 
     fn from_str(text: &str) -> Result<Self, MajorityError> {
         let (comparison, share) = comparison(text);
         let (numerator, denominator) = fraction(&share).ok_or_else(|| MajorityError::Syntax(text.to_owned()))?;
-        let narrow = |number| u16::try_from(number).map_err(|_| MajorityError::Range);
+        // `50.000%` fits only in its lowest terms.
+        let divisor = common_divisor(numerator, denominator).max(1);
+        let narrow = |number: u64| u16::try_from(number / divisor).map_err(|_| MajorityError::Range);
         Self::new(narrow(numerator)?, narrow(denominator)?, comparison, MajorityBase::Cast)
     }
 }
 
-/// Splits a text into its comparison, which is *at least* unless stated, and the rest without white space.
-pub(crate) fn comparison(text: &str) -> (Comparison, String) {
-    use Comparison::{AtLeast, MoreThan};
-    let plain: String = text.to_lowercase().split_whitespace().collect();
-    let prefixes = [(">=", AtLeast), ("≥", AtLeast), ("at-least-", AtLeast), ("atleast", AtLeast)];
-    let mut prefixes = prefixes.into_iter().chain([(">", MoreThan), ("more-than-", MoreThan), ("morethan", MoreThan)]);
-    let prefixed = prefixes.find_map(|(prefix, comparison)| Some((comparison, plain.strip_prefix(prefix)?.to_owned())));
-    prefixed.unwrap_or((AtLeast, plain))
-}
-
-pub(crate) fn fraction(text: &str) -> Option<(u64, u64)> {
-    let number = |digits: &str| digits.bytes().all(|digit| digit.is_ascii_digit()).then(|| digits.parse::<u64>().ok())?;
-    let Some(percent) = text.strip_suffix('%') else {
-        let (numerator, denominator) = text.split_once('/')?;
-        return number(numerator).zip(number(denominator));
-    };
-    let (whole, decimals) = percent.split_once(['.', ',']).unwrap_or((percent, ""));
-    let scale = 10u64.checked_pow(u32::try_from(decimals.len()).ok()?.checked_add(2)?)?;
-    Some((number(&format!("{whole}{decimals}"))?, scale))
+fn common_divisor(mut divisor: u64, mut rest: u64) -> u64 {
+    while rest > 0 {
+        (divisor, rest) = (rest, divisor % rest);
+    }
+    divisor
 }

@@ -42,7 +42,7 @@ fn labels_are_read_back_as_they_came_out() {
     let translated = Contest::new("Board", Approval, ["Ада", "Bob", "Cyd"]);
     assert!(!english(&rules.sentences(&translated, true))[1].contains("Ада"));
     let early = limited(limit, &[]);
-    assert_eq!((early.sentences(&board(), true).len(), early.cautions(&board()).len()), (1, 0));
+    assert_eq!((early.sentences(&board(), true).len(), early.cautions(&Contest::new("Board", Approval, [""; 0])).len()), (1, 0));
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn values_that_look_alike_get_a_caution_but_no_refusal() {
     let cautions = |values: [&str; 2]| {
         let rules = limited(json!({"label": "firm", "at_most": 1}), &values);
         rules.check(&board()).unwrap();
-        english(&rules.cautions(&board()))
+        english(&rules.cautions(&Contest::new("Board", Approval, ["Ada", "Bob"])))
     };
     assert_eq!(
         cautions(["Acme", "Acne"]),
@@ -61,6 +61,57 @@ fn values_that_look_alike_get_a_caution_but_no_refusal() {
     }
     for pair in ["F/M", "man/woman", "East/West", "Ward A/Ward B", "1960/1970", "Ward1/Ward2", "+/-"] {
         assert!(cautions(pair.split_once('/').unwrap().into()).is_empty(), "{pair}");
+    }
+}
+
+#[test]
+fn a_reserved_seat_for_which_nobody_stands_gets_a_caution_but_no_refusal() {
+    let mut ballots = BallotBox::new(PEOPLE);
+    ballots.add_ranking(2, ["Bob"]).unwrap();
+    for (if_too_few, elected) in [("lapse", &["Bob"][..]), ("vacant", &[])] {
+        let rules = limited(json!({"label": "firm", "value": "Bolt", "at_least": 1, "if_too_few": if_too_few}), &[]);
+        assert_eq!(
+            english(&rules.cautions(&board())),
+            ["A rule is about “firm: Bolt”, but no candidate has that label. Check the spelling."]
+        );
+        assert_eq!(ballots.count_under(&Rules::of(Approval), &rules, &[]).unwrap().elected(), elected);
+    }
+    for limit in [json!({"label": "firm", "value": "Bolt", "at_most": 1}), json!({"label": "firm", "at_least": 1})] {
+        assert!(limited(limit, &[]).check(&board()).unwrap_err().reason.contains("no candidate has the label"));
+    }
+}
+
+#[test]
+fn only_those_who_stand_for_a_reserved_seat_need_its_label() {
+    let rules = limited(json!({"label": "firm", "value": "Bolt", "at_least": 1}), &["Bolt"]);
+    assert_eq!((rules.check(&board()), english(&rules.cautions(&board()))), (Ok(()), Vec::new()));
+}
+
+#[test]
+fn a_limit_for_each_value_names_gaps_and_words_for_no_value() {
+    let cautions = |values: &[&str]| english(&limited(json!({"label": "firm", "at_most": 1}), values).cautions(&board()));
+    assert_eq!(
+        cautions(&["Acme", "Bolt", "Core"]),
+        ["No limit on “firm” applies to anyone without that label. It is missing for Dee."]
+    );
+    for word in ["none", "N/A", "-", "Keine"] {
+        let said = cautions(&["Acme", "Bolt", word, word]);
+        assert!(
+            matches!(&said[..], [only] if only.starts_with(&format!("“firm: {word}” counts like any other value"))),
+            "{said:?}"
+        );
+    }
+}
+
+#[test]
+fn a_list_without_people_gets_a_caution() {
+    let contest = Contest::new("Council", CountMethodId::Dhondt, ["Red", "Blue"]);
+    for (if_exhausted, outcome) in [("pass-on", "go to other lists"), ("vacant", "stay vacant")] {
+        let rules = bylaws(json!({"lists": {"if_exhausted": if_exhausted}, "candidates": [{"name": "Ada", "list": "Red"}]}));
+        assert_eq!(
+            english(&rules.cautions(&contest)),
+            [format!("Nobody is named for Blue, so any seats won there {outcome}. Add the people to the labels.")]
+        );
     }
 }
 

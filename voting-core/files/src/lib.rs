@@ -55,7 +55,7 @@ pub use report::{FileCount, FileCountError, FileCounter};
 #[cfg(feature = "tables")]
 pub use source::{OpenError, Source, read};
 
-/// For `voting-core` and `voting-client` only. It may change in any release.
+/// For `voting-core`, `voting-client` and the command line only. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::ledger::{Choice, FirstPreferences, ReadsSelection};
@@ -63,7 +63,7 @@ pub mod internal {
     /// TOML and JSON as people write them.
     #[cfg(feature = "tables")]
     pub mod syntax {
-        pub use crate::syntax::{Flaw, Spot, TWICE, json, tidy, toml, words};
+        pub use crate::syntax::{Flaw, Spot, TWICE, json, shares, tidy, toml, words};
     }
 }
 

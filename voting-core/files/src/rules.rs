@@ -34,6 +34,8 @@ pub use self::error::RulesFileError;
 pub use self::label_use::{check_labels, drop_unused_labels};
 #[cfg(feature = "reports")]
 pub(crate) use self::labels::add_columns;
+#[doc(hidden)]
+pub use self::labels::read_labels_with_notes;
 pub use self::labels::{MAX_LABELS_BYTES, read_labels};
 pub use self::method_name::{MethodName, UnknownMethod};
 
@@ -90,9 +92,10 @@ impl RulesFile {
         };
         // Vacancies follow from the number of candidates, which the next election need not share.
         (file.bylaws.method, file.bylaws.allows_vacancies) = (None, false);
-        // In a run-off, the only candidate whom a condition was about may be gone. A file that kept it would be refused.
+        // In a run-off, the only candidate whom a rule was about may be gone. A file that kept it would be refused.
         let options: Vec<String> = contest.options.iter().map(|option| option.name.clone()).collect();
         label_use::drop_idle_selectors(&mut file.bylaws, &options);
+        label_use::drop_idle_maximums(&mut file.bylaws);
         // So would an unused label that is called like a setting.
         drop_unused_labels(&mut file.bylaws);
         file

@@ -1,6 +1,7 @@
 //! Parses TOML and JSON into the same values, and notes where each of them stands.
 
 pub mod json;
+pub mod shares;
 mod size;
 mod tidy;
 pub mod toml;

@@ -194,7 +194,7 @@ fn positions_give_the_order_of_a_list() {
 #[test]
 fn a_list_without_people_is_named() {
     let (_, notes) = with_labels("name,list\nZoe,Red\nYan,Red\nAbe,Red\n");
-    assert!(notes.contains("`Blue`"), "{notes}");
+    assert!(notes.contains("Nobody is named for Blue,"), "{notes}");
     assert_eq!(with_labels("name,list\nZoe,Red\nYan,Red\nAbe,Blue\n").1, "");
 }
 
@@ -233,7 +233,6 @@ const TABLES: [(&str, &str); 8] = [
     (LISTS, "list,votes\nRed,60\nBlue,33\nGreen,8"),
     (PEOPLE, "list,candidate,votes\nRed,Ada,50\nRed,Bob,30\nBlue,Dan,45"),
 ];
-const LABELS: &str = "name,list\nAda,Red\nBob,Red\nDan,Blue";
 const HEADINGS: [&str; 10] = ["", "Eve", "postal votes", "total", "ward", "comment", "position", "first name", "count", "2019"];
 const CELLS: [&str; 12] = ["1", "2", "7", "40", "xxx", "3 points", "Yes", "+", "Eve", "Red", "Total", "Valid votes"];
 
@@ -274,14 +273,6 @@ proptest! {
     fn an_added_row_is_used_named_or_refused((rules, table) in select(&TABLES[..]), cells in prop::array::uniform3(select(&CELLS[..]))) {
         let changed = with_row(table, &cells);
         prop_assert!(is_accounted_for(rules, table, &changed, &["line 5"]), "{changed}");
-    }
-
-    #[test]
-    fn what_is_added_to_labels_is_used_or_refused(heading in select(&HEADINGS[1..]), cells in prop::array::uniform3(select(&CELLS[..]))) {
-        let before = read_labels(LABELS.as_bytes()).unwrap();
-        for changed in [with_column(LABELS, heading, &cells), with_row(LABELS, &cells)] {
-            prop_assert!(read_labels(changed.as_bytes()).ok().as_ref() != Some(&before), "{changed}");
-        }
     }
 }
 

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 mod accounting;
+mod added_keys;
 mod any_wording;
 mod ballot_records;
 mod ballot_tables;
@@ -17,5 +18,6 @@ mod one_call;
 mod own_rules;
 mod rule_examples;
 mod rules_files;
+mod shares;
 mod sheets;
 mod syntax;

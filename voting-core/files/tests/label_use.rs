@@ -169,3 +169,25 @@ fn a_misspelt_heading_of_a_table_is_suggested() {
     let flaw = check_labels(&file.bylaws_for(&options).unwrap(), &options).unwrap_err();
     assert!(flaw.reason.contains("did you mean `majority needed`?"), "{flaw}");
 }
+
+#[test]
+fn a_misspelt_label_of_a_limit_is_suggested_and_a_reserved_seat_still_counts() {
+    let rules =
+        |limit: &str| format!("limits = [{{ label = 'gender', {limit} }}]\ncandidates = [{{ name = 'Ada', gendre = 'woman' }}]");
+    let error = elected(&rules("at_most = 1"), Edition::LATEST).unwrap_err();
+    assert!(error.contains("did you mean `gendre`?"), "{error}");
+    let reserved = rules("value = 'woman', at_least = 1");
+    assert!(elected(&reserved, Edition::LATEST).is_ok());
+    let note = read(&reserved).note_on_unused_labels(&[]).unwrap();
+    assert!(note.ends_with("The rules ask for `gender`, which nobody has; did you mean `gendre`?"), "{note}");
+}
+
+#[test]
+fn a_maximum_for_a_value_that_nobody_has_is_refused_and_is_not_exported() {
+    let rules = "limits = [{ label = 'firm', value = 'Acne', at_most = 0 }]\ncandidates = [{ name = 'Ada', firm = 'Acme' }]";
+    let error = elected(rules, Edition::LATEST).unwrap_err();
+    assert!(error.contains("would apply to nobody; did you mean `Acme`?"), "{error}");
+    assert_eq!(elected(&rules.replace("Acne", "ACME"), Edition::LATEST).as_deref(), Ok("Bob"));
+    let run_off = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
+    assert_eq!(RulesFile::of(&run_off, &read(rules).bylaws).bylaws.limits, []);
+}

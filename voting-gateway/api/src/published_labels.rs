@@ -12,7 +12,7 @@ const MAX_LISTED: usize = 10;
 /// Whether a limit does nothing but reserve seats for one value. Only those who stand for them need its label.
 #[must_use]
 pub fn is_reserved_seat(limit: &Limit) -> bool {
-    limit.value.is_some() && limit.at_least > 0 && limit.at_most.is_none()
+    limit.reserves_seats() && limit.at_most.is_none()
 }
 
 /// Removes the labels that no count depends on. Returns each, as `born` or `gender=man`, with the names of those who had it.

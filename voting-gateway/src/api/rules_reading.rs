@@ -8,7 +8,7 @@ use voting_api::full::{NewContest, RulesToRead};
 use voting_api::{RulesDocument, RulesReading, awaits_nominations, is_kept_place};
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::election::{Contest, CountMethodId};
-use voting_core::formats::rules::{MethodName, RulesFile, read_labels};
+use voting_core::formats::rules::{MethodName, RulesFile, read_labels_with_notes};
 
 use super::own_rules::{Venue, decided_by, fill_in, fitted};
 use super::questions::{requested_contest, requested_question};
@@ -21,8 +21,9 @@ use crate::rulebook::{in_words, unpublished_labels, unreadable};
 pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     let mut file = file_in(&request)?;
     let mut reading = RulesReading::default();
+    let mut unread = Vec::new();
     if let Some(table) = &request.labels {
-        reading.unused_columns = Some(add_table(&mut file, table)?).filter(|columns| !columns.is_empty());
+        reading.unused_columns = Some(add_table(&mut file, table, &mut unread)?).filter(|columns| !columns.is_empty());
     }
     (reading.document, reading.text) = (RulesDocument::of(&file), file.to_toml());
     reading.contest = decided_by(&file, request.contest.as_ref().map(|contest| contest.method.into()));
@@ -47,6 +48,7 @@ pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     }
     reading.cautions = in_words(&labelled.cautions(&contest), language);
     reading.cautions.extend(unpublished_labels(given.unwrap_or_default(), language));
+    reading.cautions.extend(unread);
     Ok(reading)
 }
 
@@ -63,10 +65,12 @@ fn file_in(request: &RulesToRead) -> Result<RulesFile, Problem> {
     Ok(file)
 }
 
-/// Adds a table of labels in Base64, and returns the headings of the columns that are left out.
-fn add_table(file: &mut RulesFile, table: &str) -> Result<Vec<String>, Problem> {
+/// Adds a table of labels in Base64, and returns the headings of the columns that are left out. `unread` gets a sentence on
+/// whatever was not even read as a label.
+fn add_table(file: &mut RulesFile, table: &str, unread: &mut Vec<String>) -> Result<Vec<String>, Problem> {
     let bytes = STANDARD.decode(table).map_err(|_| Problem::about_field(Code::InvalidRules, "labels", "it is not Base64"))?;
-    let rows = read_labels(&bytes).map_err(|error| unreadable("labels", &error))?;
+    let (rows, notes) = read_labels_with_notes(&bytes).map_err(|error| unreadable("labels", &error))?;
+    unread.extend(notes.iter().map(|note| format!("In the table of labels, {note}.")));
     let mut columns: BTreeSet<String> = rows.iter().flat_map(|row| row.labels.keys().cloned()).collect();
     file.add_labels(rows);
     columns.retain(|column| file.bylaws.candidates.iter().all(|candidate| candidate.get(column).is_none()));

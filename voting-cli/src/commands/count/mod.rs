@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use serde_json::json;
 use voting_ballot_files::FileCounter;
+use voting_ballot_files::internal::syntax::shares::parse_share;
 use voting_ballot_files::report::WaitingTie;
 use voting_ballot_files::rules::{MethodName, RulesFile};
 use voting_client::api::AskedFor;
@@ -19,7 +20,6 @@ use crate::naming::find_listed_option;
 use crate::output::{Format, Output, sanitize};
 use crate::own_rules::{HEADING, OwnRules, Quorum, Shared, TieRule, any_methods};
 use crate::rules::{MarkArgs, PaperArgs, QuorumOfChoice, SettingArgs};
-use crate::share::parse_share;
 use crate::{files, open_tie};
 
 /// Count a file of ballots, by any method, without a server

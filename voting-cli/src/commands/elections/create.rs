@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use voting_ballot_files::internal::syntax::shares::parse_share;
 use voting_client::api::motions::put_in_order;
 use voting_core::Timestamp;
 use voting_core::count::bylaws::Bar;
@@ -20,7 +21,6 @@ use crate::output::Output;
 use crate::own_rules;
 use crate::rules::{ProxyArgs, ResultsChoice, RevoteChoice, TimingChoice, TrusteeArgs};
 use crate::session::now;
-use crate::share::parse_share;
 
 /// The default of --closes, from now.
 const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);

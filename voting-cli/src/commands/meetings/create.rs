@@ -1,5 +1,6 @@
 //! `voting meetings create`: a draft meeting.
 
+use voting_ballot_files::internal::syntax::shares::parse_attendance;
 use voting_client::api::full::NewMeeting;
 use voting_client::api::{Fraction, MajorityComparison, MeetingRules, QuorumRule, Scale, SecrecyRule};
 use voting_client::naming::is_same_title;
@@ -15,7 +16,6 @@ use crate::exit::Result;
 use crate::local_time::parse_time;
 use crate::partner;
 use crate::rules::{ProxyArgs, SealingArgs};
-use crate::share::parse_attendance;
 
 const HEADING: &str = "Further rules";
 

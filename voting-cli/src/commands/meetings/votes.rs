@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use voting_ballot_files::internal::syntax::shares::parse_share;
 use voting_client::api::full::{self, NewElection, NewVote, NextVote};
 use voting_client::api::motions::put_in_order;
 use voting_client::api::{ForAgainst, SecrecyRule, TimingRule, VoteObstacle, VoteTime};
@@ -26,7 +27,6 @@ use crate::output::Output;
 use crate::own_rules::HEADING;
 use crate::question::indented;
 use crate::rules::{KeepChoice, RevoteChoice};
-use crate::share::parse_share;
 use crate::vote_numbers::ambiguity;
 
 /// Put a question to the meeting (organisers).

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use voting_ballot_files::internal::syntax::shares::parse_share;
 use voting_client::api::{CalledPost, MemberGroup, NominationCall, NominationRules, SupporterShare, TooFewCandidates};
 use voting_core::{ElectionId, Timestamp};
 use voting_count::Comparison;
@@ -13,7 +14,6 @@ use crate::exit::{CliError, Result};
 use crate::local_time::parse_time;
 use crate::meeting::find_vote;
 use crate::naming::{find_question, resolve};
-use crate::share::parse_share;
 use crate::state;
 
 /// Call for nominations, or change the call (organisers).

@@ -39,9 +39,13 @@ impl<'a> Reading<'a> {
             Err(flaw) => (Bylaws::default(), Some(flaw)),
         };
         bylaws.allows_vacancies = is_checked && usize::from(contest.seats) > options.len() && !method.is_list_method();
-        let flaw = flaw.or_else(|| if is_checked { bylaws.check(&contest).err() } else { bylaws.check_alone(rules.seats).err() });
         let flaw = flaw.or_else(|| if is_checked { check_labels(&bylaws, &options).err() } else { None });
-        let cautions = if is_checked { bylaws.cautions(&contest).iter().map(ToString::to_string).collect() } else { Vec::new() };
+        let flaw = flaw.or_else(|| if is_checked { bylaws.check(&contest).err() } else { bylaws.check_alone(rules.seats).err() });
+        let mut cautions: Vec<String> = Vec::new();
+        if is_checked {
+            cautions.extend(bylaws.cautions(&contest).iter().map(ToString::to_string));
+            cautions.extend(rules.note_on_unused_list(&options));
+        }
         let sentences = bylaws.sentences(&contest, rules.by_head).iter().map(ToString::to_string).collect();
         Self { rules, sentences, is_checked, cautions, flaw }
     }

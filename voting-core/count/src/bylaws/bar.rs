@@ -7,7 +7,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use thiserror::Error;
 
-use crate::required::{comparison, fraction};
+use crate::share_text::{comparison, fraction};
 use crate::{Comparison, RequiredMajority};
 
 /// The largest numerator or denominator: enough for a percentage with four decimals.

@@ -8,6 +8,7 @@ use crate::{BallotForm, Contest, CountMethodId};
 
 impl Bylaws {
     /// Checks new bylaws: a count can apply them, they do not contradict each other, and every label that they use exists.
+    /// A reserved seat for which nobody stands only gets a [caution](Bylaws::cautions).
     ///
     /// # Errors
     /// The first [`Flaw`] found.
@@ -16,7 +17,9 @@ impl Bylaws {
         self.check_spellings()?;
         for (at, limit) in self.limits.iter().enumerate() {
             let field = format!("limits[{at}]");
-            self.check_label(&limit.label, &field)?;
+            if !limit.reserves_seats() {
+                self.check_label(&limit.label, &field)?;
+            }
             self.check_meant(limit, &field)?;
         }
         self.check_minimums(contest.seats)?;

@@ -80,6 +80,13 @@ impl Limit {
         Self { value: Some(value.into()), ..self }
     }
 
+    /// Whether it reserves seats for one value. Only those who stand for them need the label, and it may be that nobody does.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn reserves_seats(&self) -> bool {
+        self.value.is_some() && self.at_least > 0
+    }
+
     /// Returns the seats that sitting members with this value hold.
     #[must_use]
     pub fn held_by(&self, value: &str) -> u16 {

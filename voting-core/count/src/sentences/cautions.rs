@@ -3,9 +3,9 @@
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
-use super::Sentence;
 use super::phrases::{Context, grouped, some_of, tag};
-use crate::bylaws::{Base, Condition, Measure, TieStep};
+use super::{Argument, Sentence};
+use crate::bylaws::{Base, Condition, IfExhausted, Measure, TieStep};
 use crate::question::{Meaning, meaning};
 use crate::{CountMethodId, Role};
 
@@ -13,6 +13,26 @@ use crate::{CountMethodId, Role};
 const MAX_CAUTIONS: usize = 10;
 /// Shorter words are codes, such as `F` and `M`, which differ by one letter on purpose.
 const MIN_LETTERS: usize = 3;
+/// What people write to say that there is no value, in lower case.
+const NO_VALUE: [&str; 17] = [
+    "-",
+    "–",
+    "—",
+    "?",
+    "none",
+    "n/a",
+    "nil",
+    "null",
+    "unknown",
+    "unaffiliated",
+    "kein",
+    "keine",
+    "keiner",
+    "aucun",
+    "aucune",
+    "ninguno",
+    "ninguna",
+];
 /// The condition as a rules file has it, in every language.
 const MORE_YES_THAN_NO: &str = r#"measure = "votes", needs = "more than 1/2", of = "for-and-against""#;
 
@@ -27,11 +47,52 @@ impl Context<'_> {
         let lists = bylaws.lists.iter().filter(|_| bylaws.ballot.is_for_people_on_lists());
         let used = grouped(of_limits.chain(of_conditions).chain(lists.map(|lists| (lists.label.as_str(), None))));
         let mut cautions: Vec<_> = used.into_iter().flat_map(|(label, named)| self.spellings(label, &named)).collect();
+        cautions.extend(self.gaps_in_limit_labels());
         cautions.extend(self.gaps_in_tie_labels());
+        cautions.extend(self.lists_without_people());
         cautions.extend(self.lets_the_rejected_win().then(|| Sentence::new("caution-more-no").with("condition", MORE_YES_THAN_NO)));
         cautions.extend(self.keeps_ties_from_a_person().then(|| Sentence::new("caution-no-tie")));
         cautions.extend(self.rejections());
         cautions
+    }
+
+    /// A limit for each value passes over those who have none, and takes "none" for one more value.
+    fn gaps_in_limit_labels(self) -> Vec<Sentence> {
+        let mut cautions = Vec::new();
+        let for_each_value = self.bylaws.limits.iter().filter(|limit| limit.value.is_none());
+        for (label, _) in grouped(for_each_value.map(|limit| (limit.label.as_str(), limit))) {
+            let values = self.values(label);
+            let without = self.without(label);
+            if !without.is_empty() && !values.is_empty() {
+                cautions.push(Sentence::new("caution-no-limit").with("label", label).with("names", some_of(without)));
+            }
+            // Beside "+", a dash is a value.
+            let has_words = values.iter().any(|(value, _)| value.contains(char::is_alphanumeric));
+            for (value, _) in values {
+                if has_words && NO_VALUE.contains(&value.to_lowercase().as_str()) {
+                    cautions.push(Sentence::new("caution-no-value").with("tag", tag(label, value)));
+                }
+            }
+        }
+        cautions
+    }
+
+    /// Names the lists that stand, but have nobody to take a seat.
+    fn lists_without_people(self) -> Option<Sentence> {
+        let bylaws = self.bylaws;
+        let lists = bylaws.lists.as_ref()?;
+        if bylaws.ballot.is_for_people_on_lists() || bylaws.candidates.is_empty() {
+            return None;
+        }
+        let mut empty = Vec::new();
+        for ((index, option), role) in (0_u16..).zip(&self.contest.options).zip(self.contest.roles(bylaws)) {
+            let has_people = bylaws.candidates.iter().any(|person| bylaws.list_of(person) == Some(option.name.as_str()));
+            if role == Role::List && !has_people && !self.contest.withdrawn.contains(&index) {
+                empty.push(Argument::from(option.name.as_str()));
+            }
+        }
+        let id = if lists.if_exhausted == IfExhausted::PassOn { "caution-empty-list-pass-on" } else { "caution-empty-list-vacant" };
+        (!empty.is_empty()).then(|| Sentence::new(id).with("names", some_of(empty)))
     }
 
     fn gaps_in_tie_labels(self) -> Vec<Sentence> {
@@ -74,9 +135,10 @@ impl Context<'_> {
     fn spellings(self, label: &str, named: &[Option<&str>]) -> Vec<Sentence> {
         let mut values: Vec<&str> = self.values(label).into_iter().map(|(value, _)| value).collect();
         let mut cautions = Vec::new();
-        // A limit on a label that nobody has is refused. A condition is not, if nominations or a run-off have made the ballot.
-        let is_of_limit = self.bylaws.limits.iter().any(|limit| limit.label == label);
-        let has_candidates = !values.is_empty() || (!is_of_limit && !self.contest.options.is_empty());
+        // A limit on a label that nobody has is refused, unless it reserves seats. A condition is not, if nominations or a run-off
+        // have made the ballot.
+        let is_refused = self.bylaws.limits.iter().any(|limit| limit.label == label && !limit.reserves_seats());
+        let has_candidates = !values.is_empty() || (!is_refused && !self.contest.options.is_empty());
         let held = self.bylaws.limits.iter().filter(|limit| limit.label == label).flat_map(|limit| limit.held.keys());
         for value in named.iter().flatten().copied().chain(held.map(String::as_str)) {
             if !values.contains(&value) {

@@ -53,7 +53,7 @@ pub(crate) use answers::{Side, are_two_sides, side_among};
 use input::Input;
 #[cfg(feature = "reports")]
 pub(crate) use non_votes::has_non_votes;
-pub(crate) use table::people;
+pub(crate) use table::{Account, people};
 
 /// A text format's detector and reader.
 type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &ReadOptions) -> Result<BallotFile, ReadError>);

@@ -3,14 +3,14 @@
 mod decisions;
 mod reading;
 
-use voting_count::bylaws::{BallotKind, Base, Bylaws, Flaw, IfExhausted, Measure};
-use voting_count::{BallotBox, Ballots, Contest, CountMethodId, Edition, Role, Rules, RulesError, Ties};
+use voting_count::bylaws::{BallotKind, Base, Bylaws, Flaw, Measure};
+use voting_count::{BallotBox, Ballots, Contest, CountMethodId, Edition, Rules, RulesError, Ties};
 
 pub use self::decisions::WaitingTie;
 use super::explained::Explained;
 use super::file_count::roles;
 use super::{FileCount, FileCountError, Result, by_lists};
-use crate::ballots::{Format, Note, listed};
+use crate::ballots::{Format, Note};
 use crate::rules::{RulesFile, check_labels};
 use crate::source::Source;
 
@@ -99,6 +99,7 @@ impl FileCounter {
                 contest.withdrawn.push(option);
             }
         }
+        source.file.notes.extend(self.file.note_on_unused_list(&source.file.candidates).map(Note));
         source.file.notes.extend(notes(&bylaws, &contest, self.edition));
     }
 
@@ -212,50 +213,11 @@ impl FileCounter {
 }
 
 fn notes(bylaws: &Bylaws, contest: &Contest, edition: Edition) -> Vec<Note> {
-    // An answer needs no labels.
-    let mut options = Vec::new();
-    for (option, role) in contest.options.iter().zip(contest.roles(bylaws)) {
-        if matches!(role, Role::Person | Role::List) {
-            options.push(option.name.clone());
-        }
-    }
-    let mut labels: Vec<&str> =
-        bylaws.limits.iter().filter(|limit| limit.value.is_none()).map(|limit| limit.label.as_str()).collect();
-    labels.dedup();
-    let unlabelled = |label: &str| {
-        let lacks_it = |name: &&String| bylaws.labels_of(name).and_then(|labels| labels.get(label)).is_none();
-        let names: Vec<String> = options.iter().filter(lacks_it).cloned().collect();
-        (1..options.len())
-            .contains(&names.len())
-            .then(|| format!("no `{label}` is given for {}, so no limit on it applies to them", listed(&names)))
-    };
     let one_office = "a file has one question, so nobody is known to hold another office; count those who do as withdrawn";
     let mut cautions = bylaws.cautions(contest);
     // The first edition counts *None of the above* like a candidate.
     cautions.retain(|caution| edition != Edition::First || caution.id() != "caution-none-of-these");
     // In a file, "Abstain" is an option only for those who have asked for that.
     cautions.retain(|caution| caution.id() != "caution-abstention");
-    labels
-        .into_iter()
-        .filter_map(unlabelled)
-        .chain(lists_without_people(bylaws, contest))
-        .chain(cautions.iter().map(ToString::to_string))
-        .chain(bylaws.one_office.then(|| one_office.to_owned()))
-        .map(Note)
-        .collect()
-}
-
-/// Names the lists that stand, but have nobody to take a seat.
-fn lists_without_people(bylaws: &Bylaws, contest: &Contest) -> Option<String> {
-    let lists = bylaws.lists.as_ref().filter(|_| !bylaws.ballot.is_for_people_on_lists() && !bylaws.candidates.is_empty())?;
-    let mut empty = Vec::new();
-    for ((index, option), role) in (0u16..).zip(&contest.options).zip(contest.roles(bylaws)) {
-        let has_people = bylaws.candidates.iter().any(|person| bylaws.list_of(person) == Some(option.name.as_str()));
-        if role == Role::List && !has_people && !contest.withdrawn.contains(&index) {
-            empty.push(option.name.clone());
-        }
-    }
-    let outcome = if lists.if_exhausted == IfExhausted::PassOn { "go to other lists" } else { "stay vacant" };
-    (!empty.is_empty())
-        .then(|| format!("nobody is named for {}, so any seats won there {outcome}; add the people to the labels", listed(&empty)))
+    cautions.iter().map(ToString::to_string).chain(bylaws.one_office.then(|| one_office.to_owned())).map(Note).collect()
 }

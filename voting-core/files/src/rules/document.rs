@@ -1,5 +1,7 @@
 //! Reads and writes the text of a file of rules.
 
+use std::collections::BTreeMap;
+
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value};
@@ -93,6 +95,7 @@ impl RulesFile {
         for suspect in &suspects {
             suspect.check_use(&file.bylaws)?;
         }
+        file.check_labels_differ()?;
         file.check_ranges().map(|()| file)
     }
 
@@ -101,6 +104,20 @@ impl RulesFile {
     pub fn to_toml(&self) -> String {
         // TOML can hold every value that rules have.
         toml::to_string(self).unwrap_or_default()
+    }
+
+    /// Labels are matched whatever their capitals, so one of `Employer` and `employer` would be lost.
+    fn check_labels_differ(&self) -> Result<(), RulesFileError> {
+        for (at, candidate) in self.bylaws.candidates.iter().enumerate() {
+            let mut seen = BTreeMap::new();
+            for (label, value) in &candidate.labels {
+                if seen.insert(label.to_lowercase(), value).is_some_and(|other| other != value) {
+                    let reason = format!("this candidate has the label `{}` twice, with different capitals; keep one", cut(label));
+                    return Err(RulesFileError::new(reason).of_field(&format!("candidates[{at}]")));
+                }
+            }
+        }
+        Ok(())
     }
 
     fn check_ranges(&self) -> Result<(), RulesFileError> {
@@ -132,8 +149,13 @@ fn plain(value: &Value, depth: usize) -> Result<Value, RulesFileError> {
         Value::String(text) => tidy(text).into(),
         Value::Array(items) => Value::Array(items.iter().map(|item| plain(item, depth + 1)).collect::<Result<_, _>>()?),
         Value::Object(keys) => {
-            let given = keys.iter().filter(|(_, value)| !value.is_null());
-            Value::Object(given.map(|(key, value)| Ok((tidy(key), plain(value, depth + 1)?))).collect::<Result<_, _>>()?)
+            let mut copy = Map::new();
+            for (key, value) in keys.iter().filter(|(_, value)| !value.is_null()) {
+                if copy.insert(tidy(key), plain(value, depth + 1)?).is_some() {
+                    return Err(RulesFileError::new(format_args!("the key `{}` appears twice", cut(&tidy(key)))));
+                }
+            }
+            Value::Object(copy)
         }
         other => other.clone(),
     })

@@ -4,11 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use voting_count::bylaws::{Bylaws, Flaw, Labelled, Lists, TieStep};
+use voting_count::bylaws::{Bylaws, Flaw, Labelled, Limit, Lists, TieStep};
 use voting_count::text::join_with_and;
 
 use super::RulesFile;
-use super::spellings::{key, used_labels};
+use super::spellings::{key, labels_of_rules, used_labels};
 use crate::syntax::words::{cut, nearest};
 
 /// The most labels or values that a message lists.
@@ -17,7 +17,8 @@ const MAX_LISTED: usize = 10;
 /// Checks rules that somebody has typed against the options of a complete ballot.
 ///
 /// # Errors
-/// A [`Flaw`] if a condition's `only` or `except` selects nobody, or if a step for ties would compare numbers with dates.
+/// A [`Flaw`] if a condition's `only` or `except` selects nobody, if a maximum is for nobody, if a rule's label is misspelt, or if a
+/// step for ties would compare numbers with dates.
 #[doc(hidden)]
 pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
     for (at, condition) in bylaws.conditions.iter().enumerate() {
@@ -28,9 +29,23 @@ pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
             }
         }
     }
+    for (at, limit) in bylaws.limits.iter().enumerate() {
+        if limit.reserves_seats() {
+            continue;
+        }
+        let field = format!("limits[{at}]");
+        check_spelling(bylaws, &limit.label).map_err(|reason| Flaw::new(field.as_str(), reason))?;
+        if let Some(value) = value_of_nobody(bylaws, limit) {
+            let advice = advice(value, values_of(bylaws, &limit.label), "its values are");
+            let reason =
+                format!("no candidate has `{}={}`, so this maximum would apply to nobody; {advice}", cut(&limit.label), cut(value));
+            return Err(Flaw::new(field, reason));
+        }
+    }
     for (at, step) in bylaws.ties.iter().enumerate() {
         if let TieStep::Lowest(label) = step {
-            check_comparable(bylaws, label).map_err(|reason| Flaw::new(format!("ties[{at}]"), reason))?;
+            let checked = check_spelling(bylaws, label).and_then(|()| check_comparable(bylaws, label));
+            checked.map_err(|reason| Flaw::new(format!("ties[{at}]"), reason))?;
         }
     }
     Ok(())
@@ -60,16 +75,45 @@ impl RulesFile {
         let mut seen: BTreeSet<String> = used_labels(&self.bylaws).iter().map(|label| key(label)).collect();
         let given = self.bylaws.candidates.iter().chain(table).flat_map(|candidate| candidate.labels.keys());
         let mut unused = Vec::new();
-        for label in given {
+        for label in given.clone() {
             if seen.insert(key(label)) {
-                unused.push(format!("`{}`", cut(label)));
+                unused.push(label.as_str());
             }
         }
-        match unused.as_slice() {
-            [] => None,
-            [label] => Some(format!("no rule uses the label {label}, so it is left out")),
-            labels => Some(format!("no rule uses the labels {}, so they are left out", join_with_and(labels))),
+        let quoted: Vec<String> = unused.iter().map(|label| format!("`{}`", cut(label))).collect();
+        let note = match quoted.as_slice() {
+            [] => return None,
+            [label] => format!("no rule uses the label {label}, so it is left out"),
+            labels => format!("no rule uses the labels {}, so they are left out", join_with_and(labels)),
+        };
+        let given: BTreeSet<String> = given.map(|label| key(label)).collect();
+        for wanted in labels_of_rules(&self.bylaws) {
+            if !given.contains(&key(&wanted))
+                && let Some(near) = nearest(&wanted, &unused)
+            {
+                return Some(format!(
+                    "{note}. The rules ask for `{}`, which nobody has; did you mean `{}`?",
+                    cut(&wanted),
+                    cut(near)
+                ));
+            }
         }
+        Some(note)
+    }
+
+    /// Returns such a sentence for the label `list`, which is needed only if these `options` are the lists.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn note_on_unused_list(&self, options: &[String]) -> Option<String> {
+        let mut bylaws = self.bylaws_for(options).ok()?;
+        let label = Lists::default().label;
+        let is_given = |bylaws: &Bylaws| bylaws.candidates.iter().any(|candidate| candidate.get(&label).is_some());
+        if options.is_empty() || bylaws.lists.is_some() || !is_given(&bylaws) {
+            return None;
+        }
+        drop_unused_labels(&mut bylaws);
+        (!is_given(&bylaws))
+            .then(|| "the seats do not go to lists, and no rule uses the label `list`, so it is left out".to_owned())
     }
 }
 
@@ -90,6 +134,26 @@ pub(super) fn drop_idle_selectors(bylaws: &mut Bylaws, options: &[String]) {
     bylaws.conditions = conditions;
 }
 
+/// Removes the maximums that [`check_labels`] would refuse. They bind nobody.
+pub(super) fn drop_idle_maximums(bylaws: &mut Bylaws) {
+    let kept: Vec<Limit> = bylaws.limits.iter().filter(|limit| value_of_nobody(bylaws, limit).is_none()).cloned().collect();
+    if kept.is_empty() {
+        bylaws.stv_limits = None;
+    }
+    bylaws.limits = kept;
+}
+
+/// Returns the value of a maximum, if candidates have its label but none has this value.
+fn value_of_nobody<'a>(bylaws: &Bylaws, limit: &'a Limit) -> Option<&'a str> {
+    let value = limit.value.as_deref()?;
+    let values = values_of(bylaws, &limit.label);
+    (!limit.reserves_seats() && !values.is_empty() && !values.contains(value)).then_some(value)
+}
+
+fn values_of<'a>(bylaws: &'a Bylaws, label: &str) -> BTreeSet<&'a str> {
+    bylaws.candidates.iter().filter_map(|candidate| candidate.get(label)).collect()
+}
+
 /// A plain name is left for [`Bylaws::check`] to judge.
 fn selects_nobody(bylaws: &Bylaws, options: &[String], item: &str) -> bool {
     let Some((label, value)) = item.split_once('=') else { return false };
@@ -107,7 +171,7 @@ fn why_nobody(bylaws: &Bylaws, field: &str, item: &str) -> String {
     if bylaws.lists.is_some() {
         return format!("`{}` cannot select a list, because only its people have labels, so {effect}; name the list", cut(item));
     }
-    let values: BTreeSet<&str> = bylaws.candidates.iter().filter_map(|candidate| candidate.get(label)).collect();
+    let values = values_of(bylaws, label);
     if values.contains(value) {
         return format!("nobody with `{}` is on the ballot, so {effect}; check the names beside the labels", cut(item));
     }
@@ -132,6 +196,21 @@ fn advice(typed: &str, known: BTreeSet<&str>, introduction: &str) -> String {
     }
     let listed: Vec<String> = known.iter().take(MAX_LISTED).map(|word| format!("`{}`", cut(word))).collect();
     format!("{introduction} {}. Correct the spelling, or remove the rule", join_with_and(&listed))
+}
+
+/// [`Bylaws::check`] refuses any label that nobody has, but cannot suggest another.
+fn check_spelling(bylaws: &Bylaws, label: &str) -> Result<(), String> {
+    let given: BTreeSet<&str> =
+        bylaws.candidates.iter().flat_map(|candidate| candidate.labels.keys()).map(String::as_str).collect();
+    let given: Vec<&str> = given.into_iter().collect();
+    match nearest(label, &given) {
+        Some(near) if !given.contains(&label) => Err(format!(
+            "no candidate has the label `{}`, so this rule would do nothing; did you mean `{}`?",
+            cut(label),
+            cut(near)
+        )),
+        _ => Ok(()),
+    }
 }
 
 /// The count puts shorter values first, so every year would come before every date.

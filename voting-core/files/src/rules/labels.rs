@@ -9,6 +9,7 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 use super::spellings::{Spellings, key};
 use super::{RulesFileError, dates};
 use crate::ballots::people::{MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
+use crate::ballots::{Account, Note};
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
@@ -27,6 +28,15 @@ const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
 /// # Errors
 /// [`RulesFileError`] with the line.
 pub fn read_labels(bytes: &[u8]) -> Result<Vec<Labelled>, RulesFileError> {
+    read_labels_with_notes(bytes).map(|(people, _)| people)
+}
+
+/// Like [`read_labels`], and also names the columns and rows that it leaves out.
+///
+/// # Errors
+/// [`RulesFileError`] with the line.
+#[doc(hidden)]
+pub fn read_labels_with_notes(bytes: &[u8]) -> Result<(Vec<Labelled>, Vec<Note>), RulesFileError> {
     if bytes.len() > MAX_LABELS_BYTES {
         return Err(RulesFileError::new(format_args!("a table of labels can have at most {} MiB", MAX_LABELS_BYTES >> 20)));
     }
@@ -55,10 +65,35 @@ pub fn read_labels(bytes: &[u8]) -> Result<Vec<Labelled>, RulesFileError> {
     if people.is_empty() {
         return Err(RulesFileError::new("the table has headings, but no candidates below them").at(head.line()));
     }
-    add_columns(&mut people, &rows, head, &name_columns)?;
+    let mut used = add_columns(&mut people, &rows, head, &name_columns)?;
+    used.extend(name_columns);
     let order = by_position(head, &rows, list_column(head, "list"))
         .map_err(|error| RulesFileError::new(&error.what).at(error.line.unwrap_or(head.line())))?;
-    Ok(order.into_iter().map(|at| people[at].clone()).collect())
+    let mut notes = notes(&table, head, &rows, &used);
+    if !table.is_text() && Table::sheets(bytes).is_ok_and(|sheets| sheets.len() > 1) {
+        notes.push(Note("only the first sheet is read".to_owned()));
+    }
+    Ok((order.into_iter().map(|at| people[at].clone()).collect(), notes))
+}
+
+/// Accounts for what is not among the `rows` and the `used` columns.
+fn notes(table: &Table, head: Row<'_>, rows: &[Row<'_>], used: &[usize]) -> Vec<Note> {
+    // In a workbook, a row may be longer than the headings.
+    let width = rows.iter().map(|row| row.len()).fold(head.len(), usize::max);
+    let mut account = Account::new((0..width).map(|column| head.cell(column)));
+    account.use_columns(|column, _| used.contains(&column));
+    for row in rows {
+        account.use_row(|column| row.cell(column).is_empty());
+    }
+    if table.rows().any(|row| row.line() < head.line()) {
+        account.remark(format!("line {} is read as the headings, and nothing above it is read", head.line()));
+    }
+    if let Some(again) = table.rows().find(|row| row.line() > head.line() && row.cells().eq(head.cells())) {
+        account.remark(format!("rows that repeat the headings are not read; the first is line {}", again.line()));
+    }
+    let mut notes = Vec::new();
+    account.close(&mut notes);
+    notes
 }
 
 /// Finds the headings, below any titles.
@@ -79,12 +114,19 @@ fn names_or_first_column(head: Row<'_>, table: &Table) -> Vec<usize> {
     Vec::from_iter((0..head.len()).find(is_filled))
 }
 
-/// Makes a label of every column that has a heading and is not `taken`. Each person has the row at their own index.
-pub(crate) fn add_columns(people: &mut [Labelled], rows: &[Row<'_>], head: Row<'_>, taken: &[usize]) -> Result<(), RulesFileError> {
+/// Makes a label of every column that has a heading and is not `taken`. Each person has the row at their own index. Returns the
+/// columns that it has read.
+pub(crate) fn add_columns(
+    people: &mut [Labelled],
+    rows: &[Row<'_>],
+    head: Row<'_>,
+    taken: &[usize],
+) -> Result<Vec<usize>, RulesFileError> {
     if head.len() > MAX_COLUMNS {
         return Err(RulesFileError::new(format_args!("a table of labels can have at most {MAX_COLUMNS} columns")).at(head.line()));
     }
     let (mut labels, mut spellings) = (Vec::new(), Spellings::default());
+    let mut read = Vec::new();
     for (column, heading) in head.cells().enumerate().filter(|(column, _)| !taken.contains(column)) {
         let label = text(&heading.trim_end_matches([':', '*']).to_lowercase());
         let mut values: Vec<String> = rows.iter().map(|row| text(row.cell(column))).collect();
@@ -100,8 +142,9 @@ pub(crate) fn add_columns(people: &mut [Labelled], rows: &[Row<'_>], head: Row<'
             person.labels.insert(label.clone(), value);
         }
         labels.push(label);
+        read.push(column);
     }
-    Ok(())
+    Ok(read)
 }
 
 fn text(cell: &str) -> String {

@@ -46,14 +46,13 @@ impl RulesFile {
     }
 }
 
-/// Returns the [`key`] of each heading that resembles a label which a condition needs and nobody has. Such a column is kept so that
+/// Returns the [`key`] of each heading that resembles a label which a rule needs and nobody has. Such a column is kept so that
 /// the refusal can suggest it.
 fn misspelt_headings(bylaws: &Bylaws, rows: &[Labelled]) -> Vec<String> {
     let given: BTreeSet<&String> = bylaws.candidates.iter().chain(rows).flat_map(|row| row.labels.keys()).collect();
     let given: Vec<&str> = given.into_iter().map(String::as_str).collect();
     let mut headings = Vec::new();
-    for item in bylaws.conditions.iter().flat_map(|condition| condition.only.iter().chain(&condition.except)) {
-        let Some((label, _)) = item.split_once('=') else { continue };
+    for label in &labels_of_rules(bylaws) {
         if given.iter().all(|heading| key(heading) != key(label)) {
             headings.extend(nearest(label, &given).map(key));
         }
@@ -63,14 +62,17 @@ fn misspelt_headings(bylaws: &Bylaws, rows: &[Labelled]) -> Vec<String> {
 
 /// Returns the labels that the bylaws mention, and those that have a meaning of their own.
 pub(super) fn used_labels(bylaws: &Bylaws) -> Vec<String> {
+    let mut labels = vec![Labelled::PERSON.to_owned(), bylaws.lists.clone().unwrap_or_default().label];
+    labels.extend(labels_of_rules(bylaws));
+    labels
+}
+
+/// Returns the labels that limits, steps for ties and conditions go by.
+pub(super) fn labels_of_rules(bylaws: &Bylaws) -> Vec<String> {
     let selectors = bylaws.conditions.iter().flat_map(|condition| condition.only.iter().chain(&condition.except));
     let for_ties = bylaws.ties.iter().filter_map(|step| if let TieStep::Lowest(label) = step { Some(label.clone()) } else { None });
-    [Labelled::PERSON.to_owned(), bylaws.lists.clone().unwrap_or_default().label]
-        .into_iter()
-        .chain(bylaws.limits.iter().map(|limit| limit.label.clone()))
-        .chain(for_ties)
-        .chain(selectors.filter_map(|item| Some(item.split_once('=')?.0.trim().to_owned())))
-        .collect()
+    let of_limits = bylaws.limits.iter().map(|limit| limit.label.clone());
+    of_limits.chain(for_ties).chain(selectors.filter_map(|item| Some(item.split_once('=')?.0.trim().to_owned()))).collect()
 }
 
 /// Spells each label as the rules do, and each value as the first candidate who has it does.

@@ -1,6 +1,7 @@
 //! JSON. Its parser does not say where values stand, so a second pass over the valid text finds that.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use serde::de::IgnoredAny;
 use serde_json::{Deserializer, Value};
@@ -14,7 +15,12 @@ use super::{Flaw, Spot, size};
 pub fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
     size::check(text, b':')?;
     let value = serde_json::from_str(text).map_err(|error| flaw(text, &error))?;
-    Ok((value, Scanner { text, at: 0 }.spot()))
+    let mut scanner = Scanner { text, at: 0, repeated: None };
+    let root = scanner.spot();
+    match scanner.repeated {
+        Some(span) => Err(Flaw { span, message: "this key appears twice, with different values; keep one".to_owned() }),
+        None => Ok((value, root)),
+    }
 }
 
 fn flaw(text: &str, error: &serde_json::Error) -> Flaw {
@@ -38,6 +44,8 @@ fn flaw(text: &str, error: &serde_json::Error) -> Flaw {
 struct Scanner<'a> {
     text: &'a str,
     at: usize,
+    /// A key that replaces an earlier value. The parser keeps the last one without a word.
+    repeated: Option<Range<usize>>,
 }
 
 impl Scanner<'_> {
@@ -62,13 +70,19 @@ impl Scanner<'_> {
     }
 
     fn parts(&mut self, has_keys: bool) -> BTreeMap<String, Spot> {
-        let mut parts = BTreeMap::new();
+        let mut parts = BTreeMap::<String, Spot>::new();
         self.at += 1;
         while !matches!(self.peek(), None | Some(b'}' | b']')) {
             let first = self.spot();
             if has_keys {
                 let name = self.text.get(first.value.clone()).and_then(|key| serde_json::from_str::<String>(key).ok());
-                parts.insert(name.unwrap_or_default(), Spot { key: first.value, ..self.spot() });
+                let spot = Spot { key: first.value.clone(), ..self.spot() };
+                let written = self.text.get(spot.value.clone());
+                if let Some(earlier) = parts.insert(name.unwrap_or_default(), spot)
+                    && self.text.get(earlier.value) != written
+                {
+                    self.repeated = Some(first.value);
+                }
             } else {
                 parts.insert(parts.len().to_string(), first);
             }

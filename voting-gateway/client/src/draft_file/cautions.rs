@@ -4,7 +4,8 @@ use std::collections::HashMap;
 
 use voting_api::full::NewContest;
 use voting_api::published_labels::note_on_unselected_values;
-use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, read_labels};
+use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, read_labels_with_notes};
+use voting_core::election::CountMethodId;
 
 use super::local_files::{LocalFiles, read_bytes};
 use super::own_rules::rules_of;
@@ -32,11 +33,19 @@ fn unused_labels(question: &NewContest, files: &LocalFiles) -> Option<Vec<String
         Some(_) => return None,
         None => rules_of(question).unwrap_or_default(),
     };
-    let table = match &files.labels {
-        Some(path) if path.is_file() => read_labels(&read_bytes(path, MAX_LABELS_BYTES).ok()?).ok()?,
-        _ => Vec::new(),
+    let (table, unread) = match &files.labels {
+        Some(path) if path.is_file() => read_labels_with_notes(&read_bytes(path, MAX_LABELS_BYTES).ok()?).ok()?,
+        _ => (Vec::new(), Vec::new()),
     };
-    let unused = rules.note_on_unused_labels(&table);
+    let mut notes: Vec<String> = unread.iter().map(|note| format!("in the table of labels, {note}")).collect();
+    notes.extend(rules.note_on_unused_labels(&table));
     rules.add_labels(table);
-    Some(unused.into_iter().chain(note_on_unselected_values(&rules.bylaws)).collect())
+    notes.extend(note_on_unselected_values(&rules.bylaws));
+    let mut options: Vec<String> = question.options.iter().map(|option| option.name.clone()).collect();
+    if options.is_empty() {
+        let present = CountMethodId::from(question.method);
+        options = rules.options(rules.contest_method(Some(present)).unwrap_or(present));
+    }
+    notes.extend(rules.note_on_unused_list(&options));
+    Some(notes)
 }

@@ -5,6 +5,7 @@ mod field;
 mod keys;
 mod mistake;
 mod own_rules;
+mod shares;
 mod table;
 mod translations;
 
@@ -75,6 +76,7 @@ impl Reader<'_> {
         if let Some(most) = table.fields.get_mut("proxies").filter(|proxies| proxies.is_number()) {
             *most = json!({"most_held": most.clone()});
         }
+        shares::proxy_percent(&mut table)?;
         let contests = table.items("contests")?;
         let candidates = table.item("candidates").filter(|(names, _)| *names != json!([]));
 
@@ -141,7 +143,7 @@ impl Reader<'_> {
         match table.finish() {
             Err(mistake) if self.is_json && mistake.is_unknown_key() => {
                 let Ok(model) = serde_json::from_value(Value::Object(table.fields.clone())) else { return Err(mistake) };
-                self.reading.ignored.push(keys::worded(mistake));
+                self.reading.ignored.extend(table.unknown_keys::<T>().into_iter().map(keys::worded));
                 Ok(model)
             }
             read => read,

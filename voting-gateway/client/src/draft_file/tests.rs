@@ -379,6 +379,71 @@ fn names_that_look_alike_and_unused_labels_get_a_warning() {
     );
 }
 
+#[test]
+fn a_share_is_spelt_as_on_the_command_line() {
+    let text = |line: &str| format!("title = 'A'\n[[contests]]\noptions = ['Ada', 'Bob']\n{line}");
+    for (typed, same) in [
+        ("quorum_percent = '1/2'", "quorum_percent = 50"),
+        ("quorum_percent = '50 %'", "quorum_percent = 50"),
+        ("quorum_percent = 'two-thirds'", "rules.conditions = [{ measure = 'turnout', needs = '2/3' }]"),
+        (
+            "quorum_percent = 66.7\nquorum_of = 'weight'",
+            "rules.conditions = [{ measure = 'turnout', needs = '66,7%', by = 'weight' }]",
+        ),
+        ("majority = 'more than two thirds'", "majority = '>2/3'"),
+    ] {
+        assert_eq!(described(&text(typed)), described(&text(same)), "{typed}");
+    }
+    let refusal = DraftFile::parse(Path::new("board"), text("quorum_percent = 0.5").as_bytes()).unwrap_err();
+    assert!(refusal.to_string().contains("less than one percent"), "{refusal}");
+    let proxies = |share: &str| described(&format!("proxies = {{ most_held = 2, most_percent = {share} }}\n{}", text("")));
+    assert_eq!(proxies("'1/10'"), proxies("10"));
+}
+
+#[test]
+fn an_unneeded_list_gets_a_warning() {
+    let file = parse("title = 'A'\n[[contests]]\noptions = ['Ada', 'Bob']\nrules.candidates = [{ name = 'Ada', list = 'Red' }]");
+    assert_eq!(file.warnings(), ["A: the seats do not go to lists, and no rule uses the label `list`, so it is left out"]);
+}
+
+/// Returns a JSON pointer to each table in a value.
+fn tables_in(value: &Value, pointer: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    if let Value::Object(fields) = value {
+        found.push(pointer.to_owned());
+        for (key, inner) in fields {
+            found.extend(tables_in(inner, &format!("{pointer}/{key}")));
+        }
+    }
+    for (at, inner) in value.as_array().into_iter().flatten().enumerate() {
+        found.extend(tables_in(inner, &format!("{pointer}/{at}")));
+    }
+    found
+}
+
+/// It adds two keys, because the first one that is named must not hide the second.
+#[test]
+fn keys_added_at_any_depth_are_used_named_or_refused() {
+    let keys = ["zzz", "zzzz"];
+    for valid in [everything(), Value::Object(describe(&setup_of(everything())))] {
+        for pointer in tables_in(&valid, "") {
+            let mut changed = valid.clone();
+            for key in keys {
+                changed.pointer_mut(&pointer).unwrap()[key] = json!("x");
+            }
+            for text in [changed.to_string(), write::toml(changed.as_object().unwrap())] {
+                let Ok(file) = DraftFile::parse(Path::new("board"), text.as_bytes()) else { continue };
+                let request = json_body(&file.reading.setup.request).unwrap().to_string();
+                let warnings = file.warnings().join("\n");
+                for key in keys {
+                    let is_used = request.contains(&format!("\"{key}\""));
+                    assert!(is_used || warnings.contains(&format!("`{key}`")), "{key} in {pointer}: {warnings}");
+                }
+            }
+        }
+    }
+}
+
 /// Texts that are composed and trimmed, as a file's are once it is read.
 fn words() -> impl Strategy<Value = String> {
     let awkward = prop::sample::select(vec!['"', '\'', '\\', '\n', '\r', ' ', '#', '=', ',', '}', '“', '\u{7f}', '\u{202e}']);

@@ -22,7 +22,7 @@ pub(crate) struct Account {
 }
 
 impl Account {
-    pub(super) fn new<'a>(headings: impl Iterator<Item = &'a str>) -> Self {
+    pub(crate) fn new<'a>(headings: impl Iterator<Item = &'a str>) -> Self {
         let unread: Vec<(usize, String)> = headings.map(str::to_owned).enumerate().collect();
         let empty = unread.iter().filter(|(_, heading)| heading.is_empty()).map(|(column, _)| *column).collect();
         Self { unread, empty, ..Self::default() }
@@ -34,7 +34,7 @@ impl Account {
     }
 
     /// Records a row that is read, by which of its cells are empty.
-    pub(super) fn use_row(&mut self, is_empty: impl Fn(usize) -> bool) {
+    pub(crate) fn use_row(&mut self, is_empty: impl Fn(usize) -> bool) {
         self.empty.retain(|column| is_empty(*column));
     }
 
@@ -48,7 +48,7 @@ impl Account {
     }
 
     /// Records something that was merged or assumed.
-    pub(super) fn remark(&mut self, text: String) {
+    pub(crate) fn remark(&mut self, text: String) {
         self.remarks.push(Note(text));
     }
 

@@ -29,7 +29,7 @@ mod yes_no;
 use std::collections::HashMap;
 use std::hash::BuildHasher as _;
 
-use self::account::Account;
+pub(crate) use self::account::Account;
 use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};

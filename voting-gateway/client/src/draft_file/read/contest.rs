@@ -9,11 +9,11 @@ use voting_ballot_files::rules::RulesFile;
 use voting_core::Digest;
 use voting_core::count::{MajorityBase, MajorityError, RequiredMajority};
 
-use super::Reader;
 use super::field::model;
 use super::mistake::{Mistake, choices, cut};
 use super::own_rules::{groups, inline_rules, member_group};
 use super::table::{Item, Table};
+use super::{Reader, shares};
 use crate::draft_file::local_files::LocalFiles;
 use crate::draft_file::own_rules::set_rules;
 use crate::draft_file::setup::share_of;
@@ -29,7 +29,14 @@ impl Reader<'_> {
         let (majority, share) = majority(&mut table)?;
         self.translations.take_from_contest(&mut table, at)?;
         table.expand(["audience", "groups"], member_group)?;
-        let rules = self.rules(&mut table, &mut files)?;
+        let mut rules = self.rules(&mut table, &mut files)?;
+        if let Some(quorum) = shares::quorum(&mut table)? {
+            if files.rules.is_some() {
+                let advice = "this is no whole percentage, so put it among the `conditions` of the question's rules";
+                return Err(table.mistake("quorum_percent", advice));
+            }
+            rules.get_or_insert_default().bylaws.conditions.insert(0, quorum);
+        }
         let groups = table.item("groups").map(groups).transpose()?;
         table.fill("method", "plurality");
         table.fill("options", Value::Array(Vec::new()));

@@ -7,6 +7,9 @@ use super::field::{LIST, TABLE, model};
 use super::mistake::Mistake;
 use crate::draft_file::setup::{Fields, below};
 
+/// The most unknown keys of one table that are named. Each takes a reading of the whole table.
+const MAX_UNKNOWN_KEYS: usize = 50;
+
 /// A value, and the way to it.
 pub(super) type Item = (Value, Vec<String>);
 
@@ -91,6 +94,22 @@ impl Table {
         Ok(())
     }
 
+    /// Returns a mistake for each key that the model does not know, at any depth.
+    pub(super) fn unknown_keys<T: DeserializeOwned>(&self) -> Vec<Mistake> {
+        let mut rest = Self { fields: self.fields.clone(), path: self.path.clone(), taken: self.taken.clone() };
+        let mut found = Vec::new();
+        while let Err(mistake) = rest.finish::<T>() {
+            if !mistake.is_unknown_key() || found.len() == MAX_UNKNOWN_KEYS {
+                break;
+            }
+            let mut fields = Value::Object(rest.fields);
+            remove(&mut fields, mistake.path.get(self.path.len()..).unwrap_or_default());
+            rest.fields = if let Value::Object(fields) = fields { fields } else { Fields::new() };
+            found.push(mistake);
+        }
+        found
+    }
+
     /// Reads what is left.
     pub(super) fn finish<T: DeserializeOwned>(&self) -> Result<T, Mistake> {
         model(&Value::Object(self.fields.clone()), &self.path).map_err(|mut mistake: Mistake| {
@@ -99,5 +118,22 @@ impl Table {
             }
             mistake
         })
+    }
+}
+
+/// Removes the key that a path ends in.
+fn remove(value: &mut Value, path: &[String]) {
+    let Some((step, rest)) = path.split_first() else { return };
+    let inner = match value {
+        Value::Object(fields) if rest.is_empty() => {
+            fields.remove(step);
+            return;
+        }
+        Value::Object(fields) => fields.get_mut(step),
+        Value::Array(items) => items.get_mut(step.parse::<usize>().unwrap_or(usize::MAX)),
+        _ => None,
+    };
+    if let Some(inner) = inner {
+        remove(inner, rest);
     }
 }

@@ -1,4 +1,4 @@
-//! Reads the options that take a share, with the spellings of a rules file: `1/3`, `25%`, `12,5 %` or `more-than-1/2`.
+//! Reads the options and keys that take a share, with the spellings of a [`Bar`]: `1/3`, `25%`, `12,5 %` or `more-than-1/2`.
 //!
 //! A bare number is refused, since 4 could mean people, votes or percent. An option that has always read it as a percentage
 //! uses [`parse_share_or_percent`].
@@ -7,7 +7,10 @@ use voting_count::bylaws::Bar;
 use voting_count::{Comparison, RequiredMajority};
 
 /// Parses a share from none to all.
-pub(crate) fn parse_share(text: &str) -> Result<Bar, String> {
+///
+/// # Errors
+/// What to write instead.
+pub fn parse_share(text: &str) -> Result<Bar, String> {
     match text.parse::<Bar>() {
         Ok(bar) if is_share(bar) => Ok(bar),
         _ => Err("write a share, such as 4/100, 4% or more-than-1/2".to_owned()),
@@ -18,25 +21,35 @@ fn is_share(bar: Bar) -> bool {
     bar.denominator().is_some_and(|whole| bar.needed(whole.into()) <= u128::from(whole))
 }
 
-/// Whether the text is written as neither a fraction nor a percentage.
-pub(crate) fn is_bare(text: &str) -> bool {
-    !text.contains(['/', '%'])
+/// Whether the text ends in a number that is neither a fraction nor a percentage.
+#[must_use]
+pub fn is_bare(text: &str) -> bool {
+    !text.contains(['/', '%']) && !text.trim_end().ends_with(char::is_alphabetic)
 }
 
 /// Like [`parse_share`], but a bare number is a percentage.
-pub(crate) fn parse_share_or_percent(text: &str) -> Result<Bar, String> {
+///
+/// # Errors
+/// What to write instead.
+pub fn parse_share_or_percent(text: &str) -> Result<Bar, String> {
     if is_bare(text) { parse_share(&format!("{text}%")) } else { parse_share(text) }
 }
 
 /// Parses a share of a meeting's members or votes, which the ledger keeps in the form of a majority.
-pub(crate) fn parse_attendance(text: &str) -> Result<RequiredMajority, String> {
+///
+/// # Errors
+/// What to write instead.
+pub fn parse_attendance(text: &str) -> Result<RequiredMajority, String> {
     let share = parse_share(text)?;
     let majority = share.to_string().parse::<RequiredMajority>();
     majority.map_err(|_| "write a share above 0, as a percentage with at most two decimals or a fraction such as 1/3".to_owned())
 }
 
 /// Parses a share that is kept as a whole percentage from 1 to 100.
-pub(crate) fn parse_whole_percent(text: &str) -> Result<u8, String> {
+///
+/// # Errors
+/// What to write instead.
+pub fn parse_whole_percent(text: &str) -> Result<u8, String> {
     let refusal = || "write a whole percentage from 1 to 100, such as 10, 10% or 1/10".to_owned();
     let share = parse_share_or_percent(text).map_err(|_| refusal())?;
     // This is rounded up, so it is compared with the share below.
