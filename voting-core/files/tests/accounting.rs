@@ -5,6 +5,7 @@ use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 use voting_ballot_files::ballots::{Ballots, Meanings};
 use voting_ballot_files::rules::{RulesFile, read_labels};
+use voting_ballot_files::workbooks::{Value, xlsx};
 use voting_ballot_files::{FileCounter, ReadOptions, Source};
 use voting_count::{CountMethodId, Rules};
 
@@ -48,6 +49,11 @@ fn check(rules: &str, table: &str, elected: &str, note: &str) {
 fn refused(rules: &str, table: &str, cause: &str) {
     let error = read(&mut counter(rules), table, &ReadOptions::default()).map(|source| source.file).unwrap_err();
     assert!(error.contains(cause), "{table}\n{error}");
+}
+
+fn with_candidates(rules: &str, table: &str, names: &[&str]) -> String {
+    let options = ReadOptions { candidates: names.iter().map(|name| (*name).to_owned()).collect(), ..ReadOptions::default() };
+    count_with(counter(rules), table, &options).0
 }
 
 #[test]
@@ -126,6 +132,8 @@ fn no_subtotal_is_elected() {
     refused(PEOPLE, "list,candidate,votes\nRed,Ada,50\nRed,Bob,30\nRed,Total Red,90\n", "it has 90 votes and its rows have 80");
     refused(LISTS, "list,candidate,votes\nRed,Ada,50\nRed,Bob,30\nRed,Total Red,90\n", "it has 90 votes");
     check(PEOPLE, "list,candidate,votes\nRed,,80\nRed,Ada,50\nRed,Bob,30\nBlue,,65\nBlue,Dan,65\n", "Ada; Dan", "line 2, 5");
+    let alone = "list,candidate,votes\nRed,Ada,50\nRed,,10\nRed,Total Red,60\nBlue,Dan,65\n";
+    check("method = 'dhondt'", alone, "Blue", "not ballots: line 4");
     check(LISTS, "status,list,votes\nValid votes,Red,60\nValid votes,Blue,33\n", "Blue; Red", "not read: status");
     for row in ["Valid votes,93", "Gültige Stimmen,93", "Total votes cast,95", "Electorate,200"] {
         check(LISTS, &format!("list,votes\nRed,60\nBlue,33\n{row}\n"), "Blue; Red", "not ballots: line 4");
@@ -134,7 +142,6 @@ fn no_subtotal_is_elected() {
     refused(LISTS, "list,votes\nRed,60\nBlue,33\nTotal of both,93\n", "could be a name, or the total");
     check("", "option,votes\nAbba,6\nTotal Eclipse,9\n", "Total Eclipse", "is counted as a name");
     check("", "rank1,count\nAbba,6\nTotal Eclipse,6\nTurnout,7\n", "Turnout", "");
-    check("", "option,votes\nAda,6\nBob,3\nZusammen,9\n", "Zusammen", "as many votes as the rows above it");
 }
 
 #[test]
@@ -146,7 +153,19 @@ fn a_last_row_that_equals_the_others_is_refused() {
     let named = ReadOptions { candidates: ["Red", "Blue", "Alle"].map(str::to_owned).to_vec(), ..ReadOptions::default() };
     assert_eq!(count_with(counter("method = 'dhondt'"), table, &named).0, "Alle");
     assert_eq!(count_with(counter("method = 'dhondt'"), &format!("{table}Green,4\n"), &ReadOptions::default()).0, "Alle");
-    check("", "voter,option,weight\na,Ada,30\nb,Bob,20\nc,Cyd,50\n", "Cyd", "as many votes as the rows above it");
+    check("", "voter,option,weight\na,Ada,30\nb,Bob,20\nc,Cyd,50\n", "Cyd", "not read: voter");
+    refused("", "option,votes\nAda,6\nBob,3\nZusammen,9\n", "`Zusammen` could be a name, or the total");
+    refused("", "id,option,votes\n1,Ada,6\n2,Bob,3\n3,Zusammen,9\n", "`Zusammen` could be a name, or the total");
+    let stations = "station,list,votes\nNorth,Red,6\nNorth,Blue,3\nNorth,Alle,9\nSouth,Red,2\nSouth,Blue,5\nSouth,Alle,7\n";
+    refused(LISTS, stations, "line 7: `Alle` could be a name, or the total");
+    check("method = 'dhondt'", &stations.replace("Alle,7", "Alle,8"), "Alle", "not read: station");
+    let people = "list,candidate,votes\nRed,Ada,5\nRed,Bob,3\nRed,Cyd,8\nBlue,Dan,7\n";
+    for rules in [PEOPLE, LISTS] {
+        refused(rules, people, "line 4: `Cyd` could be a name, or the total");
+    }
+    assert_eq!(with_candidates(PEOPLE, people, &["Ada", "Bob", "Cyd", "Dan"]), "Ada; Cyd");
+    assert_eq!(with_candidates(PEOPLE, people, &["Ada", "Bob", "Dan"]), "Ada; Dan");
+    refused(LISTS, "list,candidate,votes\nRed,Ada,5\nRed,Bob,3\nRed,,8\nBlue,Dan,7\n", "line 4: this row could hold votes");
 }
 
 #[test]
@@ -161,6 +180,142 @@ fn the_total_is_checked_in_every_row() {
 #[test]
 fn one_way_of_voting_is_not_taken_for_all() {
     refused(LISTS, "list,online,hall\nRed,20,30\nBlue,40,5\n", "`online` may hold only some of the votes");
+}
+
+#[test]
+fn numbers_under_an_unknown_heading_may_be_votes() {
+    let chosen = ReadOptions { weight_column: Some("votes".to_owned()), ..ReadOptions::default() };
+    for heading in ["abroad", "Sprengel 2", "Wahllokal 2", "hall", "2019", ""] {
+        for (rules, names) in [("method = 'dhondt'", "list"), ("", "candidate"), ("", "name")] {
+            let table = format!("{names},votes,{heading}\nAda,20,3\nBob,15,40\n");
+            refused(rules, &table, "`votes` may hold only some of the votes");
+            assert_eq!(count_with(counter(rules), &table, &chosen).0, "Ada", "{table}");
+        }
+        refused(PEOPLE, &format!("list,candidate,votes,{heading}\nRed,Ada,20,3\nRed,Bob,15,40\n"), "may hold");
+    }
+    refused(LISTS, "list,votes,Urne 2\nRed,20,3\nBlue,15,40\n", "`votes`, `Urne 2`");
+    refused("", "option,n,abroad\nAda,20,3\nBob,15,40\n", "`n` may hold only some");
+    refused(SCORES, "candidate,votes,abroad\nAda,5,1\nBob,4,2\n", "may hold only some");
+    refused(SCORES, "candidate,North,South\nAda,5,1\nBob,4,2\n", "no column is called `votes`");
+    refused(LISTS, &format!("list,votes,abroad\n{}Blue,3,900\n", "Red,5,\nBlue,4,\n".repeat(200)), "`votes` differs from the sum");
+}
+
+#[test]
+fn numbers_that_are_shown_to_be_no_votes_are_only_named() {
+    for (heading, cells) in [
+        ("lfd", ["1", "2", "3"]),
+        ("result", ["62.5", "25.0", "13"]),
+        ("in %", ["60", "20", "9"]),
+        ("Listennummer", ["7", "4", "9"]),
+        ("age", ["61", "45", "70"]),
+        ("seats", ["2", "1", "0"]),
+        ("year", ["2026", "2026", "2026"]),
+    ] {
+        let table = with_column("candidate,votes\nAda,25\nBob,10\nCyd,5", heading, &cells);
+        check("", &table, "Ada", &format!("not read: {heading}"));
+    }
+    check("", "Sprengel,candidate,votes\n7,Ada,5\n7,Bob,4\n9,Ada,5\n9,Bob,3\n", "Ada", "not read: Sprengel");
+    check("", "candidate,votes,postal,abroad,total\nAda,20,1,3,24\nBob,15,2,40,57\n", "Bob", "not read: votes, postal, abroad");
+    check("method = 'approval'", "name,Ada,Bob,weight\nEve,9,,2\nUma,1,8,1\nYan,1,1,1\n", "Ada", "not read: name");
+    check("", "Name,Unit,Your vote,Votes\nAnn,12,Yes,1\nBen,14,No,2\nCy,3,Yes,3\n", "Yes", "not read: Name, Unit");
+    check("", "Name,Candidate,Weight\nAnn,Ada,1\nBen,Bob,2\nCy,Cyd,4\nDi,Eve,7\n", "Eve", "not read: Name");
+    check("", "id,table,option,weight\n71,4,Ada,3\n52,9,Bob,2\n", "Ada", "not read: id, table");
+    let rules = format!("ties = [{{ lowest = 'joined' }}, 'lot']\n{PEOPLE}");
+    check(&rules, "list,candidate,votes,joined\nRed,Ada,60,1991\nBlue,Dan,40,2004\n", "Ada; Dan", "");
+}
+
+#[test]
+fn nobody_is_dropped_for_their_name() {
+    for name in ["Valid", "Wähler", "Suma", "Media", "Blank"] {
+        let people = format!("list,candidate,votes\nRed,Ada,20\nRed,{name},50\nBlue,Dan,45\n");
+        refused(PEOPLE, &people, &format!("line 3: `{name}` could be a"));
+        assert_eq!(with_candidates(PEOPLE, &people, &["Ada", name, "Dan"]), sorted(&format!("Dan; {name}")));
+        assert_eq!(with_candidates(PEOPLE, &people, &["Ada", "Dan"]), "Ada; Dan");
+    }
+    for name in ["Valid", "Wähler", "Average"] {
+        let table = format!("candidate,votes\nAda,20\n{name},50\nDan,15\n");
+        refused("", &table, &format!("line 3: `{name}` could be a name"));
+        assert_eq!(with_candidates("", &table, &["ada", &name.to_uppercase(), "dan"]), name.to_uppercase());
+        assert_eq!(with_candidates("", &table, &["Ada", "Dan"]), "Ada");
+    }
+    check("", "candidate,votes\nAda,20\nDan,15\nValid,35\nInvalid,2\nWähler,37\n", "Ada", "not ballots: line 4, 6");
+    let media = "list,candidate,votes\nMedia,Ada,50\nBlue,Dan,45\nBlue,Eve,9\n";
+    refused(PEOPLE, media, "`Media` could be a name");
+    assert_eq!(with_candidates(PEOPLE, media, &["Ada", "Dan", "Eve"]), "Ada; Dan");
+    refused(LISTS, "station,list,votes\nNorth,Red,6\nNorth,Blue,3\nMedia,Blue,30\n", "`Media` could be a name");
+    check("method = 'instant-runoff'", "voter,rank,candidate\nEve,1,Ada\nSuma,1,Bob\nUma,1,Bob\n", "Bob", "1 is read as best");
+    check(SCORES, "Name,Ada,Bob\nAnn,5,1\nBen,3,3\nMean,4,2\n", "Ada", "not ballots: line 4");
+    check("", "Which?\nJ\nK\nJ\nJ\n", "J", "is read as a question");
+    check("", "How was it?\nGood\nAverage\nAverage\n", "Average", "is read as a question");
+    check("", "name,rank1\nSuma,Bob\nMedia,Bob\nEve,Ada\n", "Bob", "not read: name");
+    refused(SCORES, "name,Ada,Bob\nEve,5,4\nSuma,0,5\n", "`Suma` could be a voter");
+}
+
+#[test]
+fn a_fence_or_a_row_of_units_hides_no_people() {
+    let rows = "Red,Ada,50\nRed,Bob,30\nBlue,Dan,45\n";
+    for rules in [PEOPLE, "method = 'dhondt'\nseats = 2"] {
+        check(rules, &format!("```csv\nlist,candidate,votes\n{rows}```\n"), "Ada; Dan", "");
+        for units in [",,Anzahl", "(text),(text),(number)"] {
+            check(rules, &format!("list,candidate,votes\n{units}\n{rows}"), "Ada; Dan", "not ballots: line 2");
+        }
+        refused(rules, &format!("list,candidate,votes\nRed,Eve,many\n{rows}"), "`many` is not");
+    }
+    check("method = 'dhondt'", "list,votes\n,Anzahl\nRed,60\nBlue,33\n", "Red", "not ballots: line 2");
+}
+
+#[test]
+fn namesakes_are_sought_in_every_row() {
+    let table = format!("Vorname;Name;Stimmen\n{}Cyd;Moor;900\n", "Ada;Lark;5\nBob;Moor;3\n".repeat(200));
+    refused("", &table, "line 402: several people are called `Moor`");
+}
+
+#[test]
+fn yes_and_no_may_have_totals() {
+    check("", "answer,votes\nYes,7\nNo,12\n", "No", "is read as a question");
+    check("", "answer,votes\nYes,7\nNo,12\nValid votes,19\n", "No", "not ballots: line 4");
+    check("", "answer,votes,postal votes,total\nYes,7,9,16\nNo,12,1,13\n", "Yes", "not read: votes, postal votes");
+    refused("", "answer,votes,abroad\nYes,7,9\nNo,12,1\n", "may hold only some");
+    refused(YES_NO, "candidate,yes,no\nAda,1,0\nBob,0,1\n", "totals of yes and no do not say how many ballots");
+    for [yes, no] in [["+", "-"], ["J", "N"]] {
+        check("method = 'approval'", &format!("Ada,Bob\n{no},{yes}\n{yes},{yes}\n"), "Bob", &format!("`{yes}` as a vote"));
+    }
+}
+
+#[test]
+fn ballots_after_the_end_of_a_blt_file_are_refused() {
+    let ballots = "2 1\n3 1 0\n0\n";
+    let names = "\"Ada\"\n\"Bob\"\n";
+    for rest in [format!("{names}9 2 0\n"), format!("9 2 0\n0\n{names}"), format!("{names}\"Chair\"\n2 1\n9 2 0\n0\n{names}")] {
+        refused("", &format!("{ballots}{rest}"), "unexpected `9 2 0`");
+    }
+}
+
+fn workbook(sheets: &[&str]) -> Vec<u8> {
+    let cells = |row| str::split(row, ',').map(Value::Text).collect::<Vec<_>>();
+    let sheets: Vec<Vec<Vec<Value<'_>>>> = sheets.iter().map(|sheet| sheet.lines().map(cells).collect()).collect();
+    let sheets: Vec<Vec<&[Value<'_>]>> = sheets.iter().map(|rows| rows.iter().map(Vec::as_slice).collect()).collect();
+    xlsx(&sheets.iter().map(Vec::as_slice).collect::<Vec<_>>())
+}
+
+#[test]
+fn no_sheet_with_votes_is_passed_over() {
+    let read = |rules: &str, sheets: &[&str], sheet: Option<&str>| {
+        let options = ReadOptions { sheet: sheet.map(str::to_owned), ..ReadOptions::default() };
+        let source = counter(rules).read("votes.xlsx", workbook(sheets).as_slice(), &options, &Meanings::default());
+        source
+            .map(|source| format!("{}\n{}", source.file.candidates.join("; "), notes(&source)))
+            .unwrap_or_else(|error| error.to_string())
+    };
+    let north = "list,candidate,votes\nRed,Ada,50\nBlue,Dan,45";
+    let south = "list,candidate,votes\nRed,Bob,9\nBlue,Eve,70";
+    assert!(read(PEOPLE, &[north, south], None).contains("2 sheets have ballots"));
+    assert_eq!(read(PEOPLE, &[north, south], Some("2")), "Bob; Eve\n");
+    assert_eq!(
+        read(PEOPLE, &["Counted on Monday", north], None),
+        "Ada; Dan\nthe sheet `Sheet2` is read; no ballots were found on `Sheet1`\n"
+    );
+    assert!(read(SCORES, &["Ada,Bob\n5,1\n4,2\n3,1O", "Ada,Bob\n0,5\n1,4"], None).contains("2 sheets have ballots"));
 }
 
 #[test]
@@ -188,7 +343,13 @@ fn positions_give_the_order_of_a_list() {
         let error = read_labels(format!("name,list,position\nAbe,Red,1\n{row}\n").as_bytes()).unwrap_err().to_string();
         assert!(error.contains(cause), "{error}");
     }
-    check("method = 'dhondt'\n[lists]", "list,candidate,position,votes\nRed,Abe,2,9\nRed,Zoe,1,5\n", "Zoe", "");
+    check("method = 'dhondt'\n[lists]", "list,candidate,Platz,votes\nRed,Zoe,1,5\nRed,Abe,2,9\n", "Zoe", "");
+    check(
+        "method = 'dhondt'\n[lists]",
+        "list,candidate,position,votes\nRed,Abe,2,9\nRed,Zoe,1,5\n",
+        "Zoe",
+        "`position` is read as the order",
+    );
 }
 
 #[test]
@@ -223,7 +384,9 @@ fn yes_and_no_may_be_signs_or_letters() {
 }
 
 /// A valid table of each kind, with its rules.
-const TABLES: [(&str, &str); 8] = [
+const TABLES: [(&str, &str); 10] = [
+    ("method = 'approval'", "Ada,Bob,Cyd\n1,0,1\n1,1,0\n1,0,0"),
+    ("", "candidate,votes\nAda,6\nBob,4\nCyd,1"),
     ("method = 'instant-runoff'", "rank1,rank2\nAda,Bob\nBob,Ada\nAda,Cyd"),
     ("method = 'schulze'", "Ada,Bob,Cyd\n1,2,3\n2,1,3\n1,3,2"),
     ("method = 'schulze'", "voter,rank,candidate\n1,1,Ada\n1,2,Bob\n2,1,Ada"),
@@ -232,6 +395,26 @@ const TABLES: [(&str, &str); 8] = [
     (YES_NO, "Ada,Bob\nYes,No\nYes,Yes\nNo,No"),
     (LISTS, "list,votes\nRed,60\nBlue,33\nGreen,8"),
     (PEOPLE, "list,candidate,votes\nRed,Ada,50\nRed,Bob,30\nBlue,Dan,45"),
+];
+/// Tables of totals, each with three rows.
+const TOTALS: [(&str, &str); 5] = [
+    ("", "candidate,votes\nAda,6\nBob,4\nCyd,1"),
+    ("", "answer,votes\nYes,12\nNo,7\nAbstain,1"),
+    (LISTS, "list,votes\nRed,60\nBlue,33\nGreen,8"),
+    (LISTS, "list,candidate,votes\nBlue,Dan,45\nRed,Ada,50\nRed,Bob,30"),
+    (PEOPLE, "list,candidate,votes\nBlue,Dan,45\nRed,Ada,50\nRed,Bob,30"),
+];
+/// A table of each kind in which the rows of Eve decide.
+const ROWS_OF_EVE: [(&str, &str); 9] = [
+    ("method = 'instant-runoff'", "rank1,rank2\nAda,Bob\nEve,Ada\nEve,Bob"),
+    ("method = 'instant-runoff'", "rank1,rank2,count\nAda,Bob,3\nEve,Ada,7"),
+    ("method = 'schulze'", "name,Ada,Bob,count\nUma,1,2,1\nEve,2,1,5"),
+    ("method = 'approval'", "name,Ada,Bob,count\nUma,x,,1\nEve,,x,5"),
+    (SCORES, "name,Ada,Bob\nUma,5,4\nEve,0,5"),
+    (YES_NO, "name,Ada,Bob,count\nUma,Yes,No,1\nEve,No,Yes,5"),
+    ("", "candidate,votes\nAda,6\nEve,9\nBob,4"),
+    (LISTS, "list,votes\nBlue,33\nEve,60\nAmber,8"),
+    (PEOPLE, "list,candidate,votes\nRed,Ada,30\nRed,Eve,50\nBlue,Dan,45"),
 ];
 const HEADINGS: [&str; 10] = ["", "Eve", "postal votes", "total", "ward", "comment", "position", "first name", "count", "2019"];
 const CELLS: [&str; 12] = ["1", "2", "7", "40", "xxx", "3 points", "Yes", "+", "Eve", "Red", "Total", "Valid votes"];
@@ -243,6 +426,22 @@ fn with_column(table: &str, heading: &str, cells: &[&str]) -> String {
 fn with_row(table: &str, cells: &[&str]) -> String {
     let width = table.lines().next().unwrap().split(',').count();
     format!("{table}\n{}\n", cells[..width].join(","))
+}
+
+fn sorted(names: &str) -> String {
+    let mut names: Vec<&str> = names.split("; ").collect();
+    names.sort_unstable();
+    names.join("; ")
+}
+
+/// Returns the winners, unless the table is refused.
+fn winners(rules: &str, table: &str) -> Option<String> {
+    let mut counter = counter(rules);
+    let source = read(&mut counter, table, &ReadOptions::default()).ok()?;
+    let counted = counter.count(counter.settle_doubts(source).ok()?).ok()?;
+    let mut elected = counted.elected();
+    elected.sort_unstable();
+    Some(elected.join("; "))
 }
 
 /// Whether the changed table is refused, gives other ballots, or has a new note with one of these words.
@@ -273,6 +472,53 @@ proptest! {
     fn an_added_row_is_used_named_or_refused((rules, table) in select(&TABLES[..]), cells in prop::array::uniform3(select(&CELLS[..]))) {
         let changed = with_row(table, &cells);
         prop_assert!(is_accounted_for(rules, table, &changed, &["line 5"]), "{changed}");
+    }
+
+    #[test]
+    fn further_votes_are_counted_or_refused(
+        (rules, table) in select(&TOTALS[..]),
+        heading in select(&["", "abroad", "Urne 2", "Precinct 7", "hall", "postal votes", "2019", "Eve"][..]),
+        more in prop::array::uniform3(4..200_u32),
+    ) {
+        let mut added = format!("{}\n", table.lines().next().unwrap());
+        for (row, more) in table.lines().skip(1).zip(more) {
+            let (names, votes) = row.rsplit_once(',').unwrap();
+            added += &format!("{names},{}\n", votes.parse::<u32>().unwrap() + more);
+        }
+        let more = more.map(|votes| votes.to_string());
+        let changed = with_column(table, heading, &more.each_ref().map(String::as_str));
+        prop_assert!(winners(rules, &changed).is_none_or(|found| Some(found) == winners(rules, &added)), "{changed}");
+    }
+
+    #[test]
+    fn a_column_about_the_voters_changes_no_winner(
+        (rules, table) in select(&TABLES[..]),
+        heading in select(&["id", "age", "phone", "timestamp", "comment"][..]),
+        cells in prop::array::uniform3(18..99_999_u32),
+    ) {
+        let cells = cells.map(|number| number.to_string());
+        let changed = with_column(table, heading, &cells.each_ref().map(String::as_str));
+        prop_assert!(winners(rules, &changed).is_some() && winners(rules, &changed) == winners(rules, table), "{changed}");
+    }
+
+    #[test]
+    fn a_row_of_sums_changes_no_winner(
+        (rules, table) in select(&TOTALS[..]),
+        label in select(&["Total", "Alle", "Valid", "Valid votes", "Sum", "Wähler", "Total Red", "Both", "Eve"][..]),
+    ) {
+        let sum: u32 = table.lines().skip(1).map(|row| row.rsplit_once(',').unwrap().1.parse::<u32>().unwrap()).sum();
+        let changed = format!("{table}\n{}{label},{sum}\n", if table.starts_with("list,candidate") { "Red," } else { "" });
+        prop_assert!(winners(rules, &changed).is_none_or(|found| Some(found) == winners(rules, table)), "{changed}");
+    }
+
+    /// A row with a word from the readers' vocabulary, as a voter or a candidate, counts like one with any other name.
+    #[test]
+    fn a_row_is_counted_or_refused_whatever_its_name(
+        (rules, table) in select(&ROWS_OF_EVE[..]),
+        name in select(&["Valid", "Wähler", "Suma", "Sum", "Media", "Cast", "Voters", "Somme"][..]),
+    ) {
+        let changed = table.replace("Eve", name);
+        prop_assert!(winners(rules, &changed).is_none_or(|found| sorted(&found.replace(name, "Eve")) == winners(rules, table).unwrap()), "{changed}");
     }
 }
 

@@ -89,7 +89,7 @@ impl fmt::Display for Advice {
             Self::NameCandidateColumns => f.write_str("name the columns that have candidates"),
             Self::NameRankColumns => f.write_str("name the columns that have the votes"),
             Self::NameColumns(headings) => write!(f, "name the columns of candidates or of ranks: {}", listed(headings)),
-            Self::NameWeightColumn => f.write_str("name the column with the number of ballots"),
+            Self::NameWeightColumn => f.write_str("name the column with the number of votes"),
             Self::ConfirmVotes => f.write_str("if they are, name column 1 as a column of ranks"),
             Self::OrderRankColumns(_) => f.write_str("name the rank columns in order, starting with the first choice"),
             Self::CandidatesOrRanks(columns) => write!(f, "say whether these are candidates or ranks: {}", listed(columns)),

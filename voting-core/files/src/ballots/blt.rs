@@ -70,6 +70,9 @@ fn convert_error(error: &BltError) -> ReadError {
     let error = match reason {
         BltReason::Parties => ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect),
         BltReason::LineTooLong => ReadError::new(Reason::TooLarge, what, "check that it is the right file"),
+        BltReason::Trailing(_) => {
+            ReadError::new(Reason::Wrong, what, "delete it, or if it is a ballot, move it above the 0 that ends the ballots")
+        }
         _ => ReadError::new(Reason::Wrong, what, "correct the file"),
     };
     error.at(*line as u64)

@@ -58,6 +58,10 @@ pub(super) fn parse_trailer(text: &str, begin: (usize, usize), candidates: usize
     if let Some(number) = items.first().filter(is_number) {
         return Err(number.error(BltReason::Trailing(clip(&number.text))));
     }
+    // Ballots after the final 0, or in a second file that was appended, would pass for names or remarks.
+    if let Some(ballot) = items.iter().find(|item| !item.is_quoted && is_ballot(&item.text)) {
+        return Err(ballot.error(BltReason::Trailing(clip(&ballot.text))));
+    }
     let named: Vec<String> = (1..=candidates).map_while(|number| numbered.remove(&number)).collect();
     if named.len() == candidates {
         let title = items.first().map_or(Ok(String::new()), Item::name)?;
@@ -83,6 +87,13 @@ pub(super) fn parse_trailer(text: &str, begin: (usize, usize), candidates: usize
     let behind = items.get(interpretation.title + 1).filter(|_| interpretation.title + 1 > candidates);
     let note = behind.map(|item| format!("line {}: what stands behind the title is read over: `{}`", item.line, clip(&item.text)));
     Ok(Trailer { names, title, note })
+}
+
+/// Whether a text is a count, some candidates' numbers and a 0.
+fn is_ballot(text: &str) -> bool {
+    let words: Vec<&str> = text.split([' ', '\t', ',', ';']).filter(|word| !word.is_empty()).collect();
+    let is_number = |word: &&str| word.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'=' | b'-'));
+    matches!(words.as_slice(), [_, _, .., "0"]) && words.iter().all(is_number)
 }
 
 /// Decides which texts are names.

@@ -130,6 +130,12 @@ mod workbooks {
     }
 
     #[test]
+    fn the_sheets_that_are_passed_over_as_hidden_are_known() {
+        assert_eq!(crate::table::hidden_sheets(include_bytes!("../../tests/workbooks/members.xls")).len(), 1);
+        assert!(crate::table::hidden_sheets(&xlsx(&[&[&[Value::Text("Ada")]]])).is_empty());
+    }
+
+    #[test]
     fn a_workbook_that_unpacks_to_far_too_much_is_refused() {
         let zeros = "0".repeat(MAX_UNPACKED_BYTES as usize / 8);
         let name = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];

@@ -56,6 +56,15 @@ pub(super) fn sheets(bytes: &[u8], kind: Kind, wanted: usize) -> Result<Sheets, 
     Ok(sheets)
 }
 
+/// Returns the names of the sheets that [`sheets`] omits because they are hidden.
+pub(crate) fn hidden_sheets(bytes: &[u8]) -> Vec<String> {
+    let names = kind(bytes).and_then(|kind| Book::open(bytes, kind).ok()).map(|book| book.names()).unwrap_or_default();
+    if names.iter().all(|(_, is_hidden)| *is_hidden) {
+        return Vec::new();
+    }
+    names.into_iter().filter(|(_, is_hidden)| *is_hidden).map(|(name, _)| name).collect()
+}
+
 type File<'a> = Cursor<&'a [u8]>;
 
 /// An open workbook.

@@ -1,12 +1,13 @@
 //! The account that a reader gives of a table: each column and row is used, or is named in a note.
 //!
 //! A column is unread until the reader says that it has used it, so one that nobody thought of is named too. What is unread or merged
-//! and could change the result gets no note but a [`ReadError`](crate::ballots::ReadError): see [`totals`](super::totals).
+//! and could change the result gets no note but a [`ReadError`]: see [`totals`](super::totals) and [`subtotals`](super::subtotals).
 
 use std::collections::BTreeSet;
 
 use super::MAX_ITEMS_IN_NOTE;
-use crate::ballots::Note;
+use super::vocabulary::folded;
+use crate::ballots::{Note, ReadError};
 use crate::blt::clip;
 
 /// What has become of the columns and rows of one table.
@@ -19,6 +20,10 @@ pub(crate) struct Account {
     /// The lines with totals or repeated headings.
     skipped: BTreeSet<u64>,
     remarks: Vec<Note>,
+    /// The columns that must not stay unread, each with its refusal.
+    demanded: Vec<(usize, ReadError)>,
+    /// The user's candidates, folded.
+    listed: Vec<String>,
 }
 
 impl Account {
@@ -26,6 +31,27 @@ impl Account {
         let unread: Vec<(usize, String)> = headings.map(str::to_owned).enumerate().collect();
         let empty = unread.iter().filter(|(_, heading)| heading.is_empty()).map(|(column, _)| *column).collect();
         Self { unread, empty, ..Self::default() }
+    }
+
+    /// Takes the user's list of candidates. A name on it is never the label of a summary.
+    pub(super) fn with_candidates(mut self, names: &[String]) -> Self {
+        self.listed = names.iter().map(|name| folded(name)).collect();
+        self
+    }
+
+    pub(super) fn is_listed(&self, name: &str) -> bool {
+        !self.listed.is_empty() && self.listed.contains(&folded(name))
+    }
+
+    /// Records a column that could change the result if it stayed unread.
+    pub(super) fn demand_use(&mut self, column: usize, refusal: ReadError) {
+        self.demanded.push((column, refusal));
+    }
+
+    /// Refuses the table if such a column is still unread.
+    pub(crate) fn check(&self) -> Result<(), ReadError> {
+        let found = self.demanded.iter().find(|(column, _)| self.unread.iter().any(|(unread, _)| unread == column));
+        found.map_or(Ok(()), |(_, refusal)| Err(refusal.clone()))
     }
 
     /// Records the columns that are used, by their index and heading.

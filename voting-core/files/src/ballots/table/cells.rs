@@ -58,7 +58,7 @@ pub(super) fn mark(cell: &str) -> Mark {
         return Mark::Number(number);
     }
     match cell {
-        "x" | "X" | "✓" | "✔" | "☑" | "☒" | "✗" | "✘" | "*" => return Mark::Tick,
+        "x" | "X" | "✓" | "✔" | "☑" | "☒" | "✗" | "✘" | "*" | "+" | "J" | "j" => return Mark::Tick,
         "-" | "–" | "—" | "." | "☐" => return Mark::Nothing,
         _ => {}
     }

@@ -17,13 +17,16 @@ mod named;
 #[cfg_attr(not(feature = "reports"), allow(dead_code, reason = "rules need only its headings"))]
 pub(crate) mod people;
 mod plan;
+mod results;
 mod sheet;
 mod signs;
+mod subtotals;
 mod sums;
 mod survey;
 mod ticks;
 mod totals;
 mod vocabulary;
+mod workbook;
 mod yes_no;
 
 use std::collections::HashMap;
@@ -33,11 +36,9 @@ pub(crate) use self::account::Account;
 use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
-use self::totals::{Entry, Subtotals};
-use self::vocabulary::Heading;
-use super::input::{Input, decode_error};
-use super::{Advice, BallotFile, Format, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
-use crate::table::Table;
+pub(super) use self::workbook::read_workbook;
+use super::input::Input;
+use super::{BallotFile, Format, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
 
 /// Number of rows examined to classify the columns.
 const SAMPLE_ROWS: usize = 300;
@@ -49,55 +50,13 @@ pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions, meanings: 
     read(&mut Sheet::of_text(input)?, options, meanings)
 }
 
-/// Reads the sheet of a workbook that has ballots.
-pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
-    let mut sheets = Table::sheets(bytes).map_err(decode_error)?;
-    if let Some(wanted) = &options.sheet {
-        let number = wanted.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-        let named = sheets.iter().position(|(name, _)| vocabulary::folded(name) == vocabulary::folded(wanted));
-        let Some(at) = named.or(number).filter(|at| *at < sheets.len()) else {
-            let names: Vec<String> = sheets.into_iter().map(|(name, _)| name).collect();
-            let next = Advice::ChooseSheet(names.clone());
-            return Err(
-                ReadError::ambiguous(Setting::Sheet, format_args!("no sheet is called `{wanted}`"), next).with_choices(&names)
-            );
-        };
-        let (_, table) = sheets.swap_remove(at);
-        return read(&mut Sheet::Workbook(table), options, meanings).map(in_workbook);
-    }
-    let names: Vec<String> = sheets.iter().map(|(name, _)| name.clone()).collect();
-    let (mut found, mut refused) = (Vec::new(), None);
-    for (name, table) in sheets {
-        match read(&mut Sheet::Workbook(table), options, meanings) {
-            Ok(file) => found.push((name, file)),
-            Err(error) => refused = refused.or(Some(error)),
-        }
-    }
-    match (found.len(), refused) {
-        (0, Some(error)) => Err(error),
-        (0, None) => {
-            Err(ReadError::new(Reason::Unknown, "the workbook has no sheet with any text", "check that it is the right file"))
-        }
-        (1, _) => {
-            let (name, mut file) = found.swap_remove(0);
-            if names.len() > 1 {
-                file.notes.push(Note(format!("the sheet `{name}` is read; the others have no ballots")));
-            }
-            Ok(in_workbook(file))
-        }
-        _ => {
-            let names: Vec<String> = found.into_iter().map(|(name, _)| name).collect();
-            let what = format!("{} sheets have ballots", names.len());
-            Err(ReadError::ambiguous(Setting::Sheet, what, Advice::ChooseSheet(names.clone())).with_choices(&names))
-        }
-    }
-}
-
-fn in_workbook(file: BallotFile) -> BallotFile {
-    BallotFile { is_workbook: true, ..file }
-}
-
 fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
+    let plan = plan_for(sheet, options, meanings)?;
+    let format = if meanings.are_answers { Format::CsvAnswersPerCandidate } else { plan.format(options) };
+    read_by(sheet, &plan, options, meanings).map_err(|error| error.with_format(format))
+}
+
+fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -> Result<Plan, ReadError> {
     let mut first = Vec::with_capacity(SAMPLE_ROWS);
     sheet.rows(&mut |row| {
         first.push(row.clone());
@@ -106,16 +65,14 @@ fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -
     if first.is_empty() {
         return Err(ReadError::new(Reason::Unknown, "the file is empty", "check that it is the right file"));
     }
-    let plan = plan(&first, options, meanings).map_err(|error| error.with_format(Format::CsvCandidates))?;
-    let format = if meanings.are_answers { Format::CsvAnswersPerCandidate } else { plan.format(options) };
-    read_by(sheet, &plan, options, meanings).map_err(|error| error.with_format(format))
+    plan(&first, options, meanings).map_err(|error| error.with_format(Format::CsvCandidates))
 }
 
 fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
-    let mut account = Account::new(plan.headings.iter().map(String::as_str));
+    let mut account = Account::new(plan.headings.iter().map(String::as_str)).with_candidates(&options.candidates);
     account.use_columns(|column, _| plan.layout.uses(column) || plan.weight == Some(column));
-    skip_subtotals(sheet, plan, options, &mut account)?;
-    let survey = Survey::of(sheet, plan, options, &account)?;
+    results::check(sheet, plan, options, &mut account)?;
+    let survey = Survey::of(sheet, plan, options, &mut account)?;
     let duplicates = vec![HashMap::new(); plan.voters.len()];
     let mut ballots = Rows { sheet, plan, survey: &survey, account: &mut account, duplicates };
     let mut file = match &plan.layout {
@@ -133,42 +90,6 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
     file.notes.splice(..0, plan.note.clone());
     file.seats = file.seats.or(plan.seats);
     Ok(file)
-}
-
-/// In a table of totals, finds the rows that add up others. A name on the user's list of candidates is never one.
-fn skip_subtotals(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, account: &mut Account) -> Result<(), ReadError> {
-    let (Some(column), Some(weight)) = (plan.layout.only_column(), plan.weight) else { return Ok(()) };
-    if plan.headings.get(column).is_some_and(|heading| matches!(Heading::of(heading), Heading::Rank { .. })) {
-        return Ok(()); // these are ballots, which an export may write for options of any name
-    }
-    let listed: Vec<String> = options.candidates.iter().map(|name| vocabulary::folded(name)).collect();
-    // Where only the lists are counted, their subtotals may stand among the people.
-    let counts_lists = plan.headings.get(column).is_some_and(|heading| people::names_a_list(heading));
-    let person = if counts_lists { plan.headings.iter().position(|heading| people::names_a_person(heading)) } else { None };
-    let mut subtotals = Subtotals::default();
-    sheet.rows(&mut |row| {
-        let name = row.cell(column);
-        let is_listed = !listed.is_empty() && listed.contains(&vocabulary::folded(name));
-        let has_voter = plan.voters.iter().any(|column| !row.cell(*column).is_empty());
-        // `Average` is a statistic at the start of a row, and an answer anywhere else.
-        let is_an_answer = vocabulary::is_figure(name) && row.cells().find(|cell| !cell.is_empty()) != Some(name);
-        if row.line > plan.head_line && !is_listed && !is_an_answer {
-            let votes = totals::votes(row.cell(weight)).unwrap_or(0);
-            // Beside a name, the first cell may be a voter's.
-            let first = if name.is_empty() || plan.voters.is_empty() { row.cell(0) } else { "" };
-            let others = [first, person.map_or("", |person| row.cell(person))];
-            subtotals.add(&Entry { line: row.line, name, list: "", others: &others, votes, has_voter }, account)?;
-        }
-        // The total was chosen by the first rows alone.
-        if row.line > plan.head_line && !account.is_skipped(row.line) {
-            totals::check_total(row, weight, &plan.parts, &plan.headings)?;
-        }
-        Ok(true)
-    })?;
-    if !listed.is_empty() {
-        return Ok(()); // other names count for nobody, and are reported
-    }
-    subtotals.settle(account, |what| ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect))
 }
 
 impl Plan {
@@ -201,11 +122,7 @@ impl Rows<'_, '_, '_> {
         let Self { sheet, plan, survey, account, duplicates } = self;
         let width = plan.headings.len();
         sheet.rows(&mut |row| {
-            if row.line <= plan.head_line {
-                return Ok(true);
-            }
-            if survey.non_ballot_lines.contains(&row.line) {
-                account.skip_row(row.line);
+            if row.line <= plan.head_line || account.is_skipped(row.line) {
                 return Ok(true);
             }
             account.use_row(|column| row.cell(column).is_empty());

@@ -3,23 +3,27 @@
 mod headings;
 mod roster;
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
 use voting_count::RankedBallot;
 use voting_count::bylaws::Labelled;
 use voting_count::ranking::{Ranking, RankingWriter};
 
 pub(crate) use self::headings::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
-pub(super) use self::headings::{are_parts_of_a_name, names_a_list};
+pub(super) use self::headings::{are_parts_of_a_name, describes_a_person, names_a_list, names_a_station};
 use self::headings::{identity_column, position_column};
 use self::roster::{Person, Roster};
 use super::super::names::Names;
 use super::super::words::{NonVote, non_vote};
 use super::account::Account;
 use super::plan::find_column;
-use super::totals::{self, Entry, Subtotals, is_summary, names_votes};
-use super::vocabulary::folded;
-use crate::ballots::{BallotFile, Ballots, Format, Note, ReadError, Reason, Setting};
+use super::sheet::is_fence;
+use super::subtotals::{Entry, Subtotals, is_summary};
+use super::totals::{self, VoteColumns, names_votes};
+use super::vocabulary::{folded, may_be_a_name};
+#[cfg(feature = "reports")]
+pub(crate) use super::workbook::choose_sheet;
+use crate::ballots::{BallotFile, Ballots, Finding, Format, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
@@ -61,16 +65,24 @@ impl<'a> Columns<'a> {
         })
     }
 
-    /// Reads the rows, and gives each person their list under `label`. `wanted` is the column of votes, if the user has named it.
-    pub(crate) fn read(&self, label: &str, wanted: Option<&str>) -> Result<People<'a>, ReadError> {
+    /// Whether a list of candidates names people of this table, rather than its lists.
+    pub(crate) fn has_any_of(&self, candidates: &[String]) -> bool {
+        let listed: HashSet<String> = candidates.iter().map(|name| folded(name)).collect();
+        let is_listed = |name: &str| listed.contains(&folded(name));
+        self.table.rows().any(|row| is_listed(&self.name(row)) && !is_listed(row.cell(self.list)))
+    }
+
+    /// Reads the rows, and gives each person their list under `label`. The options may name the column of votes and the people.
+    pub(crate) fn read(&self, label: &str, options: &ReadOptions) -> Result<People<'a>, ReadError> {
         if self.head.len() > MAX_COLUMNS {
             let what = format!("a table of people can have at most {MAX_COLUMNS} columns");
             return Err(ReadError::new(Reason::TooLarge, what, "delete the ones you do not need").at(self.head.line()));
         }
-        let mut account = Account::new(self.head.cells());
+        let mut account = Account::new(self.head.cells()).with_candidates(&options.candidates);
+        let has_listed = !options.candidates.is_empty();
         let rows = self.rows_below_headings(&mut account);
-        let votes = self.votes_column(&rows, wanted)?;
-        let rows = self.without_subtotals(rows, votes, &mut account)?;
+        let votes = self.votes_column(&rows, options.weight_column.as_deref(), &mut account)?;
+        let rows = self.without_subtotals(rows, votes, has_listed, &mut account)?;
         let mut notes = Vec::new();
         let mut ballots = Vec::new();
         let mut named = Vec::new();
@@ -81,13 +93,16 @@ impl<'a> Columns<'a> {
             let name = self.name(*row);
             let list = row.cell(self.list);
             let word = if name.is_empty() { list } else { &name };
-            if let Some(meaning) = non_vote(word) {
+            if let Some(meaning) = non_vote(word).filter(|_| !account.is_listed(word)) {
                 if count > 0 && words.len() < MAX_NOTES && words.insert(folded(word)) {
                     notes.push(Note(format!("line {}: `{}` is read as no candidate", row.line(), clip(word))));
                 }
                 ballots.push(RankedBallot { count, ranking: for_nobody(meaning) });
             } else if list.is_empty() || name.is_empty() {
                 return Err(ReadError::wrong(row.line(), "this row needs both a list and a candidate"));
+            } else if has_listed && !account.is_listed(&name) {
+                let name = format!("line {}: `{}`", row.line(), clip(&name));
+                notes.push(Note::from(Finding::Unlisted { name: &name, ballots: Some(count) }));
             } else {
                 named.push((*row, count));
             }
@@ -102,6 +117,10 @@ impl<'a> Columns<'a> {
         }
         let taken = [self.name.as_slice(), &[self.list, votes]].concat();
         let position = position_column(self.head, &first_rows);
+        if let Some(column) = position.filter(|_| !order.is_sorted()) {
+            let heading = clip(self.head.cell(column));
+            account.remark(format!("`{heading}` is read as the order of each list, which differs from the order of the rows"));
+        }
         account.use_columns(|column, _| taken.contains(&column) || position == Some(column));
         let candidates = people.iter().map(|person| person.name.clone()).collect();
         let file = BallotFile::new(Format::CsvListTotals, candidates, Ballots::Rankings(ballots), rows.len() as u64);
@@ -111,12 +130,12 @@ impl<'a> Columns<'a> {
 
     fn rows_below_headings(&self, account: &mut Account) -> Vec<Row<'a>> {
         let line = self.head.line();
-        if self.table.rows().any(|row| row.line() < line) {
+        if self.table.rows().any(|row| row.line() < line && !is_fence(row.cell(0))) {
             account.remark(format!("line {line} is read as the headings, and nothing above it is counted"));
         }
         let mut rows = Vec::new();
-        for row in self.table.rows().filter(|row| row.line() > line) {
-            if row.cells().eq(self.head.cells()) {
+        for row in self.table.rows().filter(|row| row.line() > line && !(row.len() == 1 && is_fence(row.cell(0)))) {
+            if row.cells().eq(self.head.cells()) || (rows.is_empty() && self.has_units(row)) {
                 account.skip_row(row.line());
             } else {
                 rows.push(row);
@@ -125,7 +144,13 @@ impl<'a> Columns<'a> {
         rows
     }
 
-    fn votes_column(&self, rows: &[Row<'a>], wanted: Option<&str>) -> Result<usize, ReadError> {
+    /// Whether a row continues the headings, with a unit such as `Anzahl` in place of a number of votes.
+    fn has_units(&self, row: Row<'_>) -> bool {
+        let mut below_votes = self.head.cells().zip(row.cells()).filter(|(heading, _)| names_votes(heading));
+        !row.cells().any(|cell| totals::votes(cell).is_some()) && below_votes.any(|(_, cell)| totals::is_unit(cell))
+    }
+
+    fn votes_column(&self, rows: &[Row<'a>], wanted: Option<&str>, account: &mut Account) -> Result<usize, ReadError> {
         if let Some(wanted) = wanted {
             let headings: Vec<String> = self.head.cells().map(str::to_owned).collect();
             return find_column(&headings, wanted, Setting::WeightColumn).map_err(|error| error.with_choices(&headings));
@@ -133,52 +158,40 @@ impl<'a> Columns<'a> {
         let headings: Vec<&str> = self.head.cells().collect();
         let of_people = rows.iter().filter(|row| !is_summary(&self.name(**row)) && !is_summary(row.cell(self.list)));
         let cells: Vec<Vec<&str>> = of_people.map(|row| row.cells().collect()).collect();
-        let found = totals::votes_column(&headings, &cells).map_err(|error| error.at(self.head.line()))?;
-        found.ok_or_else(|| ReadError::wrong(self.head.line(), "no column has numbers of votes"))
+        let names = [self.name.as_slice(), &[self.list]].concat();
+        let found = VoteColumns::find(&headings, &cells, &names).map_err(|error| error.at(self.head.line()))?;
+        let found = found.ok_or_else(|| ReadError::wrong(self.head.line(), "no column has numbers of votes"))?;
+        found.demand_use(&headings, account);
+        Ok(found.total)
     }
 
-    fn without_subtotals(&self, mut rows: Vec<Row<'a>>, column: usize, account: &mut Account) -> Result<Vec<Row<'a>>, ReadError> {
+    fn without_subtotals(
+        &self,
+        mut rows: Vec<Row<'a>>,
+        column: usize,
+        has_listed: bool,
+        account: &mut Account,
+    ) -> Result<Vec<Row<'a>>, ReadError> {
         let mut subtotals = Subtotals::default();
+        let mut blank_on_list = None;
         for row in &rows {
             let name = self.name(*row);
+            let list = row.cell(self.list);
             let votes = totals::votes(row.cell(column)).unwrap_or(0);
-            let first = if self.name.contains(&0) { "" } else { row.cell(0) };
-            let others = [first];
-            let entry =
-                Entry { line: row.line(), name: &name, list: row.cell(self.list), others: &others, votes, has_voter: false };
-            subtotals.add(&entry, account)?;
+            let other = if self.name.contains(&0) || self.list == 0 { "" } else { row.cell(0) };
+            subtotals.add(&Entry { line: row.line(), name: &name, list, other, votes, has_voter: false }, account)?;
+            // Blank, Blanc and Leer are also family names.
+            let is_on_list = list.contains(char::is_alphanumeric) && non_vote(list).is_none();
+            if votes > 0 && is_on_list && non_vote(&name) == Some(NonVote::Blank) && may_be_a_name(&name) && !has_listed {
+                blank_on_list.get_or_insert((row.line(), name));
+            }
         }
-        subtotals
-            .settle(account, |what| ReadError::new(Reason::Wrong, what, "delete the row if it is a total, or else rename it"))?;
-        rows.retain(|row| !account.is_skipped(row.line()));
-        for line in self.totals_of_lists(&rows, column) {
-            account.skip_row(line);
+        if let Some((line, name)) = blank_on_list {
+            return Err(subtotals.refusal(line, format!("`{}` could be a person on this list, or votes for nobody", clip(&name))));
         }
+        subtotals.settle(account, has_listed)?;
         rows.retain(|row| !account.is_skipped(row.line()));
         Ok(rows)
-    }
-
-    /// Returns the lines that name only a list, if those of every list equal its people's votes. Otherwise they may be votes for a
-    /// list alone.
-    fn totals_of_lists(&self, rows: &[Row<'a>], column: usize) -> Vec<u64> {
-        let mut lines = Vec::new();
-        let mut differences = HashMap::<String, i128>::new();
-        for row in rows {
-            let name = self.name(*row);
-            let list = row.cell(self.list);
-            if list.is_empty() || non_vote(list).is_some() || non_vote(&name).is_some() {
-                continue;
-            }
-            let votes = i128::from(totals::votes(row.cell(column)).unwrap_or(0));
-            let difference = differences.entry(folded(list)).or_default();
-            if name.is_empty() {
-                lines.push(row.line());
-                *difference -= votes;
-            } else {
-                *difference += votes;
-            }
-        }
-        if differences.values().all(|difference| *difference == 0) { lines } else { Vec::new() }
     }
 
     /// Gives every name and list one spelling, and gathers each person's rows.
@@ -219,9 +232,13 @@ impl<'a> Columns<'a> {
     }
 
     fn votes(&self, row: Row<'_>, column: usize) -> Result<u64, ReadError> {
+        if row.len() > self.head.len() {
+            let what = format_args!("column {} has no heading, and may hold votes", row.len());
+            return Err(ReadError::new(Reason::Wrong, what, "give it a heading, or delete it").at(row.line()));
+        }
         let cell = row.cell(column);
         let what = format_args!("field {}: `{}` is not clearly a number of votes", column + 1, clip(cell));
-        totals::votes(cell).filter(|_| row.len() <= self.head.len()).ok_or(ReadError::wrong(row.line(), what))
+        totals::votes(cell).ok_or(ReadError::wrong(row.line(), what))
     }
 }
 

@@ -13,6 +13,7 @@ use super::cells::{Mark, is_like_points, is_negative, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
 use super::signs::is_sign;
+use super::totals::VoteColumns;
 use super::vocabulary::{Heading, answer, folded, in_brackets, is_neutral, is_summary_label};
 use crate::ballots::{Advice, Best, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
 use crate::blt::clip;
@@ -29,8 +30,8 @@ pub(super) struct Plan {
     pub(super) layout: Layout,
     /// The column with the number of ballots.
     pub(super) weight: Option<usize>,
-    /// In a table of totals, the further columns of votes, which must add up to `weight`.
-    pub(super) parts: Vec<usize>,
+    /// In a table of totals, the columns that hold votes or may, unless the user has chosen one.
+    pub(super) votes: Option<VoteColumns>,
     /// Columns that identify voters or ballots.
     pub(super) voters: Vec<usize>,
     pub(super) seats: Option<u16>,
@@ -124,6 +125,12 @@ impl ColumnStats {
                 }
             }
         }
+        // Among other names, `J` is one too, and not the German for yes.
+        if stats.texts > 0 && !are_answers {
+            let letters = rows.iter().filter(|row| row.cell(column).eq_ignore_ascii_case("j")).count();
+            stats.numbers -= letters;
+            stats.texts += letters;
+        }
         stats
     }
 
@@ -190,7 +197,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     let (weight, layout) = found.map_err(|error| error.with_choices(&head.names))?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
     let voters = table.columns_of(&Heading::Voter).filter(|column| !used(*column)).collect();
-    let parts = table.parts_of_total(&layout, weight);
+    let votes = table.votes_of_totals(&layout)?.filter(|votes| weight == Some(votes.total));
     let seats = match &layout {
         Layout::Grid { columns, .. } => columns.first().and_then(|(_, mark)| mark.seats),
         _ => None,
@@ -208,7 +215,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
         head_line: head.line,
         layout,
         weight,
-        parts,
+        votes,
         voters,
         seats,
         has_known_heading,
@@ -217,11 +224,21 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     })
 }
 
+impl Plan {
+    /// Whether a row repeats the headings.
+    pub(super) fn is_repeated_in(&self, row: &Row) -> bool {
+        self.head_line > 0
+            && self.headings.iter().zip(row.cells()).all(|(heading, cell)| heading == cell)
+            && row.cells().len() >= self.headings.len()
+    }
+}
+
 impl Layout {
-    /// Returns the column of names, if each row has a single choice.
+    /// Returns the column of names, if there is only one.
     pub(super) fn only_column(&self) -> Option<usize> {
         match self {
             Self::Ranks(columns) if columns.len() == 1 => columns.first().copied(),
+            Self::OneCell(column) => Some(*column),
             _ => None,
         }
     }
@@ -304,6 +321,7 @@ impl Table<'_> {
             return Ok(Layout::Candidates(columns.into_iter().map(|at| self.column(at, false)).collect()));
         }
         if let Some(columns) = if self.are_answers { self.candidates()? } else { None } {
+            self.check_not_totals()?;
             return Ok(Layout::Candidates(columns));
         }
         match &self.head.kind {
@@ -322,10 +340,10 @@ impl Table<'_> {
             return Ok(layout);
         }
         if let Some(column) = self.totals() {
-            self.check_namesakes(column)?;
             return Ok(Layout::Ranks(vec![column]));
         }
         if let Some(columns) = self.candidates()? {
+            self.check_not_totals()?;
             return Ok(Layout::Candidates(columns));
         }
         self.answers()
@@ -558,7 +576,7 @@ impl Table<'_> {
         let is_no_index = |column: &usize| !self.stats(*column).counts_up || self.rows.len() < 2;
         let numbers: Vec<usize> = self.columns_of(&Heading::Number).filter(is_free).filter(is_no_index).collect();
         let mut found: Vec<usize> = self.columns_of(&Heading::Weight).filter(is_free).collect();
-        if let Some(column) = self.votes_of_totals(layout)? {
+        if let Some(VoteColumns { total: column, .. }) = self.votes_of_totals(layout)? {
             let is_lone_total = found.is_empty() && self.columns_of(&Heading::Sum).any(|sum| sum == column);
             if !is_lone_total || numbers.is_empty() {
                 return Ok(Some(column));

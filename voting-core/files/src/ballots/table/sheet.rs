@@ -19,7 +19,7 @@ pub(super) enum Sheet<'a, 'f> {
         /// Whether each line is a name and a total, separated only by a space or a colon.
         is_tally: bool,
     },
-    Workbook(Table),
+    Workbook(&'a Table),
 }
 
 /// A non-empty row.
@@ -53,7 +53,7 @@ impl Row {
     /// Whether the row is blank or a Markdown code fence.
     fn is_empty(&self) -> bool {
         let mut cells = self.cells().filter(|cell| !cell.is_empty());
-        cells.next().is_none_or(|cell| cell.starts_with("```") && cells.next().is_none())
+        cells.next().is_none_or(|cell| is_fence(cell) && cells.next().is_none())
     }
 }
 
@@ -99,6 +99,11 @@ impl<'a, 'f> Sheet<'a, 'f> {
         }
         Ok(())
     }
+}
+
+/// Whether a cell opens or closes a Markdown code block.
+pub(super) fn is_fence(cell: &str) -> bool {
+    cell.starts_with("```") || cell.starts_with("~~~")
 }
 
 /// Splits a line such as `Ada Lark: 12`.

@@ -15,8 +15,9 @@ use super::sheet::{Row, Sheet};
 use super::signs::Signs;
 use super::sums::Sums;
 use super::ticks::Ticks;
-use super::vocabulary::is_summary_label;
+use super::vocabulary::{is_figure, is_summary_label, may_be_a_name};
 use crate::ballots::{Advice, Best, ReadError, ReadOptions, Reason, Setting};
+use crate::blt::clip;
 
 /// Most distinct texts in cells that name candidates.
 const MAX_TEXTS: usize = 50 * MAX_OPTIONS;
@@ -26,8 +27,6 @@ const MAX_TEXTS: usize = 50 * MAX_OPTIONS;
 pub(super) struct Survey {
     /// For each distinct cell that names candidates, its frequency and its first line.
     pub(super) texts: HashMap<Box<str>, (u64, u64)>,
-    /// Lines that are not ballots: totals and repeated headings.
-    pub(super) non_ballot_lines: HashSet<u64>,
     /// Per id column, the hashes of duplicate voters.
     pub(super) duplicates: Vec<HashSet<u64>>,
     pub(super) hashes: RandomState,
@@ -56,21 +55,26 @@ pub(super) struct Survey {
 }
 
 impl Survey {
-    pub(super) fn of(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, account: &Account) -> Result<Self, ReadError> {
-        match Self::scan(sheet, plan, options, account, None)? {
-            // Sums are neither ranks nor ticks, so they have distorted the findings.
-            (_, sum_line @ Some(_)) => Ok(Self::scan(sheet, plan, options, account, sum_line)?.0),
-            (survey, None) => Ok(survey),
-        }
+    /// Also records in the account the rows that are no ballots.
+    pub(super) fn of(
+        sheet: &mut Sheet<'_, '_>,
+        plan: &Plan,
+        options: &ReadOptions,
+        account: &mut Account,
+    ) -> Result<Self, ReadError> {
+        let (survey, sum_line) = Self::scan(sheet, plan, options, account)?;
+        let Some(line) = sum_line else { return Ok(survey) };
+        // Sums are neither ranks nor ticks, so they have distorted the findings.
+        account.skip_row(line);
+        Ok(Self::scan(sheet, plan, options, account)?.0)
     }
 
-    /// Surveys all rows but `sum_line`. Also returns the line of the last row, if that holds the sums of the others.
+    /// Surveys the rows that are not skipped. Also returns the line of the last row, if that holds the sums of the others.
     fn scan(
         sheet: &mut Sheet<'_, '_>,
         plan: &Plan,
         options: &ReadOptions,
-        account: &Account,
-        sum_line: Option<u64>,
+        account: &mut Account,
     ) -> Result<(Self, Option<u64>), ReadError> {
         let mut survey = Self { is_consecutive_with_doubtful: true, is_consecutive_without_doubtful: true, ..Self::default() };
         let mut voters: Vec<Vec<u64>> = vec![Vec::new(); plan.voters.len()];
@@ -81,8 +85,8 @@ impl Survey {
             if row.line <= plan.head_line {
                 return Ok(true);
             }
-            if sum_line == Some(row.line) || account.is_skipped(row.line) || survey.is_non_ballot(row, plan, options) {
-                survey.non_ballot_lines.insert(row.line);
+            if account.is_skipped(row.line) || plan.is_repeated_in(row) || survey.is_summary(row, plan, options, account)? {
+                account.skip_row(row.line);
                 return Ok(true);
             }
             for (hashes, column) in voters.iter_mut().zip(&plan.voters) {
@@ -106,15 +110,41 @@ impl Survey {
         Ok((survey, sums.last_is_sum()))
     }
 
-    /// Whether a row holds totals or repeats the headings.
-    fn is_non_ballot(&self, row: &Row, plan: &Plan, options: &ReadOptions) -> bool {
-        let first = row.cells().find(|cell| !cell.is_empty()).unwrap_or_default();
-        if is_summary_label(first) && !options.candidates.iter().any(|name| name == first) {
-            return true;
+    /// Whether a row begins with a word such as `Total`, and is no ballot. It is refused if it could be either.
+    fn is_summary(&self, row: &Row, plan: &Plan, options: &ReadOptions, account: &Account) -> Result<bool, ReadError> {
+        let Some((at, label)) = row.cells().enumerate().find(|(_, cell)| !cell.is_empty()) else { return Ok(false) };
+        if !is_summary_label(label) || account.is_listed(label) {
+            return Ok(false);
         }
-        plan.head_line > 0
-            && plan.headings.iter().zip(row.cells()).all(|(heading, cell)| heading == cell)
-            && row.cells().len() >= plan.headings.len()
+        if !may_be_a_name(label) {
+            return Ok(true);
+        }
+        let has_figure = |cell: &str| cell.contains(|c: char| c.is_ascii_digit());
+        let mut votes = row.cells().enumerate().filter(|(column, cell)| plan.layout.uses(*column) && !cell.is_empty());
+        let Layout::Candidates(columns) = &plan.layout else {
+            if !plan.layout.uses(at) || matches!(plan.layout, Layout::Lines { .. }) {
+                return Ok(votes.all(|(column, cell)| column == at || has_figure(cell)));
+            }
+            // It stands where a candidate would.
+            if !options.candidates.is_empty() || !row.cells().any(has_figure) {
+                return Ok(!options.candidates.is_empty());
+            }
+            let what = format!("`{}` could be a name, or a figure about the whole vote", clip(label));
+            return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect).at(row.line));
+        };
+        let highest = if self.rows == 0 { columns.len() as u64 } else { self.highest };
+        let is_mark = |cell: &str| match mark(cell) {
+            Mark::Number(number) => number <= highest,
+            other => other != Mark::Other,
+        };
+        // An average can look like a ballot, but only one word for it is also a name.
+        let is_average = is_figure(label) && !label.eq_ignore_ascii_case("media");
+        if plan.layout.uses(at) || is_average || !votes.all(|(_, cell)| is_mark(cell)) {
+            return Ok(true);
+        }
+        let what = format!("`{}` could be a voter, or a summary of the other rows", clip(label));
+        Err(ReadError::new(Reason::Wrong, what, "delete the row if it is a summary, or else write the voter's full name")
+            .at(row.line))
     }
 
     fn visit(&mut self, row: &Row, layout: &Layout, ranks: &mut Ranks) -> Result<(), ReadError> {

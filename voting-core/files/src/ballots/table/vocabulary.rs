@@ -153,6 +153,29 @@ const SUMS: &[&str] = &[
 ];
 /// Labels of summary rows other than sums.
 const FIGURES: &[&str] = &["average", "mean", "median", "durchschnitt", "mittelwert", "moyenne", "promedio", "media"];
+/// The single words for a summary that nobody is called.
+const NO_NAMES: &[&str] = &[
+    "total",
+    "totals",
+    "totale",
+    "totaal",
+    "subtotal",
+    "summe",
+    "gesamt",
+    "insgesamt",
+    "zwischensumme",
+    "turnout",
+    "electorate",
+    "electors",
+    "stimmzettel",
+    "wahlberechtigte",
+    "stimmberechtigte",
+    "wahlbeteiligung",
+    "stimmbeteiligung",
+    "inscrits",
+    "votants",
+    "exprimés",
+];
 const VOTERS: &[&str] = &[
     "id",
     "ballot",
@@ -535,6 +558,17 @@ pub(super) fn is_summary_label(cell: &str) -> bool {
 /// Whether a cell names a statistic other than a sum, such as `Average`.
 pub(super) fn is_figure(cell: &str) -> bool {
     FIGURES.contains(&folded(cell).as_str())
+}
+
+/// Whether the label of a summary could also be the name of a person, a list or an answer: `Valid`, `Wähler`, `Suma`.
+pub(super) fn may_be_a_name(label: &str) -> bool {
+    let text = folded(label);
+    !text.contains(' ') && !NO_NAMES.contains(&text.as_str())
+}
+
+/// Whether a heading says that each row is a voter with a weight, rather than somebody's total.
+pub(super) fn names_a_weight(heading: &str) -> bool {
+    matches!(folded(heading).as_str(), "weight" | "gewicht" | "poids" | "peso")
 }
 
 /// Whether a folded word means a sum.

@@ -9,11 +9,11 @@ use voting_count::bylaws::{BallotKind, IfExhausted, Labelled, ListOrder, Lists};
 use voting_count::{CountMethodId, Digest};
 
 use super::FileCounter;
-use crate::ballots::people::{Columns, People, has_label};
+use crate::ballots::people::{Columns, People, choose_sheet, has_label};
 use crate::ballots::{BallotFile, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::rules::{MAX_LABELS_BYTES, add_columns};
 use crate::source::{OpenError, Source};
-use crate::table::Table;
+use crate::table::{Table, is_packed};
 
 impl FileCounter {
     /// Like [`Source::open_with`], but the rules say what kind of ballot to expect. A table with a list, a candidate and their votes in
@@ -48,7 +48,7 @@ impl FileCounter {
         read.map_err(|error| OpenError::Io { path: path.to_owned(), error })?;
         let (options, meanings) = self.expecting(options, meanings);
         let is_asked_for = self.file.bylaws.lists.is_some() || self.file.bylaws.ballot.is_for_people_on_lists();
-        let note = match self.people_with_totals(&begin, &options) {
+        let note = match self.people_with_totals(&begin, &options, &meanings) {
             Ok(None) => None,
             Ok(Some(file)) => {
                 let name = path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
@@ -71,15 +71,29 @@ impl FileCounter {
     }
 
     /// Reads a table of people and their totals, if the file is one and the user has not said that it is something else.
-    fn people_with_totals(&mut self, bytes: &[u8], options: &ReadOptions) -> Result<Option<BallotFile>, ReadError> {
+    fn people_with_totals(
+        &mut self,
+        bytes: &[u8],
+        options: &ReadOptions,
+        meanings: &Meanings,
+    ) -> Result<Option<BallotFile>, ReadError> {
         let said = options.to_arguments();
-        let is_plain = said.iter().all(|(setting, _)| *setting == Setting::WeightColumn)
-            && self.rules.tie_order.is_empty()
-            && !self.rules.is_weighted;
-        let table = (self.file.apportions() && is_plain && bytes.len() <= MAX_LABELS_BYTES).then(|| Table::read(bytes, None));
+        let is_plain =
+            said.iter().all(|(setting, _)| matches!(setting, Setting::WeightColumn | Setting::Sheet | Setting::Candidates))
+                && self.rules.tie_order.is_empty()
+                && !self.rules.is_weighted;
+        if !(self.file.apportions() && is_plain && bytes.len() <= MAX_LABELS_BYTES) {
+            return Ok(None);
+        }
+        let found = match is_packed(bytes) {
+            true => choose_sheet(bytes, options, meanings).ok(),
+            false => Table::read(bytes, None).ok().map(|table| (table, Vec::new())),
+        };
+        let Some((table, other_sheets)) = found else { return Ok(None) };
         let label = self.file.bylaws.lists.clone().unwrap_or_default().label;
-        let Some(Ok(table)) = table else { return Ok(None) };
-        let Some(columns) = Columns::of(&table, &label) else { return Ok(None) };
+        let columns =
+            Columns::of(&table, &label).filter(|columns| options.candidates.is_empty() || columns.has_any_of(&options.candidates));
+        let Some(columns) = columns else { return Ok(None) };
         if self.file.bylaws.ballot == BallotKind::StrikeOuts {
             let what = "the totals of people do not say how many voters chose each list";
             return Err(ReadError::new(
@@ -88,7 +102,7 @@ impl FileCounter {
                 "give a row for each ballot, which marks those who are not struck out",
             ));
         }
-        let People { mut file, mut people, rows, taken, mut account } = columns.read(&label, options.weight_column.as_deref())?;
+        let People { mut file, mut people, rows, taken, mut account } = columns.read(&label, options)?;
         add_columns(&mut people, &rows, columns.head, &taken)
             .map_err(|error| ReadError::new(Reason::Wrong, error, "correct the file"))?;
         if self.file.bylaws.lists.is_none() && self.file.bylaws.ties.is_empty() {
@@ -98,9 +112,14 @@ impl FileCounter {
         if let Some(encoding) = table.assumed_encoding() {
             file.notes.push(Note(format!("read as {encoding}; if names look wrong, save the file in UTF-8")));
         }
-        self.elect_from(people, &mut file.notes);
-        account.use_columns(|_, heading| has_label(&self.file.bylaws.candidates, heading));
+        // A refusal must leave the rules as they were, for the next attempt.
+        let mut counter = self.clone();
+        counter.elect_from(people, &mut file.notes);
+        account.use_columns(|_, heading| has_label(&counter.file.bylaws.candidates, heading));
+        account.check().map_err(|error| error.at(columns.head.line()))?;
         account.close(&mut file.notes);
+        file.notes.extend(other_sheets);
+        *self = counter;
         Ok(Some(BallotFile { said, ..file }))
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::super::cells::whole;
+use super::super::sheet::is_fence;
 use super::super::vocabulary::folded;
 use crate::ballots::ReadError;
 use crate::blt::clip;
@@ -66,6 +67,18 @@ const IDENTITIES: [&str; 9] = [
     "jahrgang",
     "geburtsjahr",
 ];
+/// Words in the heading of a column of polling stations.
+const STATIONS: [&str; 8] = ["station", "precinct", "polling", "wahllokal", "wahlbezirk", "stimmbezirk", "bureau", "mesa"];
+
+/// Whether a heading speaks of polling stations.
+pub(in crate::ballots::table) fn names_a_station(heading: &str) -> bool {
+    folded(heading).split(' ').any(|word| STATIONS.contains(&word))
+}
+
+/// Whether a heading announces a person's position, number or date of birth.
+pub(in crate::ballots::table) fn describes_a_person(heading: &str) -> bool {
+    is_among(heading, &POSITIONS) || is_among(heading, &IDENTITIES)
+}
 
 /// Whether a heading announces people's names.
 pub(crate) fn names_a_person(heading: &str) -> bool {
@@ -99,7 +112,7 @@ fn find(head: Row<'_>, words: &[&str]) -> Option<usize> {
 
 /// Returns the column with people's names, or those with their given and family names. There may be none.
 pub(crate) fn name_columns(head: Row<'_>, table: &Table) -> Vec<usize> {
-    let below = || table.rows().filter(|row| row.line() > head.line());
+    let below = || table.rows().filter(|row| row.line() > head.line() && !is_fence(row.cell(0)));
     if let (Some(given), Some(family), None) = (find(head, &GIVEN_NAMES), find(head, &FAMILY_NAMES), find(head, &["candidate"])) {
         // `Name` may hold family names or whole ones, and `Nombre` is also French for a number.
         let are_whole = below().all(|row| row.cell(family).contains(row.cell(given)));

@@ -8,14 +8,12 @@ use std::collections::{HashMap, HashSet};
 use voting_count::MAX_OPTIONS;
 
 use super::super::account::Account;
-use super::super::vocabulary::folded;
+use super::headings::names_a_station;
 use crate::ballots::names::{differ_by_one_letter, key};
 use crate::ballots::{ReadError, Reason, listed};
 use crate::blt::clip;
 use crate::table::Row;
 
-/// Words in the heading of a column of polling stations.
-const STATIONS: [&str; 8] = ["station", "precinct", "polling", "wahllokal", "wahlbezirk", "stimmbezirk", "bureau", "mesa"];
 /// Most pairs of similar names that get a note each.
 const MAX_NOTES: usize = 10;
 
@@ -89,7 +87,7 @@ impl<'a> Roster<'a> {
         let mut numbers: Vec<usize> = self.people.iter().map(|person| person.rows.len()).collect();
         numbers.sort_unstable();
         let usual = numbers.get(numbers.len().saturating_sub(1) / 2).copied().unwrap_or(1);
-        let has_stations = usual > 1 || head.cells().any(|heading| folded(heading).split(' ').any(|word| STATIONS.contains(&word)));
+        let has_stations = usual > 1 || head.cells().any(names_a_station);
         let mut merged = Vec::new();
         for person in self.people.iter().filter(|person| person.rows.len() > 1) {
             let cells = |row: &Row<'a>| others.iter().map(|column| row.cell(*column)).collect::<Vec<_>>();

@@ -97,6 +97,9 @@ impl Table<'_> {
 
     /// Whether the only column of words is a question, rather than one of several candidates.
     fn is_lone_question(&self, column: usize) -> Result<bool, ReadError> {
+        if self.totals() == Some(column) {
+            return Ok(true);
+        }
         let (stats, name) = (self.stats(column), self.name(column));
         let others = || self.open_columns().filter(|other| *other != column && !self.name(*other).is_empty());
         let ask = |what: String| {

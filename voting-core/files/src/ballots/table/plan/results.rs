@@ -1,15 +1,13 @@
 //! Tables of results: a list or candidate in each row, and their votes.
 
-use std::collections::HashMap;
-
 use voting_count::CountMethodId;
 
-use super::super::people::{are_parts_of_a_name, names_a_list};
-use super::super::totals::{is_summary, names_votes, votes_column};
-use super::super::vocabulary::{Heading, folded};
+use super::super::people::{names_a_list, names_a_person};
+use super::super::subtotals::is_summary;
+use super::super::totals::{VoteColumns, names_votes, no_votes_column};
+use super::super::vocabulary::{Heading, folded, names_a_weight};
 use super::{Layout, Table};
 use crate::ballots::{ReadError, Reason};
-use crate::blt::clip;
 
 impl Table<'_> {
     /// Detects a table of totals, and returns its column of names.
@@ -17,7 +15,10 @@ impl Table<'_> {
         let columns = || 0..self.kinds.len();
         let has_weight = self.kinds.iter().any(|kind| matches!(kind, Heading::Weight | Heading::Number | Heading::Sum))
             || self.options.weight_column.is_some();
-        let named = || self.columns_of(&Heading::CandidateOfLine).filter(|column| self.stats(*column).has_texts());
+        let named = || {
+            self.columns_of(&Heading::CandidateOfLine)
+                .filter(|column| self.stats(*column).has_texts() || self.stats(*column).has_words())
+        };
         // Where lists are counted, other numbers beside them are no candidates, but polling stations or earlier results.
         if self.options.method.is_some_and(CountMethodId::is_list_method) {
             let has_votes = columns().any(|column| {
@@ -36,51 +37,81 @@ impl Table<'_> {
             let mut texts = columns().filter(is_one);
             texts.next().filter(|_| texts.next().is_none())
         };
-        let has_names = named().next().is_some();
-        let has_marks = columns().any(|column| {
-            let has_more_votes = has_names && names_votes(self.name(column));
-            matches!(self.kinds[column], Heading::Other | Heading::BareNumber(_))
-                && self.stats(column).has_numbers()
-                && !has_more_votes
-        });
-        if has_weight && !has_marks { named().next().or_else(texts) } else { None }
+        let names = named().next().or_else(texts)?;
+        (has_weight && !self.has_marks_beside(names)).then_some(names)
     }
 
-    /// Finds the column of votes in a table of totals.
-    pub(super) fn votes_of_totals(&self, layout: &Layout) -> Result<Option<usize>, ReadError> {
-        let Some(names) = layout.only_column().filter(|column| self.totals() == Some(*column)) else { return Ok(None) };
+    /// The columns of numbers or ticks that could be candidates.
+    fn marked_columns(&self) -> impl Iterator<Item = usize> + Clone + '_ {
+        let is_open = |column: &usize| matches!(self.kinds[*column], Heading::Other | Heading::BareNumber(_));
+        (0..self.kinds.len()).filter(is_open).filter(|column| self.stats(*column).has_numbers())
+    }
+
+    /// Whether the other columns are a ballot, rather than further figures about the names in this one.
+    fn has_marks_beside(&self, names: usize) -> bool {
+        let is_named = self.kinds[names] == Heading::CandidateOfLine;
+        let mut marked = self.marked_columns().filter(|column| *column != names && !(is_named && names_votes(self.name(*column))));
+        // `Party` or `Name` may describe a voter, but `Candidate` does not, and no rank is higher than the number of columns.
+        let are_candidates = is_named && (names_a_person(self.name(names)) || self.stats(names).has_words());
+        let are_voters = self.options.weight_column.is_none() && self.head.names.iter().any(|name| names_a_weight(name));
+        let may_be_totals = !self.has_scale && (is_named || marked.clone().count() == 1);
+        marked.any(|column| {
+            let stats = self.stats(column);
+            let is_too_high = may_be_totals && stats.most > self.kinds.len() as u64;
+            stats.digits == 0 || are_voters || !(are_candidates || is_too_high)
+        })
+    }
+
+    /// Refuses to take the columns for candidates where the rows are: `candidate,North,South`.
+    pub(super) fn check_not_totals(&self) -> Result<(), ReadError> {
+        let are_rows = |column: &usize| {
+            let is_named =
+                names_a_person(self.name(*column)) || (names_a_list(self.name(*column)) && !self.has_marks_beside(*column));
+            is_named && self.stats(*column).has_texts() && self.marked_columns().any(|other| self.stats(other).digits > 0)
+        };
+        let Some(names) = self.columns_of(&Heading::CandidateOfLine).find(are_rows) else { return Ok(()) };
+        if self.are_answers {
+            let what = "totals of yes and no do not say how many ballots were cast or blank";
+            let advice = "give a row for each voter, or count each candidate as a motion, with a table such as `answer,votes`";
+            return Err(ReadError::new(Reason::Wrong, what, advice).at(self.head.line));
+        }
         let headings: Vec<&str> = self.head.names.iter().map(String::as_str).collect();
+        Err(no_votes_column(self.name(names), &headings).at(self.head.line))
+    }
+
+    fn has_one_count(&self) -> bool {
+        self.head.names.iter().filter(|heading| names_votes(heading)).count() == 1
+    }
+
+    /// Finds the columns of votes in a table of totals, unless the user has chosen one.
+    pub(super) fn votes_of_totals(&self, layout: &Layout) -> Result<Option<VoteColumns>, ReadError> {
+        let Some(names) = layout.only_column().filter(|column| self.totals() == Some(*column)) else { return Ok(None) };
+        // Beside `Your vote`, a name or an address is a voter's. Beside `Candidate`, it may be the candidate's.
+        let is_a_choice = !names_a_person(self.name(names)) && !names_a_list(self.name(names));
+        let names_a_voter = |column: usize| match folded(self.name(column)).as_str() {
+            "id" => false,
+            "name" => true,
+            _ => self.kinds[column] == Heading::Voter,
+        };
+        if self.options.weight_column.is_some() || (is_a_choice && (0..self.kinds.len()).any(names_a_voter) && self.has_one_count())
+        {
+            return Ok(None);
+        }
+        let mut headings: Vec<&str> = self.head.names.iter().map(String::as_str).collect();
+        let mut counts = headings.iter().filter(|heading| names_votes(heading));
+        if counts.all(|heading| names_a_weight(heading)) && self.columns_of(&Heading::Number).next().is_none() {
+            return Ok(None); // the rows are voters, and other numbers describe them
+        }
+        // Where nothing else counts the votes, `n` does.
+        if let Some(number) = self.columns_of(&Heading::Number).find(|column| !self.stats(*column).counts_up)
+            && !headings.iter().any(|heading| names_votes(heading))
+        {
+            headings[number] = "votes";
+        }
         let rows = self.rows.iter().filter(|row| !is_summary(row.cell(names)));
         let cells: Vec<Vec<&str>> = rows.map(|row| row.cells().collect()).collect();
-        votes_column(&headings, &cells).map_err(|error| error.at(self.head.line))
-    }
-
-    /// Returns the columns of votes beside `total` in a table of totals, unless the user has chosen that column.
-    pub(super) fn parts_of_total(&self, layout: &Layout, total: Option<usize>) -> Vec<usize> {
-        if self.options.weight_column.is_some() || layout.only_column().is_none() || layout.only_column() != self.totals() {
-            return Vec::new();
-        }
-        let is_part = |column: &usize| total != Some(*column) && !layout.uses(*column) && names_votes(self.name(*column));
-        (0..self.kinds.len()).filter(is_part).collect()
-    }
-
-    /// Refuses to add up people who share only their family name.
-    pub(super) fn check_namesakes(&self, family: usize) -> Result<(), ReadError> {
-        let Some(given) = (0..self.kinds.len()).find(|given| are_parts_of_a_name(self.name(*given), self.name(family))) else {
-            return Ok(());
-        };
-        if self.stats(given).has_numbers() {
-            return Ok(());
-        }
-        let mut seen = HashMap::new();
-        for row in &self.rows {
-            let name = folded(row.cell(given));
-            if seen.insert(folded(row.cell(family)), name.clone()).is_some_and(|other| other != name) {
-                let what =
-                    format_args!("several people are called `{}`, and their votes would be added up", clip(row.cell(family)));
-                return Err(ReadError::new(Reason::Wrong, what, "write each whole name in one column").at(row.line));
-            }
-        }
-        Ok(())
+        let person = headings.iter().position(|heading| names_a_person(heading));
+        let names = [names, person.unwrap_or(names)];
+        VoteColumns::find(&headings, &cells, &names).map_err(|error| error.at(self.head.line))
     }
 }

@@ -1,0 +1,89 @@
+//! Checks every row of a table that has one name and a number of votes in each.
+
+use std::collections::HashMap;
+
+use super::account::Account;
+use super::people::{are_parts_of_a_name, names_a_list, names_a_person};
+use super::plan::Plan;
+use super::sheet::Sheet;
+use super::subtotals::{Entry, MAX_LABELS, Subtotals};
+use super::totals;
+use super::vocabulary::{Heading, folded, is_figure, names_a_weight};
+use crate::ballots::{Advice, ReadError, ReadOptions, Reason};
+use crate::blt::clip;
+
+/// Skips the rows that add up others, and refuses what would lose or merge votes. Other tables pass unread.
+pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, account: &mut Account) -> Result<(), ReadError> {
+    let (Some(column), Some(weight)) = (plan.layout.only_column(), plan.weight) else { return Ok(()) };
+    let headings: Vec<&str> = plan.headings.iter().map(String::as_str).collect();
+    if matches!(Heading::of(headings[column]), Heading::Rank { .. }) {
+        return Ok(()); // these are ballots, which an export may write for options of any name
+    }
+    if let Some(votes) = &plan.votes {
+        votes.demand_use(&headings, account);
+        account.check().map_err(|error| error.at(plan.head_line))?;
+    }
+    // Where only the lists are counted, their subtotals may stand among the people.
+    let person = headings.iter().position(|heading| names_a_person(heading)).filter(|_| names_a_list(headings[column]));
+    let given = headings.iter().position(|heading| are_parts_of_a_name(heading, headings[column]));
+    // Beside votes, a plain `id` numbers the candidates.
+    let are_voters = names_a_weight(headings[weight]) || plan.voters.iter().any(|voter| folded(headings[*voter]) != "id");
+    let mut voters = plan.voters.clone();
+    if names_a_weight(headings[weight]) {
+        voters.extend(headings.iter().position(|heading| folded(heading) == "name").filter(|name| *name != column));
+    }
+    let mut given_names = HashMap::new();
+    let mut subtotals = Subtotals::default();
+    sheet.rows(&mut |row| {
+        if row.line <= plan.head_line || plan.is_repeated_in(row) {
+            return Ok(true);
+        }
+        if row.line == plan.head_line + 1 && totals::is_unit(row.cell(weight)) {
+            account.skip_row(row.line);
+            return Ok(true);
+        }
+        let counted = row.cell(column);
+        let has_voter = are_voters && voters.iter().any(|column| !row.cell(*column).is_empty());
+        let (name, list) = match person {
+            Some(person) if !has_voter => (row.cell(person), counted),
+            _ => (counted, ""),
+        };
+        // Beside a name, the first cell may be a voter's.
+        let is_other = column != 0 && person != Some(0) && (counted.is_empty() || voters.is_empty());
+        let other = if is_other { row.cell(0) } else { "" };
+        // `Average` is a statistic at the start of a row, and an answer anywhere else.
+        let is_an_answer = is_figure(counted) && row.cells().find(|cell| !cell.is_empty()) != Some(counted);
+        if !is_an_answer {
+            let votes = totals::votes(row.cell(weight)).unwrap_or(0);
+            subtotals.add(&Entry { line: row.line, name, list, other, votes, has_voter }, account)?;
+        }
+        if account.is_skipped(row.line) {
+            return Ok(true);
+        }
+        // The total was chosen by the first rows alone.
+        if let Some(votes) = &plan.votes {
+            totals::check_total(row, votes, &plan.headings)?;
+        }
+        // `Nombre` is also French for a number.
+        if let Some(given) = given.map(|given| folded(row.cell(given))).filter(|given| given.contains(char::is_alphabetic))
+            && given_names.len() < MAX_LABELS
+            && given_names.insert(folded(name), given.clone()).is_some_and(|other| other != given)
+        {
+            let what = format_args!("several people are called `{}`, and their votes would be added up", clip(name));
+            return Err(ReadError::new(Reason::Wrong, what, "write each whole name in one column").at(row.line));
+        }
+        Ok(true)
+    })?;
+    if person.is_none() {
+        return subtotals.settle(account, !options.candidates.is_empty());
+    }
+    // The candidates are the lists here, so listing them says nothing about a person's row.
+    subtotals.settle(account, false).map_err(|mut error| {
+        if error.advice == Advice::NameCandidatesOrCorrect {
+            error.reason = Reason::Wrong;
+            error.advice = "delete the row if it is a total, or else give one total for each list".into();
+            error.choices.clear();
+        }
+        error
+    })
+}

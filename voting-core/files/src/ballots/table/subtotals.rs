@@ -1,0 +1,296 @@
+//! Finds the rows of a table of totals that add up or describe the others.
+//!
+//! Counting one elects "Total Red", and skipping a person called Wähler loses their seat. So a row is decided only where its label and
+//! its number agree. Otherwise the table is refused until the user lists the candidates.
+
+use std::collections::HashMap;
+
+use indexmap::IndexSet;
+use voting_count::MAX_OPTIONS;
+
+use super::account::Account;
+use super::totals::VOTES;
+use super::vocabulary::{folded, is_sum_word, is_summary_label, may_be_a_name};
+use crate::ballots::answers::side;
+use crate::ballots::words::non_vote;
+use crate::ballots::{Advice, ReadError, Reason, Setting};
+use crate::blt::clip;
+
+/// Words that describe a whole election. A label that has only these, and words for sums and votes, is no name.
+const STATISTICS: [&str; 31] = [
+    "valid",
+    "cast",
+    "counted",
+    "number",
+    "of",
+    "papers",
+    "turnout",
+    "electorate",
+    "electors",
+    "eligible",
+    "registered",
+    "voters",
+    "gültig",
+    "gültige",
+    "gültigen",
+    "gueltige",
+    "abgegebene",
+    "stimmzettel",
+    "wahlberechtigte",
+    "stimmberechtigte",
+    "wähler",
+    "wahlbeteiligung",
+    "stimmbeteiligung",
+    "suffrages",
+    "exprimés",
+    "inscrits",
+    "votants",
+    "válidos",
+    "emitidos",
+    "validi",
+    "geldige",
+];
+/// Most labels whose votes are added up, and most rows that may be subtotals.
+pub(super) const MAX_LABELS: usize = 50_000;
+/// Most doubtful rows that get a note each.
+const MAX_NOTES: usize = 5;
+
+/// Whether a label reads like that of a summary: `Total`, `Valid votes`, `Turnout`.
+pub(super) fn is_summary(label: &str) -> bool {
+    let text = folded(label);
+    let is_known = |word: &str| is_sum_word(word) || VOTES.contains(&word) || STATISTICS.contains(&word);
+    let is_also_a_name = matches!(text.as_str(), "cast" | "of" | "number" | "papers" | "voix");
+    is_summary_label(label) || (text.split(' ').all(is_known) && !is_also_a_name)
+}
+
+/// Returns what a label such as `Total Red` would be the total of, folded.
+fn subject(label: &str) -> Option<String> {
+    let text = folded(label);
+    if !text.split(' ').any(is_sum_word) {
+        return None;
+    }
+    let is_filler = |word: &str| is_sum_word(word) || VOTES.contains(&word) || matches!(word, "for" | "of" | "sub" | "für");
+    Some(text.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" "))
+}
+
+/// A row of a table of totals.
+pub(super) struct Entry<'a> {
+    pub(super) line: u64,
+    /// Whom the votes are for. It is empty in a row that names only a list.
+    pub(super) name: &'a str,
+    /// Their list, if they are on one.
+    pub(super) list: &'a str,
+    /// A further cell that may say `Total`, such as that of the polling station.
+    pub(super) other: &'a str,
+    pub(super) votes: u64,
+    /// Whether the row belongs to one voter, whose weight may well equal that of all others.
+    pub(super) has_voter: bool,
+}
+
+/// The rows seen so far.
+#[derive(Default)]
+pub(super) struct Subtotals {
+    /// The votes of the ordinary rows with each label, folded.
+    by_label: HashMap<String, u64>,
+    by_list: HashMap<String, List>,
+    /// All ordinary rows, as if they were one list.
+    whole: List,
+    /// Their votes with blank and spoilt ballots, and the votes of those since the last other row.
+    all: u64,
+    block: u64,
+    suspects: Vec<Suspect>,
+    /// The names among which the user can choose the candidates.
+    names: IndexSet<String>,
+}
+
+/// The ordinary rows of one list.
+#[derive(Default)]
+struct List {
+    /// The number of rows with votes for somebody, and their sum.
+    rows: u64,
+    votes: u64,
+    /// The line and name of the last of them, if it has as many votes as the rows above it.
+    last_sum: Option<(u64, String)>,
+    /// The name in the latest such row, and the votes up to and including it.
+    earlier_sum: Option<(String, u64)>,
+    /// The rows that name only the list, and their sum.
+    unnamed_lines: Vec<u64>,
+    unnamed_votes: u64,
+}
+
+/// A row whose label is that of a sum, but could be a name.
+struct Suspect {
+    line: u64,
+    label: String,
+    /// Whether the label stands where a candidate would, so that a list of candidates decides the row.
+    is_name: bool,
+    /// What a row such as `Total Red` or `Total Eclipse` would add up. One such as `Valid` has none.
+    subject: Option<String>,
+    /// The row's name, list and further cell, folded.
+    beside: [String; 3],
+    votes: u64,
+    /// The votes of the ordinary rows directly above it.
+    block: u64,
+}
+
+impl List {
+    /// Adds a row. `may_be_sum` is false if its name rules that out. `all` includes the blank and spoilt ballots above it.
+    fn add(&mut self, entry: &Entry<'_>, may_be_sum: bool, is_new: bool, all: u64) {
+        let is_sum = match &self.earlier_sum {
+            // Each polling station may end with its own.
+            Some((name, above)) if name == entry.name => entry.votes == self.votes - above,
+            _ => may_be_sum && is_new && self.rows > 1 && (entry.votes == self.votes || entry.votes == all),
+        };
+        self.last_sum = is_sum.then(|| (entry.line, clip(entry.name)));
+        self.rows += 1;
+        self.votes = self.votes.saturating_add(entry.votes);
+        if is_sum {
+            self.earlier_sum = Some((entry.name.to_owned(), self.votes));
+        }
+    }
+}
+
+impl Subtotals {
+    pub(super) fn add(&mut self, entry: &Entry<'_>, account: &mut Account) -> Result<(), ReadError> {
+        let is_label = |label: &str| label.contains(char::is_alphabetic);
+        let mut labels = vec![entry.name, entry.list, entry.other];
+        labels.retain(|label| is_label(label));
+        labels.dedup();
+        // A named voter's choice may be called anything.
+        let is_a_ballot = entry.has_voter && is_label(entry.name) && entry.other.is_empty();
+        // A listed person vouches for their list.
+        let is_listed = |label: &str| account.is_listed(label) || (label == entry.list && account.is_listed(entry.name));
+        let unsure = labels.iter().copied().filter(|label| !is_a_ballot && !is_listed(label));
+        // Beside a name, `Valid votes` says what kind of votes it has.
+        let is_beside_name = |label: &str| is_label(entry.name) && label != entry.name;
+        let summary = unsure.clone().find(|label| if is_beside_name(label) { is_summary_label(label) } else { is_summary(label) });
+        let suspect =
+            summary.map(|label| (label, None)).or_else(|| unsure.clone().find_map(|label| Some((label, Some(subject(label)?)))));
+        let is_certain = summary.is_some_and(|label| entry.votes == 0 || entry.name.is_empty() || !may_be_a_name(label));
+        if is_certain {
+            account.skip_row(entry.line);
+            self.block = 0;
+            return Ok(());
+        }
+        if self.names.len() <= MAX_OPTIONS && !entry.name.is_empty() && (non_vote(entry.name).is_none() || !entry.list.is_empty()) {
+            self.names.insert(entry.name.to_owned());
+        }
+        if let Some((label, subject)) = suspect {
+            if self.suspects.len() == MAX_LABELS {
+                return Err(ReadError::new(Reason::TooLarge, "too many rows look like totals", "delete them").at(entry.line));
+            }
+            let block = std::mem::take(&mut self.block);
+            let beside = [entry.name, entry.list, entry.other].map(folded);
+            let is_name = label == entry.name;
+            self.suspects.push(Suspect {
+                line: entry.line,
+                label: clip(label),
+                is_name,
+                subject,
+                beside,
+                votes: entry.votes,
+                block,
+            });
+            return Ok(());
+        }
+        self.add_ordinary(entry, &labels, account.is_listed(entry.name));
+        Ok(())
+    }
+
+    fn add_ordinary(&mut self, entry: &Entry<'_>, labels: &[&str], is_listed: bool) {
+        let is_on_list = !entry.list.is_empty() && non_vote(entry.list).is_none();
+        if is_on_list && entry.name.is_empty() {
+            let list = self.by_list.entry(folded(entry.list)).or_default();
+            list.unnamed_lines.push(entry.line);
+            list.unnamed_votes = list.unnamed_votes.saturating_add(entry.votes);
+            return;
+        }
+        if entry.votes > 0 && !entry.name.is_empty() && non_vote(entry.name).is_none() {
+            let is_new = !self.by_label.contains_key(&folded(entry.name));
+            let may_be_sum = !is_listed && !entry.has_voter && side(entry.name).is_none();
+            self.whole.add(entry, may_be_sum, is_new, self.all);
+            if is_on_list {
+                self.by_list.entry(folded(entry.list)).or_default().add(entry, may_be_sum, is_new, self.all);
+            }
+        }
+        self.all = self.all.saturating_add(entry.votes);
+        self.block = self.block.saturating_add(entry.votes);
+        for label in labels.iter().map(|label| folded(label)) {
+            if self.by_label.len() < MAX_LABELS || self.by_label.contains_key(&label) {
+                let sum = self.by_label.entry(label).or_default();
+                *sum = sum.saturating_add(entry.votes);
+            }
+        }
+    }
+
+    /// Returns the error for a row that listing the candidates would decide.
+    pub(super) fn refusal(&self, line: u64, what: String) -> ReadError {
+        let names: Vec<String> = self.names.iter().filter(|_| self.names.len() <= MAX_OPTIONS).cloned().collect();
+        ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect).with_choices(&names).at(line)
+    }
+
+    /// Skips the subtotals that add up, and refuses the rows that may or may not be one. `are_decided` says that the user has
+    /// listed the names, so that no other is counted anyway.
+    pub(super) fn settle(&self, account: &mut Account, are_decided: bool) -> Result<(), ReadError> {
+        self.settle_unnamed(account)?;
+        let mut doubts = Vec::new();
+        for Suspect { line, label, is_name, subject, beside, votes, block } in &self.suspects {
+            let is_a_sum = *votes > 0 && [*block, self.all, self.whole.votes].contains(votes);
+            let is_decided = are_decided && *is_name;
+            let adds_up = |label: &String| {
+                let alone = self.by_list.get(label).map_or(0, |list| list.unnamed_votes);
+                self.by_label.get(label).is_some_and(|sum| sum == votes || sum.saturating_add(alone) == *votes)
+            };
+            let what = match subject.as_ref().map(|subject| self.by_label.get(subject)) {
+                None if is_a_sum || is_decided || beside.iter().any(adds_up) => {
+                    account.skip_row(*line);
+                    continue;
+                }
+                Some(Some(_)) if is_a_sum || subject.iter().any(adds_up) => {
+                    account.skip_row(*line);
+                    continue;
+                }
+                Some(_) if is_decided => continue,
+                None => format!("`{label}` could be a name, or a figure about the whole vote"),
+                Some(Some(sum)) => format!("`{label}` looks like a total, but it has {votes} votes and its rows have {sum}"),
+                Some(None) if is_a_sum => format!("`{label}` could be a name, or the total of other rows, which it equals"),
+                Some(None) => {
+                    doubts.push(format!("line {line}: `{label}` is counted as a name; if it is a total, delete the row"));
+                    continue;
+                }
+            };
+            let by_editing = ReadError::new(Reason::Wrong, &what, "delete the row if it is a total, or else rename it").at(*line);
+            return Err(if *is_name { self.refusal(*line, what) } else { by_editing });
+        }
+        let last_sums = self.by_list.values().chain([&self.whole]).filter_map(|list| list.last_sum.as_ref());
+        if let Some((line, name)) = last_sums.min().filter(|_| !are_decided) {
+            return Err(
+                self.refusal(*line, format!("`{name}` could be a name, or the total of the rows above it, which it equals"))
+            );
+        }
+        if doubts.len() > MAX_NOTES {
+            let more = doubts.split_off(MAX_NOTES).len();
+            doubts.push(format!("more rows that are counted may be totals: {more}"));
+        }
+        for doubt in doubts {
+            account.remark(doubt);
+        }
+        Ok(())
+    }
+
+    /// Skips the rows that name only a list, if those of every list equal its people's votes. If none does, they are votes for the
+    /// list alone.
+    fn settle_unnamed(&self, account: &mut Account) -> Result<(), ReadError> {
+        let adds_up = |list: &List| list.unnamed_votes == list.votes;
+        if self.by_list.values().all(adds_up) {
+            for line in self.by_list.values().flat_map(|list| &list.unnamed_lines) {
+                account.skip_row(*line);
+            }
+            return Ok(());
+        }
+        let doubtful = self.by_list.values().filter(|list| list.votes > 0 && adds_up(list));
+        let Some(line) = doubtful.filter_map(|list| list.unnamed_lines.first()).min() else { return Ok(()) };
+        let what = "this row could hold votes for the list alone, or the total of its people, which it equals";
+        Err(ReadError::new(Reason::Wrong, what, "delete it if it is a total, or else give one total for each list").at(*line))
+    }
+}

@@ -1,0 +1,62 @@
+//! Chooses the sheet of a workbook that has the ballots, and names the others.
+
+use super::plan::Layout;
+use super::sheet::Sheet;
+use super::vocabulary::folded;
+use super::{plan_for, read};
+use crate::ballots::input::decode_error;
+use crate::ballots::{Advice, BallotFile, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
+use crate::table::{Table, hidden_sheets};
+
+/// Reads the sheet of a workbook that has ballots.
+pub(in crate::ballots) fn read_workbook(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
+    let (table, notes) = choose_sheet(bytes, options, meanings)?;
+    let mut file = read(&mut Sheet::Workbook(&table), options, meanings)?;
+    file.notes.extend(notes);
+    Ok(BallotFile { is_workbook: true, ..file })
+}
+
+/// Returns the sheet that the user has named, or else the only one with ballots, and notes on the others.
+pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<(Table, Vec<Note>), ReadError> {
+    let (mut names, mut tables): (Vec<String>, Vec<Table>) = Table::sheets(bytes).map_err(decode_error)?.into_iter().unzip();
+    let mut notes = Vec::new();
+    let hidden = hidden_sheets(bytes);
+    if !hidden.is_empty() {
+        notes.push(Note(format!("hidden sheets are not read: {}", listed(&hidden))));
+    }
+    let ask = |what: String, names: &[String]| {
+        ReadError::ambiguous(Setting::Sheet, what, Advice::ChooseSheet(names.to_vec())).with_choices(names)
+    };
+    if let Some(wanted) = &options.sheet {
+        let number = wanted.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+        let named = names.iter().position(|name| folded(name) == folded(wanted));
+        let at = named.or(number).filter(|at| *at < names.len());
+        let at = at.ok_or_else(|| ask(format!("no sheet is called `{wanted}`"), &names))?;
+        return Ok((tables.swap_remove(at), notes));
+    }
+    if tables.len() < 2 {
+        let empty =
+            || ReadError::new(Reason::Unknown, "the workbook has no sheet with any text", "check that it is the right file");
+        return Ok((tables.pop().ok_or_else(empty)?, notes));
+    }
+    let found: Vec<usize> = (0..tables.len()).filter(|at| has_ballots(&tables[*at], options, meanings)).collect();
+    if found.len() > 1 {
+        let found: Vec<String> = found.iter().map(|at| names[*at].clone()).collect();
+        return Err(ask(format!("{} sheets have ballots", found.len()), &found));
+    }
+    let at = found.first().copied().unwrap_or(0);
+    let name = names.remove(at);
+    notes.push(Note(format!("the sheet `{name}` is read; no ballots were found on {}", listed(&names))));
+    Ok((tables.swap_remove(at), notes))
+}
+
+/// Whether a sheet has ballots, even if some are faulty. A slip in one cell must not hand the count to another sheet.
+fn has_ballots(table: &Table, options: &ReadOptions, meanings: &Meanings) -> bool {
+    let sheet = &mut Sheet::Workbook(table);
+    match plan_for(sheet, options, meanings) {
+        // Any text passes for a column of answers, until it is read.
+        Ok(plan) if plan.head_line == 0 || matches!(plan.layout, Layout::OneCell(_)) => read(sheet, options, meanings).is_ok(),
+        Ok(_) => true,
+        Err(error) => matches!(error.reason, Reason::Ambiguous(Setting::WeightColumn | Setting::Contest)),
+    }
+}
