@@ -51,10 +51,11 @@ async fn labels_that_no_rule_needs_are_named_and_not_stored() {
     let candidates = json!([{"name": "Ada", "gender": "woman", "born": "1961"}, {"name": "Bob", "gender": "man"}]);
     let rules = json!({"limits": limits, "candidates": candidates});
     let contest = json!({"title": "Board", "method": "approval", "seats": 2, "options": options, "rules": rules});
-    // The table is "name,phone\nAda,555\n".
-    let request = json!({"contest": contest, "labels": "bmFtZSxwaG9uZQpBZGEsNTU1Cg=="});
+    // The table is "name,phone\nAda,555\nname,phone\n".
+    let request = json!({"contest": contest, "labels": "bmFtZSxwaG9uZQpBZGEsNTU1Cm5hbWUscGhvbmUK"});
     let (_, read) = gateway.post("/rules/reading", Some(&token), request).await;
     assert_eq!(read["unused_columns"], json!(["phone"]), "{read}");
+    assert!(read["table_notes"][0].as_str().unwrap().contains("rows that repeat the headings are not read"), "{read}");
     for (label, name) in [("born", "Ada"), ("gender=man", "Bob")] {
         let caution = format!("No rule needs the label “{label}”, so it will not be published. It was entered for {name}.");
         assert!(read["cautions"].as_array().unwrap().contains(&json!(caution)), "{read}");

@@ -76,8 +76,9 @@ fn has_other_use(bylaws: &Bylaws, label: &str) -> bool {
         || selectors.any(|item| item.split_once('=').is_some_and(|(own, _)| is_same(own, label)))
 }
 
-/// A file's spellings are unified only when it meets its options.
-fn is_same(one: &str, other: &str) -> bool {
+/// Compares labels or values whatever their capitals. A file's spellings are unified only when it meets its options.
+#[must_use]
+pub fn is_same(one: &str, other: &str) -> bool {
     tidied(one).to_lowercase() == tidied(other).to_lowercase()
 }
 

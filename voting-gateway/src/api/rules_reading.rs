@@ -21,9 +21,8 @@ use crate::rulebook::{in_words, unpublished_labels, unreadable};
 pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     let mut file = file_in(&request)?;
     let mut reading = RulesReading::default();
-    let mut unread = Vec::new();
     if let Some(table) = &request.labels {
-        reading.unused_columns = Some(add_table(&mut file, table, &mut unread)?).filter(|columns| !columns.is_empty());
+        add_table(&mut file, table, &mut reading)?;
     }
     (reading.document, reading.text) = (RulesDocument::of(&file), file.to_toml());
     reading.contest = decided_by(&file, request.contest.as_ref().map(|contest| contest.method.into()));
@@ -48,7 +47,6 @@ pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     }
     reading.cautions = in_words(&labelled.cautions(&contest), language);
     reading.cautions.extend(unpublished_labels(given.unwrap_or_default(), language));
-    reading.cautions.extend(unread);
     Ok(reading)
 }
 
@@ -65,16 +63,20 @@ fn file_in(request: &RulesToRead) -> Result<RulesFile, Problem> {
     Ok(file)
 }
 
-/// Adds a table of labels in Base64, and returns the headings of the columns that are left out. `unread` gets a sentence on
-/// whatever was not even read as a label.
-fn add_table(file: &mut RulesFile, table: &str, unread: &mut Vec<String>) -> Result<Vec<String>, Problem> {
+/// Adds a table of labels in Base64, and tells the `reading` what is left out.
+fn add_table(file: &mut RulesFile, table: &str, reading: &mut RulesReading) -> Result<(), Problem> {
     let bytes = STANDARD.decode(table).map_err(|_| Problem::about_field(Code::InvalidRules, "labels", "it is not Base64"))?;
     let (rows, notes) = read_labels_with_notes(&bytes).map_err(|error| unreadable("labels", &error))?;
-    unread.extend(notes.iter().map(|note| format!("In the table of labels, {note}.")));
+    if !notes.is_empty() {
+        reading.table_notes = Some(notes.iter().map(|note| format!("In the table of labels, {note}.")).collect());
+    }
     let mut columns: BTreeSet<String> = rows.iter().flat_map(|row| row.labels.keys().cloned()).collect();
     file.add_labels(rows);
     columns.retain(|column| file.bylaws.candidates.iter().all(|candidate| candidate.get(column).is_none()));
-    Ok(columns.into_iter().collect())
+    if !columns.is_empty() {
+        reading.unused_columns = Some(columns.into_iter().collect());
+    }
+    Ok(())
 }
 
 /// Nominees have no labels yet, so contradictions have to wait for them.

@@ -87,6 +87,9 @@ pub struct RulesReading {
     /// The columns of the table of `labels` that were left out, because no rule uses them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unused_columns: Option<Vec<String>>,
+    /// What else that table has that was not read, such as a second sheet, in English sentences.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table_notes: Option<Vec<String>>,
     /// Why an election would refuse them. Omitted if they are sound, and if there is no question to try them on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<RulesProblem>,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use voting_api::published_labels::is_reserved_seat;
 use voting_core::count::bylaws::{Bylaws, Condition, Measure, TieStep};
 use voting_core::election::Contest;
 
@@ -33,10 +34,11 @@ pub(crate) fn name_seats(bylaws: &mut Bylaws, mut taken: u16, mut seats: u16) {
     });
 }
 
-/// Returns the labels that limits and steps for ties go by.
+/// Returns the labels that limits and steps for ties go by. That of a reserved seat is only for those who stand for it.
 pub(crate) fn needed_labels(bylaws: &Bylaws) -> BTreeSet<&str> {
     let for_ties = bylaws.ties.iter().filter_map(|step| if let TieStep::Lowest(label) = step { Some(label) } else { None });
-    bylaws.limits.iter().map(|limit| &limit.label).chain(for_ties).map(String::as_str).collect()
+    let for_everybody = bylaws.limits.iter().filter(|limit| !is_reserved_seat(limit));
+    for_everybody.map(|limit| &limit.label).chain(for_ties).map(String::as_str).collect()
 }
 
 /// Whether any candidate has this label.

@@ -1,9 +1,10 @@
 //! Preconditions that reject an unworkable election before anyone votes.
 
+use std::collections::BTreeSet;
+
 use voting_api::awaits_nominations;
-use voting_api::published_labels::is_reserved_seat;
 use voting_core::count::Role;
-use voting_core::count::bylaws::Flaw;
+use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::election::{Charter, DefinitionError, ElectionDefinition, Timing};
 use voting_core::state::ElectionState;
 use voting_core::text::join_with_and;
@@ -69,12 +70,11 @@ pub(crate) fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
         let roles = contest.roles(bylaws);
         let is_answer =
             |option: u16| roles.get(usize::from(option)) != Some(&Role::Person) || default_option(bylaws, contest) == Some(option);
-        let mut for_everybody = bylaws.clone();
-        for_everybody.limits.retain(|limit| !is_reserved_seat(limit));
-        for label in needed_labels(&for_everybody) {
+        let needed = needed_labels(bylaws);
+        for label in needed.iter().copied() {
             let standing =
                 (0_u16..).zip(&contest.options).filter(|(option, _)| !contest.withdrawn.contains(option) && !is_answer(*option));
-            let lacking = standing.filter(|(_, option)| !is_given(bylaws, label) || bylaws.labels_of(&option.name).is_none());
+            let lacking = standing.filter(|(_, option)| !is_given(bylaws, label) || is_overlooked(bylaws, &option.name, &needed));
             let names: Vec<_> = lacking.map(|(_, option)| format!("`{}`", option.name)).collect();
             if !names.is_empty() {
                 let (title, names) = (&contest.title, join_with_and(&names));
@@ -84,6 +84,13 @@ pub(crate) fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
         }
     }
     charter.check()
+}
+
+/// Admission gives a nominee the label of their reserved seat, so that alone does not show that the organiser has seen to them.
+fn is_overlooked(bylaws: &Bylaws, name: &str, needed: &BTreeSet<&str>) -> bool {
+    let Some(row) = bylaws.labels_of(name) else { return true };
+    let is_for_a_seat = |label: &str| !needed.contains(label) && bylaws.limits.iter().any(|limit| limit.label == label);
+    !row.labels.is_empty() && row.labels.keys().all(|label| is_for_a_seat(label.as_str()))
 }
 
 /// Refuses a ballot that still keeps places for nominees. It needs no store, so not even a lost one lets such a ballot through.
@@ -109,4 +116,23 @@ pub(crate) fn check_end(election: &ElectionState, now: Timestamp) -> Result<(), 
 /// Whether an election has fixed times and its end has passed.
 pub fn has_ended(election: &ElectionState, now: Timestamp) -> bool {
     election.definition().timing == Timing::Fixed && election.closes_at() <= now
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::count::bylaws::{Labelled, Limit};
+
+    use super::*;
+
+    #[test]
+    fn the_label_of_a_reserved_seat_does_not_excuse_a_nominee_from_the_others() {
+        let mut bylaws = Bylaws::default();
+        bylaws.limits.push(Limit::at_least("gender", 1).only_for("woman"));
+        bylaws.limits.push(Limit::at_most("employer", 1));
+        bylaws.candidates.push(Labelled::new("Ada").with("gender", "woman"));
+        bylaws.candidates.push(Labelled::new("Bea").with("gender", "woman").with("employer", "Acme"));
+        bylaws.candidates.push(Labelled::new("Cyd"));
+        let needed = BTreeSet::from(["employer"]);
+        assert_eq!(["Ada", "Bea", "Cyd", "Dee"].map(|name| is_overlooked(&bylaws, name, &needed)), [true, false, false, true]);
+    }
 }

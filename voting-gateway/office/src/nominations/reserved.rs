@@ -1,6 +1,7 @@
 //! The reserved seats that a nominee stands for. Each is a label that is published, so it is part of their consent.
 
 use voting_api::NomineeConsent;
+use voting_api::published_labels::is_same;
 use voting_core::count::bylaws::{Bylaws, Labelled};
 use voting_core::election::Charter;
 
@@ -45,10 +46,11 @@ impl ReservedSeat {
     }
 }
 
-/// Gives a candidate the labels of those seats among `tags` that are still reserved.
+/// Gives a candidate the labels of those seats among `tags` that are still reserved. Saving a draft can change the capitals of a
+/// reserved value to those of a candidate's label.
 pub(super) fn add_labels(bylaws: &mut Bylaws, name: &str, tags: &[String]) {
     for seat in ReservedSeat::all_in(bylaws) {
-        if !tags.contains(&seat.tag()) {
+        if !tags.iter().any(|tag| is_same(tag, &seat.tag())) {
             continue;
         }
         if bylaws.labels_of(name).is_none() {
@@ -98,5 +100,20 @@ impl Book {
             nominee.answer = Some(Answer { accepts: consent.accepted, at: at.now, on_paper: actor.is_office });
         }
         Ok(changed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::count::bylaws::Limit;
+
+    use super::*;
+
+    #[test]
+    fn a_nominee_keeps_a_seat_whose_capitals_have_changed() {
+        let mut bylaws = Bylaws::default();
+        bylaws.limits.push(Limit::at_least("gender", 1).only_for("Woman"));
+        add_labels(&mut bylaws, "Ada", &["gender=woman".to_owned()]);
+        assert_eq!(bylaws.candidates, [Labelled::new("Ada").with("gender", "Woman")]);
     }
 }

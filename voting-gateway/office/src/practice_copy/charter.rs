@@ -47,9 +47,11 @@ pub(super) fn without_nominations(Charter { mut definition, terms }: Charter, la
     Charter { definition, terms: terms.with_nominations(None).with_bylaws(bylaws) }
 }
 
-/// Gives the last candidate each label that the rules need and that nobody has yet, because nominees get theirs later.
+/// Gives the last candidate each label that the rules need and that nobody has yet, because nominees get theirs later. A reserved
+/// seat needs nobody, and the last candidate may be a real person who does not stand for it.
 fn labelled(bylaws: &Bylaws, contest: &Contest) -> Bylaws {
-    let (mut labelled, missing) = (bylaws.clone(), needed_labels(bylaws).into_iter().filter(|label| !is_given(bylaws, label)));
+    let mut labelled = bylaws.clone();
+    let missing = needed_labels(bylaws).into_iter().filter(|label| !is_given(bylaws, label));
     let Some(last) = contest.options.last() else { return labelled };
     for label in missing {
         let wanted = bylaws.limits.iter().filter(|limit| limit.label == label).find_map(|limit| limit.value.as_deref());

@@ -153,7 +153,8 @@ pub(super) fn lost_limit(earlier: &ElectionState, contest: u16, mended: &Mended,
 /// Whether a limit makes a difference among the candidates of these bylaws. A minimum stays even if nobody has its label,
 /// because only those who stand for it do.
 fn can_bind(limit: &Limit, bylaws: &Bylaws) -> bool {
-    is_given(bylaws, &limit.label) || limit.at_least > 0
+    let mut values = bylaws.candidates.iter().filter_map(|candidate| candidate.get(&limit.label));
+    limit.at_least > 0 || values.any(|value| limit.value.as_deref().is_none_or(|own| own == value))
 }
 
 /// Returns the limits for so many further `seats`, once these options of `earlier` have won.
@@ -231,6 +232,14 @@ mod tests {
         let limits =
             json!([{"label": "region", "at_most": 2, "held": {"North": 1}}, {"label": "region", "value": "South", "at_least": 1}]);
         assert_eq!((&next["limits"], &next["named_seats"]), (&limits, &json!([{"name": "Short term", "seats": 1}])));
+    }
+
+    /// A draft that kept it could not be edited.
+    #[test]
+    fn a_maximum_goes_with_the_last_candidate_who_has_its_value() {
+        let rules = json!({"limits": [{"label": "region", "value": "South", "at_most": 1}]});
+        assert_eq!(after_ada(rules.clone(), &["Bob", "Cyd"]).unwrap()["limits"][0]["value"], "South");
+        assert_eq!(after_ada(rules, &["Bob", "Dee"]).unwrap()["limits"][0], Value::Null);
     }
 
     #[test]

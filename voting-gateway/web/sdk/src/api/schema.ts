@@ -14805,6 +14805,8 @@ export interface components {
             text: string;
             /** @description The columns that were left out. */
             unused_columns?: string[];
+            /** @description What else that table has that was not read, such as a second sheet, in English sentences. */
+            table_notes?: string[];
         };
         /**
          * RulesToRead

@@ -83,7 +83,9 @@ function OwnSeats({ list, nomination }: CardProps): ReactNode {
       (access) => consent(access, number, { accepted: true, stands_for: seats }),
       () => toast(t('said.saved')),
     );
-  return <ReservedSeats offered={offered} chosen={chosen.filter((seat) => offered.includes(seat))} onChange={change} />;
+  // An edit of the draft can change the capitals of a seat's label.
+  const ticked = offered.filter((seat) => chosen.some((own) => own.toLowerCase() === seat.toLowerCase()));
+  return <ReservedSeats offered={offered} chosen={ticked} onChange={change} />;
 }
 
 function Status({ list, nomination }: CardProps): ReactNode {

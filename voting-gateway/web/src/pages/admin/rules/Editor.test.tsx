@@ -295,6 +295,20 @@ it('names the columns of a table that no rule uses', async () => {
   expect(await screen.findByText('No rule uses the columns born and phone, so they were left out.')).toBeTruthy();
 });
 
+it('keeps saying what was not read of a table, although later readings lack it', async () => {
+  const note = 'In the table of labels, only the first sheet is read.';
+  await open({ rules: CAP });
+  vi.mocked(readRules).mockImplementation(async (request) => ({
+    ...answer(request),
+    document: { ...CAP, candidates: [{ name: current.options[0]?.name ?? '', employer: 'Bolt' }] },
+    table_notes: request.labels ? [note] : undefined,
+  }));
+  await pick('Load labels from a table', 'table');
+  await screen.findByText(note);
+  await vi.waitFor(() => expect(JSON.stringify(vi.mocked(readRules).mock.lastCall?.[0].document)).toContain('Bolt'), 3000);
+  expect(screen.getByText(note).lang).toBe('en');
+});
+
 it('says that the label of a reserved seat may stay empty', async () => {
   await show({ rules: { limits: [{ label: 'gender', value: 'woman', at_least: 1 }] } });
   const hints = await screen.findAllByText(

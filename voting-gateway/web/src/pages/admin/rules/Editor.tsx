@@ -82,7 +82,7 @@ export default function Editor({ onUpdate, onShown, ...fields }: EditorProps): R
   );
 }
 
-function LoadingNotes({ error, isTooLarge, strangers, unusedColumns }: Loading): ReactNode {
+function LoadingNotes({ error, isTooLarge, strangers, unusedColumns, tableNotes }: Loading): ReactNode {
   const t = useTranslations('ownRules');
   const region = useRegion();
   const names = formatList(strangers.slice(0, MAX_STRANGERS_NAMED), region);
@@ -103,6 +103,11 @@ function LoadingNotes({ error, isTooLarge, strangers, unusedColumns }: Loading):
           {t('labels.unusedColumns', { count: unusedColumns.length, names: formatList(unusedColumns, region) })}
         </Notice>
       )}
+      {tableNotes.map((note) => (
+        <Notice key={note} tone="warning" urgent>
+          <p lang="en">{note}</p>
+        </Notice>
+      ))}
       {strangers.length > 0 && (
         <Notice tone="warning" urgent>
           {t('labels.strangers', { count: strangers.length, names })}

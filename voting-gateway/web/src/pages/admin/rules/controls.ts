@@ -1,91 +1,59 @@
 /** The small controls read and change parts of the rules. Whatever else a file has said stays as it is. */
-import { isPartyList } from "voting-sdk/ballot/form";
-import { isForPeopleOnLists } from "voting-sdk/bylaws/cells";
-import type { Bar, Condition, TieStep } from "voting-sdk/bylaws/types";
-import type { QuestionDraft, RulesDraft } from "../model";
-import { COMPARISONS, type Comparison, readBar } from "./bars";
-import { transfersVotes } from "./document";
+import { isPartyList } from 'voting-sdk/ballot/form';
+import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
+import type { Bar, Condition, TieStep } from 'voting-sdk/bylaws/types';
+import type { QuestionDraft, RulesDraft } from '../model';
+import { COMPARISONS, type Comparison, readBar } from './bars';
+import { transfersVotes } from './document';
 
-type Ruled = Pick<QuestionDraft, "method" | "rules">;
+type Ruled = Pick<QuestionDraft, 'method' | 'rules'>;
 
 /** Splits a bar into its English comparison and the figure as it was typed. */
-export function partsOf(bar: Bar = ""): [Comparison, string] {
-	const comparison = COMPARISONS.find((words) => bar.startsWith(`${words} `));
-	return comparison
-		? [comparison, bar.slice(comparison.length + 1)]
-		: ["at least", bar];
+export function partsOf(bar: Bar = ''): [Comparison, string] {
+  const comparison = COMPARISONS.find((words) => bar.startsWith(`${words} `));
+  return comparison ? [comparison, bar.slice(comparison.length + 1)] : ['at least', bar];
 }
 
 /** Joins the two again. A comparison that was typed with the figure replaces the chosen one. */
 export function barOf(chosen: Comparison, typed: string): Bar {
-	const read = readBar(typed);
-	return read?.comparison
-		? `${read.comparison} ${read.figure}`
-		: `${chosen} ${typed}`;
+  const read = readBar(typed);
+  return read?.comparison ? `${read.comparison} ${read.figure}` : `${chosen} ${typed}`;
 }
 
 export type ConditionKind = (condition: Condition) => boolean;
 
 export const isQuorum: ConditionKind = ({ measure, among, of }) =>
-	(measure === "turnout" || measure === "attendance") &&
-	among === undefined &&
-	(of ?? "entitled") === "entitled";
+  (measure === 'turnout' || measure === 'attendance') && among === undefined && (of ?? 'entitled') === 'entitled';
 
 export const isThreshold: ConditionKind = ({ measure, among, of, only }) =>
-	measure === "votes" &&
-	among === undefined &&
-	only === undefined &&
-	(of ?? "cast") === "cast";
+  measure === 'votes' && among === undefined && only === undefined && (of ?? 'cast') === 'cast';
 
 /** Replaces the first condition of a kind, adds it, or removes it for null. */
-export function withCondition(
-	{ conditions = [] }: RulesDraft,
-	kind: ConditionKind,
-	condition: Condition | null,
-): RulesDraft {
-	const found = conditions.findIndex(kind);
-	const place = found < 0 ? conditions.length : found;
-	return {
-		conditions: [
-			...conditions.slice(0, place),
-			...(condition ? [condition] : []),
-			...conditions.slice(place + 1),
-		],
-	};
+export function withCondition({ conditions = [] }: RulesDraft, kind: ConditionKind, condition: Condition | null): RulesDraft {
+  const found = conditions.findIndex(kind);
+  const place = found < 0 ? conditions.length : found;
+  return {
+    conditions: [...conditions.slice(0, place), ...(condition ? [condition] : []), ...conditions.slice(place + 1)],
+  };
 }
 
-export const givesSeatsToLists = ({ method, rules }: Ruled): boolean =>
-	isPartyList(method) || isForPeopleOnLists(rules);
+export const givesSeatsToLists = ({ method, rules }: Ruled): boolean => isPartyList(method) || isForPeopleOnLists(rules);
 
-export const LAST_STEPS = [
-	"person",
-	"lot",
-	"listed",
-	"fail",
-] as const satisfies readonly TieStep[];
+export const LAST_STEPS = ['person', 'lot', 'listed', 'fail'] as const satisfies readonly TieStep[];
 export type LastStep = (typeof LAST_STEPS)[number];
 
 /** The steps with which a new chain begins, so that choosing who has the last word changes nothing before it. */
-function firstSteps(
-	question: Ruled & Pick<QuestionDraft, "settings">,
-): TieStep[] {
-	const { method, rules, settings } = question;
-	if (givesSeatsToLists(question)) return ["more-votes"];
-	if (!transfersVotes(method) || settings["earlier-stages"] === "ignore")
-		return [];
-	return [rules.method === "ers97" ? "first-stages" : "earlier-stages"];
+function firstSteps(question: Ruled & Pick<QuestionDraft, 'settings'>): TieStep[] {
+  const { method, rules, settings } = question;
+  if (givesSeatsToLists(question)) return ['more-votes'];
+  if (!transfersVotes(method) || settings['earlier-stages'] === 'ignore') return [];
+  return [rules.method === 'ers97' ? 'first-stages' : 'earlier-stages'];
 }
 
 /** Sets the step that settles a tie at last, or returns to the question's usual rule for null. */
-export function withLastStep(
-	question: Ruled & Pick<QuestionDraft, "settings">,
-	last: LastStep | null,
-): RulesDraft {
-	const { ties } = question.rules;
-	return {
-		ties:
-			last === null
-				? undefined
-				: [...(ties?.length ? ties.slice(0, -1) : firstSteps(question)), last],
-	};
+export function withLastStep(question: Ruled & Pick<QuestionDraft, 'settings'>, last: LastStep | null): RulesDraft {
+  const { ties } = question.rules;
+  return {
+    ties: last === null ? undefined : [...(ties?.length ? ties.slice(0, -1) : firstSteps(question)), last],
+  };
 }

@@ -23,6 +23,8 @@ export interface Reading {
   cautions?: string[];
   /** The columns of a table of labels that no rule uses. */
   unused_columns?: string[];
+  /** What else that table has that was not read, in English. */
+  table_notes?: string[];
   /** A contradiction. Its reason is in English. */
   problem?: { field: string; reason: string };
 }

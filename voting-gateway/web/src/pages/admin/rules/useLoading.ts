@@ -26,6 +26,8 @@ export interface Loading {
   strangers: string[];
   /** The columns of the last table that no rule uses. */
   unusedColumns: string[];
+  /** What else the last table had that was not read, in English. Later readings do not have the table. */
+  tableNotes: string[];
 }
 
 async function requestFor(source: Source, question: QuestionDraft): Promise<Omit<ReadingRequest, 'language'>> {
@@ -42,14 +44,16 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
   const asKind = useAsKind();
   const [strangers, setStrangers] = useState<string[]>([]);
   const [unusedColumns, setUnusedColumns] = useState<string[]>([]);
+  const [tableNotes, setTableNotes] = useState<string[]>([]);
   const [isTooLarge, setIsTooLarge] = useState(false);
-  const apply = ({ document, contest, unused_columns: unused = [] }: Reading, isLabels: boolean): void => {
+  const apply = ({ document, contest, unused_columns: unused = [], table_notes: notes = [] }: Reading, isLabels: boolean): void => {
     const applied = (now: QuestionDraft) => {
       if (isLabels) return withLabels(now, document.candidates ?? []);
       return withFile(contest.motion && now.kind !== 'formalMotion' ? asKind(now, 'formalMotion') : now, document, contest);
     };
     setStrangers(applied(question).strangers);
     setUnusedColumns(unused);
+    setTableNotes(notes);
     onUpdate((now) => applied(now).question);
     announce(t(isLabels ? 'labels.loaded' : 'loaded'));
   };
@@ -66,6 +70,7 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
     setIsTooLarge(isLarge);
     setStrangers([]);
     setUnusedColumns([]);
+    setTableNotes([]);
     if (isLarge) reset();
     else mutate(source);
   };
@@ -75,5 +80,5 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
     setIsTooLarge(false);
     apply(reading, false);
   };
-  return { load, adopt, isPending, error, isTooLarge, strangers, unusedColumns };
+  return { load, adopt, isPending, error, isTooLarge, strangers, unusedColumns, tableNotes };
 }
