@@ -4,7 +4,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 use voting_ballot_files::ballots::{Ballots, Meanings};
-use voting_ballot_files::rules::{RulesFile, read_labels};
+use voting_ballot_files::rules::{RulesFile, read_labels, read_labels_with_notes};
 use voting_ballot_files::workbooks::{Value, xlsx};
 use voting_ballot_files::{FileCounter, ReadOptions, Source};
 use voting_count::{CountMethodId, Rules};
@@ -183,6 +183,48 @@ fn one_way_of_voting_is_not_taken_for_all() {
 }
 
 #[test]
+fn a_total_above_or_among_the_other_rows_is_not_elected_in_silence() {
+    for (rows, line) in [("Alle,100\nAda,50\nBob,30\nCyd,20", 2), ("Ada,50\nAlle,104\nBob,30\nCyd,20\nBlank,4", 3)] {
+        let table = format!("candidate,votes\n{rows}\n");
+        refused("", &table, &format!("line {line}: `Alle` could be a name, or the total of the other rows"));
+        assert_eq!(with_candidates("", &table, &["Ada", "Bob", "Cyd"]), "Ada");
+        assert_eq!(with_candidates("", &table, &["Ada", "Bob", "Cyd", "Alle"]), "Alle");
+    }
+    for rows in ["Alle,99\nAda,50\nBob,30\nCyd,19", "Ada,500\nAlle,800\nBob,300"] {
+        let note = "as all the others together; if it is a total, delete it, or list the candidates with `--candidates`";
+        check("", &format!("candidate,votes\n{rows}\n"), "Alle", note);
+    }
+    check("", "candidate,votes\nAlle,101\nAda,50\nBob,30\nCyd,20\n", "Alle", "");
+    check("", "voter,option,weight\na,Ada,100\nb,Bob,50\nc,Cyd,30\nd,Dan,20\n", "Ada", "not read: voter");
+    let stations = "station,list,votes\nA,Alle,60\nA,Red,30\nA,Blue,20\nA,Pink,10\nB,Alle,70\nB,Red,9\nB,Blue,60\nB,Pink,1\n";
+    refused(LISTS, stations, "`Alle` could be a name, or the total of the other rows");
+    let people = "list,candidate,votes\nRed,Alle,80\nRed,Ada,50\nRed,Bob,30\nBlue,Dan,45\n";
+    check(PEOPLE, people, "Ada; Alle", "line 2: `Alle` is counted as a name, but has as many votes as the rest of the list");
+    assert!(!count_with(counter(""), "choice,count\nAda,1\nAda,1\nBob,1\nCyd,1\n", &ReadOptions::default()).1.contains("total"));
+    for rows in ["Red,Ada,60\nBlue,Dan,33\nAlle,,93", "Alle,,93\nRed,,60\nBlue,,33"] {
+        refused(LISTS, &format!("list,candidate,votes\n{rows}\n"), "or the total of other rows");
+    }
+}
+
+#[test]
+fn the_number_of_a_lists_candidates_is_no_person() {
+    check("method = 'dhondt'", "list,votes,candidates\nRed,60,5\nBlue,33,7\n", "Red", "not read: candidates");
+}
+
+#[test]
+fn a_first_total_with_a_unit_is_no_heading() {
+    refused("", "candidate,votes\nAda,12 votes\nBob,9\nCyd,4\nDan,1\n", "`12 votes`");
+    refused(PEOPLE, "list,candidate,votes\nRed,Ada,12 votes\nRed,Bob,9\nBlue,Dan,4\n", "`12 votes`");
+}
+
+#[test]
+fn thousands_of_unexplained_columns_get_one_refusal() {
+    let table =
+        format!("candidate,votes{}\nAda,5{}\nBob,4{}\n", ",abroad".repeat(15_000), ",7".repeat(15_000), ",8".repeat(15_000));
+    refused("", &table, "may hold only some of the votes");
+}
+
+#[test]
 fn numbers_under_an_unknown_heading_may_be_votes() {
     let chosen = ReadOptions { weight_column: Some("votes".to_owned()), ..ReadOptions::default() };
     for heading in ["abroad", "Sprengel 2", "Wahllokal 2", "hall", "2019", ""] {
@@ -207,6 +249,8 @@ fn numbers_that_are_shown_to_be_no_votes_are_only_named() {
         ("result", ["62.5", "25.0", "13"]),
         ("in %", ["60", "20", "9"]),
         ("Listennummer", ["7", "4", "9"]),
+        ("place", ["1", "2", "2"]),
+        ("class", ["7", "9", "8"]),
         ("age", ["61", "45", "70"]),
         ("seats", ["2", "1", "0"]),
         ("year", ["2026", "2026", "2026"]),
@@ -339,6 +383,9 @@ fn positions_give_the_order_of_a_list() {
     assert_eq!(with_labels("name,list,position\nAbe,Red,3\nBen,Blue,2\nUma,Blue,1\nYan,Red,2\nZoe,Red,1\n").0, "Uma; Yan; Zoe");
     assert_eq!(with_labels("name,list,position\nAbe,Red,Nurse\nBen,Blue,Cook\nYan,Red,\nZoe,Red,Clerk\n").0, "Abe; Ben; Yan");
     assert_eq!(read_labels(b"Name;Liste;Listenplatz\nAbe;Red;2.\nZoe;Red;1.\n").unwrap()[0].name, "Zoe");
+    let notes = |rows: &str| read_labels_with_notes(format!("name,list,position\n{rows}").as_bytes()).unwrap().1;
+    assert!(notes("Abe,Red,2\nZoe,Red,1\n")[0].to_string().contains("`position` is read as the order"));
+    assert!(notes("Abe,Red,1\nUma,Blue,1\nZoe,Red,2\n").is_empty());
     for (row, cause) in [("Zoe,Red,1", "is 1 here and in line 2"), ("Zoe,Red,", "needs a number")] {
         let error = read_labels(format!("name,list,position\nAbe,Red,1\n{row}\n").as_bytes()).unwrap_err().to_string();
         assert!(error.contains(cause), "{error}");

@@ -8,7 +8,7 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::spellings::{Spellings, key};
 use super::{RulesFileError, dates};
-use crate::ballots::people::{MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
+use crate::ballots::people::{MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
 use crate::ballots::{Account, Note};
 use crate::blt::clip;
 use crate::table::{Row, Table};
@@ -31,7 +31,7 @@ pub fn read_labels(bytes: &[u8]) -> Result<Vec<Labelled>, RulesFileError> {
     read_labels_with_notes(bytes).map(|(people, _)| people)
 }
 
-/// Like [`read_labels`], and also names the columns and rows that it leaves out.
+/// Like [`read_labels`], and also names the columns and rows that it leaves out, and a column that reorders the people.
 ///
 /// # Errors
 /// [`RulesFileError`] with the line.
@@ -70,6 +70,7 @@ pub fn read_labels_with_notes(bytes: &[u8]) -> Result<(Vec<Labelled>, Vec<Note>)
     let order = by_position(head, &rows, list_column(head, "list"))
         .map_err(|error| RulesFileError::new(&error.what).at(error.line.unwrap_or(head.line())))?;
     let mut notes = notes(&table, head, &rows, &used);
+    notes.extend(note_on_order(head, &rows, &order).map(Note));
     if !table.is_text() && Table::sheets(bytes).is_ok_and(|sheets| sheets.len() > 1) {
         notes.push(Note("only the first sheet is read".to_owned()));
     }

@@ -3,7 +3,7 @@
 //! A column is unread until the reader says that it has used it, so one that nobody thought of is named too. What is unread or merged
 //! and could change the result gets no note but a [`ReadError`]: see [`totals`](super::totals) and [`subtotals`](super::subtotals).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use super::MAX_ITEMS_IN_NOTE;
 use super::vocabulary::folded;
@@ -23,7 +23,7 @@ pub(crate) struct Account {
     /// The columns that must not stay unread, each with its refusal.
     demanded: Vec<(usize, ReadError)>,
     /// The user's candidates, folded.
-    listed: Vec<String>,
+    listed: HashSet<String>,
 }
 
 impl Account {

@@ -9,9 +9,9 @@ use voting_count::RankedBallot;
 use voting_count::bylaws::Labelled;
 use voting_count::ranking::{Ranking, RankingWriter};
 
-pub(crate) use self::headings::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person};
+pub(crate) use self::headings::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
 pub(super) use self::headings::{are_parts_of_a_name, describes_a_person, names_a_list, names_a_station};
-use self::headings::{identity_column, position_column};
+use self::headings::{counts_people, identity_column, position_column};
 use self::roster::{Person, Roster};
 use super::super::names::Names;
 use super::super::words::{NonVote, non_vote};
@@ -61,7 +61,8 @@ impl<'a> Columns<'a> {
         table.rows().take(MAX_TITLE_ROWS).find_map(|head| {
             let list = list_column(head, label)?;
             let name = name_columns(head, table);
-            (!name.is_empty() && head.cells().any(names_votes)).then_some(Self { table, head, list, name })
+            let has_names = name.first().is_some_and(|column| !counts_people(head, table, *column));
+            (has_names && head.cells().any(names_votes)).then_some(Self { table, head, list, name })
         })
     }
 
@@ -117,9 +118,8 @@ impl<'a> Columns<'a> {
         }
         let taken = [self.name.as_slice(), &[self.list, votes]].concat();
         let position = position_column(self.head, &first_rows);
-        if let Some(column) = position.filter(|_| !order.is_sorted()) {
-            let heading = clip(self.head.cell(column));
-            account.remark(format!("`{heading}` is read as the order of each list, which differs from the order of the rows"));
+        if let Some(note) = note_on_order(self.head, &first_rows, &order) {
+            account.remark(note);
         }
         account.use_columns(|column, _| taken.contains(&column) || position == Some(column));
         let candidates = people.iter().map(|person| person.name.clone()).collect();
@@ -161,7 +161,9 @@ impl<'a> Columns<'a> {
         let names = [self.name.as_slice(), &[self.list]].concat();
         let found = VoteColumns::find(&headings, &cells, &names).map_err(|error| error.at(self.head.line()))?;
         let found = found.ok_or_else(|| ReadError::wrong(self.head.line(), "no column has numbers of votes"))?;
-        found.demand_use(&headings, account);
+        for (column, refusal) in found.refusals(&headings) {
+            account.demand_use(column, refusal);
+        }
         Ok(found.total)
     }
 

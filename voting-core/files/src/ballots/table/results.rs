@@ -9,7 +9,7 @@ use super::sheet::Sheet;
 use super::subtotals::{Entry, MAX_LABELS, Subtotals};
 use super::totals;
 use super::vocabulary::{Heading, folded, is_figure, names_a_weight};
-use crate::ballots::{Advice, ReadError, ReadOptions, Reason};
+use crate::ballots::{ReadError, ReadOptions, Reason};
 use crate::blt::clip;
 
 /// Skips the rows that add up others, and refuses what would lose or merge votes. Other tables pass unread.
@@ -19,9 +19,8 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
     if matches!(Heading::of(headings[column]), Heading::Rank { .. }) {
         return Ok(()); // these are ballots, which an export may write for options of any name
     }
-    if let Some(votes) = &plan.votes {
-        votes.demand_use(&headings, account);
-        account.check().map_err(|error| error.at(plan.head_line))?;
+    if let Some((_, refusal)) = plan.votes.as_ref().and_then(|votes| votes.refusals(&headings).next()) {
+        return Err(refusal.at(plan.head_line));
     }
     // Where only the lists are counted, their subtotals may stand among the people.
     let person = headings.iter().position(|heading| names_a_person(heading)).filter(|_| names_a_list(headings[column]));
@@ -33,7 +32,7 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         voters.extend(headings.iter().position(|heading| folded(heading) == "name").filter(|name| *name != column));
     }
     let mut given_names = HashMap::new();
-    let mut subtotals = Subtotals::default();
+    let mut subtotals = Subtotals::new(person.is_some());
     sheet.rows(&mut |row| {
         if row.line <= plan.head_line || plan.is_repeated_in(row) {
             return Ok(true);
@@ -74,16 +73,5 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         }
         Ok(true)
     })?;
-    if person.is_none() {
-        return subtotals.settle(account, !options.candidates.is_empty());
-    }
-    // The candidates are the lists here, so listing them says nothing about a person's row.
-    subtotals.settle(account, false).map_err(|mut error| {
-        if error.advice == Advice::NameCandidatesOrCorrect {
-            error.reason = Reason::Wrong;
-            error.advice = "delete the row if it is a total, or else give one total for each list".into();
-            error.choices.clear();
-        }
-        error
-    })
+    subtotals.settle(account, !options.candidates.is_empty())
 }

@@ -3,7 +3,7 @@
 //! Counting one elects "Total Red", and skipping a person called Wähler loses their seat. So a row is decided only where its label and
 //! its number agree. Otherwise the table is refused until the user lists the candidates.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 use indexmap::IndexSet;
 use voting_count::MAX_OPTIONS;
@@ -54,6 +54,11 @@ const STATISTICS: [&str; 31] = [
 pub(super) const MAX_LABELS: usize = 50_000;
 /// Most doubtful rows that get a note each.
 const MAX_NOTES: usize = 5;
+/// Fewest other names, and fewest votes, for which a name is unlikely to equal all the others by chance.
+const MIN_UNLIKELY_NAMES: usize = 3;
+const MIN_UNLIKELY_VOTES: u64 = 100;
+/// What settles a person's row where the candidates are the lists.
+const ONE_TOTAL_EACH: &str = "delete the row if it is a total, or else give one total for each list";
 
 /// Whether a label reads like that of a summary: `Total`, `Valid votes`, `Turnout`.
 pub(super) fn is_summary(label: &str) -> bool {
@@ -101,6 +106,8 @@ pub(super) struct Subtotals {
     suspects: Vec<Suspect>,
     /// The names among which the user can choose the candidates.
     names: IndexSet<String>,
+    /// Whether the rows are people but the candidates are their lists, so that listing the candidates decides no row.
+    counts_lists: bool,
 }
 
 /// The ordinary rows of one list.
@@ -113,9 +120,20 @@ struct List {
     last_sum: Option<(u64, String)>,
     /// The name in the latest such row, and the votes up to and including it.
     earlier_sum: Option<(String, u64)>,
+    /// The votes for each name.
+    by_name: HashMap<String, u64>,
+    /// The row with the most votes. Only its name can be the total of all others.
+    largest: Option<Largest>,
     /// The rows that name only the list, and their sum.
     unnamed_lines: Vec<u64>,
     unnamed_votes: u64,
+}
+
+struct Largest {
+    line: u64,
+    name: String,
+    votes: u64,
+    may_be_sum: bool,
 }
 
 /// A row whose label is that of a sum, but could be a name.
@@ -141,16 +159,39 @@ impl List {
             Some((name, above)) if name == entry.name => entry.votes == self.votes - above,
             _ => may_be_sum && is_new && self.rows > 1 && (entry.votes == self.votes || entry.votes == all),
         };
-        self.last_sum = is_sum.then(|| (entry.line, clip(entry.name)));
+        self.last_sum = is_sum.then(|| (entry.line, entry.name.to_owned()));
         self.rows += 1;
         self.votes = self.votes.saturating_add(entry.votes);
         if is_sum {
             self.earlier_sum = Some((entry.name.to_owned(), self.votes));
         }
+        if self.by_name.len() < MAX_LABELS || self.by_name.contains_key(entry.name) {
+            let sum = self.by_name.entry(entry.name.to_owned()).or_default();
+            *sum = sum.saturating_add(entry.votes);
+        }
+        if self.largest.as_ref().is_none_or(|largest| entry.votes > largest.votes) {
+            self.largest = Some(Largest { line: entry.line, name: entry.name.to_owned(), votes: entry.votes, may_be_sum });
+        } else if let Some(largest) = &mut self.largest
+            && largest.votes == entry.votes
+            && largest.name != entry.name
+        {
+            largest.may_be_sum = false; // a total is more than each of its parts
+        }
+    }
+
+    /// Returns the row whose name has exactly half of one of `totals` beside at least two others, and the votes for that name.
+    fn half_of(&self, totals: &[u64]) -> Option<(&Largest, u64)> {
+        let largest = self.largest.as_ref()?;
+        let votes = *self.by_name.get(&largest.name)?;
+        (largest.may_be_sum && self.by_name.len() > 2 && totals.contains(&votes.checked_mul(2)?)).then_some((largest, votes))
     }
 }
 
 impl Subtotals {
+    pub(super) fn new(counts_lists: bool) -> Self {
+        Self { counts_lists, ..Self::default() }
+    }
+
     pub(super) fn add(&mut self, entry: &Entry<'_>, account: &mut Account) -> Result<(), ReadError> {
         let is_label = |label: &str| label.contains(char::is_alphabetic);
         let mut labels = vec![entry.name, entry.list, entry.other];
@@ -225,13 +266,17 @@ impl Subtotals {
 
     /// Returns the error for a row that listing the candidates would decide.
     pub(super) fn refusal(&self, line: u64, what: String) -> ReadError {
+        if self.counts_lists {
+            return ReadError::new(Reason::Wrong, what, ONE_TOTAL_EACH).at(line);
+        }
         let names: Vec<String> = self.names.iter().filter(|_| self.names.len() <= MAX_OPTIONS).cloned().collect();
         ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect).with_choices(&names).at(line)
     }
 
-    /// Skips the subtotals that add up, and refuses the rows that may or may not be one. `are_decided` says that the user has
-    /// listed the names, so that no other is counted anyway.
-    pub(super) fn settle(&self, account: &mut Account, are_decided: bool) -> Result<(), ReadError> {
+    /// Skips the subtotals that add up, and refuses the rows that may or may not be one. `has_listed` says that the user has
+    /// listed the candidates, so that no other is counted anyway.
+    pub(super) fn settle(&self, account: &mut Account, has_listed: bool) -> Result<(), ReadError> {
+        let are_decided = has_listed && !self.counts_lists;
         self.settle_unnamed(account)?;
         let mut doubts = Vec::new();
         for Suspect { line, label, is_name, subject, beside, votes, block } in &self.suspects {
@@ -262,11 +307,8 @@ impl Subtotals {
             let by_editing = ReadError::new(Reason::Wrong, &what, "delete the row if it is a total, or else rename it").at(*line);
             return Err(if *is_name { self.refusal(*line, what) } else { by_editing });
         }
-        let last_sums = self.by_list.values().chain([&self.whole]).filter_map(|list| list.last_sum.as_ref());
-        if let Some((line, name)) = last_sums.min().filter(|_| !are_decided) {
-            return Err(
-                self.refusal(*line, format!("`{name}` could be a name, or the total of the rows above it, which it equals"))
-            );
+        if !are_decided {
+            doubts.extend(self.settle_unknown_names()?);
         }
         if doubts.len() > MAX_NOTES {
             let more = doubts.split_off(MAX_NOTES).len();
@@ -276,6 +318,35 @@ impl Subtotals {
             account.remark(doubt);
         }
         Ok(())
+    }
+
+    /// Refuses a row that only its number shows to be a total. Returns notes on those that may well equal the others by chance.
+    fn settle_unknown_names(&self) -> Result<Vec<String>, ReadError> {
+        let last_sums = self.by_list.values().chain([&self.whole]).filter_map(|list| list.last_sum.as_ref());
+        if let Some((line, name)) = last_sums.min() {
+            let what = format!("`{}` could be a name, or the total of the rows above it, which it equals", clip(name));
+            return Err(self.refusal(*line, what));
+        }
+        let mut doubts = BTreeMap::new();
+        for (row, _) in self.by_list.values().filter_map(|list| list.half_of(&[list.votes])) {
+            doubts.insert(row.line, (&row.name, "the rest of the list"));
+        }
+        if let Some((row, votes)) = self.whole.half_of(&[self.whole.votes, self.all]) {
+            if self.whole.by_name.len() > MIN_UNLIKELY_NAMES && votes >= MIN_UNLIKELY_VOTES {
+                let what = format!("`{}` could be a name, or the total of the other rows, which it equals", clip(&row.name));
+                return Err(self.refusal(row.line, what));
+            }
+            doubts.insert(row.line, (&row.name, "all the others together"));
+        }
+        let advice = if self.counts_lists { "delete it" } else { "delete it, or list the candidates with `--candidates`" };
+        let mut notes = Vec::new();
+        for (line, (name, others)) in doubts {
+            let name = clip(name);
+            notes.push(format!(
+                "line {line}: `{name}` is counted as a name, but has as many votes as {others}; if it is a total, {advice}"
+            ));
+        }
+        Ok(notes)
     }
 
     /// Skips the rows that name only a list, if those of every list equal its people's votes. If none does, they are votes for the
@@ -288,9 +359,15 @@ impl Subtotals {
             }
             return Ok(());
         }
-        let doubtful = self.by_list.values().filter(|list| list.votes > 0 && adds_up(list));
-        let Some(line) = doubtful.filter_map(|list| list.unnamed_lines.first()).min() else { return Ok(()) };
-        let what = "this row could hold votes for the list alone, or the total of its people, which it equals";
-        Err(ReadError::new(Reason::Wrong, what, "delete it if it is a total, or else give one total for each list").at(*line))
+        let all: u128 = self.by_list.values().map(|list| u128::from(list.votes) + u128::from(list.unnamed_votes)).sum();
+        let is_doubtful = |(name, list): &(&String, &List)| match list.votes {
+            // A list without people may be the total of the other lists.
+            0 => self.by_list.len() > 2 && 2 * u128::from(list.unnamed_votes) == all && !account.is_listed(name),
+            _ => adds_up(list),
+        };
+        let lines = self.by_list.iter().filter(is_doubtful).filter_map(|(_, list)| list.unnamed_lines.first());
+        let Some(line) = lines.min() else { return Ok(()) };
+        let what = "this row could hold votes for the list alone, or the total of other rows, which it equals";
+        Err(ReadError::new(Reason::Wrong, what, ONE_TOTAL_EACH).at(*line))
     }
 }

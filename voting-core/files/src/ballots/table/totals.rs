@@ -5,7 +5,6 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::account::Account;
 use super::cells;
 use super::people::{describes_a_person, names_a_station};
 use super::sheet::Row;
@@ -40,10 +39,14 @@ const NOT_VOTES: [&str; 12] =
 /// Words that show a number to identify or describe somebody, unless the heading also speaks of votes.
 const DETAILS: [&str; 14] =
     ["id", "no", "nr", "number", "year", "jahr", "rank", "rang", "elected", "gewählt", "sex", "birth", "tel", "telefon"];
+/// Whole headings that rank or describe somebody. With a number, such as `Class 2`, they may say where votes were cast.
+const DESCRIPTIONS: [&str; 3] = ["place", "class", "grade"];
 /// What to do if the votes are in several columns.
 const ADD_A_TOTAL: &str = "if several columns count, add a column `total` with their sum";
 /// Fewest rows that count 1, 2, 3 and so on for that to be no chance.
 const MIN_SERIAL_ROWS: usize = 3;
+/// Most columns of votes that another is compared with, to see whether it gives their percentages.
+const MAX_COMPARED: usize = 20;
 
 /// Whether a heading announces numbers of votes.
 pub(super) fn names_votes(heading: &str) -> bool {
@@ -63,7 +66,8 @@ pub(super) fn names_votes(heading: &str) -> bool {
 /// Whether a cell below such a heading says what its numbers are.
 pub(super) fn is_unit(cell: &str) -> bool {
     let is_known = matches!(folded(cell).as_str(), "n" | "no" | "number" | "integer" | "abs" | "absolute" | "absolut" | "zahl");
-    is_known || cell == "#" || names_votes(cell)
+    // `12 votes` is somebody's total.
+    is_known || cell == "#" || (names_votes(cell) && !cell.contains(char::is_numeric))
 }
 
 /// Parses a number of votes.
@@ -76,7 +80,7 @@ pub(super) fn votes(cell: &str) -> Option<u64> {
 pub(super) struct VoteColumns {
     /// The one that is counted.
     pub(super) total: usize,
-    /// Those that must add up to it in each row that fills any of them.
+    /// Those that must add up to it in each row that fills any of them, from left to right.
     pub(super) parts: Vec<usize>,
     /// Those with numbers that nothing explains.
     unexplained: Vec<usize>,
@@ -96,7 +100,7 @@ impl VoteColumns {
                 parts.push(column); // its votes may come after these rows
             } else if table.is_numeric(column)
                 && !table.numbers_rows(column)
-                && !filled.iter().any(|of| table.is_share(column, *of))
+                && !filled.iter().take(MAX_COMPARED).any(|of| table.is_share(column, *of))
             {
                 unknown.push(column);
             }
@@ -116,20 +120,21 @@ impl VoteColumns {
             *only
         };
         parts.extend(filled.into_iter().filter(|column| *column != total));
+        parts.sort_unstable();
         Ok(Some(Self { total, parts, unexplained: unknown }))
     }
 
-    /// Has the account refuse the unexplained columns, unless a rule turns out to use them.
-    pub(super) fn demand_use(&self, headings: &[&str], account: &mut Account) {
-        for column in &self.unexplained {
+    /// Returns each unexplained column, with the error for leaving it unread.
+    pub(super) fn refusals(&self, headings: &[&str]) -> impl Iterator<Item = (usize, ReadError)> {
+        self.unexplained.iter().map(move |column| {
             let other = match headings[*column] {
                 "" => format!("column {}", column + 1),
                 heading => format!("`{}`", clip(heading)),
             };
             let total = clip(headings[self.total]);
             let what = format!("`{total}` may hold only some of the votes, because {other} has numbers too; {ADD_A_TOTAL}");
-            account.demand_use(*column, unclear_column(what, headings));
-        }
+            (*column, unclear_column(what, headings))
+        })
     }
 }
 
@@ -159,6 +164,9 @@ impl Numbers<'_> {
     fn is_named_otherwise(&self, column: usize) -> bool {
         let heading = self.headings[column];
         let text = folded(heading);
+        if DESCRIPTIONS.contains(&text.as_str()) {
+            return true;
+        }
         let kind = Heading::of(heading);
         if names_a_station(heading) || (kind == Heading::MaybeMetadata && !DETAILS.contains(&text.as_str())) {
             // `Ward` numbers the places if each has its own rows. Otherwise it may hold the votes cast there, as `Precinct 2` does.
@@ -239,7 +247,8 @@ fn unclear_column(what: String, headings: &[&str]) -> ReadError {
 /// Refuses a row whose further columns of votes, if it fills any, do not add up to the one that is counted.
 pub(super) fn check_total(row: &Row, columns: &VoteColumns, headings: &[String]) -> Result<(), ReadError> {
     let VoteColumns { total, parts, .. } = columns;
-    let sum = parts.iter().filter_map(|column| votes(row.cell(*column))).fold(0, u64::saturating_add);
+    let in_row = parts.iter().take_while(|column| **column < row.cells().len());
+    let sum = in_row.filter_map(|column| votes(row.cell(*column))).fold(0, u64::saturating_add);
     if sum == 0 || votes(row.cell(*total)) == Some(sum) {
         return Ok(());
     }

@@ -85,6 +85,13 @@ pub(crate) fn names_a_person(heading: &str) -> bool {
     PEOPLE.contains(&folded(heading).as_str())
 }
 
+/// Whether a column says how many candidates each list has, rather than who they are.
+pub(super) fn counts_people(head: Row<'_>, table: &Table, column: usize) -> bool {
+    let mut below = table.rows().filter(|row| row.line() > head.line());
+    is_among(head.cell(column), &["candidates", "kandidierende"])
+        && below.all(|row| !row.cell(column).contains(char::is_alphabetic))
+}
+
 /// Returns the column whose heading announces people's names.
 fn person_column(head: Row<'_>) -> Option<usize> {
     let headings: Vec<String> = head.cells().map(folded).collect();
@@ -142,6 +149,15 @@ fn position_in(cell: &str) -> Option<u64> {
 /// Returns a column that tells namesakes apart.
 pub(super) fn identity_column(head: Row<'_>, rows: &[Row<'_>]) -> Option<usize> {
     position_column(head, rows).or_else(|| find(head, &IDENTITIES))
+}
+
+/// Says so if [`by_position`] has changed the order of the rows.
+pub(crate) fn note_on_order(head: Row<'_>, rows: &[Row<'_>], order: &[usize]) -> Option<String> {
+    if order.is_sorted() {
+        return None;
+    }
+    let heading = clip(head.cell(position_column(head, rows)?));
+    Some(format!("`{heading}` is read as the order of each list, which differs from the order of the rows"))
 }
 
 /// Returns the indices of `rows`, which have a person each, with every list in the order of its positions. The lists stay where they

@@ -64,12 +64,13 @@ impl Table<'_> {
 
     /// Refuses to take the columns for candidates where the rows are: `candidate,North,South`.
     pub(super) fn check_not_totals(&self) -> Result<(), ReadError> {
-        let are_rows = |column: &usize| {
-            let is_named =
-                names_a_person(self.name(*column)) || (names_a_list(self.name(*column)) && !self.has_marks_beside(*column));
-            is_named && self.stats(*column).has_texts() && self.marked_columns().any(|other| self.stats(other).digits > 0)
-        };
-        let Some(names) = self.columns_of(&Heading::CandidateOfLine).find(are_rows) else { return Ok(()) };
+        if self.marked_columns().all(|column| self.stats(column).digits == 0) {
+            return Ok(());
+        }
+        let named = || self.columns_of(&Heading::CandidateOfLine).filter(|column| self.stats(*column).has_texts());
+        let people = named().find(|column| names_a_person(self.name(*column)));
+        let lists = named().find(|column| names_a_list(self.name(*column))).filter(|column| !self.has_marks_beside(*column));
+        let Some(names) = people.or(lists) else { return Ok(()) };
         if self.are_answers {
             let what = "totals of yes and no do not say how many ballots were cast or blank";
             let advice = "give a row for each voter, or count each candidate as a motion, with a table such as `answer,votes`";
