@@ -583,3 +583,10 @@ fn a_total_beside_another_number_is_not_taken_for_the_votes() {
     let refusal = read(&mut counter("method = 'plurality'"), table, &ReadOptions::default()).err().unwrap();
     assert!(refusal.contains("could each be the number of ballots"), "{refusal}");
 }
+
+#[test]
+fn a_cell_of_totals_that_may_hold_several_names_is_not_elected_as_one() {
+    let table = "choices,count\nAda;Cyd,5\nBob,3\nAda,1\n";
+    refused("method = 'approval'", table, "`Ada;Cyd` could be one name or several");
+    assert_eq!(with_candidates("method = 'approval'", table, &["Ada", "Bob", "Cyd"]), "Ada");
+}

@@ -52,6 +52,7 @@ impl<'a> CellIndex<'a> {
         texts.sort_unstable_by_key(|(text, _, line)| (*line, *text));
         let alone: HashSet<&str> = texts.iter().map(|(text, ..)| *text).collect();
         let unbroken = unbroken_names(survey, options);
+        let recurring = recurring_parts(&alone);
         let (mut blanks, mut invalid, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for (text, rows, line) in texts {
             let is_listed = !options.candidates.is_empty() && names.knows(text);
@@ -75,6 +76,11 @@ impl<'a> CellIndex<'a> {
                         None if is_whole => vec![text],
                         None => parts(text, separator, &alone, &names),
                     };
+                    let is_unsplit = !is_whole && parts == [text] && text.contains(';');
+                    if is_unsplit && options.candidates.is_empty() && text.split(';').any(|part| recurring.contains(part.trim())) {
+                        let what = format!("`{}` could be one name or several", clip(text));
+                        return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidates).at(line));
+                    }
                     let is_new = |part: &&str| !unbroken.contains(&folded(part));
                     if text.contains('\n') && parts.len() > 1 && parts.iter().any(is_new) && notes.len() < MAX_LINE_BREAK_NOTES {
                         let parts: Vec<String> = parts.iter().map(|part| clip(&tidied(part))).collect();
@@ -112,6 +118,18 @@ impl<'a> CellIndex<'a> {
 fn unbroken_names(survey: &Survey, options: &ReadOptions) -> HashSet<String> {
     let cells = survey.texts.keys().map(AsRef::as_ref).filter(|text: &&str| !text.contains('\n'));
     cells.chain(options.candidates.iter().map(String::as_str)).map(folded).collect()
+}
+
+/// Returns the texts between semicolons that occur in more than one cell. Items of lists recur; parts of a name do not.
+fn recurring_parts<'t>(cells: &HashSet<&'t str>) -> HashSet<&'t str> {
+    let mut seen = HashSet::new();
+    let mut recurring = HashSet::new();
+    for part in cells.iter().flat_map(|cell| cell.split(';')).map(str::trim) {
+        if !part.is_empty() && !seen.insert(part) {
+            recurring.insert(part);
+        }
+    }
+    recurring
 }
 
 /// Whether a cell is one name with a line break in it: the whole occurs elsewhere, but not all of its lines do.
