@@ -1,1 +1,0 @@
-export{default}from"./chair.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-35bea715.js"

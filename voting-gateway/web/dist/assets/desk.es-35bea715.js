@@ -1,1 +1,0 @@
-export{default}from"./desk.en-35bea715.js"

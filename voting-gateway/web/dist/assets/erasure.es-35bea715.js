@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-35bea715.js"

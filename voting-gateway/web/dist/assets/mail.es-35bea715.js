@@ -1,1 +1,0 @@
-export{default}from"./mail.en-35bea715.js"

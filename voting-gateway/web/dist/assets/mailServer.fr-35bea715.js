@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-35bea715.js"

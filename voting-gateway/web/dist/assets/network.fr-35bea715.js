@@ -1,1 +1,0 @@
-export{default}from"./network.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-35bea715.js"

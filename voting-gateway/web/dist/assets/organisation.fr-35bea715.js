@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-35bea715.js"

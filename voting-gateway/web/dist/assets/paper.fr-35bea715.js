@@ -1,1 +1,0 @@
-export{default}from"./paper.en-35bea715.js"

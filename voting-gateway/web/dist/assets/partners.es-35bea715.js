@@ -1,1 +1,0 @@
-export{default}from"./partners.en-35bea715.js"

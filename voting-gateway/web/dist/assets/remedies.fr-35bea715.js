@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-35bea715.js"

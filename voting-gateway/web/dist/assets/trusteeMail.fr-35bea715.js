@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-35bea715.js"

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-35bea715.js"
