@@ -590,3 +590,26 @@ fn a_cell_of_totals_that_may_hold_several_names_is_not_elected_as_one() {
     refused("method = 'approval'", table, "`Ada;Cyd` could be one name or several");
     assert_eq!(with_candidates("method = 'approval'", table, &["Ada", "Bob", "Cyd"]), "Ada");
 }
+
+#[test]
+fn a_column_that_describes_the_candidates_is_never_elected() {
+    let rules = "method = 'plurality'";
+    check(rules, "Candidate,Votes,Elected\nAda,50,x\nBob,41,\nCyd,7,\n", "Ada", "not read: Elected");
+    check(rules, "Candidate,Votes,Elected\nAda,50,yes\nBob,41,no\nCyd,7,no\n", "Ada", "not read: Elected");
+    check(rules, "Candidate;Votes;%\nAda;120;55,0\nBob;98;44,9\n", "Ada", "not read: %");
+    check(rules, "Candidate,Votes,Share\nAda,120,55.1%\nBob,98,44.9%\n", "Ada", "not read: Share");
+    refused(rules, "Candidate,Votes,Incumbent\nAda,50,\nBob,41,x\nCyd,7,\n", "`Incumbent` could be a candidate");
+}
+
+#[test]
+fn a_total_that_the_rows_do_not_give_is_pointed_out() {
+    let rules = "method = 'plurality'";
+    check(rules, "candidate,votes\nAda,50\nBob,17\nCyd,7\nTotal,128\n", "Ada", "the total is 128, but the rows add up to 74");
+    let people = "list,candidate,votes\nRed,Ada,50\nRed,Bob,3\nBlue,Dan,45\nBlue,Eve,20\nTotal,,145\n";
+    check(PEOPLE, people, "Ada; Dan", "the total is 145, but the rows add up to 118");
+    for total in [121, 128] {
+        let table = format!("candidate,votes\nAda,50\nBob,71\nBlank,7\nTotal,{total}\n");
+        let (_, notes) = count_with(counter(rules), &table, &ReadOptions::default());
+        assert!(!notes.contains("add up to"), "{notes}");
+    }
+}

@@ -182,6 +182,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     let has_scale = options.expects_scores() || best == Some(Best::Highest);
     let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale, are_answers };
     table.reconsider_headings();
+    table.reconsider_outcomes();
     table.reconsider_points();
     let named_weight = options.weight_column.as_ref().and_then(|name| table.find(name, Setting::WeightColumn).ok());
     if let Some(kind) = named_weight.and_then(|column| table.kinds.get_mut(column)) {

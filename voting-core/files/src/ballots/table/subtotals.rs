@@ -104,6 +104,8 @@ pub(super) struct Subtotals {
     all: u64,
     block: u64,
     suspects: Vec<Suspect>,
+    /// The line and votes of the first two rows that say only `Total` or the like. If there are several, they are subtotals.
+    grand_totals: Vec<(u64, u64)>,
     /// The names among which the user can choose the candidates.
     names: IndexSet<String>,
     /// Whether the rows are people but the candidates are their lists, so that listing the candidates decides no row.
@@ -209,6 +211,10 @@ impl Subtotals {
             summary.map(|label| (label, None)).or_else(|| unsure.clone().find_map(|label| Some((label, Some(subject(label)?)))));
         let is_certain = summary.is_some_and(|label| entry.votes == 0 || entry.name.is_empty() || !may_be_a_name(label));
         if is_certain {
+            let is_grand = matches!(labels.as_slice(), [label] if folded(label).split(' ').any(is_sum_word));
+            if is_grand && entry.votes > 0 && self.grand_totals.len() < 2 {
+                self.grand_totals.push((entry.line, entry.votes));
+            }
             account.skip_row(entry.line);
             self.block = 0;
             return Ok(());
@@ -314,10 +320,23 @@ impl Subtotals {
             let more = doubts.split_off(MAX_NOTES).len();
             doubts.push(format!("more rows that are counted may be totals: {more}"));
         }
+        doubts.extend(self.note_on_grand_total());
         for doubt in doubts {
             account.remark(doubt);
         }
         Ok(())
+    }
+
+    /// Points out a total that the rows do not give. It is no error, because it may count ballots, or include invalid ones.
+    fn note_on_grand_total(&self) -> Option<String> {
+        let [(line, votes)] = self.grand_totals[..] else { return None };
+        let unnamed = self.by_list.values().map(|list| list.unnamed_votes).fold(0, u64::saturating_add);
+        let sums = [self.all, self.whole.votes];
+        let adds_up = sums.into_iter().any(|sum| sum == votes || sum.saturating_add(unnamed) == votes);
+        if adds_up || !self.suspects.is_empty() {
+            return None;
+        }
+        Some(format!("line {line}: the total is {votes}, but the rows add up to {}; check for a missing row or a typo", self.all))
     }
 
     /// Refuses a row that only its number shows to be a total. Returns notes on those that may well equal the others by chance.

@@ -7,9 +7,36 @@ use super::super::subtotals::is_summary;
 use super::super::totals::{VoteColumns, names_votes, no_votes_column};
 use super::super::vocabulary::{Heading, folded, names_a_weight};
 use super::{Layout, Table};
-use crate::ballots::{ReadError, Reason};
+use crate::ballots::{Advice, ReadError, Reason, Setting};
+use crate::blt::clip;
+
+/// Headings of a column that says who has won.
+const OUTCOMES: [&str; 3] = ["elected", "gewählt", "élu"];
+/// Headings of a column of percentages.
+const SHARES: [&str; 6] = ["share", "percent", "percentage", "pct", "prozent", "anteil"];
 
 impl Table<'_> {
+    /// Beside names and their votes, `Elected` and `%` are neither candidates nor questions.
+    pub(super) fn reconsider_outcomes(&mut self) {
+        if !self.has_votes() || self.columns_of(&Heading::CandidateOfLine).next().is_none() {
+            return;
+        }
+        for ((kind, name), stats) in self.kinds.iter_mut().zip(&self.head.names).zip(&self.column_stats) {
+            let text = folded(name);
+            // `5%` may be an option.
+            let names_a_share = SHARES.contains(&text.as_str()) || (name.contains('%') && !name.contains(char::is_numeric));
+            if *kind == Heading::Other && (OUTCOMES.contains(&text.as_str()) || (names_a_share && stats.typos > 0)) {
+                *kind = Heading::Metadata;
+            }
+        }
+    }
+
+    /// Whether a column has numbers of votes, rather than a voter's weight.
+    fn has_votes(&self) -> bool {
+        let mut columns = self.head.names.iter().zip(&self.column_stats);
+        columns.any(|(name, stats)| names_votes(name) && !names_a_weight(name) && stats.digits + stats.typos > 0)
+    }
+
     /// Detects a table of totals, and returns its column of names.
     pub(super) fn totals(&self) -> Option<usize> {
         let columns = || 0..self.kinds.len();
@@ -64,11 +91,11 @@ impl Table<'_> {
 
     /// Refuses to take the columns for candidates where the rows are: `candidate,North,South`.
     pub(super) fn check_not_totals(&self) -> Result<(), ReadError> {
-        if self.marked_columns().all(|column| self.stats(column).digits == 0) {
-            return Ok(());
-        }
         let named = || self.columns_of(&Heading::CandidateOfLine).filter(|column| self.stats(*column).has_texts());
         let people = named().find(|column| names_a_person(self.name(*column)));
+        if self.marked_columns().all(|column| self.stats(column).digits == 0) {
+            return people.map_or(Ok(()), |people| self.check_no_ticks_beside(people));
+        }
         let lists = named().find(|column| names_a_list(self.name(*column))).filter(|column| !self.has_marks_beside(*column));
         let Some(names) = people.or(lists) else { return Ok(()) };
         if self.are_answers {
@@ -78,6 +105,16 @@ impl Table<'_> {
         }
         let headings: Vec<&str> = self.head.names.iter().map(String::as_str).collect();
         Err(no_votes_column(self.name(names), &headings).at(self.head.line))
+    }
+
+    /// Refuses to elect the column `Incumbent` of `Candidate,Votes,Incumbent`.
+    fn check_no_ticks_beside(&self, people: usize) -> Result<(), ReadError> {
+        let Some(ticked) = self.marked_columns().next().filter(|_| self.has_votes()) else { return Ok(()) };
+        let ticked = clip(self.name(ticked));
+        let people = clip(self.name(people));
+        let what = format!("`{ticked}` could be a candidate, or say something about each `{people}`; if it does, delete it");
+        let advice = Advice::NameColumns(self.head.names.clone());
+        Err(ReadError::ambiguous(Setting::CandidateColumns, what, advice).at(self.head.line))
     }
 
     fn has_one_count(&self) -> bool {
