@@ -613,3 +613,13 @@ fn a_total_that_the_rows_do_not_give_is_pointed_out() {
         assert!(!notes.contains("add up to"), "{notes}");
     }
 }
+
+#[test]
+fn one_employer_does_not_become_two_in_silence() {
+    let people = read_labels("name,employer\nAda,Acme\nBob,Ａｃｍｅ\n".as_bytes()).unwrap();
+    assert_eq!(people[1].get("employer"), Some("Acme"));
+    for ditto in ["\"\"\"\"", "Ditto"] {
+        let (_, notes) = read_labels_with_notes(format!("name,employer\nAda,Acme\nBob,{ditto}\n").as_bytes()).unwrap();
+        assert!(notes.iter().any(|note| note.to_string().contains("line 3: a ditto mark")), "{ditto}: {notes:?}");
+    }
+}

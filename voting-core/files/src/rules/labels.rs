@@ -17,6 +17,8 @@ use crate::table::{Row, Table};
 pub const MAX_LABELS_BYTES: usize = 4 * 1024 * 1024;
 /// What people write where a label has no value.
 const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
+/// What people write for "the same as above".
+const DITTO: [&str; 7] = ["\"", "''", "”", "〃", "ditto", "dito", "idem"];
 
 /// Reads candidates and their labels from delimited text, or from the first sheet of a workbook.
 ///
@@ -91,6 +93,10 @@ fn notes(table: &Table, head: Row<'_>, rows: &[Row<'_>], used: &[usize]) -> Vec<
     }
     if let Some(again) = table.rows().find(|row| row.line() > head.line() && row.cells().eq(head.cells())) {
         account.remark(format!("rows that repeat the headings are not read; the first is line {}", again.line()));
+    }
+    let is_ditto = |row: &Row<'_>, column: usize| DITTO.contains(&row.cell(column).to_lowercase().as_str());
+    if let Some(row) = rows.iter().find(|row| used.iter().any(|column| is_ditto(row, *column))) {
+        account.remark(format!("line {}: a ditto mark does not repeat the value above it; write that value out", row.line()));
     }
     let mut notes = Vec::new();
     account.close(&mut notes);

@@ -20,8 +20,17 @@ pub(super) struct Spellings(HashMap<(String, String), String>);
 impl Spellings {
     /// Replaces a text by the first spelling that its scope has seen.
     pub(super) fn unify(&mut self, scope: &str, text: &mut String) {
-        let first = self.0.entry((scope.to_owned(), tidied(text).to_lowercase())).or_insert_with(|| text.clone());
+        let plain: String = tidied(text).to_lowercase().chars().map(narrow).collect();
+        let first = self.0.entry((scope.to_owned(), plain)).or_insert_with(|| text.clone());
         text.clone_from(first);
+    }
+}
+
+/// Returns the usual form of a full-width character, as East Asian keyboards type it.
+fn narrow(letter: char) -> char {
+    match letter {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
+        _ => letter,
     }
 }
 
