@@ -104,7 +104,11 @@ pub(super) fn warn_of_rules(election: &ParsedElection, out: &Output) {
         }
         // Only a draft from an earlier release has any.
         for label in drop_unneeded(&mut bylaws, &[]).into_keys() {
-            out.warn(format!("{}: no rule needs the label `{label}`, so announcing leaves it out", contest.title));
+            out.warn(format!(
+                "{}: no rule needs the label `{label}`, so the ballot leaves it out. It stays in the draft's earlier versions, \
+                 which anyone who exports the election can read. To avoid that, announce a new draft instead",
+                contest.title
+            ));
         }
     }
 }
