@@ -7802,6 +7802,11 @@ export interface components {
              *     see this field, between count and publication.
              */
             discloses?: components["schemas"]["DisclosureModel"];
+            /**
+             * @description In the response to creating or replacing a draft: the request's labels that were left out because no rule needs them, such
+             *     as `born` or `gender=man`.
+             */
+            dropped_labels?: string[];
             /** @description Present if the caller does not run the election, but helps with this one duty. */
             duty?: components["schemas"]["HelperDuty"];
             /**
@@ -11835,10 +11840,10 @@ export interface components {
             post?: number;
             /** @description For the office: the label of the member who proposed it on paper. It is empty if nobody did, as with a committee's candidate. */
             proposer?: string;
+            /** @description For somebody who proposes themselves: those of the post's `reserved_for` that they stand for, and agree to have published. */
+            stands_for?: string[];
             /** @description The motion's wording, or the statement of somebody who proposes themselves. */
             text?: string;
-            /** @description The reserved seats that they stand for. */
-            stands_for?: string[];
         };
         /**
          * NewPairing
@@ -12196,9 +12201,11 @@ export interface components {
             reason?: string;
             /**
              * Format: uint32
-             * @description It rises whenever the name, the text or the photo changes.
+             * @description It rises whenever the name, the text, the photo or `stands_for` changes.
              */
             revision: number;
+            /** @description The reserved seats that the nominee stands for. These labels go on the ballot with their name. */
+            stands_for?: string[];
             /** @description How far it has come. */
             status: components["schemas"]["NominationStatus"];
             /**
@@ -12210,8 +12217,6 @@ export interface components {
             supporters?: components["schemas"]["NominationParty"][];
             /** @description The candidate's statement, or the motion's wording. It may be empty. */
             text: string;
-            /** @description The reserved seats that the nominee stands for. */
-            stands_for?: string[];
         };
         /**
          * NominationCall
@@ -12415,6 +12420,8 @@ export interface components {
             number: number;
             /** @description What closing did with it. The office also sees, until then, what closing now would do. */
             outcome?: components["schemas"]["PostOutcome"];
+            /** @description The labels for which it reserves seats, such as `gender=woman`. Ask each nominee whether they stand for those. */
+            reserved_for?: string[];
             /**
              * Format: uint16
              * @description The number of seats.
@@ -12424,8 +12431,6 @@ export interface components {
             title: string;
             /** @description In a meeting, the id of the vote. */
             vote?: string;
-            /** @description The labels for which it reserves seats. */
-            reserved_for?: string[];
         };
         /**
          * NominationRecord
@@ -12536,7 +12541,10 @@ export interface components {
             accepted: boolean;
             /** @description For the office: the answer came on paper. */
             on_paper?: boolean;
-            /** @description The reserved seats that they stand for. */
+            /**
+             * @description Those of the post's `reserved_for` that they stand for, and agree to have published. If omitted, their earlier choice stays.
+             *     They can change it by accepting again, until they are admitted.
+             */
             stands_for?: string[];
         };
         /**
@@ -14801,12 +14809,12 @@ export interface components {
             problem?: components["schemas"]["RulesProblem"];
             /** @description The rules in sentences. */
             sentences: string[];
-            /** @description The same as a rules file, in TOML. */
-            text: string;
-            /** @description The columns that were left out. */
-            unused_columns?: string[];
             /** @description What else that table has that was not read, such as a second sheet, in English sentences. */
             table_notes?: string[];
+            /** @description The same as a rules file, in TOML. */
+            text: string;
+            /** @description The columns of the table of `labels` that were left out, because no rule uses them. */
+            unused_columns?: string[];
         };
         /**
          * RulesToRead
