@@ -5,6 +5,7 @@ pub(crate) mod assets;
 pub(crate) mod board;
 pub(crate) mod docs;
 pub(crate) mod health;
+mod outline;
 pub(crate) mod pairing;
 mod reference;
 

@@ -5,35 +5,39 @@ use std::fmt::Write as _;
 
 use serde_json::{Map, Value};
 
+use super::outline::{ONE_ELECTION, SECTIONS, section_of};
 use crate::codes::CODES;
 
-/// The sections in reading order, by the first segment of the path.
-const SECTIONS: [(&str, &[&str]); 11] = [
-    ("Sessions", &["auth"]),
-    ("Your account", &["account"]),
-    ("Elections", &["today", "elections", "nominations", "practice", "files", "jobs"]),
-    ("Meetings", &["meetings"]),
-    ("Ballots and receipts", &["votes", "ballots", "user"]),
-    ("The organisation", &["organisation", "rules", "retention"]),
-    ("People", &["people", "members"]),
-    ("Mail", &["mail", "mail-words", "outbox", "bounces"]),
-    ("Webhooks", &["webhooks"]),
-    ("Partners", &["partners", "partner", "guarded"]),
-    ("The network", &["network", "genesis", "audit"]),
-];
+/// One operation of the description.
+struct Operation<'a> {
+    id: &'a str,
+    method: String,
+    path: &'a str,
+    described: &'a Value,
+}
 
 /// Renders the whole page.
 pub(super) fn page(spec: &Value) -> String {
-    let (mut contents, mut operations, mut models) = (String::new(), String::new(), String::new());
-    for (title, segments) in SECTIONS {
+    let all = operations_of(spec);
+    let one_election = one_election_html(&all);
+    let mut contents = String::new();
+    let mut operations = String::new();
+    let mut models = String::new();
+    for (title, _) in SECTIONS {
+        let section: Vec<&Operation<'_>> = all.iter().filter(|operation| section_of(operation.path) == *title).collect();
+        if section.is_empty() {
+            continue;
+        }
         let anchor = title.to_lowercase().replace(' ', "-");
         let _ = write!(contents, "<li><a href=\"#{anchor}\">{title}</a></li>");
-        let _ = write!(operations, "<h2 id=\"{anchor}\">{title}</h2>");
-        let belongs = |path: &str| segments.contains(&path.split('/').nth(1).unwrap_or_default());
-        for (path, methods) in object(&spec["paths"]).filter(|(path, _)| belongs(path)) {
-            for (method, operation) in object(methods) {
-                operation_html(&mut operations, spec, path, method, operation);
-            }
+        let _ = write!(operations, "<h2 id=\"{anchor}\">{title}</h2><ul>");
+        for operation in &section {
+            let summary = prose(operation.described["summary"].as_str().unwrap_or_default());
+            let _ = write!(operations, "<li><a href=\"#{}\">{summary}</a></li>", escape(operation.id));
+        }
+        operations.push_str("</ul>");
+        for operation in section {
+            operation_html(&mut operations, spec, operation);
         }
     }
     for (name, schema) in object(&spec["components"]["schemas"]) {
@@ -47,12 +51,37 @@ pub(super) fn page(spec: &Value) -> String {
         "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\
          <title>API – Voting gateway</title><link rel=\"stylesheet\" href=\"style.css\"></head><body><main>\
          <p><a href=\"./\">Start</a></p><h1>API</h1>{lead}\
-         <p>A session is the access token that <code>POST /auth/login</code> gives, sent as \
-         <code>Authorization: Bearer …</code>. For programs: <a href=\"openapi.json\">/openapi.json</a>.</p>\
+         <p>Send a program token from <code>voting tokens create</code>, or the access token of a session, as \
+         <code>Authorization: Bearer …</code>. To generate a client, use <a href=\"openapi.json\">/openapi.json</a>.</p>\
+         <h2 id=\"one-election\">Hold an election</h2><p>Most programs need only these operations, in this order.</p>\
+         <ol class=\"steps\">{one_election}</ol><h2>All operations</h2>\
          <nav aria-label=\"Contents\"><ul>{contents}<li><a href=\"#errors\">Errors</a></li>\
          <li><a href=\"#models\">Models</a></li></ul></nav>\
          {rules}{operations}<h2 id=\"errors\">Errors</h2>{errors}<h2 id=\"models\">Models</h2>{models}</main></body></html>"
     )
+}
+
+fn operations_of(spec: &Value) -> Vec<Operation<'_>> {
+    let mut all = Vec::new();
+    for (path, methods) in object(&spec["paths"]) {
+        for (method, described) in object(methods) {
+            let id = described["operationId"].as_str().unwrap_or_default();
+            all.push(Operation { id, method: method.to_uppercase(), path, described });
+        }
+    }
+    all
+}
+
+/// Renders the steps of an election as list items that link to their operations.
+fn one_election_html(all: &[Operation<'_>]) -> String {
+    let mut html = String::new();
+    for (id, purpose) in ONE_ELECTION {
+        if let Some(operation) = all.iter().find(|operation| operation.id == id) {
+            let route = format!("{} {}", operation.method, escape(operation.path));
+            let _ = write!(html, "<li><a href=\"#{id}\"><code>{route}</code></a><br>{}</li>", prose(purpose));
+        }
+    }
+    html
 }
 
 /// Renders paragraphs, `##` headings and `-` lists, which empty lines separate.
@@ -91,17 +120,24 @@ fn errors_html(spec: &Value) -> String {
     )
 }
 
-fn operation_html(html: &mut String, spec: &Value, path: &str, method: &str, operation: &Value) {
+fn operation_html(html: &mut String, spec: &Value, listed: &Operation<'_>) {
+    let operation = listed.described;
     let session = match operation["security"].as_array().map(Vec::as_slice) {
         Some([]) => "no session",
         Some([first, ..]) if first.as_object().is_some_and(Map::is_empty) => "a session shows more",
         _ => "needs a session",
     };
+    let scope = match operation["x-token-scope"].as_str() {
+        Some(scope) => format!("; a program token needs the scope <code>{}</code>", escape(scope)),
+        None => String::new(),
+    };
+    let id = escape(listed.id);
     let _ = write!(
         html,
-        "<article><h3><code><strong>{}</strong> {}</code></h3><p><strong>{}</strong> <span class=\"muted\">{session}</span></p>",
-        method.to_uppercase(),
-        escape(path),
+        "<article id=\"{id}\"><h3><code><strong>{}</strong> {}</code></h3>\
+         <p><strong>{}</strong><br><span class=\"muted\"><code>{id}</code>: {session}{scope}</span></p>",
+        listed.method,
+        escape(listed.path),
         prose(operation["summary"].as_str().unwrap_or_default()),
     );
     if let Some(text) = operation["description"].as_str().filter(|text| !text.is_empty()) {
@@ -264,7 +300,28 @@ mod tests {
         assert_eq!(html, "<h2>A</h2><p>b c</p><ul><li><code>d</code></li><li>e&lt;</li></ul>");
     }
 
-    /// A path outside every section would be missing from the page.
+    #[test]
+    fn the_page_begins_with_the_operations_of_an_election() {
+        let spec: Value = serde_json::from_str(include_str!("../../openapi.json")).unwrap();
+        let page = page(&spec);
+        let links: Vec<&str> = page.split("href=\"#").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        assert_eq!(links[..11], ONE_ELECTION.map(|(id, _)| id), "an operation of ONE_ELECTION was renamed or removed");
+        let mut targets = std::collections::HashSet::new();
+        for target in page.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next()) {
+            assert!(targets.insert(target), "two elements have the id {target}");
+        }
+        for link in links {
+            assert!(targets.contains(link), "#{link} leads nowhere");
+        }
+        for operation in operations_of(&spec) {
+            assert!(
+                operation.described.get("tags").is_none(),
+                "a tag moves {} to another module of generated clients",
+                operation.id
+            );
+        }
+    }
+
     #[test]
     fn every_operation_has_its_place() {
         let spec: Value = serde_json::from_str(include_str!("../../openapi.json")).unwrap();
