@@ -63,3 +63,22 @@ async fn every_refusal_names_the_field_and_the_limit() {
     }
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_misspelt_field_gets_a_suggestion() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let motion = json!({"title": "Board", "contests": [{"title": "Dues", "motion": true, "majorty": "two-thirds"}]});
+    let upload = json!({"file": "", "choises": {}});
+    for (path, kind, body, code, meant) in [
+        ("/elections", "application/json", json!({"titel": "Board"}), "invalid_request", "title"),
+        ("/elections", "application/json", motion, "unknown_field", "majority"),
+        ("/members", "application/vnd.voting.list+json", upload, "unknown_field", "choices"),
+    ] {
+        let request = gateway.http.post(gateway.url(path)).bearer_auth(&admin).header("content-type", kind);
+        let problem: Value = request.body(body.to_string()).send().await.unwrap().json().await.unwrap();
+        assert_eq!(problem["code"], code, "{problem}");
+        assert!(problem["detail"].as_str().unwrap().ends_with(&format!("; did you mean `{meant}`?")), "{problem}");
+    }
+    gateway.stop().await;
+}

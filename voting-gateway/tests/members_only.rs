@@ -151,6 +151,29 @@ async fn the_board_the_files_and_the_ballot_box_are_for_members() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_wrong_token_is_told_so_whether_or_not_the_election_exists() {
+    let gateway = Gateway::start().await;
+    let hidden = announce_hidden(&gateway, &gateway.login("admin").await, |_| {}).await;
+    let unknown = "f".repeat(32);
+    let outsider = gateway.login("bob").await;
+    for part in ["results", "minutes.pdf", "bundle", "ceremony"] {
+        let path = format!("/elections/{hidden}/{part}");
+        for (token, words) in [("nonsense", "the token is wrong"), ("voting_a_b", "the program token is wrong"), ("", "is wrong")] {
+            let (status, problem) = without_request_id(gateway.get(&path, Some(token)).await);
+            assert_eq!((status, &problem["code"]), (401, &json!("session_ended")), "{part}");
+            assert!(problem["detail"].as_str().unwrap().contains(words), "{problem}");
+            let other = gateway.get(&format!("/elections/{unknown}/{part}"), Some(token)).await;
+            assert_eq!(without_request_id(other), (status, problem), "{part}");
+        }
+        assert_eq!(gateway.get(&path, Some(&outsider)).await.0, 404, "{part}");
+        assert_eq!(gateway.get(&path, None).await.0, 404, "{part}");
+    }
+    let (status, _, body) = fetch(&gateway, "/elections", Some(("authorization", outsider.as_str()))).await;
+    assert!(status == 401 && body.contains("must read `Authorization: Bearer TOKEN`"), "{body}");
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_code_finds_a_hidden_election_and_a_wrong_one_does_not() {
     let gateway = Gateway::start().await;
     let admin = gateway.login("admin").await;

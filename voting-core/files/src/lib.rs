@@ -55,7 +55,7 @@ pub use report::{FileCount, FileCountError, FileCounter};
 #[cfg(feature = "tables")]
 pub use source::{OpenError, Source, read};
 
-/// For `voting-core`, `voting-client` and the command line only. It may change in any release.
+/// For `voting-core`, `voting-client`, the gateway and the command line only. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::ledger::{Choice, FirstPreferences, ReadsSelection};

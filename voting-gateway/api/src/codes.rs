@@ -125,7 +125,7 @@ codes! {
         detail: "the session has ended; sign in again";
     RefreshReused = "refresh_reused", 401, "the refresh token was used twice, which ends its session everywhere",
         detail: "this session was refreshed elsewhere and has been ended for safety; sign in again";
-    SessionEnded = "session_ended", 401, "the session was signed out or has expired, or the account was removed",
+    SessionEnded = "session_ended", 401, "the token is wrong, has expired or was revoked, or its session or account has ended",
         detail: "the session has ended or the token is not valid; sign in again";
     Forbidden = "forbidden", 403, "the caller may not do this";
     RoleRequired = "role_required", 403, "the account lacks the required role";

@@ -12,6 +12,7 @@ use crate::auth::caller::{Caller, Credential, Owner};
 use crate::auth::office;
 use crate::auth::scopes::as_reader;
 use crate::auth::sessions::{ACCESS_TTL, REFRESH_TTL};
+use crate::auth::tokens;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::ShortCode;
@@ -28,14 +29,10 @@ impl Access {
         if !headers.contains_key(AUTHORIZATION) {
             return Ok(None);
         }
-        let not_valid = || {
-            Problem::new(
-                Code::SessionEnded,
-                "the token is wrong or no longer valid; sign in again, or give the program a new token",
-            )
+        let Some(token) = bearer_token(headers) else {
+            return Err(Problem::new(Code::SessionEnded, "the header is wrong: it must read `Authorization: Bearer TOKEN`"));
         };
-        let token = bearer_token(headers).ok_or_else(not_valid)?;
-        let caller = self.authenticate_token(token).await?.ok_or_else(not_valid)?;
+        let caller = self.authenticate_token(token).await?.ok_or_else(|| wrong_token(token))?;
         audit::note_caller(caller.audit_id());
         Ok(Some(caller))
     }
@@ -125,6 +122,16 @@ impl Access {
         caller.account.roles.append(&mut caller.outdated_roles);
         with_any_role(caller, roles)
     }
+}
+
+/// The words depend only on what was sent, so they do not tell whether a token or its account has ever existed.
+fn wrong_token(token: &str) -> Problem {
+    let detail = if token.starts_with(tokens::PREFIX) {
+        "the program token is wrong, has expired or was revoked; check that it is complete, or make a new one"
+    } else {
+        "the token is wrong or no longer valid; sign in again, or give the program a new token"
+    };
+    Problem::new(Code::SessionEnded, detail)
 }
 
 fn with_any_role(caller: Caller, roles: &[Role]) -> Result<Caller, Problem> {

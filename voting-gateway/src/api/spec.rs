@@ -176,6 +176,11 @@ const WITH_LATER_FIELDS: &[&str] = &[
     "Standing",
 ];
 
+/// Whether a visitor may call an operation, and a session can change its response.
+pub(crate) fn is_session_optional(operation: &str) -> bool {
+    SESSION_OPTIONAL.contains(&operation)
+}
+
 /// Adds the `extra` schemas, security requirements, token scopes, duties, and missing responses and their descriptions.
 ///
 /// An operation needs a session unless it is listed above.

@@ -19,3 +19,4 @@ mod practice;
 pub(crate) mod prefix;
 pub(crate) mod schemas;
 pub(crate) mod strict_json;
+mod wrong_token;

@@ -13,9 +13,10 @@ use data_encoding::HEXLOWER;
 use futures_util::FutureExt as _;
 use futures_util::future::BoxFuture;
 use poem::endpoint::{BoxEndpoint, DynEndpoint};
-use poem::http::header::{ACCESS_CONTROL_REQUEST_METHOD, ALLOW, CONTENT_LENGTH};
+use poem::http::header::{ACCESS_CONTROL_REQUEST_METHOD, ALLOW, AUTHORIZATION, CONTENT_LENGTH};
 use poem::http::{HeaderMap, HeaderValue, Method, StatusCode};
 use poem::{IntoResponse as _, Request, Response};
+use voting_api::LIST_UPLOAD_TYPE;
 use voting_api::uploads::{MAX_LIST_BYTES, upload_time};
 use voting_cluster::archive::unless_damaged;
 
@@ -23,7 +24,7 @@ use super::jobs::Candidate;
 use super::practice::{self, Addressee};
 use super::prefix::Prefix;
 use super::schemas::Schemas;
-use super::{body, catch_up, headers, idempotency, members_only};
+use super::{body, catch_up, headers, idempotency, members_only, wrong_token};
 use crate::access::bearer_token;
 use crate::access::duties::{REQUIRED_DUTY, duty_of};
 use crate::accounts::Role;
@@ -197,11 +198,18 @@ impl Pipeline {
                 Err(problem) => return problem.into_response(),
             }
         }
+        let authorization = request.headers().get(AUTHORIZATION).filter(|_| wrong_token::may_hide(method, operation)).cloned();
         let handled = pin!(self.call_handler(request, (method, path), body, scope, is_private));
         let handled = pin!(REQUIRED_DUTY.scope(operation.and_then(duty_of), handled));
-        match claim {
+        let response = match claim {
             Some(claim) => Box::pin(idempotency::run(claim, operation.unwrap_or_default(), handled)).await,
             None => handled.await,
+        };
+        match authorization {
+            Some(authorization) if response.status() == StatusCode::NOT_FOUND => {
+                Box::pin(wrong_token::instead_of(response, &self.state.access, authorization)).await
+            }
+            _ => response,
         }
     }
 
@@ -232,6 +240,7 @@ impl Pipeline {
         scope: Option<TokenScope>,
         is_private: bool,
     ) -> Response {
+        let media_type = if request.content_type() == Some(LIST_UPLOAD_TYPE) { LIST_UPLOAD_TYPE } else { "application/json" };
         match REQUIRED_SCOPE.scope(scope, self.routes.call(*request)).await {
             Ok(mut response) => {
                 if is_private {
@@ -239,7 +248,7 @@ impl Pipeline {
                 }
                 response
             }
-            Err(error) => match self.fault_in_body(&error, method.as_str(), path, &body) {
+            Err(error) => match self.fault_in_body(&error, method.as_str(), path, media_type, &body) {
                 Some(problem) => problem.into_response(),
                 None => Box::pin(problem::error_response(error)).await,
             },
@@ -247,11 +256,12 @@ impl Pipeline {
     }
 
     /// Names the field for which the framework has refused a body.
-    fn fault_in_body(&self, error: &poem::Error, method: &str, path: &str, body: &[u8]) -> Option<Problem> {
+    fn fault_in_body(&self, error: &poem::Error, method: &str, path: &str, media_type: &str, body: &[u8]) -> Option<Problem> {
         if problem::is_schema_mismatch(error) {
-            return self.schemas.fault(method, path, body).map(|fault| Problem::new(Code::InvalidRequest, fault));
+            return self.schemas.fault(method, path, media_type, body).map(|fault| Problem::new(Code::InvalidRequest, fault));
         }
-        problem::unknown_field(error).map(|name| Problem::new(Code::UnknownField, self.schemas.unknown(method, path, body, &name)))
+        let name = problem::unknown_field(error)?;
+        Some(Problem::new(Code::UnknownField, self.schemas.unknown(method, path, media_type, body, &name)))
     }
 
     fn allowed_methods(&self, path: &str) -> HeaderValue {

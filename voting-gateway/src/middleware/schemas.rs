@@ -1,12 +1,17 @@
-//! Checks requests against the OpenAPI description, to name the invalid field. The framework reports only the expected type.
+//! Checks requests against the OpenAPI description, to name the invalid field and to suggest what was meant. The framework
+//! reports only the expected type.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use poem_openapi::registry::MetaApi;
-use serde_json::Value;
+use serde_json::{Map, Value};
+use voting_ballot_files::internal::syntax::words::{cut, nearest};
 
 use crate::api::spec::generators::REQUIRED_UNLESS_MOTION;
+
+/// The most unknown fields of an object that are compared with the known ones. Anybody can send a body with many thousands.
+const MAX_COMPARED: usize = 20;
 
 /// The API's operations and the schemas of their request bodies.
 pub(crate) struct Schemas {
@@ -91,22 +96,24 @@ impl Schemas {
     }
 
     /// Describes the first field of `body` that does not match the schema, if any.
-    pub(crate) fn fault(&self, method: &str, path: &str, body: &[u8]) -> Option<String> {
-        self.fault_of(self.body_schema(method, path)?, &serde_json::from_slice(body).ok()?, "")
+    pub(crate) fn fault(&self, method: &str, path: &str, media_type: &str, body: &[u8]) -> Option<String> {
+        self.fault_of(self.body_schema(method, path, media_type)?, &serde_json::from_slice(body).ok()?, "")
     }
 
-    /// Describes the unknown field `name`, with its place in `body` if that can be found.
-    pub(crate) fn unknown(&self, method: &str, path: &str, body: &[u8], name: &str) -> String {
+    /// Describes the unknown field `name`, with its place in `body` and the nearest known field if those can be found.
+    pub(crate) fn unknown(&self, method: &str, path: &str, media_type: &str, body: &[u8], name: &str) -> String {
         let value: Value = serde_json::from_slice(body).unwrap_or_default();
-        let place = self.body_schema(method, path).and_then(|schema| self.place_of(name, schema, &value)).unwrap_or_default();
+        let found = self.body_schema(method, path, media_type).and_then(|schema| self.place_of(name, schema, &value));
+        let (place, advice) = found.unwrap_or_default();
         match place.trim_start_matches('.') {
-            "" => format!("unknown field `{name}`"),
-            place => format!("{place}: unknown field `{name}`"),
+            "" => format!("unknown field `{name}`{advice}"),
+            place => format!("{place}: unknown field `{name}`{advice}"),
         }
     }
 
-    /// Returns the path within `value`, such as `.members[0]`, of the first object that has the field but should not.
-    fn place_of(&self, field: &str, schema: &Value, value: &Value) -> Option<String> {
+    /// Finds the first object that has the field but should not. Returns its path within `value`, such as `.members[0]`, and the
+    /// [`suggestion`] for the field.
+    fn place_of(&self, field: &str, schema: &Value, value: &Value) -> Option<(String, String)> {
         let name = schema["$ref"].as_str().and_then(|name| name.rsplit('/').next());
         if let Some(schema) = name.and_then(|name| self.description["components"]["schemas"].get(name)) {
             return self.place_of(field, schema, value);
@@ -115,20 +122,26 @@ impl Schemas {
             return parts.iter().find_map(|part| self.place_of(field, part, value));
         }
         if let Value::Array(items) = value {
-            let within = |(at, item): (usize, &Value)| Some(format!("[{at}]{}", self.place_of(field, &schema["items"], item)?));
-            return items.iter().enumerate().find_map(within);
+            return items.iter().enumerate().find_map(|(at, item)| {
+                let (place, advice) = self.place_of(field, &schema["items"], item)?;
+                Some((format!("[{at}]{place}"), advice))
+            });
         }
-        let (fields, known) = (value.as_object()?, schema["properties"].as_object()?);
+        let fields = value.as_object()?;
+        let known = schema["properties"].as_object()?;
         if fields.contains_key(field) && !known.contains_key(field) {
-            return Some(String::new());
+            return Some((String::new(), suggestion(field, &absent(known, fields)).unwrap_or_default()));
         }
-        fields.iter().find_map(|(name, value)| Some(format!(".{name}{}", self.place_of(field, known.get(name)?, value)?)))
+        fields.iter().find_map(|(name, value)| {
+            let (place, advice) = self.place_of(field, known.get(name)?, value)?;
+            Some((format!(".{name}{place}"), advice))
+        })
     }
 
-    fn body_schema(&self, method: &str, path: &str) -> Option<&Value> {
+    fn body_schema(&self, method: &str, path: &str, media_type: &str) -> Option<&Value> {
         let operation = self.operations_at(path).find(|operation| operation.method == method)?;
         let content = &self.description["paths"][&operation.described][method.to_lowercase()]["requestBody"]["content"];
-        let (_, json) = content.as_object()?.iter().find(|(kind, _)| kind.starts_with("application/json"))?;
+        let (_, json) = content.as_object()?.iter().find(|(kind, _)| kind.starts_with(media_type))?;
         json.get("schema")
     }
 
@@ -152,12 +165,13 @@ impl Schemas {
                     schema[REQUIRED_UNLESS_MOTION].as_array().filter(|_| value["motion"] != true && value["rules"].is_null());
                 let required = schema["required"].as_array().into_iter().chain(also).flatten().filter_map(Value::as_str);
                 let missing = required.into_iter().find(|name| fields.get(*name).is_none_or(Value::is_null));
-                missing.map(|name| format!("{} is missing", within(name))).or_else(|| {
-                    let known = |(name, value): (&String, &Value)| {
-                        let schema = schema["properties"].get(name).filter(|_| !value.is_null())?;
-                        self.fault_of(schema, value, &within(name))
-                    };
-                    fields.iter().find_map(known)
+                if let Some(name) = missing {
+                    // The framework stops at a missing field, and never gets to the misspelling that caused it.
+                    return Some(format!("{} is missing{}", within(name), misspelling(schema, fields).unwrap_or_default()));
+                }
+                fields.iter().find_map(|(name, value)| {
+                    let schema = schema["properties"].get(name).filter(|_| !value.is_null())?;
+                    self.fault_of(schema, value, &within(name))
                 })
             }
             "array" => {
@@ -166,7 +180,9 @@ impl Schemas {
             }
             "string" => match schema["enum"].as_array() {
                 Some(words) if !words.contains(value) => {
-                    is(&format!("one of {}", words.iter().filter_map(Value::as_str).collect::<Vec<_>>().join(", ")))
+                    let words: Vec<&str> = words.iter().filter_map(Value::as_str).collect();
+                    let advice = value.as_str().and_then(|typed| suggestion(typed, &words)).unwrap_or_default();
+                    is(&format!("one of {}{advice}", words.join(", ")))
                 }
                 None if !value.is_string() => is("text"),
                 _ => None,
@@ -178,6 +194,24 @@ impl Schemas {
             _ => None,
         }
     }
+}
+
+/// Returns the end of a message that suggests the known word nearest to `typed`, if one is near.
+fn suggestion(typed: &str, known: &[&str]) -> Option<String> {
+    nearest(typed, known).map(|word| format!("; did you mean `{word}`?"))
+}
+
+/// Returns the end of a message that names the first of an object's `fields` that looks misspelt.
+fn misspelling(schema: &Value, fields: &Map<String, Value>) -> Option<String> {
+    let known = schema["properties"].as_object()?;
+    let candidates = absent(known, fields);
+    let mut unknown = fields.keys().filter(|name| !known.contains_key(name.as_str())).take(MAX_COMPARED);
+    unknown.find_map(|name| Some(format!(", and the field `{}` is unknown{}", cut(name), suggestion(name, &candidates)?)))
+}
+
+/// Returns the known fields that an object does not have. Only one of those can have been meant.
+fn absent<'a>(known: &'a Map<String, Value>, fields: &Map<String, Value>) -> Vec<&'a str> {
+    known.keys().map(String::as_str).filter(|name| !fields.contains_key(*name)).collect()
 }
 
 /// Whether `value` fits an unsigned integer format. True for all other formats.
@@ -197,6 +231,8 @@ mod tests {
     use super::*;
     use crate::api::Api;
 
+    const JSON: &str = "application/json";
+
     #[test]
     fn routing_does_not_need_the_description() {
         static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| panic!("the description was made"));
@@ -210,7 +246,7 @@ mod tests {
     fn the_field_at_fault_is_named() {
         static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| include_str!("../../openapi.json").parse().unwrap());
         let schemas = Schemas::new(<Api as OpenApi>::meta(), &DESCRIPTION);
-        let fault = |method: &str, path: &str, body: &str| schemas.fault(method, path, body.as_bytes());
+        let fault = |method: &str, path: &str, body: &str| schemas.fault(method, path, JSON, body.as_bytes());
         let election = |contests: &str| {
             let body = format!(r#"{{"title": "x", "start_date": "x", "end_date": "x", "contests": {contests}}}"#);
             fault("POST", "/elections", &body).unwrap_or_default()
@@ -244,8 +280,29 @@ mod tests {
         assert_eq!(fault("POST", "/elections", "[]").unwrap(), "the body must be an object");
         assert_eq!(fault("POST", "/nowhere", "[]"), None);
 
-        let unknown = |body: &str| schemas.unknown("POST", "/members", body.as_bytes(), "emial");
-        assert_eq!(unknown(r#"{"members": [{"number": "1"}, {"emial": "a"}]}"#), "members[1]: unknown field `emial`");
+        let unknown = |body: &str| schemas.unknown("POST", "/members", JSON, body.as_bytes(), "emial");
+        assert_eq!(
+            unknown(r#"{"members": [{"number": "1"}, {"emial": "a"}]}"#),
+            "members[1]: unknown field `emial`; did you mean `email`?"
+        );
         assert_eq!(unknown(r#"{"emial": "a"}"#), "unknown field `emial`");
+    }
+
+    #[test]
+    fn a_misspelling_gets_a_suggestion() {
+        static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| include_str!("../../openapi.json").parse().unwrap());
+        let schemas = Schemas::new(<Api as OpenApi>::meta(), &DESCRIPTION);
+        for (body, expected) in [
+            (r#"{"titel": "x"}"#, "title is missing, and the field `titel` is unknown; did you mean `title`?"),
+            (r#"{"zzz": "x"}"#, "title is missing"),
+            (
+                r#"{"title": "x", "contests": [{"title": "x", "motoin": true}]}"#,
+                "contests[0].method is missing, and the field `motoin` is unknown; did you mean `motion`?",
+            ),
+            (r#"{"title": "x", "secrecy": "secrt"}"#, "secrecy must be one of open, sealed, secret; did you mean `secret`?"),
+            (r#"{"title": "x", "secrecy": 7}"#, "secrecy must be one of open, sealed, secret"),
+        ] {
+            assert_eq!(schemas.fault("POST", "/elections", JSON, body.as_bytes()).unwrap(), expected);
+        }
     }
 }
