@@ -123,7 +123,7 @@ fn before_announcement(election: &ParsedElection) -> Vec<String> {
     let id = election.id;
     let has_posts = election.full.contests.iter().any(|contest| contest.nominated == Some(true));
     let awaits_candidates = has_posts && election.full.nominations_hash.is_none();
-    let call = awaits_candidates.then(|| format!("collect the nominations: voting nominations call {id} --deadline TIME"));
+    let call = awaits_candidates.then(|| format!("collect the nominations: voting nominations call {id} --closes TIME"));
     call.into_iter().chain([format!("announce it: voting {} announce {id}", noun(election))]).collect()
 }
 
@@ -132,7 +132,7 @@ fn while_running(election: &ParsedElection, mailings: Option<&Mailings>) -> Vec<
     let mail = match mailings {
         // The voters of a frozen roll have their keys already.
         _ if election.full.frozen_roll.is_some() => None,
-        Some(all) if !all.can_send => (!is_open).then(|| format!("hand out the links: voting voters links {id} --csv links.csv")),
+        Some(all) if !all.can_send => (!is_open).then(|| format!("hand out the links: voting voters links {id} --out links.csv")),
         Some(all) if !has_sent(all, MailKind::Invitation) => Some(format!("invite the voters: voting voters invite {id}")),
         Some(all) if is_open && !is_meeting(election) && !has_sent(all, MailKind::Reminder) => {
             Some(format!("later, remind those who have not voted: voting voters remind {id}"))

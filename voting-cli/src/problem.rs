@@ -72,7 +72,7 @@ const ADVICE: &[(&str, &str)] = &[
         "this ballot does not count; to vote from here, run the command again with your choices, and with your new link if you were given one",
     ),
     ("last_administrator", "make somebody else an administrator first, or run the command on the server with --config"),
-    ("no_nominations", "call for them first: voting nominations call ELECTION --deadline TIME"),
+    ("no_nominations", "call for them first: voting nominations call ELECTION --closes TIME"),
     (
         "nominations_open",
         "`voting nominations show ELECTION` says where they stand; close them with `voting nominations close ELECTION`, and add --early if a deadline has not passed",
@@ -98,7 +98,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("no_proxies", "proxies must be allowed from the start, with --proxies"),
     (
         "inquorate",
-        "check more members in; `voting meetings show MEETING` says how many are needed. If too few have come: voting meetings adjourn MEETING --to TIME",
+        "check more members in; `voting meetings show MEETING` says how many are needed. If too few have come: voting meetings adjourn MEETING --starts TIME",
     ),
     ("not_present", NOT_PRESENT),
     ("not_a_candidate", "to drop the whole question, cancel the election or the vote, and hold it again"),
@@ -139,7 +139,7 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     (
         "support_would_be_lost",
-        "leave the wording as it is, or first give the supporters more time: voting nominations call ELECTION --support-deadline TIME",
+        "leave the wording as it is, or first give the supporters more time: voting nominations call ELECTION --support-closes TIME",
     ),
     (
         "too_early",

@@ -359,7 +359,7 @@ fn completions_and_manual_pages_are_made() {
     assert!(offered.contains("voting__voters__add") && !offered.contains("voting__voters__import"));
     person.run(&["man"]).exits(0).says(".TH voting").says(".SS \"For organisers\"");
     let dir = person.path("man").display().to_string();
-    person.run(&["man", "--dir", &dir]).exits(0);
+    person.run(&["man", "--out", &dir]).exits(0);
     for page in ["voting.1", "voting-vote.1", "voting-elections-create.1"] {
         assert!(person.path("man").join(page).exists(), "{page}");
     }

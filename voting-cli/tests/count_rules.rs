@@ -58,8 +58,8 @@ fn lists_take_a_threshold_and_largest_remainders() {
     let seats = |more: &[&str]| {
         report(&person, &[&[file.as_str(), "--method", "largest-remainder", "--seats", "10"][..], more].concat())["outcome"]["seats"].clone()
     };
-    assert_eq!([seats(&[]), seats(&["--threshold", "10%"])], [json!([6, 3, 1]), json!([7, 3, 0])]);
-    person.run(&["count", &file, "--method", "dhondt", "--threshold", "4"]).exits(2).says("4/100");
+    assert_eq!([seats(&[]), seats(&["--vote-threshold", "10%"])], [json!([6, 3, 1]), json!([7, 3, 0])]);
+    person.run(&["count", &file, "--method", "dhondt", "--vote-threshold", "4"]).exits(2).says("4/100");
 }
 
 #[test]

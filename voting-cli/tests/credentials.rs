@@ -38,7 +38,7 @@ impl Authority {
         );
         fs::write(&config, text).unwrap();
         let keys = keys.display().to_string();
-        person.run(&["voters", "credentials", "--labels", members.to_str().unwrap(), "-o", &keys]).exits(0);
+        person.run(&["voters", "credentials", "--file", members.to_str().unwrap(), "-o", &keys]).exits(0);
         Self { person, keys, config }
     }
 
@@ -56,7 +56,7 @@ impl Authority {
 
     fn args<'a>(&'a self, id: &'a str, more: &[&'a str]) -> Vec<&'a str> {
         let config = self.config.to_str().unwrap();
-        let args = ["voters", "send", &self.keys, "--election", id, "--mail", config, "--output", "json"];
+        let args = ["voters", "send", &self.keys, "--election", id, "--config", config, "--output", "json"];
         args.iter().chain(more).copied().collect()
     }
 
@@ -96,7 +96,7 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     let id = authority.open(&admin);
     let words = authority.person.path("words.txt");
     fs::write(&words, "{title}: Ihr Schlüssel\n\nGuten Tag {name}, hier ist er: {link}\n").unwrap();
-    let own = ["--text", words.to_str().unwrap()];
+    let own = ["--text-file", words.to_str().unwrap()];
     let looked = authority.send(&id, &[own.as_slice(), &["--dry-run"]].concat()).exits(0).json();
     assert_eq!((&looked["would_send"], &looked["mail"]["subject"]), (&json!(3), &json!("Board: Ihr Schlüssel")), "{looked}");
     assert!(looked["mail"]["text"].as_str().unwrap().ends_with("#…") && server.taken().is_empty(), "{looked}");
@@ -164,7 +164,7 @@ fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
     let admin = network.person("admin@example.com", "adminpass");
     let authority = Authority::new(&network, &server, "17;Eve;eve@example.org\n18;Fay;fay@example.org\n");
     let extra = admin.path("extra").display().to_string();
-    admin.run(&["voters", "credentials", "--labels", &admin.write("extra.txt", "office\n"), "-o", &extra]).exits(0);
+    admin.run(&["voters", "credentials", "--file", &admin.write("extra.txt", "office\n"), "-o", &extra]).exits(0);
     let announce = |title: &str, lists: &[&String], is_frozen: bool| {
         admin.line(&format!("elections create --title {title} --open --motion")).exits(0);
         for (at, keys) in lists.iter().enumerate() {
@@ -188,7 +188,7 @@ fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
 
     announce("Unfrozen", &[&authority.keys], false);
     authority.send("Unfrozen", &["--dry-run"]).exits(0).says("is not frozen");
-    let by_position = ["voters", "send", "Unfrozen", &authority.keys, "--mail", authority.config.to_str().unwrap(), "--dry-run"];
+    let by_position = ["voters", "send", "Unfrozen", &authority.keys, "--config", authority.config.to_str().unwrap(), "--dry-run"];
     authority.person.run(&by_position).exits(0).says("is not frozen");
     announce("Exact", &[&authority.keys], true);
     authority.send("Exact", &["--dry-run"]).exits(0).says("the roll is frozen, with exactly the keys");

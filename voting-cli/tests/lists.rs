@@ -78,7 +78,7 @@ fn links_and_the_roll_are_printed_or_saved_as_text_for_a_spreadsheet() {
     Person::at(&server.url).run(&["vote", &link, "--choice", "Ada"]).exits(0);
 
     let path = secretary.path("links.csv");
-    let save = |more: &[&str]| secretary.run(&[&["voters", "links", "Board", "--csv", path.to_str().unwrap()], more].concat());
+    let save = |more: &[&str]| secretary.run(&[&["voters", "links", "Board", "--out", path.to_str().unwrap()], more].concat());
     save(&[]).exits(0).says("wrote 2 links");
     let expected = [
         "\u{feff}label,name,email,postal_address,code,link\r\n".to_owned(),
@@ -101,7 +101,7 @@ fn links_and_the_roll_are_printed_or_saved_as_text_for_a_spreadsheet() {
     assert_eq!(labels(&["--voted"]), ["7"]);
     assert_eq!(labels(&["--no-address", "--not-voted"]), ["8"]);
     assert_eq!(labels(&["--not-invited", "--search", "lee"]), ["7"]);
-    secretary.run(&["voters", "list", "Board", "--csv", path.to_str().unwrap(), "--force"]).exits(0).says("wrote 2 voters");
+    secretary.run(&["voters", "list", "Board", "--out", path.to_str().unwrap(), "--force"]).exits(0).says("wrote 2 voters");
     let expected = [
         "\u{feff}label,name,email,postal_address,language,weight,invitation,undeliverable,voted\r\n",
         "8,'=1+1,,1 High Street,,1,no-address,,no\r\n",

@@ -10,8 +10,8 @@ fn a_member_stands_and_the_record_can_be_checked() {
     let id =
         secretary.json(&["elections", "create", "--title", "Board", "--open", "--nominated"])["id"].as_str().unwrap().to_owned();
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n18;Bo Lind\n", &["voters", "add", &id, "-"]).exits(0);
-    assert!(secretary.line("nominations call Board").exits(2).stderr.contains("--deadline"));
-    secretary.line("nominations call Board --deadline +14d --supporters 1").exits(0);
+    assert!(secretary.line("nominations call Board").exits(2).stderr.contains("--closes"));
+    secretary.line("nominations call Board --closes +14d --supporters 1").exits(0);
     let letters = secretary.json(&["nominations", "letters", "Board"]);
     secretary.run(&["nominations", "propose", letters[0]["url"].as_str().unwrap(), "--text", "I will listen."]).exits(0);
     secretary.run(&["vote", letters[0]["url"].as_str().unwrap(), "--choice", "1"]).exits(3).says("voting has not begun");
@@ -45,7 +45,7 @@ fn nobody_supports_or_admits_a_wording_that_has_changed_since_they_read_it() {
     let secretary = server.administrator("secretary@example.org");
     secretary.line("elections create --title Board --open --nominated").exits(0);
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n18;Bo Lind\n", &["voters", "add", "Board", "-"]).exits(0);
-    secretary.line("nominations call Board --deadline +14d --motions true --supporters 2").exits(0);
+    secretary.line("nominations call Board --closes +14d --motions true --supporters 2").exits(0);
     let letters = secretary.json(&["nominations", "letters", "Board"]);
     let as_member = |place: usize| {
         let person = Person::at(&crate::support::nobody());

@@ -197,7 +197,7 @@ fn a_list_gives_way_to_somebody_whose_name_was_corrected() {
     vote(2, "--choice Blue").exits(0);
     admin.run(&["elections", "close", &id]).exits(0);
     let giving_way = "Red to give way, so that a minimum is met";
-    admin.line(&format!("elections decide-tie {id} --pick Red --by coin")).exits(0).says(giving_way);
+    admin.line(&format!("elections decide-tie {id} --decide Red --decided-by coin")).exits(0).says(giving_way);
 
     let result = admin.run(&["elections", "results", &id]).exits(0).says("Red won 1 seat with 1 vote: Ann (corrected from Anne).");
     assert!(!result.stdout.contains("was corrected to"), "{result:?}");
@@ -222,7 +222,7 @@ fn a_tie_on_an_open_list_is_decided_by_the_original_name_too() {
     booth(&office, &id)(1, "--list Red").exits(0);
     admin.line(&format!("elections correct {id} --from Bob --to Rob")).exits(0);
     admin.run(&["elections", "close", &id]).exits(0);
-    admin.line(&format!("elections decide-tie {id} --pick Bob --by coin")).exits(0).says("You pick Rob (corrected from Bob)");
+    admin.line(&format!("elections decide-tie {id} --decide Bob --decided-by coin")).exits(0).says("You pick Rob (corrected from Bob)");
 }
 
 #[test]

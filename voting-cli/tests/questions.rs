@@ -99,7 +99,7 @@ fn a_terminal_that_tells_no_size_gets_whole_lines() {
 fn who_is_too_early_hears_at_once_until_when() {
     let network = Network::start();
     let admin = network.person("admin@example.com", "adminpass");
-    let times = ["--timing", "fixed", "--opens", "2031-05-01T12:00:00Z", "--closes", "2031-05-08T12:00:00Z"];
+    let times = ["--timing", "fixed", "--starts", "2031-05-01T12:00:00Z", "--closes", "2031-05-08T12:00:00Z"];
     let create = ["elections", "create", "--title", TITLE, "--open", "--candidate", "Ada"];
     admin.run(&[&create[..], &times].concat()).exits(0);
     admin.with_stdin("email\nalice@example.com\n", &["voters", "import", "-", "--election", TITLE]).exits(0);

@@ -335,7 +335,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     let labels = authority.path("labels.txt");
     fs::write(&labels, "a\nb\na\n").unwrap();
     let other = authority.path("other");
-    let twice = ["voters", "credentials", "--labels", labels.to_str().unwrap(), "-o", other.to_str().unwrap()];
+    let twice = ["voters", "credentials", "--file", labels.to_str().unwrap(), "-o", other.to_str().unwrap()];
     assert!(authority.run(&twice).exits(2).stderr.contains("`a` cannot be a label"));
 
     let shown = get(&network.url, &format!("/elections/{}", demo(&network.url)));

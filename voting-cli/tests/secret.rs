@@ -40,7 +40,7 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
         let told = Person::at(&server.url).run(&vote).exits(0).stderr;
         assert!(told.contains(SECRET) && told.contains("is void"), "{told}");
     }
-    run(&secretary, "elections withdraw Board --option Ada --reason Resigned");
+    run(&secretary, "elections withdraw Board --candidate Ada --reason Resigned");
     run(&chair, "elections withdraw Board --agree 1");
     let (blt, bundle) = (secretary.path("board.blt").display().to_string(), secretary.path("board.bundle").display().to_string());
     let export = ["export", "Board", "--format", "blt", "-o", &blt];

@@ -39,9 +39,9 @@ fn two_people_strike_a_voter_and_the_chair_decides_the_tie_that_is_left() {
     assert_eq!(secretary.line("elections final-roll Board --output json").exits(0).json()["awaits"], "tie");
     let shown = secretary.line("elections decide-tie Board").exits(0).says("  Ada (1 vote)\n  Bob (1 vote)\n");
     shown.says("Who wins?\n  Ada: This elects Ada.\n  Bob: This elects Bob.\n");
-    chair.line("elections decide-tie Board --pick Eve --by Lot").exits(2).says("pick from Ada, Bob");
+    chair.line("elections decide-tie Board --decide Eve --decided-by Lot").exits(2).says("pick from Ada, Bob");
     chair
-        .run(&["elections", "decide-tie", "Board", "--pick", "bob", "--by", "The chair"])
+        .run(&["elections", "decide-tie", "Board", "--decide", "bob", "--decided-by", "The chair"])
         .exits(0)
         .says("You pick Bob to win. This elects Bob.")
         .says("is recorded")
@@ -74,9 +74,9 @@ fn the_last_tie_of_a_ranked_count_asks_who_wins() {
 
     let shown = secretary.line("elections decide-tie Board").exits(0).says("--winner NAME");
     shown.says("  Bob (1 vote)\nWho wins?\n  Bob: This elects Bob.\n  Ada: This elects Ada.\n");
-    secretary.line("elections decide-tie Board --winner Ada --pick Bob --by Toss").exits(2);
+    secretary.line("elections decide-tie Board --winner Ada --decide Bob --decided-by Toss").exits(2);
     secretary
-        .line("elections decide-tie Board --winner Ada --by Toss")
+        .line("elections decide-tie Board --winner Ada --decided-by Toss")
         .exits(0)
         .says("Ada wins, and Bob is excluded. This elects Ada.");
     let bundle = secretary.path("board.bundle").display().to_string();

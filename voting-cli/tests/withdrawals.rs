@@ -24,14 +24,14 @@ fn two_people_leave_somebody_out_of_the_count() {
     let id = secretary.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &["voters", "add", &id, "-"]).exits(0);
     let withdraw = ["elections", "withdraw", "Board 2031"];
-    let died = ["--option", "ada", "--reason", "Ada has died & is missed"];
+    let died = ["--candidate", "ada", "--reason", "Ada has died & is missed"];
     let early = secretary.run(&[&withdraw[..], &died].concat()).exits(3).stderr;
     assert!(early.contains("wrong_phase"), "{early}");
     secretary.run(&["elections", "publish", &id]).exits(0);
     secretary.run(&["elections", "open", &id]).exits(0);
 
     assert!(secretary.run(&withdraw).exits(0).stdout.contains("Nobody has asked"));
-    let unknown = secretary.run(&[&withdraw[..], &["--option", "Eve", "--reason", "Has died"]].concat()).exits(2).stderr;
+    let unknown = secretary.run(&[&withdraw[..], &["--candidate", "Eve", "--reason", "Has died"]].concat()).exits(2).stderr;
     assert!(unknown.contains("1 Ada, 2 Bob, 3 Cyd"), "{unknown}");
     let asked = secretary.run(&[&withdraw[..], &died].concat()).exits(0).stdout;
     assert!(asked.contains("Ada") && asked.contains("--agree 1"), "{asked}");
@@ -83,7 +83,7 @@ fn somebody_is_withdrawn_by_their_corrected_or_their_original_name() {
     secretary.line("elections correct Council --from Rde --to Red").exits(0);
     secretary.line("elections correct Council --from Anne --to Ann-Marie").exits(0);
     for (name, option) in [("Red", 0), ("Rde", 0), ("Ann-Marie", 4), ("Anne", 4)] {
-        let request = secretary.json(&["elections", "withdraw", "Council", "--option", name, "--reason", "Resigned"]);
+        let request = secretary.json(&["elections", "withdraw", "Council", "--candidate", name, "--reason", "Resigned"]);
         assert_eq!(request["option"], option, "{name}");
         chair.line(&format!("elections withdraw Council --decline {}", request["number"])).exits(0);
     }
@@ -103,7 +103,7 @@ fn a_verifier_learns_who_left_a_closed_list() {
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &["voters", "add", &id, "-"]).exits(0);
     secretary.line("elections announce Council").exits(0);
     secretary.line("elections open Council").exits(0);
-    secretary.line("elections withdraw Council --option Bo --reason Resigned").exits(0);
+    secretary.line("elections withdraw Council --candidate Bo --reason Resigned").exits(0);
     chair.line("elections withdraw Council --agree 1").exits(0);
     secretary.line("elections close Council").exits(0);
 

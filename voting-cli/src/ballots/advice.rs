@@ -133,7 +133,7 @@ fn remedy_for(flaw: &Flaw) -> String {
         "stv_limits" => "--stv-limits",
         "limits" => "--at-most, --at-least or --labels",
         "candidates" => "--labels or --candidates",
-        "conditions" => "--quorum or --threshold",
+        "conditions" => "--quorum or --vote-threshold",
         "ties" => "--ties",
         "quota" => "--quota",
         "method" => "--method",

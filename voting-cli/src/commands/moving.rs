@@ -47,7 +47,7 @@ struct Out {
     #[command(flatten)]
     server: ServerArgs,
     /// The file to write
-    #[arg(short = 'o', long, value_name = "FILE")]
+    #[arg(short = 'o', long = "out", alias = "file", value_name = "FILE")]
     file: PathBuf,
     #[command(flatten)]
     consent: Consent,

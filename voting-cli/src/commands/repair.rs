@@ -43,7 +43,7 @@ enum Command {
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting voters list \"Board 2026\" --csv voters.csv     the roll as it is now, for you to correct
+  voting voters list \"Board 2026\" --out voters.csv     the roll as it is now, for you to correct
   voting repair roll \"Board 2026\" voters.csv --reason \"The database lost an hour of changes\"
   voting repair roll \"Board 2026\"                      shows what others ask for
   voting repair roll \"Board 2026\" --agree 1")]

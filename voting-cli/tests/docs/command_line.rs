@@ -64,8 +64,8 @@ fn a_mailed_election_from_the_shell_alone() {
             "voting elections close Chair" => {
                 secretary.line("voters remind Chair").exits(3).says("once the result is published");
             }
-            "voting voters invite Chair --text invitation.txt --test" => assert_eq!(counts(&post), ""),
-            "voting voters invite Chair --text invitation.txt" => {
+            "voting voters invite Chair --text-file invitation.txt --test" => assert_eq!(counts(&post), ""),
+            "voting voters invite Chair --text-file invitation.txt" => {
                 secretary.line("voters list Chair --bounced").exits(0).says("Dora Ek").says("no such mailbox").says("1 voter");
             }
             "voting elections open Chair" => {

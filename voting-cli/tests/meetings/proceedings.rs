@@ -98,15 +98,15 @@ fn adjourn_and_resume(admin: &Person) {
     admin.line("meetings check-in Spring 1").exits(0);
     let decide = "meetings decide Spring --title Thanks --by hands --carried";
     admin.line(decide).exits(3).says("inquorate").says("voting meetings adjourn");
-    admin.line("meetings adjourn Spring --to +7d --place Pier").exits(0).says("Adjourned at").says("Pier").says("to resume it");
+    admin.line("meetings adjourn Spring --starts +7d --place Pier").exits(0).says("Adjourned at").says("Pier").says("to resume it");
     admin.line(decide).exits(3).says("voting meetings open MEETING");
-    admin.line("meetings notice Spring --place Shed").exits(3).says("--to TIME --place TEXT");
+    admin.line("meetings notice Spring --place Shed").exits(3).says("--starts TIME --place TEXT");
     admin.line("meetings open Spring").exits(3).says("is not due to go on").says("the second call was announced for");
     let soon = || {
         let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap() + Duration::from_secs(1);
         Timestamp::from_millis(u64::try_from(since_epoch.as_millis()).unwrap()).unwrap()
     };
-    eventually("the sitting is moved", || admin.line(&format!("meetings adjourn Spring --no-mail --to {}", soon())).code == 0);
+    eventually("the sitting is moved", || admin.line(&format!("meetings adjourn Spring --no-mail --starts {}", soon())).code == 0);
     eventually("its time comes", || admin.line("meetings open Spring").code == 0);
     admin.line("meetings open Spring").exits(0).says("(second call)").says("resumed");
 }

@@ -121,7 +121,7 @@ fn finish_the_elections(club: &Stored, admin: &Person) {
     admin.line("elections results Senate").exits(0).says("Red won 1 seat with 2 votes: Bob.");
 
     admin.run(&["nominations", "check", &club.path("nominations.json")]).exits(0).says("supported by Jon");
-    chair.line("elections decide-tie Tied --pick Ben --by Toss").exits(0);
+    chair.line("elections decide-tie Tied --decide Ben --decided-by Toss").exits(0);
     assert_eq!(finished(admin, "Tied"), 2);
     assert_eq!(outcomes(admin, "Tied"), ["elected Ben"]);
 }

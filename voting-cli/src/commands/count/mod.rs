@@ -43,7 +43,7 @@ Examples:
   voting count board.blt --method meek-stv --reopen 'Re-open nominations'
   voting count shares.csv --method plurality --majority absolute --weighted --roll-weight 10000
   voting count lists.blt --method dhondt --seats 12 --seed 'drawn in public: 4 8 15 16 23 42'
-  voting count lists.csv --method dhondt --seats 12 --threshold 4/100
+  voting count lists.csv --method dhondt --seats 12 --vote-threshold 4/100
   voting count board.csv --method schulze --seats 5 --labels people.csv --at-most employer=2
   voting count council.csv --rules works-council.toml --labels people.csv
 
@@ -183,7 +183,7 @@ pub(crate) struct Args {
     #[arg(long)]
     force: bool,
     /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
-    #[arg(long, value_name = "SHARE", value_parser = parse_share, help_heading = HEADING)]
+    #[arg(long = "vote-threshold", alias = "threshold", value_name = "SHARE", value_parser = parse_share, help_heading = HEADING)]
     threshold: Option<Bar>,
     #[command(flatten)]
     own: OwnRules,

@@ -22,7 +22,7 @@ use crate::naming::{find_question, managed};
 #[command(after_long_help = "\
 Examples:
   voting elections correct \"Board 2026\" --from borad --to board
-  voting elections correct 3f9a --question 2 --from \"Ada Archre\" --to \"Ada Archer\" --note \"We misspelt her name.\" --mail")]
+  voting elections correct 3f9a --question 2 --from \"Ada Archre\" --to \"Ada Archer\" --reason \"We misspelt her name.\" --mail")]
 pub(super) struct Args {
     #[command(flatten)]
     which: ElectionArg,
@@ -39,7 +39,7 @@ pub(super) struct Args {
     #[arg(long)]
     all: bool,
     /// An explanation, which is public
-    #[arg(long, value_name = "TEXT")]
+    #[arg(long = "reason", alias = "note", value_name = "TEXT")]
     note: Option<String>,
     /// Also tell the voters by email
     #[arg(long)]

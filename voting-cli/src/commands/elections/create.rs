@@ -78,7 +78,7 @@ Examples:
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob --paper paper-wins
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob --proxies 2
   voting elections create --title Board --method schulze --seats 5 --labels people.csv --at-most employer=2
-  voting elections create --title Council --method dhondt --seats 9 --labels people.csv --threshold 5%
+  voting elections create --title Council --method dhondt --seats 9 --labels people.csv --vote-threshold 5%
   voting elections create --title \"Canon 12\" --rules three-houses.toml --among Clergy:Order=Priest
   voting elections create --file board.toml
 
@@ -99,7 +99,7 @@ pub(super) struct Args {
     #[command(flatten)]
     question: QuestionArgs,
     /// When voting opens [default with --timing fixed: now]
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long = "starts", alias = "opens", value_name = "TIME", value_parser = parse_time)]
     opens: Option<Timestamp>,
     /// When voting closes [default with --timing fixed: +7d]
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
@@ -253,7 +253,7 @@ pub(super) fn describe_new(election: &ParsedElection, out: &Output) -> Result<St
     let id = election.id;
     let is_nominated = election.full.contests.iter().any(|contest| contest.nominated == Some(true));
     let nominate = if is_nominated {
-        format!("  voting nominations call {id} --deadline TIME\n  voting nominations mail {id}\n  voting nominations close {id}\n")
+        format!("  voting nominations call {id} --closes TIME\n  voting nominations mail {id}\n  voting nominations close {id}\n")
     } else {
         String::new()
     };

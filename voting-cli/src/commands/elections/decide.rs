@@ -34,13 +34,13 @@ pub(super) struct FinalRollArgs {
 /// Record how a person has decided a tie, so that the count can go on (organisers).
 ///
 /// A count waits for this if the question's rules leave ties to a person. The decision is published with the result, and cannot be
-/// changed. Without --winner or --pick, the command shows who is tied, their figures, and what each choice leads to. In a meeting,
+/// changed. Without --winner or --decide, the command shows who is tied, their figures, and what each choice leads to. In a meeting,
 /// name the vote.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting elections decide-tie \"Board 2026\"          shows who is tied
-  voting elections decide-tie \"Board 2026\" --winner \"Ada Archer\" --by \"The tellers, by tossing a coin\"")]
+  voting elections decide-tie \"Board 2026\" --winner \"Ada Archer\" --decided-by \"The tellers, by tossing a coin\"")]
 pub(super) struct TieArgs {
     #[command(flatten)]
     which: ElectionArg,
@@ -49,10 +49,10 @@ pub(super) struct TieArgs {
     winner: Option<String>,
     /// The name of one of those who are tied; in a tie for exclusion, who is excluded. Repeat it if several must be picked, the first
     /// one first
-    #[arg(long, value_name = "NAME", group = "decision", requires = "by")]
+    #[arg(long = "decide", alias = "pick", value_name = "NAME", group = "decision", requires = "by")]
     pick: Vec<String>,
     /// Who decided and how, which is public
-    #[arg(long, value_name = "TEXT", requires = "decision")]
+    #[arg(long = "decided-by", alias = "by", value_name = "TEXT", requires = "decision")]
     by: Option<String>,
     #[command(flatten)]
     consent: Consent,
@@ -92,8 +92,8 @@ pub(super) async fn tie(client: &Client, context: &Context, args: &TieArgs) -> R
             )
         })?;
         let command = |tie: OpenTieModel| {
-            let names = if has_one_winner(&tie) { " --winner NAME".to_owned() } else { " --pick NAME".repeat(tie.places.into()) };
-            format!("voting elections decide-tie {id}{names} --by TEXT")
+            let names = if has_one_winner(&tie) { " --winner NAME".to_owned() } else { " --decide NAME".repeat(tie.places.into()) };
+            format!("voting elections decide-tie {id}{names} --decided-by TEXT")
         };
         out.next(tie.map(command).as_slice());
         return Ok(());
@@ -193,7 +193,7 @@ fn find_named(tie: &OpenTieModel, election: &ParsedElection, args: &TieArgs) -> 
 /// Returns the picks that let somebody win.
 fn picks_for_winner(tie: &OpenTieModel, winner: &[u16]) -> Result<Vec<u16>> {
     if !has_one_winner(tie) {
-        return Err(CliError::usage("this tie is not about one winner", format!("use --pick. {}", what_to_pick(tie))));
+        return Err(CliError::usage("this tie is not about one winner", format!("use --decide. {}", what_to_pick(tie))));
     }
     Ok(swap_if_asked_for_winner(tie, winner))
 }

@@ -96,17 +96,17 @@ Examples:
     PublishResult(StepArgs),
     /// Extend the voting period (organisers)
     #[command(
-        after_long_help = "Examples:\n  voting elections prolong \"Board 2040\" --until 2040-05-09T18:00:00Z\n  voting elections prolong 3f9a --until +2h"
+        after_long_help = "Examples:\n  voting elections prolong \"Board 2040\" --closes 2040-05-09T18:00:00Z\n  voting elections prolong 3f9a --closes +2h"
     )]
     Prolong(ProlongArgs),
     /// Exclude a candidate from the count after the election was announced (organisers)
     ///
     /// This takes two organisers: one makes the request with a reason, and another agrees. The name, time and reason are then
-    /// public. Ballots that name the candidate stay valid, and their other choices count. Without --option, the command lists the
+    /// public. Ballots that name the candidate stay valid, and their other choices count. Without --candidate, the command lists the
     /// requests.
     #[command(after_long_help = "\
 Examples:
-  voting elections withdraw \"Board 2026\" --option \"Ada Archer\" --reason \"Ada Archer has died.\"
+  voting elections withdraw \"Board 2026\" --candidate \"Ada Archer\" --reason \"Ada Archer has died.\"
   voting elections withdraw \"Board 2026\"                 shows what others ask for
   voting elections withdraw \"Board 2026\" --agree 1")]
     Withdraw(withdraw::WithdrawArgs),
@@ -166,7 +166,7 @@ struct ProlongArgs {
     #[command(flatten)]
     step: StepArgs,
     /// The new, later closing time: RFC 3339, or an offset from now such as +2h
-    #[arg(long, value_name = "TIME", value_parser = crate::local_time::parse_time)]
+    #[arg(long = "closes", alias = "until", value_name = "TIME", value_parser = crate::local_time::parse_time)]
     until: Timestamp,
 }
 

@@ -22,7 +22,7 @@ pub(super) struct WithdrawArgs {
     #[command(flatten)]
     which: ElectionArg,
     /// The option to withdraw, by name or number, or the name of somebody on a closed list
-    #[arg(long, value_name = "NAME", requires = "reason")]
+    #[arg(long = "candidate", alias = "option", value_name = "NAME", requires = "reason")]
     option: Option<String>,
     /// The question's number from 1; needed where there are several
     #[arg(long, value_name = "NUMBER", requires = "option")]

@@ -16,11 +16,11 @@ use crate::state;
 #[command(after_long_help = "\
 Examples:
   voting man | man -l -
-  voting man --dir ~/.local/share/man/man1
+  voting man --out ~/.local/share/man/man1
   voting man --markdown > commands.md")]
 pub(crate) struct Args {
     /// Write voting.1, voting-vote.1, … to this directory
-    #[arg(long, value_name = "DIR")]
+    #[arg(short = 'o', long = "out", alias = "dir", value_name = "DIR")]
     dir: Option<PathBuf>,
     /// Print the reference of all commands as Markdown
     #[arg(long, conflicts_with = "dir")]

@@ -104,7 +104,7 @@ async fn change(args: &Args, client: &Client, id: ElectionId, context: &Context)
     let meeting = client.office().meeting(id);
     let shown = meeting.show_full().await?;
     if shown.is_adjourned() {
-        let next = format!("give the next sitting's time and place with: voting meetings adjourn {id} --to TIME --place TEXT");
+        let next = format!("give the next sitting's time and place with: voting meetings adjourn {id} --starts TIME --place TEXT");
         return Err(CliError::new(Exit::Refused, format!("`{}` is adjourned, so its notice stays as it is", shown.title), next));
     }
     if !args.no_mail && args.consent.needs_prompt(&context.out) {

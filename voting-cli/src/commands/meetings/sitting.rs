@@ -22,13 +22,13 @@ use crate::session::now;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting meetings adjourn \"Annual Meeting\" --to 2040-05-15T17:00:00Z --place \"Boathouse\"
-  voting meetings adjourn \"Annual Meeting\" --to +30m --no-mail")]
+  voting meetings adjourn \"Annual Meeting\" --starts 2040-05-15T17:00:00Z --place \"Boathouse\"
+  voting meetings adjourn \"Annual Meeting\" --starts +30m --no-mail")]
 pub(super) struct AdjournArgs {
     #[command(flatten)]
     which: MeetingArg,
     /// When the meeting is to go on
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long = "starts", alias = "to", value_name = "TIME", value_parser = parse_time)]
     to: Timestamp,
     /// Where, if that is another place
     #[arg(long, value_name = "TEXT")]
@@ -100,7 +100,7 @@ pub(super) async fn open(args: &StepArgs, context: &Context) -> Result<Meeting> 
     }
     match meeting.open_now().await.map_err(CliError::from) {
         Err(error) if is_adjourned && error.has_code("too_early") => {
-            Err(CliError { next: format!("to change the time: voting meetings adjourn {} --to TIME", meeting.id()), ..error })
+            Err(CliError { next: format!("to change the time: voting meetings adjourn {} --starts TIME", meeting.id()), ..error })
         }
         outcome => outcome,
     }

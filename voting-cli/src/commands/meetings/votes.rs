@@ -55,7 +55,7 @@ pub(super) struct AskArgs {
     #[arg(long)]
     for_against: bool,
     /// Do not seal the ballots: the record shows how each member voted
-    #[arg(long, visible_alias = "open")]
+    #[arg(long, alias = "open")]
     by_name: bool,
     /// Which of a member's ballots counts [default: first-counts]
     #[arg(long, value_enum)]
@@ -70,7 +70,7 @@ pub(super) struct AskArgs {
     #[arg(long, value_name = "VOTE", conflicts_with = "early")]
     replace: Option<String>,
     /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
-    #[arg(long, value_name = "SHARE", value_parser = parse_share, help_heading = HEADING, conflicts_with = "file")]
+    #[arg(long = "vote-threshold", alias = "threshold", value_name = "SHARE", value_parser = parse_share, help_heading = HEADING, conflicts_with = "file")]
     threshold: Option<Bar>,
 }
 

@@ -23,10 +23,10 @@ use crate::state;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting nominations call \"Board 2031\" --deadline +21d
+  voting nominations call \"Board 2031\" --closes +21d
   voting nominations call \"Board 2031\" --supporters 3 --differ-in Employer --candidates-may-support false
   voting nominations call \"Works council\" --supporter-share 1/20 --at-least 3 --at-most 50 --exclusive true
-  voting nominations call \"Annual Meeting\" --deadline +14d --motions true --supporters 2")]
+  voting nominations call \"Annual Meeting\" --closes +14d --motions true --supporters 2")]
 pub(super) struct Args {
     /// The election or meeting, by its title or id
     election: String,
@@ -34,10 +34,10 @@ pub(super) struct Args {
     #[arg(long, value_name = "FILE")]
     file: Option<PathBuf>,
     /// The last moment to propose
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long = "closes", alias = "deadline", value_name = "TIME", value_parser = parse_time)]
     deadline: Option<Timestamp>,
     /// The last moment to accept and to support [default: the deadline]
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long = "support-closes", alias = "support-deadline", value_name = "TIME", value_parser = parse_time)]
     support_deadline: Option<Timestamp>,
     /// Your own words to the members
     #[arg(long, value_name = "TEXT")]
@@ -168,7 +168,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         call.deadline = deadline.to_string();
     }
     if call.deadline.is_empty() {
-        return Err(CliError::usage("a call for nominations needs a deadline", "give --deadline"));
+        return Err(CliError::usage("a call for nominations needs a deadline", "give --closes"));
     }
     call.support_deadline = args.support_deadline.map(|time| time.to_string()).or(call.support_deadline.take());
     call.message = args.message.or(call.message.take());

@@ -23,7 +23,7 @@ Examples:
   voting nominations propose LINK --text-file statement.txt
   voting nominations propose LINK --post 2 --member \"Ada Lovelace\"
   voting nominations propose LINK --motion \"Raise the dues\" --text \"The dues rise to 60 pounds.\"
-  voting nominations propose \"Board 2031\" --label 1017 --proposer 1042      as an organiser, from a paper form")]
+  voting nominations propose \"Board 2031\" --voter 1017 --proposer 1042      as an organiser, from a paper form")]
 pub(super) struct ProposeArgs {
     #[command(flatten)]
     which: Which,
@@ -37,7 +37,7 @@ pub(super) struct ProposeArgs {
     #[arg(long, value_name = "NAME", conflicts_with_all = ["label", "email"])]
     member: Option<String>,
     /// As an organiser: the candidate's member number, or else their email address
-    #[arg(long, value_name = "MEMBER", conflicts_with = "email")]
+    #[arg(long = "voter", alias = "label", value_name = "MEMBER", conflicts_with = "email")]
     label: Option<String>,
     /// Propose somebody who is no member, by their address
     #[arg(long, value_name = "ADDRESS", requires = "name")]

@@ -24,16 +24,16 @@ const LISTED_MAX: usize = 20;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting voters credentials --labels members.xlsx -o ./credentials    a membership list, to send keys by mail
+  voting voters credentials --file members.xlsx -o ./credentials    a membership list, to send keys by mail
   voting voters credentials --count 200 -o ./credentials          labels 0001 to 0200
-  voting voters credentials --labels members.txt -o ./credentials     a label on each line, such as a member's number")]
+  voting voters credentials --file members.txt -o ./credentials     a label on each line, such as a member's number")]
 pub(super) struct CredentialsArgs {
     /// Number of keys to generate, labelled by number
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000), required_unless_present = "labels", conflicts_with = "labels")]
     count: Option<u32>,
     /// A file with one label per line, or a membership list with email addresses, which stay on this machine. Member numbers
     /// become the labels; without them, voters are numbered
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "file", alias = "labels", value_name = "FILE")]
     labels: Option<PathBuf>,
     /// The folder, which must not exist yet
     #[arg(long, short, value_name = "DIR")]

@@ -39,7 +39,7 @@ pub(super) async fn run(args: LettersArgs, context: &Context) -> Result<()> {
     if letters_out < by_letter {
         let id = election.id();
         context.out.next(&[
-            format!("save the links for a mail merge: voting voters links {id} --not-invited --csv letters.csv"),
+            format!("save the links for a mail merge: voting voters links {id} --not-invited --out letters.csv"),
             format!("mark the letters as sent: voting voters letters {id} --sent"),
         ]);
     }

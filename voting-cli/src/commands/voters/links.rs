@@ -22,8 +22,8 @@ use crate::state;
 #[command(after_long_help = "\
 Examples:
   voting voters links \"Board 2026\"
-  voting voters links \"Board 2026\" --csv links.csv
-  voting voters links \"Board 2026\" --not-invited --csv letters.csv")]
+  voting voters links \"Board 2026\" --out links.csv
+  voting voters links \"Board 2026\" --not-invited --out letters.csv")]
 pub(super) struct LinksArgs {
     /// The election or meeting: its title, its id, or a prefix of either
     election: String,
@@ -31,7 +31,7 @@ pub(super) struct LinksArgs {
     #[arg(long)]
     not_invited: bool,
     /// Write the links, with postal addresses and access codes, to a CSV file that only you can read
-    #[arg(long, value_name = "FILE")]
+    #[arg(short = 'o', long = "out", alias = "csv", value_name = "FILE")]
     csv: Option<PathBuf>,
     /// Replace the file if it exists
     #[arg(long, requires = "csv")]

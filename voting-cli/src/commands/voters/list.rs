@@ -22,7 +22,7 @@ Examples:
   voting voters list \"Board 2026\"
   voting voters list \"Board 2026\" --search \"ann lee\"
   voting voters list \"Board 2026\" --bounced
-  voting voters list \"Board 2026\" --not-voted --csv to-call.csv
+  voting voters list \"Board 2026\" --not-voted --out to-call.csv
   voting voters list \"Board 2026\" --not-invited --output json | jq -r '.voters[].label'")]
 pub(super) struct ListArgs {
     /// The election or meeting: its title, its id, or a prefix of either
@@ -33,7 +33,7 @@ pub(super) struct ListArgs {
     #[command(flatten)]
     filter: Filter,
     /// Write the list, with postal addresses, to a CSV file that only you can read
-    #[arg(long, value_name = "FILE")]
+    #[arg(short = 'o', long = "out", alias = "csv", value_name = "FILE")]
     csv: Option<PathBuf>,
     /// Replace the file if it exists
     #[arg(long, requires = "csv")]

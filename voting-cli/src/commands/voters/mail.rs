@@ -32,8 +32,8 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 #[command(after_long_help = "\
 Examples:
   voting voters invite \"Board 2026\" --dry-run
-  voting voters invite \"Board 2026\" --text invitation.txt --test
-  voting voters invite \"Board 2026\" --text invitation.txt
+  voting voters invite \"Board 2026\" --text-file invitation.txt --test
+  voting voters invite \"Board 2026\" --text-file invitation.txt
 
 A text of your own has its subject on the first line, and {link} somewhere below it. {name}, {title}, {access_code}, {code_page}, \
 {period}, {opens}, {closes}, {contact} and {organiser} are filled in as well.")]
@@ -49,7 +49,7 @@ pub(super) struct InviteArgs {
 #[command(after_long_help = "\
 Examples:
   voting voters remind \"Board 2026\"
-  voting voters remind \"Board 2026\" --text last-call.txt --again
+  voting voters remind \"Board 2026\" --text-file last-call.txt --again
 
 A text of your own is written as for `voting voters invite`.")]
 pub(super) struct RemindArgs {
@@ -77,10 +77,10 @@ pub(super) struct MailArgs {
     /// The election or meeting: its title, its id, or a prefix of either
     election: String,
     /// A file with your own subject and text [default: the standard text, in each voter's language]
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "text-file", alias = "text", value_name = "FILE")]
     text: Option<PathBuf>,
-    /// The same for voters who read German [default: that of --text]
-    #[arg(long, value_name = "FILE", requires = "text")]
+    /// The same for voters who read German [default: that of --text-file]
+    #[arg(long = "text-file-de", alias = "text-de", value_name = "FILE", requires = "text")]
     text_de: Option<PathBuf>,
     /// Show how many would get the email and what it says, and send nothing
     #[arg(long)]
@@ -315,7 +315,7 @@ fn no_mail_server(handle: &Election, purpose: Purpose) -> CliError {
     let (id, address) = (handle.id(), handle.client().address());
     let instead = match purpose {
         Purpose::Result => format!("pass on the minutes yourself: voting export {id} --format pdf -o minutes.pdf"),
-        Purpose::Invitation | Purpose::Reminder => format!("hand out the links yourself: voting voters links {id} --csv links.csv"),
+        Purpose::Invitation | Purpose::Reminder => format!("hand out the links yourself: voting voters links {id} --out links.csv"),
     };
     let next = format!("ask an administrator to set one up at {address}/app/mail-server, or {instead}");
     CliError::new(Exit::Refused, "no mail server is set up, so nothing was sent", next).with_code("no_mail_server")

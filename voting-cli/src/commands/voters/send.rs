@@ -32,12 +32,12 @@ use crate::signals::stop_requested;
 /// the roll is not frozen.
 #[derive(Debug, clap::Args)]
 #[command(
-    override_usage = "voting voters send [OPTIONS] --mail <FILE> <ELECTION> <FOLDER>",
+    override_usage = "voting voters send [OPTIONS] --config <FILE> <ELECTION> <FOLDER>",
     after_long_help = "\
 Examples:
-  voting voters send \"Board 2026\" credentials --mail mail.toml --dry-run
-  voting voters send \"Board 2026\" credentials --mail mail.toml --letters letters.csv
-  voting voters send \"Board 2026\" credentials --mail mail.toml --reminder
+  voting voters send \"Board 2026\" credentials --config mail.toml --dry-run
+  voting voters send \"Board 2026\" credentials --config mail.toml --letters letters.csv
+  voting voters send \"Board 2026\" credentials --config mail.toml --reminder
 
 mail.toml has what the configuration of `voting serve` has as well:
   public_url = \"https://vote.example.org\"        where the links lead
@@ -59,7 +59,7 @@ pub(super) struct SendArgs {
     #[command(flatten)]
     flag: ElectionFlag,
     /// The settings: `public_url`, and the section `[mail]`
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "config", alias = "mail", value_name = "FILE")]
     mail: PathBuf,
     /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE")]
@@ -72,7 +72,7 @@ pub(super) struct SendArgs {
     #[arg(long)]
     reminder: bool,
     /// A template to use instead of the default text
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "text-file", alias = "text", value_name = "FILE")]
     text: Option<PathBuf>,
     /// Write names, postal addresses and links of voters without an email address to a CSV file, for printing letters
     #[arg(long, value_name = "FILE")]

@@ -35,7 +35,7 @@ async function invited(title, more) {
   const list = join(folder, `${title}.csv`);
   writeFileSync(list, 'Mitgliedsnummer;Name;E-Mail\n17;Ann Lee;ann@example.org\n18;Ben;ben@example.org\n19;Cem;cem@example.org\n');
   const keys = join(folder, title);
-  await runAs(folder, '', ['voters', 'credentials', '--labels', list, '-o', keys]);
+  await runAs(folder, '', ['voters', 'credentials', '--file', list, '-o', keys]);
   const times = { start_date: new Date(Date.now() - 60_000).toISOString(), end_date: new Date(Date.now() + DAY).toISOString() };
   const { id } = await post('/elections', { title, candidates: ['Ada', 'Bob'], timing: 'officer', ...times, ...more });
   await post(`/elections/${id}/credentials`, JSON.parse(await readFile(join(keys, 'public.json'), 'utf8')));
@@ -65,7 +65,7 @@ test.describe('keys by mail', () => {
     const [list, keys, config] = ['meeting.csv', 'meeting', 'meeting.toml'].map((name) => join(folder, name));
     writeFileSync(list, 'Member no;Name;E-Mail\n17;Ann Lee;ann@example.org\n');
     writeFileSync(config, `public_url = "${app.url}"\n${mail.settings}`);
-    await runAs(folder, '', ['voters', 'credentials', '--labels', list, '-o', keys]);
+    await runAs(folder, '', ['voters', 'credentials', '--file', list, '-o', keys]);
     const { id } = await post('/meetings', { title: 'Annual meeting' });
     await post(`/elections/${id}/credentials`, JSON.parse(await readFile(join(keys, 'public.json'), 'utf8')));
     await post(`/meetings/${id}/open`);

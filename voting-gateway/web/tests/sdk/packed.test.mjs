@@ -169,7 +169,7 @@ describe('a voter', () => {
     const [list, keys, settings] = ['voters.csv', 'keys', 'mail.toml'].map((name) => join(project, name));
     writeFileSync(list, 'Name,Email\nAnn,ann@example.org\n');
     writeFileSync(settings, `public_url = "${gateway.url}"\n${mail.settings}`);
-    await runAs(project, '', ['voters', 'credentials', '--labels', list, '-o', keys]);
+    await runAs(project, '', ['voters', 'credentials', '--file', list, '-o', keys]);
     const times = { start_date: new Date().toISOString(), end_date: new Date(Date.now() + 86_400_000).toISOString() };
     const { id } = await office.api('POST', '/elections', {
       title: 'Keys',
