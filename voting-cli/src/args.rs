@@ -216,6 +216,9 @@ impl Command {
 }
 
 #[cfg(test)]
+mod names;
+
+#[cfg(test)]
 mod tests {
 
     use super::*;

@@ -5,9 +5,9 @@
 //!                           └──▶ state (private files)  └──▶ exit (documented codes)
 //! ```
 //!
-//! No command imports another: shared code is in the modules beside [`commands`]. Commands reach a server through
-//! [`voting_client`], and [`advice`] turns its errors into exit codes and next steps. Verification works offline, with files and the
-//! genesis that was pinned at first contact.
+//! No command imports another, except that `meetings` takes some verbs from `elections`. Shared code is in the modules beside
+//! [`commands`]. Commands reach a server through [`voting_client`], and [`advice`] turns its errors into exit codes and next
+//! steps. Verification works offline, with files and the genesis that was pinned at first contact.
 
 mod address;
 mod advice;
@@ -40,6 +40,7 @@ mod local_time;
 mod log;
 mod majority;
 mod meeting;
+mod member;
 mod mistakes;
 mod naming;
 mod new_question;
@@ -53,6 +54,7 @@ mod practice;
 mod problem;
 mod proceedings;
 mod program_token;
+mod proxy;
 mod question;
 mod requests;
 mod restores;

@@ -97,7 +97,7 @@ impl QuestionArgs {
     }
 
     /// Uploads the files that the options name, and returns the request. It has only texts, the question and paper. `threshold` is the
-    /// share of `--threshold`, which each command declares itself.
+    /// share of `--vote-threshold`, which each command declares itself.
     pub(crate) async fn into_request(
         self,
         client: &Client,

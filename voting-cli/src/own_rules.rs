@@ -50,7 +50,7 @@ pub(crate) struct OwnRules {
 pub(crate) struct Shared<'a> {
     /// `--rules`, if it names a file rather than a statute.
     pub(crate) file: Option<&'a Path>,
-    /// `--threshold`, if it is a share of the votes rather than a number of trustees.
+    /// `--vote-threshold`.
     pub(crate) threshold: Option<Bar>,
     /// `--ties`.
     pub(crate) ties: Option<&'a TieRule>,
@@ -104,7 +104,7 @@ impl OwnRules {
             ("stv-limits", self.stv_limits.and_then(|choice| choice.to_possible_value()).map(word)),
             ("substitutes", self.substitutes.map(|number| number.to_string())),
             ("quota", self.quota.and_then(|choice| choice.to_possible_value()).map(word)),
-            ("threshold", shared.threshold.map(values::share_text)),
+            ("vote-threshold", shared.threshold.map(values::share_text)),
             ("ties", shared.ties.map(ToString::to_string)),
         ];
         let most = self.at_most.iter().map(|most| ("at-most", most.to_string()));

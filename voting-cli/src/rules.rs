@@ -187,7 +187,7 @@ impl SealingArgs {
     }
 }
 
-/// The trustees alone, for a command in which `--threshold` has a second meaning.
+/// The trustees alone, for a command in which `--threshold` still takes a share of the votes too.
 #[derive(Debug, Clone, clap::Args)]
 #[group(skip)]
 pub(crate) struct TrusteeArgs {

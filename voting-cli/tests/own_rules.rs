@@ -33,7 +33,9 @@ fn a_file_is_read_back_and_checked_without_a_server() {
         .exits(2)
         .says("did you mean `Acme`?");
     person.run(&["rules", "check", &rules, "--labels", &labels, "--at-least", "gender:woman=1"]).exits(0).says("gender: woman");
-    person.line("elections create --title Board --candidate Ada --threshold 5").exits(2).says("--threshold 5%");
+    person.line("elections create --title Board --candidate Ada --threshold 5").exits(2).says("--vote-threshold 5%");
+    // A share is the earlier spelling of the same option.
+    person.line("elections create --title Board --candidate Ada --threshold 5% --vote-threshold 4%").exits(2).says("too often");
 }
 
 #[test]
@@ -222,7 +224,10 @@ fn a_tie_on_an_open_list_is_decided_by_the_original_name_too() {
     booth(&office, &id)(1, "--list Red").exits(0);
     admin.line(&format!("elections correct {id} --from Bob --to Rob")).exits(0);
     admin.run(&["elections", "close", &id]).exits(0);
-    admin.line(&format!("elections decide-tie {id} --decide Bob --decided-by coin")).exits(0).says("You pick Rob (corrected from Bob)");
+    admin
+        .line(&format!("elections decide-tie {id} --decide Bob --decided-by coin"))
+        .exits(0)
+        .says("You pick Rob (corrected from Bob)");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! One module per command, each with an `Args` and a `run`. Commands never import each other.
+//! One module per command, each with an `Args` and a `run`. Commands never import each other, except that `meetings`
+//! takes some verbs from `elections`.
 
 pub(crate) mod account;
 pub(crate) mod audit;

@@ -19,6 +19,6 @@ fn the_list_for_the_files_says_who_attended_and_not_when() {
     admin.line("meetings attendance Spring --with-times").exits(0).says("2,Ben,1,absent,20").says("delete this list");
 
     admin.line("meetings close Spring").exits(0);
-    admin.line("elections erase Spring --yes").exits(0);
+    admin.line("meetings erase Spring --yes").exits(0);
     assert_eq!(admin.line("meetings attendance Spring").exits(3).says("list was erased").stdout, "");
 }

@@ -131,6 +131,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     ann.line("vote LINK --choice For --for-all").exits(0);
     admin.line("meetings close-vote Spring").exits(0).says("4 votes needed").says("The motion is rejected.");
     assert_eq!(votes_for(&admin.json(&["elections", "results", "Boat"]), "For"), 3);
+    assert_eq!(votes_for(&admin.json(&["meetings", "results", "Spring"]), "For"), 3, "the vote that was called last");
     admin.line("elections results Spring").exits(3).says("is a meeting").says("voting meetings show");
     admin.line("meetings ask Spring --title Oars --motion").exits(0).says("from the floor");
     admin.line("meetings cancel-vote Spring --reason Withdrawn").exits(0).says("cancelled");

@@ -5,4 +5,5 @@ mod commands;
 mod holders;
 mod proceedings;
 mod recount;
+mod shared_verbs;
 mod staff;

@@ -16,7 +16,7 @@ fn the_door_checks_in_and_gets_no_links_and_a_teller_only_counts() {
     let dora = Person::at(&server.url);
     dora.with_stdin(PASSWORD, &["login", "--link", &format!("{}/app/password#{token}", server.url)]).exits(0);
     spring(&secretary, "");
-    secretary.line("elections helpers Spring --add dora@example.org --duty door").exits(0).says("door only");
+    secretary.line("meetings helpers Spring --add dora@example.org --duty door").exits(0).says("door only");
     secretary.line("meetings open Spring").exits(0);
     dora.line("meetings check-in Spring Ann 2 3").exits(0).says("present");
     dora.line("voters links Spring").exits(3).says("you are working the door").says("ask an organiser");

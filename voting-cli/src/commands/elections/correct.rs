@@ -14,7 +14,7 @@ use crate::naming::{find_question, managed};
 /// Correct a typo in an announced election, in public (organisers).
 ///
 /// The correction appears beside the original words, with its time. Ballots that were already cast still count, so use it only if the
-/// meaning stays the same. Otherwise use `voting elections replace`. It works until voting closes, also for a meeting and its votes.
+/// meaning stays the same. Otherwise use `voting elections replace`. It works until voting closes.
 ///
 /// The command looks for the wrong words in the title, the description, the questions, their options and the names on closed
 /// lists. Translations cannot be corrected.
@@ -25,7 +25,7 @@ Examples:
   voting elections correct 3f9a --question 2 --from \"Ada Archre\" --to \"Ada Archer\" --reason \"We misspelt her name.\" --mail")]
 pub(super) struct Args {
     #[command(flatten)]
-    which: ElectionArg,
+    pub(super) which: ElectionArg,
     /// The wrong words, exactly as voters read them now
     #[arg(long, value_name = "TEXT", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     from: String,

@@ -29,8 +29,21 @@ const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
 const STILL_NOW: Duration = Duration::from_secs(3_600);
 
 /// The options that an election file replaces, beside those of the question.
-const IN_FILE: [&str; 12] =
-    ["opens", "closes", "timing", "revote", "results", "open", "secret", "partner", "trustees", "threshold", "proxies", "striking"];
+const IN_FILE: [&str; 13] = [
+    "opens",
+    "closes",
+    "timing",
+    "revote",
+    "results",
+    "open",
+    "secret",
+    "partner",
+    "trustees",
+    "threshold",
+    "vote_threshold",
+    "proxies",
+    "striking",
+];
 
 /// The options that `-h` shows. Most elections need no others.
 const COMMON: [&str; 12] =
@@ -40,7 +53,10 @@ const COMMON: [&str; 12] =
 const HEADINGS: [(&str, &[&str]); 8] = [
     ("The ballot", &["question", "nominated", "reopen", "order", "no_blank", "max_score"]),
     ("Counting", &["majority", "majority_of", "quorum", "quorum_of", "ties", "tie_order", "unranked", "earlier_stages"]),
-    (own_rules::HEADING, &["rules", "labels", "at_most", "at_least", "stv_limits", "substitutes", "quota", "among"]),
+    (
+        own_rules::HEADING,
+        &["rules", "labels", "at_most", "at_least", "stv_limits", "substitutes", "quota", "among", "vote_threshold"],
+    ),
     ("Texts and files", &["text", "text_file", "attach", "photo", "statement"]),
     ("Who may answer", &["groups", "except", "group_name", "by_head"]),
     ("Voting and results", &["revote", "results", "paper", "striking"]),
@@ -127,11 +143,13 @@ pub(super) struct Args {
     partner: bool,
     #[command(flatten)]
     sealing: TrusteeArgs,
-    /// A number: the trustees needed to decrypt. Below the default, the server's operator could obtain two results and compare them
-    /// [default: more than half of the people, plus the server if it is a trustee]. A share such as 5%: the votes that a list or
-    /// candidate needs to stay in the count. Give it twice for both
-    #[arg(long, value_name = "T|SHARE", value_parser = Threshold::parse)]
+    /// Number of trustees needed to decrypt. Below the default, the server's operator could obtain two results and compare them
+    /// [default: more than half of the people, plus the server if it is a trustee]
+    #[arg(long, value_name = "T", value_parser = Threshold::parse)]
     threshold: Vec<Threshold>,
+    /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
+    #[arg(long, value_name = "SHARE", value_parser = parse_share)]
+    vote_threshold: Option<Bar>,
     /// Let the trustees make their key in two steps instead of five. Older programs cannot read such an election
     #[arg(long, conflicts_with_all = ["open", "secret"])]
     short_ceremony: bool,
@@ -145,7 +163,7 @@ pub(super) struct Args {
     striking: bool,
 }
 
-/// A value of `--threshold`.
+/// A value of `--threshold`. A share is the earlier way to say `--vote-threshold`.
 #[derive(Debug, Clone, Copy)]
 enum Threshold {
     Trustees(u16),
@@ -162,21 +180,28 @@ impl Threshold {
 }
 
 impl Args {
-    /// Returns the number of trustees and the share that `--threshold` gives.
+    /// Returns the number of trustees and the share of the votes.
     fn thresholds(&self) -> Result<(Option<u16>, Option<Bar>)> {
-        let (trustees, share) = match *self.threshold.as_slice() {
+        let mut given = self.threshold.clone();
+        if let Some(share) = self.vote_threshold {
+            given.push(Threshold::Share(share));
+        }
+        let (trustees, share) = match *given.as_slice() {
             [] => (None, None),
             [Threshold::Share(share)] => (None, Some(share)),
             [Threshold::Trustees(number)] => (Some(number), None),
             [Threshold::Trustees(number), Threshold::Share(share)] | [Threshold::Share(share), Threshold::Trustees(number)] => {
                 (Some(number), Some(share))
             }
-            _ => return Err(CliError::usage("--threshold is given too often", "give one number of trustees, one share, or both")),
+            _ => {
+                let next = "give one number of trustees with --threshold, and one share of the votes with --vote-threshold";
+                return Err(CliError::usage("--threshold is given too often", next));
+            }
         };
         match trustees.filter(|_| self.sealing.to_model(None).is_none()) {
             Some(number) => Err(CliError::usage(
                 format!("--threshold {number} is a number of trustees, and none is named"),
-                format!("name them with --trustee; for a share of the votes, write --threshold {number}%"),
+                format!("name them with --trustee; for a share of the votes, write --vote-threshold {number}%"),
             )),
             None => Ok((trustees, share)),
         }

@@ -34,8 +34,7 @@ pub(super) struct FinalRollArgs {
 /// Record how a person has decided a tie, so that the count can go on (organisers).
 ///
 /// A count waits for this if the question's rules leave ties to a person. The decision is published with the result, and cannot be
-/// changed. Without --winner or --decide, the command shows who is tied, their figures, and what each choice leads to. In a meeting,
-/// name the vote.
+/// changed. Without --winner or --decide, the command shows who is tied, their figures, and what each choice leads to.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -43,7 +42,7 @@ Examples:
   voting elections decide-tie \"Board 2026\" --winner \"Ada Archer\" --decided-by \"The tellers, by tossing a coin\"")]
 pub(super) struct TieArgs {
     #[command(flatten)]
-    which: ElectionArg,
+    pub(super) which: ElectionArg,
     /// Who wins, if the tie is about one winner
     #[arg(long, value_name = "NAME", group = "decision", requires = "by")]
     winner: Option<String>,

@@ -30,7 +30,7 @@ Examples:
   voting elections erase 3f9a --yes --output json > erasure.json")]
 pub(super) struct EraseArgs {
     #[command(flatten)]
-    which: ElectionArg,
+    pub(super) which: ElectionArg,
     #[command(flatten)]
     consent: Consent,
 }
@@ -45,7 +45,7 @@ Examples:
   voting elections hold \"Board 2026\" --lift")]
 pub(super) struct HoldArgs {
     #[command(flatten)]
-    which: ElectionArg,
+    pub(super) which: ElectionArg,
     /// Why the data must be kept; only those who run the election see it
     #[arg(long, required_unless_present = "lift", conflicts_with = "lift")]
     reason: Option<String>,

@@ -18,12 +18,11 @@ use crate::output::fields;
 #[command(after_long_help = "\
 Examples:
   voting elections helpers \"Board 2026\"
-  voting elections helpers \"Annual Meeting\" --add door@example.org --duty door
   voting elections helpers \"Board 2026\" --add teller@example.org --duty teller
   voting elections helpers \"Board 2026\" --add chair@example.org")]
 pub(super) struct Args {
     /// The election or meeting: its title, its id, or a prefix of either
-    election: String,
+    pub(super) election: String,
     /// Add the organiser who has this address; may be given several times
     #[arg(long, value_name = "EMAIL")]
     add: Vec<String>,

@@ -1,6 +1,7 @@
 //! `voting elections`: lists, shows, creates and runs elections.
 
 mod apply;
+mod copy;
 mod correct;
 mod create;
 mod decide;
@@ -8,6 +9,7 @@ mod draft;
 mod erase;
 mod files;
 mod helpers;
+pub(crate) mod in_meetings;
 mod practise;
 mod replace;
 mod result;
@@ -28,7 +30,7 @@ use crate::context::Context;
 use crate::exit::Result;
 use crate::local_time::{format_compact, format_relative};
 use crate::output::{Output, table};
-use crate::standing;
+use crate::{proxy, standing};
 
 /// Length of the id prefix that a terminal shows. It is enough to name an election.
 const SHORT_ID_LEN: usize = 8;
@@ -50,6 +52,7 @@ enum Command {
     Show(ElectionArg),
     Files(files::Args),
     Create(Box<create::Args>),
+    Copy(copy::Args),
     Draft(draft::Args),
     Apply(apply::Args),
     #[command(alias = "practice")]
@@ -128,6 +131,15 @@ Examples:
     RunOff(run_off::Args),
     Visibility(visibility::Args),
     Helpers(helpers::Args),
+    #[command(
+        mut_args(proxy::in_election),
+        after_long_help = "\
+Examples:
+  voting elections proxy 'https://vote.example.org/vote/3f9a…#…' --holder \"Ada Archer\"
+  voting elections proxy \"Board 2026\" 1017 --holder 1042
+  voting elections proxy \"Board 2026\""
+    )]
+    Proxy(proxy::Args),
     Erase(erase::EraseArgs),
     Hold(erase::HoldArgs),
     Retention(erase::RetentionArgs),
@@ -189,8 +201,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Show(which) => show::run(context, &which).await,
         Command::Visibility(args) => visibility::run(&client, context, &args).await,
         Command::Helpers(args) => helpers::run(&client, context, &args).await,
+        Command::Proxy(args) => proxy::run(&args, context).await,
         Command::Files(args) => files::run(&client, context, &args).await,
         Command::Create(args) => create::run(&client, context, *args).await,
+        Command::Copy(args) => copy::run(&client, context, &args).await,
         Command::Draft(args) => draft::run(&client, context, &args).await,
         Command::Apply(args) => apply::run(&client, context, &args).await,
         Command::Practise(args) => practise::run(&client, context, &args).await,

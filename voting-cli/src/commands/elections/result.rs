@@ -54,7 +54,7 @@ fn explain(error: CliError, election: &ParsedElection, status: Option<&Status>) 
     let (what, next) = match (error.code.as_deref(), election.full.awaits_paper) {
         (Some("not_in_a_meeting"), _) => (
             format!("`{title}` is a meeting, and each of its votes has its own result"),
-            format!("run the command again with the title of a vote; to list them: voting meetings show {id}"),
+            format!("name a vote: voting meetings results {id} VOTE; to list them: voting meetings show {id}"),
         ),
         (Some("results_hidden"), _) if election.full.awaits == Some(AwaitedDecision::FinalRoll) => (
             "voting has closed, but there is no result yet: the roll is not final".to_owned(),

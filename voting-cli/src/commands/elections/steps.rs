@@ -29,7 +29,7 @@ use crate::requests::warn_of_unanswered;
 #[derive(Debug, clap::Args)]
 pub(super) struct StepArgs {
     #[command(flatten)]
-    which: ElectionArg,
+    pub(super) which: ElectionArg,
     #[command(flatten)]
     consent: Consent,
 }

@@ -19,7 +19,7 @@ Examples:
   voting elections visibility \"Board 2026\" --members-only")]
 pub(super) struct Args {
     /// The election or meeting: its title, its id, or a prefix of either
-    election: String,
+    pub(super) election: String,
     /// Hide it from outsiders
     #[arg(long)]
     members_only: bool,

@@ -20,7 +20,7 @@ use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 #[derive(Debug, clap::Args)]
 pub(super) struct WithdrawArgs {
     #[command(flatten)]
-    which: ElectionArg,
+    pub(super) which: ElectionArg,
     /// The option to withdraw, by name or number, or the name of somebody on a closed list
     #[arg(long = "candidate", alias = "option", value_name = "NAME", requires = "reason")]
     option: Option<String>,

@@ -17,7 +17,6 @@ mod minutes;
 mod notice;
 mod outline;
 mod practise;
-mod proxy;
 mod show;
 mod shown_vote;
 mod sitting;
@@ -27,12 +26,14 @@ use clap::Subcommand;
 use voting_client::api::full;
 use voting_client::office::Meeting;
 
+use super::elections::in_meetings;
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::election::NO_BACKUP;
 use crate::exit::Result;
 use crate::meeting::resolve_meeting;
+use crate::proxy;
 
 /// Hold meetings: notice, attendance, proxies, votes and minutes.
 ///
@@ -41,13 +42,15 @@ use crate::meeting::resolve_meeting;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 The commands, step by step:
-  prepare       create or copy, agenda, ask --later, groups, practise
+  prepare       create or copy, agenda, ask --later, groups, helpers, visibility, practise
   invite        announce, mail, notice, proxy, holders
   at the door   open, check-in, check-out, code
   debate        agenda take-up, amendment
-  by ballot     ask or open-vote, then close-vote
+  by ballot     ask or open-vote, then close-vote, results
   by hands      decide, retract
-  end           adjourn or close, then minutes, attendance, mail")]
+  end           adjourn or close, then minutes, attendance, mail
+  mistakes      correct, withdraw, cancel, delete
+  afterwards    hold, erase")]
 pub(crate) struct Args {
     #[command(subcommand)]
     command: Command,
@@ -109,6 +112,8 @@ Examples:
     Close(StepArgs),
     Minutes(Box<minutes::Args>),
     Attendance(attendance::Args),
+    #[command(flatten)]
+    Shared(in_meetings::Verb),
 }
 
 #[derive(Debug, clap::Args)]
@@ -171,6 +176,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::ByHead(args) => return votes::by_head(&args, context).await,
         Command::CancelVote(args) => return votes::cancel(&args, context).await,
         Command::Repeat(args) => return votes::repeat(&args, context).await,
+        Command::Shared(verb) => return in_meetings::run(verb, context).await,
         Command::Announce(args) => {
             let client = context.client()?;
             let draft = args.which.managed(&client).await?;

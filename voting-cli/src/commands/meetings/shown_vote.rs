@@ -101,7 +101,11 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
         // A hall's view of a vote says nothing of a tie, which may be part of a held result.
         let may_be_tied = vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none();
         let next = if may_be_tied && handle.election().tie().await.is_ok_and(|tie| tie.is_some()) {
-            format!("\nNext:\n  the count is waiting for a tie to be decided: voting elections decide-tie {}\n", vote.id)
+            format!(
+                "\nNext:\n  the count is waiting for a tie to be decided: voting meetings decide-tie {} {}\n",
+                meeting.id(),
+                vote.id
+            )
         } else {
             next_steps(meeting, vote, status)
         };
@@ -114,7 +118,11 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
     let is_held = vote.held.is_some() && vote.phase()? == Phase::Tallied;
     let text = if is_held {
         let why = revealed(&election);
-        format!("The result is held back.{why}\nTo look at the figures privately: voting elections results {}\n", vote.id)
+        format!(
+            "The result is held back.{why}\nTo look at the figures privately: voting meetings results {} {}\n",
+            meeting.id(),
+            vote.id
+        )
     } else {
         text
     };
@@ -171,7 +179,7 @@ fn next_steps(meeting: &Meeting, vote: &full::MeetingVote, status: Option<&Statu
         (_, Some(VoteObstacle::Paper)) => format!("enter the paper ballots: voting paper status {id}"),
         (Ok(Phase::Closed), None | Some(VoteObstacle::Trustees)) if vote.secret && status.is_some() => {
             format!(
-                "the count finishes by itself once the partner has done its part; then see the result: voting elections results {id}"
+                "the count finishes by itself once the partner has done its part; then see the result: voting meetings results {meeting} {id}"
             )
         }
         (_, Some(VoteObstacle::Trustees)) => format!("each trustee: voting trustee decrypt {meeting} --key FILE"),

@@ -53,7 +53,8 @@ pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting>
     for vote in votes.iter().filter(|vote| vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none()) {
         let Ok(id) = vote.id.parse::<ElectionId>() else { continue };
         if meeting.vote(id).election().tie().await.is_ok_and(|tie| tie.is_some()) {
-            context.out.warn(format!("a vote has no result until its tie is decided: voting elections decide-tie {id}"));
+            let command = format!("voting meetings decide-tie {} {id}", meeting.id());
+            context.out.warn(format!("a vote has no result until its tie is decided: {command}"));
         }
     }
     Ok(args.confirmed("Close", "No further vote can be held.", context).await?.close_full().await?)

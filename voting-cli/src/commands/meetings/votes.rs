@@ -97,7 +97,7 @@ pub(super) struct OpenArgs {
 /// Close a vote, count it and publish the result (organisers).
 ///
 /// The figures of a secret vote are held back if fewer than three people voted, or if weights would show how somebody voted. Only
-/// organisers can look at them then, with `voting elections results`. Go on with announce-vote or publish-vote.
+/// organisers can look at them then, with `voting meetings results`. Go on with announce-vote or publish-vote.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "Examples:\n  voting meetings close-vote \"Annual Meeting\"")]
 pub(super) struct CloseArgs {

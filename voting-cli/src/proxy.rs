@@ -1,4 +1,4 @@
-//! `voting meetings proxy`: grants, records, revokes, declines and lists proxies.
+//! `voting elections proxy` and `voting meetings proxy`: grants, records, revokes, declines and lists proxies.
 
 use voting_client::Voter;
 use voting_client::api::full::{Holder, MeetingMember, Standing};
@@ -6,9 +6,9 @@ use voting_client::api::{NewRepresentative, distinguished};
 use voting_client::office::Election;
 use voting_core::election::Phase;
 
-use super::door::{by_link, describe_standing, holder_of, refuse_link, warn_of_proxies};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::member::{by_link, describe_standing, holder_of, refuse_link, warn_of_proxies};
 use crate::naming::{managed, resolve};
 use crate::output::table;
 
@@ -30,7 +30,7 @@ Examples:
   voting meetings proxy 'https://vote.example.org/vote/3f9a…#…' --decline \"Ben Ott\"
   voting meetings proxy \"Annual Meeting\" 1017 --holder 1042
   voting meetings proxy \"Annual Meeting\"")]
-pub(super) struct Args {
+pub(crate) struct Args {
     /// Your link, in single quotes; or the meeting or election: its title, its id, or a prefix of either
     meeting: String,
     /// The member who grants the proxy (organisers) [default: yourself]
@@ -62,12 +62,17 @@ impl Args {
     }
 }
 
+/// Shows the first argument as an election in the help.
+pub(crate) fn in_election(arg: clap::Arg) -> clap::Arg {
+    if arg.get_id() == "meeting" { arg.value_name("ELECTION") } else { arg }
+}
+
 /// Names a member in a sentence.
 fn named(name: &str, label: &str) -> String {
     if name.is_empty() { label.to_owned() } else { format!("{name} ({label})") }
 }
 
-pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
+pub(crate) async fn run(args: &Args, context: &Context) -> Result<()> {
     if let Some(member) = &args.member {
         refuse_link(&args.meeting)?;
         let election = managed(&context.client()?, &args.meeting).await?;
