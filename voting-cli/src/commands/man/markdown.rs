@@ -1,5 +1,6 @@
 //! The reference of all commands as Markdown, as the manual has it.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use clap::builder::{PossibleValue, StyledStr};
@@ -7,11 +8,20 @@ use clap::{Arg, Command};
 
 use crate::help::groups;
 
+/// An option that this many commands have, with the same meaning, is explained only once.
+const SHARED_BY: usize = 5;
+
+/// The options that are explained only once: each one's row of a table, by its name.
+type Shared = BTreeMap<String, String>;
+
 /// Returns the global options and conventions, an index by reader, and a section for each command.
 pub(super) fn reference(mut cli: Command) -> String {
     cli.build();
-    let mut page = format!("## Options and conventions\n\n{}", options(cli.get_arguments()));
+    let mut page = format!("## Options and conventions\n\n{}", table(cli.get_arguments().filter(|arg| is_shown(arg)).map(row)));
     page += &help_text(cli.get_after_long_help());
+    let shared = shared_options(&cli);
+    page += "## Shared options\n\nA command's section says which of these it takes.\n\n";
+    page += &table(shared.values().cloned());
     page += "## Commands\n\n";
     for (heading, commands) in groups(&cli) {
         let _ = writeln!(page, "### {heading}\n\n| command | purpose |\n|---|---|");
@@ -21,7 +31,7 @@ pub(super) fn reference(mut cli: Command) -> String {
         page.push('\n');
     }
     for command in subcommands(&cli) {
-        section(&mut page, &cli, command, "##");
+        section(&mut page, &cli, &shared, command, "##");
     }
     format!("{}\n", page.trim_end())
 }
@@ -30,26 +40,70 @@ fn subcommands(command: &Command) -> impl Iterator<Item = &Command> {
     command.get_subcommands().filter(|sub| sub.get_name() != "help" && !sub.is_hide_set())
 }
 
-fn section(page: &mut String, cli: &Command, command: &Command, level: &str) {
+/// Returns the arguments that a command has beside the global ones.
+fn own_arguments<'a>(cli: &Command, command: &'a Command) -> Vec<&'a Arg> {
+    let is_inherited = |arg: &Arg| cli.get_arguments().any(|own| own.is_global_set() && own.get_long() == arg.get_long());
+    command.get_arguments().filter(|arg| is_shown(arg) && !is_inherited(arg)).collect()
+}
+
+/// Finds the options that many commands have. If one name has two such meanings, the commands with the second explain it themselves.
+fn shared_options(cli: &Command) -> Shared {
+    let mut uses: BTreeMap<(String, String), usize> = BTreeMap::new();
+    let mut commands: Vec<&Command> = subcommands(cli).collect();
+    while let Some(command) = commands.pop() {
+        commands.extend(subcommands(command));
+        for arg in own_arguments(cli, command) {
+            if let Some(name) = arg.get_long() {
+                *uses.entry((name.to_owned(), row(arg))).or_default() += 1;
+            }
+        }
+    }
+    let mut shared = Shared::new();
+    for ((name, text), count) in uses {
+        if count >= SHARED_BY {
+            shared.entry(name).or_insert(text);
+        }
+    }
+    shared
+}
+
+fn section(page: &mut String, cli: &Command, shared: &Shared, command: &Command, level: &str) {
     let _ = write!(page, "{level} {}\n\n", command.get_bin_name().unwrap_or_default());
     *page += &help_text(command.get_long_about().or(command.get_about()));
     if !command.is_subcommand_required_set() {
         let usage = command.clone().render_usage().to_string();
         let _ = write!(page, "```text\n{}\n```\n\n", usage.trim_start_matches("Usage: "));
-        let is_inherited = |arg: &Arg| cli.get_arguments().any(|own| own.is_global_set() && own.get_long() == arg.get_long());
-        *page += &options(command.get_arguments().filter(|arg| !is_inherited(arg)));
+        let mut rows = Vec::new();
+        let mut names = Vec::new();
+        for arg in own_arguments(cli, command) {
+            match arg.get_long() {
+                Some(name) if shared.get(name) == Some(&row(arg)) => names.push(format!("`--{name}`")),
+                _ => rows.push(row(arg)),
+            }
+        }
+        *page += &table(rows.into_iter());
+        if !names.is_empty() {
+            let _ = write!(page, "[Shared options](#shared-options): {}\n\n", names.join(", "));
+        }
     }
     *page += &help_text(command.get_after_long_help());
     for sub in subcommands(command) {
-        section(page, cli, sub, "###");
+        section(page, cli, shared, sub, "###");
     }
 }
 
 /// Returns a table of arguments, or nothing if there are none.
-fn options<'a>(args: impl Iterator<Item = &'a Arg>) -> String {
-    let shown = args.filter(|arg| !arg.is_hide_set() && arg.get_id() != "help");
-    let rows: Vec<_> = shown.map(|arg| format!("| `{}` | {} |\n", spelling(arg), meaning(arg))).collect();
-    if rows.is_empty() { String::new() } else { format!("| argument | meaning |\n|---|---|\n{}\n", rows.concat()) }
+fn table(rows: impl Iterator<Item = String>) -> String {
+    let rows: String = rows.collect();
+    if rows.is_empty() { String::new() } else { format!("| argument | meaning |\n|---|---|\n{rows}\n") }
+}
+
+fn is_shown(arg: &Arg) -> bool {
+    !arg.is_hide_set() && arg.get_id() != "help"
+}
+
+fn row(arg: &Arg) -> String {
+    format!("| `{}` | {} |\n", spelling(arg), meaning(arg))
 }
 
 fn spelling(arg: &Arg) -> String {

@@ -25,7 +25,7 @@ const LISTED_MAX: usize = 20;
 #[command(after_long_help = "\
 Examples:
   voting voters credentials --file members.xlsx -o ./credentials    a membership list, to send keys by mail
-  voting voters credentials --count 200 -o ./credentials          labels 0001 to 0200
+  voting voters credentials --count 200 -o ./credentials            labels 0001 to 0200
   voting voters credentials --file members.txt -o ./credentials     a label on each line, such as a member's number")]
 pub(super) struct CredentialsArgs {
     /// Number of keys to generate, labelled by number
