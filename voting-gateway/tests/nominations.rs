@@ -557,3 +557,35 @@ async fn only_a_nominee_who_stands_for_the_reserved_seat_gets_its_label() {
     let shown = club.get(&format!("/elections/{}", election.id())).await;
     assert_eq!(shown["contests"][0]["rules"]["candidates"], json!([{"name": "Ada Lee", "gender": "woman"}]));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_the_office_sees_groups_and_who_is_outside_the_one_that_votes() {
+    let club = Club::start().await;
+    let audience = json!({"name": "Ben's staff", "groups": [{"column": "Employer", "value": "Ben"}]});
+    let contest = json!({"title": "Steward", "method": "plurality", "options": [], "nominated": true, "audience": audience});
+    let new = json!({"title": "Stewards", "timing": "officer", "secrecy": "open", "contests": [contest]});
+    let created = club.ask(Method::POST, "/elections", Some(new)).await;
+    let election = club.office.election(created["id"].as_str().unwrap().parse().unwrap()).with_patience(PATIENCE);
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    let office = election.nominations();
+    office.call(&from_value(json!({"deadline": DEADLINE})).unwrap()).await.unwrap();
+    let numbers = [club.stand(&election, "Ada").await, club.stand(&election, "Cem").await];
+
+    let path = format!("/elections/{}/nominations", election.id());
+    let list = club.get(&path).await;
+    let ada = &list["nominations"][0]["nominee"];
+    assert_eq!(ada["groups"], json!([{"column": "Employer", "value": "Ada"}]));
+    assert_eq!(ada["outside"], "Ben's staff");
+    assert_eq!(list["nominations"][1]["nominee"]["outside"], Value::Null);
+    let own = json!(club.member(&election, "Ada").await.show().await.unwrap()).to_string();
+    assert!(!own.contains("Employer") && !own.contains("staff"), "{own}");
+
+    // It is only a warning.
+    for number in numbers {
+        club.ask(Method::POST, &format!("{path}/{number}/decision"), Some(json!({"admitted": true}))).await;
+    }
+    club.ask(Method::POST, &format!("{path}/close"), Some(json!({"early": true}))).await;
+    let record = club.get(&format!("{path}/record")).await.to_string();
+    assert!(!record.contains("Employer") && !record.contains("staff"), "{record}");
+    club.gateway.stop().await;
+}

@@ -81,7 +81,8 @@ pub(super) fn describe(list: &NominationList) -> String {
     let row = |nomination: &Nomination| {
         let post = nomination.post.map_or_else(|| "motion".to_owned(), |post| format!("post {post}"));
         let reason = nomination.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
-        let status = format!("{}{reason}", describe_status(nomination.status));
+        let outside = nomination.nominee.as_ref().map(describe_outside).unwrap_or_default();
+        let status = format!("{}{reason}{outside}", describe_status(nomination.status));
         [nomination.number.to_string(), post, nomination.name.clone(), nomination.support.to_string(), status]
     };
     format!("{text}\n{}\n", table(["number", "for", "name", "supporters", "status"], list.nominations.iter().map(row)))
@@ -109,12 +110,18 @@ fn summary(nomination: &Nomination) -> String {
     format!("Nomination {}, {}: {}.\n", nomination.number, nomination.name, describe_status(nomination.status))
 }
 
+fn describe_outside(party: &NominationParty) -> String {
+    party.outside.as_ref().map(|group| format!("; not in the group that votes on this post ({group})")).unwrap_or_default()
+}
+
 fn describe_in_full(nomination: &Nomination) -> String {
     let party = |party: &NominationParty| {
         let known_as = party.label.as_ref().or(party.email.as_ref()).map(|label| format!(" ({label})")).unwrap_or_default();
         let on_paper = if party.on_paper { ", on paper" } else { "" };
         let uncounted = if party.uncounted.is_some() { ", does not count" } else { "" };
-        format!("{}{known_as}{on_paper}{uncounted}", party.name)
+        let groups: Vec<String> = party.groups.iter().flatten().map(ToString::to_string).collect();
+        let groups = if groups.is_empty() { String::new() } else { format!("; {}", groups.join(", ")) };
+        format!("{}{known_as}{on_paper}{uncounted}{groups}{}", party.name, describe_outside(party))
     };
     let mut rows = vec![("supporters", nomination.support.to_string())];
     rows.extend(nomination.nominee.iter().map(|nominee| ("nominee", party(nominee))));

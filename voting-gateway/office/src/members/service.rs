@@ -189,6 +189,21 @@ impl Members {
         blocking(move || Ok(list.find(&label)?.map(|member| list.known(member)))).await?
     }
 
+    /// Returns the groups of the people who have or had these labels. The list may be outdated, so a roll must not rely on it.
+    pub(crate) async fn groups_as_listed(&self, labels: Vec<String>) -> Result<ListedGroups, Problem> {
+        let (_, list) = self.current().await?;
+        blocking(move || {
+            let mut members = HashMap::new();
+            for label in labels {
+                if let Some(member) = list.get(&label).or_else(|| list.formerly(&label)) {
+                    members.insert(label, list.groups.named(&member.groups));
+                }
+            }
+            ListedGroups { columns: list.groups.model(), members }
+        })
+        .await
+    }
+
     /// Returns the member who has exactly this label.
     pub async fn get(&self, label: &str) -> Result<MemberRecord, Problem> {
         let ((_, list), label) = (self.current().await?, typed_label(label));
@@ -339,17 +354,7 @@ impl MemberGroups for Members {
 
     async fn groups_of(&self, labels: Vec<String>) -> Result<ListedGroups, Problem> {
         self.check_current().await?;
-        let (_, list) = self.current().await?;
-        blocking(move || {
-            let mut members = HashMap::new();
-            for label in labels {
-                if let Some(member) = list.get(&label).or_else(|| list.formerly(&label)) {
-                    members.insert(label, list.groups.named(&member.groups));
-                }
-            }
-            ListedGroups { columns: list.groups.model(), members }
-        })
-        .await
+        self.groups_as_listed(labels).await
     }
 }
 

@@ -18,6 +18,7 @@ mod call;
 mod calling;
 mod closing;
 mod filling;
+mod groups;
 mod guard;
 mod members;
 mod permissions;

@@ -147,6 +147,9 @@ impl Nominations {
         let start = if election.is_meeting() { venue(&election).starts_at } else { fixed };
         list.opens_at = start.map(|at| at.to_string());
         self.add_posts(&mut list, &book);
+        if actor.is_office {
+            Box::pin(self.add_groups(&mut list, &election, &book)).await?;
+        }
         if let Some(closing) = &book.call.closing {
             let ballots = self.ballots(&election, &book);
             if actor.is_office && ballots.iter().any(|ballot| !book.is_done_with(&ballot.charter())) {

@@ -547,3 +547,18 @@ it('the checklist warns of a label that a nominee never saw', async () => {
   await toStep('Checklist');
   await sees(/Alice Archer was not asked about the label “gender=woman”/);
 });
+
+it('warns the office of a nominee outside the group that votes, and shows their groups', async () => {
+  const id = await called('Faculty rep');
+  await propose(id, { post: 1 }, 'alice');
+  const known = { groups: [{ column: 'Faculty', value: 'Arts' }], outside: 'Science' };
+  alter<List>(route(id), (list) => ({
+    ...list,
+    nominations: list.nominations.map((one) => ({ ...one, nominee: one.nominee && { ...one.nominee, ...known } })),
+  }));
+  await signIn('admin');
+  await visit(`/app/admin/${id}/nominations`);
+  await sees('Not in the group that votes on this post (Science).');
+  await press(/^Details: Alice/);
+  await sees('Faculty: Arts');
+});

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::call::NominationCall;
+use crate::models::MemberGroup;
 
 /// The nominations of an election or a meeting. It has all that a member needs, who cannot read the draft itself.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -261,6 +262,12 @@ pub struct NominationParty {
     /// Why a supporter does not count.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub uncounted: Option<SupportObstacle>,
+    /// For the office, in the list: their groups in the member list as it is now. Omitted if they are in none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub groups: Option<Vec<MemberGroup>>,
+    /// For the office, in the list: the name of the group that votes on the post, if they are not in it. This is only a warning.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outside: Option<String>,
 }
 
 /// The caller's part in a nomination, and what they can do now.

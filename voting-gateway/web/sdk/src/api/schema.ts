@@ -12397,12 +12397,16 @@ export interface components {
             at?: string;
             /** @description For the office: the address of a nominee who is no member. */
             email?: string;
+            /** @description For the office, in the list: their groups in the member list as it is now. Omitted if they are in none. */
+            groups?: components["schemas"]["MemberGroup"][];
             /** @description For the office: a member's label on the roll. */
             label?: string;
             /** @description Their name. It may be empty. */
             name: string;
             /** @description Whether the office recorded it for them. */
             on_paper: boolean;
+            /** @description For the office, in the list: the name of the group that votes on the post, if they are not in it. This is only a warning. */
+            outside?: string;
             /** @description Why a supporter does not count. */
             uncounted?: components["schemas"]["SupportObstacle"];
         };
@@ -19840,6 +19844,8 @@ export interface operations {
                 reason?: string;
                 /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
+                /** @description Whether the approval also mails their invitations, if the others have had theirs. Default: false. */
+                invite?: boolean;
             };
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */

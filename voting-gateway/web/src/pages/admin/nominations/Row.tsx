@@ -53,6 +53,11 @@ export function Row({ list, nomination }: RowProps): ReactNode {
         <p className="small muted">
           <State list={list} nomination={nomination} /> {reason && t('reason', { reason })}
         </p>
+        {nominee?.outside !== undefined && (
+          <p className="small">
+            <b>{t('outside', { group: nominee.outside })}</b>
+          </p>
+        )}
       </div>
       <div className="row">
         {isRunning && canAdmit && (
@@ -141,8 +146,13 @@ function Facts({ list, nomination }: RowProps): ReactNode {
   const { number, text, proposer, nominee, supporters = [], status } = nomination;
   const removing = useChange((access, label?: string) => support(access, number, { given: false, label }));
   const words = (party: Party): string => {
-    const { name, label, email, at, on_paper: isOnPaper } = party;
-    const notes = [name && (label ?? email), at && formatDateTime(at, region), isOnPaper && t('onPaper')].filter(Boolean);
+    const { name, label, email, at, on_paper: isOnPaper, groups = [] } = party;
+    const notes = [
+      name && (label ?? email),
+      ...groups.map(({ column, value }) => `${column}: ${value}`),
+      at && formatDateTime(at, region),
+      isOnPaper && t('onPaper'),
+    ].filter(Boolean);
     return notes.length > 0 ? `${nameOf(party)} (${notes.join(' · ')})` : nameOf(party);
   };
   const isChangeable = list.stage !== 'closed' && status !== 'admitted' && !hasEnded(nomination);
@@ -168,6 +178,7 @@ function Facts({ list, nomination }: RowProps): ReactNode {
               {supporters.map((one) => (
                 <li key={`${one.label} ${one.at}`}>
                   {words(one)} {one.uncounted && <b>{t(`uncounted.${one.uncounted}`)}</b>}{' '}
+                  {one.outside !== undefined && t('outside', { group: one.outside })}{' '}
                   {isChangeable && one.on_paper && one.label !== undefined && (
                     <button
                       type="button"
