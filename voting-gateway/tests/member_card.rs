@@ -122,6 +122,22 @@ async fn a_missing_member_is_invited_as_soon_as_a_second_person_agrees() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_late_voter_from_a_list_is_invited_if_the_request_says_so() {
+    let server = MailServer::start();
+    let (club, election) = invited(&server).await;
+    let second = office(&club.gateway, &someone(&club.gateway, "second", Role::Admin).await).election(election.id());
+    for (number, email, query) in [(1, "cleo@example.org", ""), (2, "dora@example.org", "&invite=true")] {
+        let path = format!("{}/late-voters?reason=Forgotten{query}", club.election);
+        let (status, asked) = club.gateway.post(&path, Some(&club.admin), json!({"voters": [{"email": email}]})).await;
+        assert_eq!(status, 200, "{asked}");
+        second.agree_to_late_voters(number).await.unwrap();
+    }
+    assert_eq!(kinds(&mailed(&election, "dora@example.org", "sent").await), [CardEventKind::LinkSent]);
+    assert!(voter(&election, "cleo@example.org").await.history.is_empty());
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_address_gets_all_its_links_and_nobody_learns_of_them() {
     let server = MailServer::start();
     let (club, election) = invited(&server).await;

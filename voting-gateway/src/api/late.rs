@@ -38,6 +38,8 @@ impl LateApi {
         reason: Query<Option<String>>,
         /// The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted.
         columns: Query<Option<String>>,
+        /// Whether the approval also mails their invitations, if the others have had theirs. Default: false.
+        invite: Query<Option<bool>>,
         body: VoterList,
     ) -> Result<Json<LateRequest>, Problem> {
         let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
@@ -45,8 +47,9 @@ impl LateApi {
         if !reading.issues.is_empty() {
             return Err(reading.refusal());
         }
-        let request =
-            self.0.rolls.request_late_voters(&election, &caller.account, &reading, reason.0.as_deref().unwrap_or_default()).await?;
+        let reason = reason.0.as_deref().unwrap_or_default();
+        let are_invited = invite.0 == Some(true);
+        let request = self.0.rolls.request_late_voters(&election, &caller.account, &reading, reason, are_invited).await?;
         let added: Vec<String> = request.proposal.voters.iter().map(|voter| voter.label.clone()).collect();
         let mut shown = self.show(&election, &caller.account, request).await?;
         let groups = self.0.rolls.group_columns(&election).await?;

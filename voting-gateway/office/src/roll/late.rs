@@ -45,15 +45,17 @@ impl Proposal for LateVoters {
 }
 
 impl Rolls {
-    /// Requests approval to add voters to a published election.
+    /// Requests approval to add voters to a published election. If they `are_invited`, the approval mails their invitations.
     pub async fn request_late_voters(
         &self,
         election: &ElectionState,
         account: &Account,
         rows: &ParsedList,
         reason: &str,
+        are_invited: bool,
     ) -> Result<Request<LateVoters>, Problem> {
-        self.proposals.propose(election.id(), account, self.late_voters(election, &rows.list, Some(rows), reason).await?).await
+        let proposal = LateVoters { are_invited, ..self.late_voters(election, &rows.list, Some(rows), reason).await? };
+        self.proposals.propose(election.id(), account, proposal).await
     }
 
     /// Like [`Self::request_late_voters`], for voters who are to be invited as soon as they are on the roll.

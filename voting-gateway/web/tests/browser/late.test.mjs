@@ -24,13 +24,11 @@ test('a second person agrees to add who was forgotten, and everybody sees that i
   const { page, faults } = await openWindow(browser, app.url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}/voters`);
   await page.getByRole('button', { name: 'Add a forgotten voter' }).click();
-  await page.getByLabel('A list of voters').fill('E-Mail;Name\nbob@example.com;Bob <b>Brown</b>\n');
-  const ask = page.getByRole('button', { name: 'Request approval' });
-  assert.equal(await ask.getAttribute('aria-disabled'), 'true', 'a reason is missing');
+  await page.getByLabel('Email address or member number').fill('bob@example.com');
+  await page.getByLabel('Full name').fill('Bob <b>Brown</b>');
   await page.getByLabel('Why were they not on the roll?').fill('Joined in May');
   await audit(page, 'somebody asks to add a voter');
-  await page.getByRole('button', { name: 'Discard the list' }).waitFor();
-  await ask.click();
+  await page.getByRole('button', { name: 'Request approval' }).click();
   await page.getByText('Another organiser has to approve this.').first().waitFor();
   assert.equal(await page.getByRole('button', { name: 'Approve and add' }).count(), 0);
 
@@ -42,6 +40,7 @@ test('a second person agrees to add who was forgotten, and everybody sees that i
   assert(await fits(chair));
   await chair.getByRole('button', { name: 'Approve and add' }).click();
   await chair.getByText('on the roll and can vote').first().waitFor();
+  await chair.getByRole('link', { name: 'Send or show the link' }).waitFor();
   await context.close();
 
   const { page: stranger } = await openWindow(browser, app.url, PHONE);

@@ -11,6 +11,7 @@ import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from './AdminProblem';
+import { ForgottenVoter } from './late/ForgottenVoter';
 import { ListEntry } from './list/ListEntry';
 import { uploadOf } from './list/upload';
 import { useListPreview } from './list/useListPreview';
@@ -26,14 +27,16 @@ export function LateRequests({ id }: { id: string }) {
   return waiting.map((request) => <PendingRequest key={request.number} id={id} request={request} />);
 }
 
-/** The form for a new request. */
+/** The forms for a new request: for one person, or for a list. */
 export function LateVoters({ id }: { id: string }) {
   const t = useTranslations('admin.late');
-  const [isAsking, setIsAsking] = useState(false);
-  if (isAsking) return <RequestForm id={id} onLeave={() => setIsAsking(false)} />;
+  const [form, setForm] = useState<'one' | 'list'>();
+  const leave = (): void => setForm(undefined);
+  if (form === 'one') return <ForgottenVoter id={id} onList={() => setForm('list')} onLeave={leave} />;
+  if (form === 'list') return <ListForm id={id} onLeave={leave} />;
   return (
     <div>
-      <Button onClick={() => setIsAsking(true)}>{t('ask')}</Button>
+      <Button onClick={() => setForm('one')}>{t('ask')}</Button>
     </div>
   );
 }
@@ -88,7 +91,7 @@ function PendingRequest({ id, request }: { id: string; request: LateRequest }) {
   );
 }
 
-function RequestForm({ id, onLeave }: { id: string; onLeave: () => void }) {
+function ListForm({ id, onLeave }: { id: string; onLeave: () => void }) {
   const t = useTranslations('admin');
   const queries = useQueryClient();
   const [list, setList] = useState(NO_LIST);

@@ -68,9 +68,9 @@ export const previewVoters = (id: string, upload: Upload) =>
 
 export const importProgress = (id: string) => responseBody(api.GET('/elections/{id}/voters/progress', path(id)));
 
-/** Asks a second person to add voters who were forgotten. */
+/** Asks a second person to add voters who were forgotten. The approval mails their invitations, if the others have had theirs. */
 export const requestLateVoters = (id: string, upload: Upload, reason: string) =>
-  responseBody(api.POST('/elections/{id}/late-voters', { params: { path: { id }, query: { reason } }, ...uploadRequest(upload) })) as Promise<LateRequest>;
+  responseBody(api.POST('/elections/{id}/late-voters', { params: { path: { id }, query: { reason, invite: true } }, ...uploadRequest(upload) })) as Promise<LateRequest>;
 
 /** Shares the roll's key prefix, so that invalidating the roll refetches this too. */
 export const lateRequestsQuery = (id: string) =>

@@ -24,6 +24,7 @@ import { hasTrustees } from '../../sealed/sealing';
 import { TrusteeMail } from '../../trusteeMail';
 import { StrikeRequests } from '../decisions';
 import { LateRequests } from '../LateVoters';
+import { LinksDue } from '../late/LinksDue';
 import { ProxyLimits } from '../ProxyLimits';
 import { ResultReaders } from '../ResultReaders';
 import { RunOffs } from '../RunOffs';
@@ -78,6 +79,7 @@ function Overview({ election }: { election: Election }): ReactNode {
             </Notice>
           )}
           {isRunning && election.frozen_roll === undefined && <LateRequests id={id} />}
+          {isRunning && election.frozen_roll === undefined && <LinksDue id={id} />}
           {(isRunning || phase === 'closed') && <WithdrawalRequests election={election} />}
           <StrikeRequests election={election} />
           {!isErased && <RunOffs election={election} />}

@@ -10,6 +10,7 @@ import { Notice } from '../../../ui/Notice';
 import { useErasedAt } from '../../erasure/service';
 import { mayStrike, StrikeRequests } from '../decisions';
 import { LateRequests, LateVoters } from '../LateVoters';
+import { LinksDue } from '../late/LinksDue';
 import { ProxyList } from '../meetings/holders/ProxyList';
 import { Roll } from '../Roll';
 import { RollFreeze } from '../RollFreeze';
@@ -45,6 +46,7 @@ function Voters({ election }: { election: Election }): ReactNode {
     <div className="stack">
       <VoterPages election={election} page="roll" />
       {takesLate && <LateRequests id={id} />}
+      {takesLate && <LinksDue id={id} />}
       <StrikeRequests election={election} />
       {election.proxies && !isDraft(phase) && <ProxyList id={id} isChangeable={!isOver(phase)} />}
       <section className="stack" aria-labelledby="roll">

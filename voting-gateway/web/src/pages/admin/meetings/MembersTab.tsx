@@ -7,6 +7,7 @@ import { useErasedAt } from '../../erasure/service';
 import { type LoadedMeeting, MeetingFrame } from '../frame/MeetingFrame';
 import { VoterPages } from '../frame/VoterPages';
 import { LateRequests } from '../LateVoters';
+import { LinksDue } from '../late/LinksDue';
 import { Members } from './Preparation';
 import { Proxies } from './Proxies';
 
@@ -23,6 +24,7 @@ export function MembersTab(loaded: LoadedMeeting): ReactNode {
         <div className="stack">
           <VoterPages election={election} page="roll" />
           {!isDraft(phase) && !isOver(phase) && <LateRequests id={id} />}
+          {!isDraft(phase) && !isOver(phase) && <LinksDue id={id} />}
           {meeting.proxies && !isDraft(phase) && <Proxies id={id} />}
           <Members meeting={meeting} isFolded={false} />
         </div>

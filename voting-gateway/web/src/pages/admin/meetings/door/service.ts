@@ -1,8 +1,6 @@
 /** API calls for people whom the door cannot simply check in. */
 import type { LateRequest } from 'voting-sdk/api/types';
-import { uploadOf } from '../../list/upload';
-import { requestLateVoters } from '../../service';
-import { NO_LIST } from '../../voterList';
+import { requestLateVoter } from '../../late/service';
 
 export interface Newcomer {
   /** Their member number or email address. */
@@ -13,9 +11,6 @@ export interface Newcomer {
 }
 
 /** Asks a second organiser to add one member to the roll. */
-export async function requestMember(id: string, { label, name, weight }: Newcomer, reason: string): Promise<LateRequest> {
-  // In a list, 1.125 could be more than a thousand, but 1.1250 cannot.
-  const cells = [label, name, weight.replace(/\.\d{3}$/, '$&0')].map((cell) => `"${cell.trim().replaceAll('"', '""')}"`);
-  const text = `${label.includes('@') ? 'email' : 'number'},name,weight\n${cells.join(',')}\n`;
-  return requestLateVoters(id, await uploadOf({ ...NO_LIST, text }), reason);
+export function requestMember(id: string, { label, name, weight }: Newcomer, reason: string): Promise<LateRequest> {
+  return requestLateVoter(id, { [label.includes('@') ? 'email' : 'number']: label, name, weight }, [], reason);
 }
