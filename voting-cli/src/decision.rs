@@ -213,14 +213,18 @@ impl Wording<'_> {
         })
     }
 
-    /// States the fate of a motion, or explains why no option has won.
+    /// States the fate of a motion or the winner of a poll, or explains why no option has won.
     fn outcome(self, proposal: &str) -> Option<String> {
-        let (undecided, failed) = if self.0.kind.is_proposal() {
+        let is_poll = self.0.poll == Some(true);
+        let (undecided, failed) = if is_poll {
+            ("nothing is decided", "nothing is decided")
+        } else if self.0.kind.is_proposal() {
             ("nothing is decided", "the motion has failed")
         } else {
             ("nobody is elected", "nobody is elected")
         };
         Some(match self.0.verdict {
+            PlainVerdict::Answered if is_poll => format!("Most votes: {}", sanitize(&join_with_and(&self.0.winner_names()))),
             PlainVerdict::Carried => format!("The {proposal} is carried."),
             PlainVerdict::Rejected => format!("The {proposal} is rejected."),
             PlainVerdict::NoQuorum => format!("The quorum was not reached: {undecided}."),
@@ -462,6 +466,15 @@ mod tests {
             "4 ballots, 1 of them blank\nPercentages are of all ballots that are not blank: 3\n\
              quorum missed: 50 % of 10 voters are 5, and 4 have voted\nThe quorum was not reached: nothing is decided.\n"
         );
+    }
+
+    #[test]
+    fn a_poll_elects_nobody() {
+        let poll = asked(&["Pizza", "Sushi"], Thresholds::default().with_ties(Ties::Fail).with_quorum_of(QuorumOf::Weight));
+        let last = |options: &[u16]| lines(&poll, options).lines().last().unwrap().to_owned();
+        assert_eq!(last(&[0, 0, 1]), "Most votes: Pizza");
+        assert_eq!(last(&[0, 1]), "A tie between Pizza and Sushi: nothing is decided.");
+        assert_eq!(last(&[]), "No option received any votes: nothing is decided.");
     }
 
     #[test]

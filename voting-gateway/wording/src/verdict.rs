@@ -14,6 +14,10 @@ pub enum Verdict {
     Elected(Vec<String>),
     /// These answers have won.
     Answered(Vec<String>),
+    /// These answers to a poll have the most votes.
+    MostVotes(Vec<String>),
+    /// The leading answers to a poll are tied.
+    TiedPoll,
     /// These lists have won so many seats.
     Seats(Vec<(String, u16)>),
     /// Nobody is elected, and no reason is given.
@@ -66,6 +70,8 @@ impl Language {
             Verdict::Elected(names) | Verdict::Answered(names) if names.is_empty() => "result-nobody",
             Verdict::Elected(names) => return self.labelled("result-elected", &self.list(names)),
             Verdict::Answered(names) => return self.labelled("result-answer", &self.list(names)),
+            Verdict::MostVotes(names) => return self.labelled("result-most-votes", &self.list(names)),
+            Verdict::TiedPoll => "result-poll-tied",
             Verdict::Seats(lists) => {
                 let seats: Vec<_> = lists.iter().map(|(name, seats)| format!("{name} ({})", self.number(*seats))).collect();
                 return self.labelled("result-rule-seats", &self.list(&seats));

@@ -395,6 +395,16 @@ mod tests {
     }
 
     #[test]
+    fn a_poll_has_most_votes_or_a_tie() {
+        use voting_core::count::{QuorumOf, Thresholds, Ties};
+
+        let thresholds = Thresholds::default().with_ties(Ties::Fail).with_quorum_of(QuorumOf::Weight);
+        let poll = Contest { thresholds, ..Contest::new("Lunch", CountMethodId::Plurality, ["Pizza", "Sushi"]) };
+        assert_eq!(mailed(&poll, "{}", &[(2, &[0]), (1, &[1])]).0.outcome, "Most votes: Pizza");
+        assert_eq!(mailed(&poll, "{}", &[(1, &[0]), (1, &[1])]).0.outcome, "Nothing is decided, because the vote is tied.");
+    }
+
+    #[test]
     fn a_final_tie_keeps_its_figures() {
         let contest = Contest::new("Chair", CountMethodId::ScottishStv, ["Ada", "Bob"]);
         let (figures, rows) = mailed(&contest, "{}", &[(16, &[0]), (16, &[1])]);

@@ -108,10 +108,19 @@ impl OwnRules<'_> {
         in_language(&sentences, self.language)
     }
 
-    /// Returns the verdict, if the rules change how it is stated. Winners have the name of their seat or of their list.
+    /// Returns the verdict, if a poll or the rules change how it is stated. Winners have the name of their seat or of their list.
     pub fn verdict(&self) -> Option<Verdict> {
         if self.account.is_withheld_for_group() {
             return Some(Verdict::WithheldForGroup);
+        }
+        if self.account.poll == Some(true) {
+            return match self.account.verdict {
+                PlainVerdict::Answered => {
+                    Some(Verdict::MostVotes(self.account.winners().map(|winner| one_line(self.name(winner))).collect()))
+                }
+                PlainVerdict::Tied => Some(Verdict::TiedPoll),
+                _ => None,
+            };
         }
         let (account, findings) = (self.account, self.account.findings()?);
         let with =

@@ -1,5 +1,6 @@
 result-elected = Gewählt
 result-answer = Entscheidung
+result-most-votes = Die meisten Stimmen
 result-carried = Der Antrag ist angenommen.
 result-rejected = Der Antrag ist abgelehnt.
 result-nobody = Niemand ist gewählt.
@@ -17,6 +18,7 @@ result-no-quorum = Es ist nichts entschieden, weil das Quorum nicht erreicht wur
 result-no-votes = Es ist nichts entschieden, weil keine gültige Stimme abgegeben wurde.
 result-no-majority = Niemand ist gewählt, weil niemand die nötige Mehrheit erreicht hat.
 result-tied = Wegen Stimmengleichheit ist niemand gewählt.
+result-poll-tied = Wegen Stimmengleichheit ist nichts entschieden.
 result-failed-no-majority = Der Antrag ist abgelehnt, weil keine Antwort die nötige Mehrheit erreicht hat.
 result-failed-tied = Der Antrag ist wegen Stimmengleichheit abgelehnt.
 result-withheld-beside-paper = Es gibt kein Ergebnis. Die Stimmzettel auf Papier allein entscheiden nicht, und die wenigen Online-Stimmen zu öffnen, hätte das Wahlgeheimnis gefährdet.

@@ -4,6 +4,7 @@
 
 result-elected = Elected
 result-answer = Decision
+result-most-votes = Most votes
 result-carried = The motion is carried.
 result-rejected = The motion is rejected.
 result-nobody = Nobody is elected.
@@ -21,6 +22,7 @@ result-no-quorum = Nothing is decided, because the quorum was not met.
 result-no-votes = Nothing is decided, because no valid votes were cast.
 result-no-majority = Nobody is elected, because nobody reached the required majority.
 result-tied = Nobody is elected, because the vote is tied.
+result-poll-tied = Nothing is decided, because the vote is tied.
 result-failed-no-majority = The motion fails, because no answer reached the required majority.
 result-failed-tied = The motion fails, because the vote is tied.
 result-withheld-beside-paper = There is no result. The paper ballots alone do not decide it, and the online ballots were too few to be opened without revealing votes.

@@ -1,5 +1,6 @@
 result-elected = Candidaturas elegidas
 result-answer = Decisión
+result-most-votes = Más votos
 result-carried = La moción queda aprobada.
 result-rejected = La moción queda rechazada.
 result-nobody = Nadie resulta elegido.
@@ -17,6 +18,7 @@ result-no-quorum = No se adopta ninguna decisión por falta de cuórum.
 result-no-votes = No se adopta ninguna decisión porque no hubo votos válidos.
 result-no-majority = Nadie resulta elegido porque nadie alcanzó la mayoría necesaria.
 result-tied = Nadie resulta elegido porque hay empate.
+result-poll-tied = No se decide nada porque hay empate.
 result-failed-no-majority = La moción queda rechazada porque ninguna respuesta alcanzó la mayoría necesaria.
 result-failed-tied = La moción queda rechazada porque hay empate.
 result-withheld-beside-paper = No hay resultado. Las papeletas en papel no bastan para decidir, y los votos en línea eran tan pocos que abrirlos habría podido revelarlos.

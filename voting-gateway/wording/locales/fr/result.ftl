@@ -1,5 +1,6 @@
 result-elected = Élu(e)s
 result-answer = Décision
+result-most-votes = Le plus de voix
 result-carried = La motion est adoptée.
 result-rejected = La motion est rejetée.
 result-nobody = Personne n’est élu.
@@ -17,6 +18,7 @@ result-no-quorum = Aucune décision n’est prise, faute de quorum.
 result-no-votes = Aucune décision n’est prise, faute de suffrages exprimés.
 result-no-majority = Personne n’est élu, faute d’avoir atteint la majorité requise.
 result-tied = Personne n’est élu en raison d’une égalité des voix.
+result-poll-tied = Rien n’est décidé en raison d’une égalité des voix.
 result-failed-no-majority = La motion est rejetée, aucune réponse n’ayant atteint la majorité requise.
 result-failed-tied = La motion est rejetée en raison d’une égalité des voix.
 result-withheld-beside-paper = Il n’y a pas de résultat. Les bulletins papier ne suffisent pas à trancher, et les bulletins en ligne étaient trop peu nombreux pour être ouverts sans révéler les votes.

@@ -12,6 +12,7 @@ use super::model::{
     DecidingFigure, MajorityAccount, OptionAccount, OptionMark, PlainVerdict, QuestionKind, QuorumAccount, ResultAccount,
     TieAccount, TieEnding, TieStake,
 };
+use super::poll::is_poll;
 use super::sides::MisleadingSides;
 use crate::{PaperShare, RestoreModel, RollModel, Scale, UnopenedBallots, WithdrawalModel};
 
@@ -127,6 +128,7 @@ fn usual_account(facts: &Facts<'_>) -> ResultAccount {
         corrected_people: Vec::new(),
         edition: None,
         misleading_sides: MisleadingSides::of(rules),
+        poll: (is_poll(rules) && facts.bylaws.is_empty()).then_some(true),
     }
 }
 
@@ -139,7 +141,7 @@ impl QuestionKind {
             Self::Motion
         } else if rules.method.is_list_method() {
             Self::Lists
-        } else if roles.contains(&Role::Person) {
+        } else if roles.contains(&Role::Person) && !is_poll(rules) {
             Self::Candidates
         } else {
             Self::Answers

@@ -13,6 +13,7 @@ mod judge;
 mod model;
 mod other_counts;
 mod people;
+mod poll;
 mod reasons;
 mod review;
 mod roll_call;

@@ -122,6 +122,9 @@ pub struct ResultAccount {
     /// Present if a motion was announced with, say, "No" as its first option, which counts in favour. Show it beside the verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub misleading_sides: Option<MisleadingSides>,
+    /// Present if the question is a poll, whose result reads "Most votes: Pizza". A tie between its answers decides nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub poll: Option<bool>,
 }
 
 impl ResultAccount {

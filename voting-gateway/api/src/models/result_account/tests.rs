@@ -50,6 +50,21 @@ fn finish(election: &mut SealedChain) {
 }
 
 #[test]
+fn a_poll_elects_nobody() {
+    let asked = crate::full::NewContest::poll("Lunch".to_owned(), &[]);
+    let without_lots = Thresholds::default().with_ties(asked.ties.unwrap().into());
+    let marked = without_lots.with_quorum_of(asked.quorum_of.unwrap().into());
+    let said = |thresholds: Thresholds| {
+        let account = counted(&candidates(asked.method.into(), 1, thresholds), &[marks(1, &[0])]);
+        (account.kind, account.verdict, account.poll)
+    };
+    assert_eq!(said(marked), (QuestionKind::Answers, PlainVerdict::Answered, Some(true)));
+    for thresholds in [without_lots, marked.with_ties(Ties::Lot), Thresholds { quorum_percent: 1, ..marked }] {
+        assert_eq!(said(thresholds), (QuestionKind::Candidates, PlainVerdict::Elected, None));
+    }
+}
+
+#[test]
 fn a_motion_that_its_opponents_win_is_rejected() {
     let thresholds = Thresholds::default().with_ties(Ties::Fail).as_motion();
     let motion = Contest { thresholds, ..Contest::motion("Roof", ["For", "Against"]) };

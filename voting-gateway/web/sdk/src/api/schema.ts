@@ -14410,6 +14410,8 @@ export interface components {
             other_result?: components["schemas"]["OtherResultAccount"];
             /** @description The part of the figures that rests on the tellers' word. Omitted if there is none. */
             paper?: components["schemas"]["PaperShare"];
+            /** @description Present if the question is a poll, whose result reads "Most votes: Pizza". A tie between its answers decides nothing. */
+            poll?: boolean;
             /**
              * @description The turnout that the contest needs. Omitted if it needs none, and until the result is final. Other conditions are only in
              *     `findings`, and if one of those is missed, this is omitted too.

@@ -37,6 +37,7 @@ export function DecisionNotice({ account }: { account: Account }) {
   if (reason === undefined) return null;
   const tied = tiedIn(account);
   const words = { names: formatList(tied, locale), question: String(kind === 'motion' || kind === 'answers') };
+  if (reason === 'tied' && account.poll) return <Notice title={t('tied-poll', words)} />;
   // A tie between lists, or between people on one, need not be between options. The explanations name them.
   const isOfLists = reason === 'tied' && tied.length === 0 && account.rules !== undefined;
   return <Notice title={t(missesOtherQuorum(account) ? 'other-quorum' : isOfLists ? 'tied-on-lists' : reason, words)} />;

@@ -28,7 +28,7 @@ export function useSentence(isBrief = false): (account: Account) => string {
       case 'withheld':
         return t(isWithheldForGroup(account) ? 'withheldForGroup' : 'withheld');
       case 'answered':
-        return t('answered', { name: names });
+        return t(account.poll ? 'mostVotes' : 'answered', { name: names });
       case 'carried':
       case 'rejected': {
         if (isBrief) return t(verdict);
@@ -59,6 +59,7 @@ export function useSentence(isBrief = false): (account: Account) => string {
       default:
         if (kind === 'candidates' || kind === 'lists') return t('nobody');
         if (verdict === 'no-votes') return t('noVotes');
+        if (account.poll) return t('tiedPoll');
         if (missesOtherQuorum(account)) return t('noQuorum');
         return t(verdict === 'no-quorum' ? 'undecided' : 'rejected');
     }
