@@ -1,4 +1,5 @@
 // Correcting a typo, replacing an election, and links that no longer work.
+import { waitFor } from '@testing-library/dom';
 import { describe, expect, it } from 'vitest';
 import type { Election, Schemas } from 'voting-sdk/api/types';
 import {
@@ -86,8 +87,8 @@ describe('a correction', () => {
     await openBallot('alice', id);
     await user.click(await find('radio', 'Ada Lovelase'));
     await correct(id);
-    await sees('Corrected from “Ada Lovelase”', '.option-note');
-    expect(await find('radio', /^Ada Lovelace/)).toHaveProperty('checked', true);
+    await waitFor(() => expect(document.querySelector('details.more:not([open])')?.textContent).toMatch(MENDED));
+    expect(await find('radio', 'Ada Lovelace')).toHaveProperty('checked', true);
     // The ballot has just reappeared, and would take a press for half of a double tap.
     await user.click(await find('radio', 'Bob'));
     await user.click(await find('radio', /^Ada Lovelace/));

@@ -10,9 +10,11 @@ import { Notice } from '../../ui/Notice';
 import { CancelReason } from '../cancelled';
 import { inWords } from './words';
 
+type Texts = Pick<Election, 'title' | 'description' | 'contests'>;
+
 export interface RemarksProps {
-  of: Partial<Pick<Election, 'id' | 'corrections' | 'replaces' | 'replaced_by' | 'standing' | 'hasVoted'>>;
-  /** Keeps to this question's page of the ballot. Its options show their own corrections. */
+  of: Partial<Pick<Election, 'id' | 'corrections' | 'replaces' | 'replaced_by' | 'standing' | 'hasVoted'> & Texts>;
+  /** Keeps to this question's page of the ballot. That shows the corrected words, so the originals are folded. */
   question?: number;
   /** Leaves out what concerns the whole election, because an earlier page has said it. */
   isLater?: boolean;
@@ -22,8 +24,8 @@ export interface RemarksProps {
 
 export default function Remarks({ of, question, isLater = false, isPlain = false }: RemarksProps) {
   const t = useTranslations('mistakes.correction');
-  const isHere = ({ question: its, option }: Correction): boolean =>
-    question === undefined || (its === undefined ? !isLater : its === question && option === undefined);
+  const isHere = ({ question: its }: Correction): boolean =>
+    question === undefined || (its === undefined ? !isLater : its === question);
   const all = of.corrections?.filter(isHere) ?? [];
   // A meeting's later round repeats the corrections of an earlier one.
   const corrections = all.filter(({ carried_from: origin }) => !all.some(({ election_id: id }) => id === origin));
@@ -32,13 +34,30 @@ export default function Remarks({ of, question, isLater = false, isPlain = false
     <>
       {of.replaced_by && <Replaced id={of.id} by={of.replaced_by} />}
       {of.replaces && !isLater && <Replaces earlier={of.replaces} isDue={canVote({ standing: of.standing }) && !of.hasVoted} />}
-      {corrections.length > 0 && (
+      {corrections.length > 0 && question !== undefined && (
+        <details className="more" open={!showsAll(of, question, corrections)}>
+          <summary>{t('title', { count: corrections.length })}</summary>
+          <CorrectionLines corrections={corrections} />
+        </details>
+      )}
+      {corrections.length > 0 && question === undefined && (
         <Notice title={t('title', { count: corrections.length })}>
           <CorrectionLines corrections={corrections} />
         </Notice>
       )}
     </>
   );
+}
+
+/** Whether a question's page has the corrected words, which a translation does not. Names see to their own. */
+function showsAll({ title, description, contests }: Partial<Texts>, question: number, corrections: Correction[]): boolean {
+  const contest = contests?.[question];
+  const shown = [title, description, contest?.title, contest?.text, ...(contest?.options.map((one) => one.description) ?? [])];
+  const newest = new Map<string, string>();
+  for (const { place, option, person, corrected } of corrections) {
+    if (place !== 'option' && person === undefined) newest.set(`${place} ${option}`, corrected);
+  }
+  return [...newest.values()].every((text) => shown.includes(text));
 }
 
 export function CorrectionLines({ corrections }: { corrections: Correction[] }) {

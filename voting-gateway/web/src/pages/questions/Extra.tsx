@@ -5,8 +5,11 @@ import { LinkedText } from '../files';
 import { Candidate, ReopenNote } from './Candidate';
 import { Precedence, ProxiesLeft, StandingNotice } from './StandingNotice';
 import { Terms, Weight, Wording } from './Terms';
+import { TypedScore } from './TypedScore';
+import { VotingAgain } from './VotingAgain';
 
 const PARTS = {
+  again: VotingAgain,
   candidate: Candidate,
   corrected: lazy(() => withTexts('mistakes', () => import('../mistakes/OptionCorrections'))),
   forward: lazy(() => withTexts('mistakes', () => import('../mistakes/Forward'))),
@@ -25,6 +28,7 @@ const PARTS = {
   roll: lazy(() => withTexts('restore', () => import('../restore/RollNotice'))),
   standing: StandingNotice,
   terms: Terms,
+  typedScore: TypedScore,
   weight: Weight,
   wording: Wording,
 };

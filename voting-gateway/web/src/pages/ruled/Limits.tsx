@@ -13,7 +13,7 @@ export function Limits({ contest }: { contest: Contest }): ReactNode {
   const t = useTranslations('ruled.limits');
   const sentences = (rulesOf(contest).limits ?? []).flatMap(({ label, value, at_least: min, at_most: max }) => [
     ...(max === undefined ? [] : [value === undefined ? t('mostEach', { label, max }) : t('most', { label, value, max })]),
-    ...(min ? [t('least', { label })] : []),
+    ...(min ? [value === undefined ? t('leastEach', { label, min }) : t('least', { label, value, min })] : []),
   ]);
   return sentences.length > 0 && <p style={{ maxWidth: 'none' }}>{[...new Set(sentences)].join(' ')}</p>;
 }

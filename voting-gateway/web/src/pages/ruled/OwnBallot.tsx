@@ -13,13 +13,13 @@ import { isLimited, pointsLeft, yesVotes } from './marking';
 import { PointOptions } from './PointOptions';
 import { YesNoOptions } from './YesNoOptions';
 
-/** How to fill it in. `usual` is what the question would say without rules. */
-export function Instruction({ contest, usual }: { contest: Contest; usual: string }): ReactNode {
+/** How to fill it in, the main sentence first. `usual` is what the question would say without rules. */
+function useSentences(contest: Contest, usual = ''): (string | false)[] {
   const t = useTranslations('ruled');
   const rules = rulesOf(contest);
   const { min, max, max_score: most } = contest;
   const total = rules.total_points;
-  if (rules.ballot === 'strike-outs') return t('lists.howToStrike');
+  if (rules.ballot === 'strike-outs') return [t('lists.howToStrike')];
   const sentences = isYesNo(rules)
     ? [t('yesNo.how'), isLimited(contest) && t('yesNo.most', { max }), min > 1 && t('yesNo.least', { min })]
     : total === undefined
@@ -29,7 +29,13 @@ export function Instruction({ contest, usual }: { contest: Contest; usual: strin
           most < total && t('points.most', { max: most }),
           isLimited(contest) && t('points.mostPeople', { max }),
         ];
-  return [...sentences, rules.ballot === 'people' && t('lists.alsoForList')].filter(Boolean).join(' ');
+  return [...sentences, rules.ballot === 'people' && t('lists.alsoForList')];
+}
+
+/** If it `isBrief`, it is only the main sentence, because `OwnOptions` has the others below the names. */
+export function Instruction({ contest, usual, isBrief }: { contest: Contest; usual: string; isBrief?: boolean }): ReactNode {
+  const sentences = useSentences(contest, usual);
+  return isBrief ? sentences[0] : sentences.filter(Boolean).join(' ');
 }
 
 /** What the voter has left. If the window has room, it stays in view while they scroll through many names. */
@@ -54,6 +60,7 @@ function Remainder({ contest, draft }: { contest: Contest; draft: Draft }): Reac
 export function OwnOptions(props: OptionsProps): ReactNode {
   const { contest, draft } = props;
   const rules = rulesOf(contest);
+  const further = useSentences(contest).slice(1).filter(Boolean).join(' ');
   if (rules.ballot === 'strike-outs') return <StrikeOptions {...props} />;
   const scores = rules.total_points === undefined ? ScoreOptions : PointOptions;
   const Options = isYesNo(rules) ? YesNoOptions : usesScores(contest.method) ? scores : MarkOptions;
@@ -61,6 +68,7 @@ export function OwnOptions(props: OptionsProps): ReactNode {
     <>
       <Remainder contest={contest} draft={draft} />
       {rules.ballot === 'people' ? <GroupedOptions {...props} Options={Options} /> : <Options {...props} />}
+      {further && <p>{further}</p>}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
@@ -11,10 +11,12 @@ interface ChooseProps {
   draft: Draft;
   onChange: (draft: Draft) => void;
   onContinue: () => void;
+  /** Stands between the names and the button. */
+  children: ReactNode;
 }
 
 /** One question of the ballot paper. */
-export function Choose({ contest, draft, onChange, onContinue }: ChooseProps) {
+export function Choose({ contest, draft, onChange, onContinue, children }: ChooseProps) {
   const t = useTranslations('vote');
   const form = useRef<HTMLFormElement>(null);
   const [checked, setChecked] = useState(false);
@@ -54,6 +56,7 @@ export function Choose({ contest, draft, onChange, onContinue }: ChooseProps) {
           onChange(next);
         }}
       />
+      {children}
       <div>
         <Button type="submit" variant="primary" large className="stretch">
           {t('continue')}

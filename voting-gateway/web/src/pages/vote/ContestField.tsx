@@ -34,7 +34,7 @@ function ignoreWheel({ target }: WheelEvent): void {
   if (target instanceof HTMLInputElement && target.type === 'number') target.blur();
 }
 
-/** The options of a question: a fieldset whose legend is the question and whose description is its rule. */
+/** The options of a question: a fieldset whose legend is the question. One sentence leads to the names, and the rules follow them. */
 export function ContestField({ contest, draft, issue, onChange }: ContestFieldProps) {
   const t = useTranslations('vote');
   const rule = useRule(contest);
@@ -47,18 +47,12 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
   const isHidden = (option: number): boolean => wanted !== '' && !plain(contest.options[option]?.name ?? '').includes(plain(wanted.trim()));
   const props = { contest, draft, onChange, isHidden };
   return (
-    <fieldset className={`contest${issue ? ' has-issue' : ''}`} aria-describedby={`${id}-rule${issue ? ` ${id}-issue` : ''}`} onKeyDown={ignoreEnter} onWheel={ignoreWheel}>
+    <fieldset className={`contest${issue ? ' has-issue' : ''}`} aria-describedby={`${id} ${id}-rule${issue ? ` ${id}-issue` : ''}`} onKeyDown={ignoreEnter} onWheel={ignoreWheel}>
       <legend className="visually-hidden">{contest.title}</legend>
-      <div id={`${id}-rule`}>
-        <p>
-          <span key={rule}>{isOwn ? <Ruled part="instruction" contest={contest} usual={rule} /> : rule}</span>{' '}
-          {!isOwn && contest.max > 1 && form !== 'scores' && <strong className="nowrap">{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: contest.max })}</strong>}
-        </p>
-        <RuleLines contest={contest} withMethod brief />
-        {contest.rules && <Ruled part="limits" contest={contest} />}
-      </div>
+      <p id={id} key={rule}>
+        {isOwn ? <Ruled part="instruction" contest={contest} usual={rule} isBrief /> : rule}
+      </p>
       {issue && <FieldError id={`${id}-issue`} text={t(`issues.${issue !== 'tooMany' && hasYesAndNo(contest) ? 'yesOrNo' : issue}`, { min: Math.max(1, contest.min), max: contest.max, count })} />}
-      {'shown' in contest && <p className="muted">{t('drawn')}</p>}
       {contest.options.length > MAX_WITHOUT_SEARCH && <Field label={t('search')} type="search" value={wanted} onChange={(event) => setWanted(event.target.value)} />}
       {isOwn ? <Ruled part="options" {...props} /> : <Options {...props} />}
       {contest.rules && <Ruled part="overLimit" contest={contest} draft={draft} />}
@@ -73,6 +67,12 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
           <span className="option-words">{t('blank')}</span>
         </label>
       )}
+      <div id={`${id}-rule`}>
+        {!isOwn && contest.max > 1 && form !== 'scores' && <strong>{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: contest.max })}</strong>}
+        {contest.rules && <Ruled part="limits" contest={contest} />}
+        <RuleLines contest={contest} withMethod brief />
+        {'shown' in contest && <p className="small muted">{t('drawn')}</p>}
+      </div>
     </fieldset>
   );
 }

@@ -1,6 +1,5 @@
 import { useId } from 'react';
-import { optionClass } from '../../ui/option';
-import { Candidate } from '../elections/Extras';
+import { Candidate, Extra } from '../elections/Extras';
 import type { OptionsProps } from './optionsProps';
 import { OptionWords } from './OptionWords';
 import { placesOf, score } from './selection';
@@ -23,24 +22,9 @@ export function ScoreOptions({ contest, draft, onChange, isHidden }: OptionsProp
         if (contest.max_score > MAX_RADIO_SCORE) {
           return (
             <Candidate key={place} contest={contest} option={place} hidden={isHidden(place)}>
-              <label className={`${optionClass(false, withdrawn)} option-score`} hidden={isHidden(place)}>
-                <span className="option-words">{words}</span>
-                <input
-                  className="input score-input"
-                  type="number"
-                  inputMode="numeric"
-                  min={0}
-                  max={contest.max_score}
-                  disabled={withdrawn}
-                  value={scoreOf(place) ?? ''}
-                  // The wheel would change the number that has the focus, instead of scrolling.
-                  onWheel={(event) => event.currentTarget.blur()}
-                  onChange={(event) => {
-                    const value = event.target.valueAsNumber;
-                    change(place, Number.isNaN(value) ? null : Math.min(contest.max_score, Math.max(0, Math.trunc(value))));
-                  }}
-                />
-              </label>
+              <Extra part="typedScore" max={contest.max_score} value={scoreOf(place)} isWithdrawn={withdrawn} hidden={isHidden(place)} onChange={(value) => change(place, value)}>
+                {words}
+              </Extra>
             </Candidate>
           );
         }

@@ -2,7 +2,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect } from 'react';
 import { useTranslations } from 'use-intl';
-import { Link, Redirect, useLocation, useParams, useSearch } from 'wouter';
+import { Redirect, useLocation, useParams, useSearch } from 'wouter';
 import '../../styles/vote.css';
 import type { Account, Contest, Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
@@ -17,7 +17,6 @@ import { useAccount } from '../../session';
 import { tabStorage } from '../../storage';
 import { isolate } from '../../ui/format';
 import { LoadedPage } from '../../ui/Loaded';
-import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { Skeleton } from '../../ui/Skeleton';
 import { absent } from 'voting-sdk/ballot/absent';
@@ -30,6 +29,7 @@ import { GoneElection, MissingBallots } from '../elections/Restores';
 import { Secrecy } from '../elections/Secrecy';
 import { useTranslated } from '../elections/useTranslated';
 import { Choose } from './Choose';
+import { corrected } from './corrected';
 import { EarlierFate } from './EarlierFate';
 import type { ReviewProps } from './Paper';
 import { noteRecorded } from './recorded';
@@ -89,7 +89,7 @@ function Reviewing({ castings, ballot, certified, back, ...paper }: ReviewingPro
 
 function Voting({ election: listed, account }: { election: Election; account: Account }) {
   const t = useTranslations();
-  const election = useTranslated(useOptionOrder(account.id, listed));
+  const election = useTranslated(corrected(useOptionOrder(account.id, listed)));
   const queries = useQueryClient();
   const [location, navigate] = useLocation();
   const search = new URLSearchParams(useSearch());
@@ -151,7 +151,6 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
     <Page
       key={place}
       title={contest.title}
-      lead={step === 0 && linked(election.description)}
       back={step === 0 ? { to: `/app/elections/${election.id}`, label: t('vote.about') } : { to: addressOf(step - 1), label: t('vote.back') }}
       over={
         (several || contest.title !== election.title) && (
@@ -160,23 +159,13 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
       }
       narrow
     >
-      {/* Name the voter, because several may share a mailbox. */}
-      {step === 0 && account.election_id && account.name && <p>{t('enter.hello', { name: isolate(account.name) })}</p>}
       {step === 0 && <EarlierFate election={election} />}
-      {step === 0 && election.hasVoted && !election.standing?.paper && (
-        <Notice>
-          <p>
-            <span>{t('vote.again')}</span> <Link href={`/app/elections/${election.id}/receipt`}>{t('election.receipt')}</Link>
-          </p>
-        </Notice>
-      )}
+      {step === 0 && election.hasVoted && !election.standing?.paper && <Extra part="again" id={election.id} />}
       <Suspense>{step === 0 && (wallet.isInMemory() || !tabStorage.works()) && <NoStorage of="ballot" />}</Suspense>
       {step === 0 && <MissingBallots election={election} />}
-      {step === 0 && <OwnWeight election={election} />}
       {step === 0 && election.standing?.paper && <Extra part="standing" of={election.standing.paper} />}
       <Remarks of={election} question={place} isLater={step > 0} />
       <Wording contest={contest} />
-      <QuestionTerms election={election} contest={contest} isAsked />
       <Choose
         contest={contest}
         draft={draftOf(place)}
@@ -186,7 +175,13 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
           // After changing one answer, return directly to the review.
           navigate(addressOf(passed < asked.length ? step + 1 : asked.length));
         }}
-      />
+      >
+        {/* Name the voter, because several may share a mailbox. */}
+        {step === 0 && account.election_id && account.name && <p>{t('enter.hello', { name: isolate(account.name) })}</p>}
+        {step === 0 && <OwnWeight election={election} />}
+        <QuestionTerms election={election} contest={contest} isAsked />
+      </Choose>
+      {step === 0 && election.description && <p className="lead">{linked(election.description)}</p>}
       {contest.rules && <Ruled part="rules" id={election.id} place={place} />}
       {step === 0 && election.proxies && <Extra part="proxies" election={election} brief />}
       {step === 0 && election.sealing && (

@@ -10,6 +10,7 @@ import { mayExpose, Secrecy } from '../../elections/Secrecy';
 import { useTranslated } from '../../elections/useTranslated';
 import { CastButton } from '../../vote/CastButton';
 import { ContestField } from '../../vote/ContestField';
+import { corrected } from '../../vote/corrected';
 import { draw } from '../../vote/optionOrder';
 import { needsSubtitles } from '../titles';
 import {
@@ -41,7 +42,7 @@ interface BallotFormProps {
 }
 
 export function BallotForm({ election: original, mandates, optional, drafts, isByName, onCast, children }: BallotFormProps) {
-  const election = useTranslated(original);
+  const election = useTranslated(corrected(original));
   const t = useTranslations('phone.form');
   const form = useRef<HTMLDivElement>(null);
   const [entered, setEntered] = useState<FormDraft>(() => drafts.get(original.id) ?? { answers: {} });
@@ -116,15 +117,15 @@ export function BallotForm({ election: original, mandates, optional, drafts, isB
                   <div key={fieldOf(sheet, place)} className="stack-tight">
                     {needsSubtitles(election) && <p className="notice-title">{contest.title}</p>}
                     {at === 0 && <Wording contest={contest} />}
-                    {name === undefined && (
-                      <QuestionTerms election={election} contest={contest} isAsked={sheet.mandates[0]?.contests[place] ?? false} />
-                    )}
                     <ContestField
                       contest={contest}
                       draft={draft}
                       issue={isChecked && toCast.includes(sheet) ? issueIn(contest, draft) : null}
                       onChange={(next) => enter({ ...entered, answers: { ...answers, [fieldOf(sheet, place)]: next } })}
                     />
+                    {name === undefined && (
+                      <QuestionTerms election={election} contest={contest} isAsked={sheet.mandates[0]?.contests[place] ?? false} />
+                    )}
                     {at === 0 && contest.rules && <Ruled part="rules" id={election.id} place={place} />}
                   </div>
                 );

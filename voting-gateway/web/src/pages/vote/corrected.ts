@@ -1,0 +1,24 @@
+import type { Election } from 'voting-sdk/api/types';
+
+const FIELDS: Record<string, string | undefined> = {
+  title: 'title',
+  question: 'title',
+  'question-text': 'text',
+  description: 'description',
+  'option-description': 'description',
+};
+
+/**
+ * Returns the election with its typos corrected, to be shown and never signed. Options keep their names, because rules know them by
+ * those: `OptionWords` corrects them.
+ */
+export function corrected(election: Election): Election {
+  if (!election.corrections) return election;
+  const shown: Election = JSON.parse(JSON.stringify(election));
+  for (const { place, question = -1, option = -1, corrected: text } of election.corrections) {
+    const contest = shown.contests[question];
+    const field = FIELDS[place];
+    if (field) Object.assign(contest?.options[option] ?? contest ?? shown, { [field]: text });
+  }
+  return shown;
+}
