@@ -15,7 +15,10 @@ const asked = (fields: Partial<Contest>, rules?: Bylaws): Contest =>
   ({ ...contestOf('Ada Bob Cyd', fields), shown: [0, 1, 2], ...(rules && { rules }) }) as Contest;
 const candidates = ['Ada', 'Bob', 'Cyd'].map((name) => ({ name, list: 'Red', gender: 'woman' }));
 const thresholds = { majority: 'simple', quorum_percent: 20, quorum_of: 'voters', ties: 'fail' } as const;
-const RESERVED = asked({ method: 'scottish-stv', seats: 2, max: 3 }, { candidates, limits: [{ label: 'gender', value: 'woman', at_least: 1 }] });
+const RESERVED = asked(
+  { method: 'scottish-stv', seats: 2, max: 3 },
+  { candidates, limits: [{ label: 'gender', value: 'woman', at_least: 1 }] },
+);
 
 const KINDS: Record<string, Contest> = {
   'one mark': asked({ thresholds }),
@@ -42,13 +45,18 @@ async function showField(contest: Contest): Promise<Element> {
 it.each(Object.entries(KINDS))('has one sentence before the first name: %s', async (_, contest) => {
   const field = await showField(contest);
   const parts = [...field.children].filter((part) => !part.matches('legend, .remainder'));
-  const before = parts.slice(0, parts.findIndex((part) => part.querySelector('.option')));
+  const before = parts.slice(
+    0,
+    parts.findIndex((part) => part.querySelector('.option')),
+  );
   expect(before.map((part) => part.textContent).join(' ')).toMatch(/^[^.]{10,75}\.$/);
 });
 
 it('says for whom a seat is reserved, and tells a screen reader with the question', async () => {
   await showField(RESERVED);
-  screen.getByRole('group', { description: /^Select your first.*At least 1 seat is reserved for candidates marked “gender: woman”\./ });
+  screen.getByRole('group', {
+    description: /^Select your first.*At least 1 seat is reserved for candidates marked “gender: woman”\./,
+  });
 });
 
 it('keeps the further limits of a ballot below the names', async () => {
