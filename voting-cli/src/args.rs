@@ -7,7 +7,7 @@ use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
     generate, import, keys, login, logout, mail, man, meetings, members, moving, node, nominations, organisation, paper, partner,
-    people, receipt, repair, rules, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami,
+    people, poll, receipt, repair, rules, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami,
     witness,
 };
 use crate::context::Context;
@@ -24,6 +24,9 @@ Examples:
   voting vote \"Board 2026\" --choice Ada             vote, and keep a receipt that proves it
   voting receipt verify                             check that receipt, offline
   voting export \"Board 2026\" -o board.bundle && voting verify board.bundle
+
+A quick vote, which prints a link for each voter:
+  voting poll \"Where do we eat?\" Pizza Sushi --voters friends.txt
 
 Holding an election, step by step; each command names the next:
   voting elections create --title Board --candidate Ada --candidate Bob
@@ -120,6 +123,7 @@ pub(crate) enum Command {
     Today(today::Args),
     Repair(repair::Args),
     Members(members::Args),
+    Poll(poll::Args),
     Elections(elections::Args),
     Meetings(meetings::Args),
     Voters(voters::Args),
@@ -177,6 +181,7 @@ impl Command {
             Self::Mail(args) => mail::run(args, context).await,
             Self::Webhooks(args) => webhooks::run(args, context).await,
             Self::Partner(args) => partner::run(args, context).await,
+            Self::Poll(args) => poll::run(args, context).await,
             Self::Elections(args) => elections::run(args, context).await,
             Self::Meetings(args) => meetings::run(args, context).await,
             Self::Organisation(args) => organisation::run(args, context).await,

@@ -54,6 +54,7 @@ mod own_rules;
 mod paper;
 mod partner;
 mod people;
+mod poll;
 mod practice;
 mod private;
 mod proxies;

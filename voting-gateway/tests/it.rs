@@ -74,6 +74,7 @@ mod paging;
 mod paper;
 mod partner;
 mod people;
+mod polls;
 mod practice;
 mod proceedings;
 mod programs;

@@ -177,6 +177,7 @@ async fn a_practice_is_marked_sealed_off_and_explains_its_end() {
         (Method::POST, "/members"),
         (Method::POST, "/files?kind=pdf"),
         (Method::POST, "/elections"),
+        (Method::POST, "/polls"),
         (Method::POST, again.as_str()),
         (Method::POST, next_year.as_str()),
         (Method::GET, "/metrics"),

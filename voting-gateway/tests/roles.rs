@@ -109,6 +109,8 @@ const TABLE: &[Row] = &[
     ("getEntitlement", NOBODY, EVERYONE, nothing),
     ("certifyKey", "14444444", SIGNED_IN, || json!({"key": "wrong"})),
     ("createElection", ORGANISERS, ORGANISERS, untitled),
+    ("startPoll", ORGANISERS, ORGANISERS, || json!({"question": "", "answers": [], "voters": {}})),
+    ("previewPoll", ORGANISERS, ORGANISERS, || json!({})),
     ("uploadFile", ORGANISERS, ORGANISERS, nothing),
     ("getMeetingCalendar", DRAFT_OF_ONES_OWN, EVERYONE, nothing),
     ("getFile", EVERYONE, EVERYONE, nothing),

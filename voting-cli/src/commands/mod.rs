@@ -33,6 +33,7 @@ pub(crate) mod organisation;
 pub(crate) mod paper;
 pub(crate) mod partner;
 pub(crate) mod people;
+pub(crate) mod poll;
 pub(crate) mod receipt;
 pub(crate) mod repair;
 pub(crate) mod rules;

@@ -7,7 +7,7 @@ mod election_flag;
 mod fill;
 mod late;
 mod letters;
-mod links;
+pub(super) mod links;
 mod list;
 mod mail;
 mod outcome;

@@ -39,6 +39,7 @@ mod member;
 mod members;
 mod mistakes;
 mod paper;
+mod polls;
 mod practice;
 mod proceedings;
 mod question;

@@ -668,7 +668,7 @@ impl ElectionsApi {
     }
 
     /// Returns the charter that a request asks for, without a term for the key, and its audiences. `earlier` are those of `before`.
-    fn charter(
+    pub(super) fn charter(
         &self,
         id: ElectionId,
         new: NewElection,

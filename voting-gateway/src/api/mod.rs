@@ -45,6 +45,7 @@ mod paging;
 mod paper;
 mod partners;
 mod people;
+mod polls;
 mod practice;
 mod proceedings;
 mod providers;
@@ -90,7 +91,7 @@ pub(crate) type Api = (
     (auth::AuthApi, sign_in::SignInApi, approvals::ApprovalsApi, account::AccountApi, factors::FactorsApi, providers::ProvidersApi),
     (elections::ElectionsApi, run_off::RunOffApi, meeting_copy::MeetingCopyApi, sole_candidate::SoleCandidateApi),
     (voters::VotersApi, audiences::AudiencesApi, attendance::AttendanceApi, representatives::RepresentativesApi),
-    votes::VotesApi,
+    (votes::VotesApi, polls::PollsApi),
     (results::ResultsApi, rules::RulesApi, minutes::MinutesApi),
     (network::NetworkApi, clock::ClockApi, copy::CopyApi, first_run::FirstRunApi),
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
@@ -127,7 +128,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             attendance::AttendanceApi(state.clone()),
             representatives::RepresentativesApi(state.clone()),
         ),
-        votes::VotesApi(state.clone()),
+        (votes::VotesApi(state.clone()), polls::PollsApi(state.clone())),
         (results::ResultsApi(state.clone()), rules::RulesApi(state.clone()), minutes::MinutesApi(state.clone())),
         (
             network::NetworkApi(state.clone()),

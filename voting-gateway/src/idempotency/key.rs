@@ -30,6 +30,12 @@ impl Key {
         Ok(Some(Self(key.to_vec())))
     }
 
+    /// Returns the key for starting afresh, after what this one made was deleted. No caller can send it, because it has a space.
+    pub(crate) fn successor(mut self) -> Self {
+        self.0.push(b' ');
+        self
+    }
+
     pub(crate) fn as_bytes(&self) -> &[u8] {
         &self.0
     }

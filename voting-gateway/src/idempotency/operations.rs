@@ -61,6 +61,7 @@ const IGNORED: &[(&str, &[&str])] = &[
             "previewFill",
             "previewMembers",
             "previewMail",
+            "previewPoll",
             "readBallotFile",
             "readRules",
             "exportMember",

@@ -13,7 +13,8 @@ const MAX_SEGMENTS: usize = 5;
 /// Maximum length of a logged path segment: that of the longest id.
 const MAX_SEGMENT_BYTES: usize = 64;
 /// The endings of the paths that preview a list or rules.
-const PREVIEWS: [&str; 5] = ["/voters/preview", "/fill/preview", "/members/preview", "/paper/ballot-file", "/rules/reading"];
+const PREVIEWS: [&str; 6] =
+    ["/voters/preview", "/polls/preview", "/fill/preview", "/members/preview", "/paper/ballot-file", "/rules/reading"];
 
 /// Runs a request, and logs it before the response is sent.
 pub(crate) async fn audited(log: &AuditLog, method: &Method, path: &str, request: impl Future<Output = Response>) -> Response {

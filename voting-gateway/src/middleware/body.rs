@@ -122,7 +122,7 @@ fn max_body(path: &str, limits: Limits) -> usize {
         wire::MAX_REQUEST_BYTES
     } else if path.starts_with("/votes/") {
         limits.ballot_body_bytes
-    } else if ["/elections", "/meetings", "/rules"].iter().any(|start| path.starts_with(start)) || path == "/bounces" {
+    } else if ["/elections", "/meetings", "/polls", "/rules"].iter().any(|start| path.starts_with(start)) || path == "/bounces" {
         limits.list_body_bytes
     } else {
         limits.body_bytes

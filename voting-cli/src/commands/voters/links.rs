@@ -99,7 +99,7 @@ fn print(invitations: &[Invitation], context: &Context) -> Result<()> {
     context.out.result(&json!({ "links": links }), lines)
 }
 
-fn describe(to: &Invitation) -> String {
-    let who = if to.name.is_empty() { to.label.clone() } else { format!("{} ({})", to.name, to.label) };
+pub(crate) fn describe(to: &Invitation) -> String {
+    let who = if to.name.is_empty() || to.name == to.label { to.label.clone() } else { format!("{} ({})", to.name, to.label) };
     format!("{}  {who}", to.link)
 }

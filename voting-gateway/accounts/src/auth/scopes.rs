@@ -14,6 +14,9 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "getMemberSummary" | "listMembers" | "previewMembers" | "importMembers" | "deleteMembers" => TokenScope::Members,
         "getMember" | "putMember" | "removeMember" => TokenScope::Members,
         "getMemberCard" | "addMemberToRoll" | "checkAddresses" => TokenScope::Rolls,
+        // Its handler asks for the scopes of the later steps too.
+        "startPoll" => TokenScope::Drafts,
+        "previewPoll" => TokenScope::Rolls,
         "mailLink" => TokenScope::Mail,
         "listLinks" | "handOutLink" | "replaceLink" | "noteLetters" => TokenScope::Links,
         "copyMeeting" | "startPractice" | "findPractice" | "endPractice" => TokenScope::Drafts,

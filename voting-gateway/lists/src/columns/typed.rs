@@ -59,7 +59,7 @@ pub fn read_members(members: &[MemberDetails]) -> ParsedList {
     ParsedList { typed: Some(groups), ..ParsedList::of(collector) }
 }
 
-fn read_member(line: u64, details: &MemberDetails) -> Result<ListedVoter, Issue> {
+pub(super) fn read_member(line: u64, details: &MemberDetails) -> Result<ListedVoter, Issue> {
     let text = |field: &Option<String>| field.as_deref().unwrap_or_default().trim().to_owned();
     let (weight, language) = (text(&details.weight), text(&details.language));
     let parsed = (!weight.is_empty()).then(|| Weight::parse_with(&weight, Some('.')));

@@ -29,22 +29,27 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
     check_offices_are_traceable(&election.charter())?;
     check_sides(&election.charter())?;
     check_end(election, now)?;
-    if roll.voters == 0 {
+    check_voters(definition, roll.voters)?;
+    check_mixable(election, roll)?;
+    check_weight(definition, roll)
+}
+
+/// Checks that an election can be held with this many voters.
+pub fn check_voters(definition: &ElectionDefinition, voters: u64) -> Result<(), Problem> {
+    if voters == 0 {
         return Err(Problem::new(Code::EmptyRoll, "nobody is on the roll: add voters, then announce the election"));
     }
     if let Some(trustees) = definition.secrecy.trustees()
-        && roll.voters < trustees.min_ballots
+        && voters < trustees.min_ballots
     {
         let detail = format!(
-            "the roll has {} voters, and the sums of fewer than {} ballots are not decrypted: add voters, or set up the election with a \
+            "the roll has {voters} voters, and the sums of fewer than {} ballots are not decrypted: add voters, or set up the election with a \
              lower `min_ballots`",
-            roll.voters, trustees.min_ballots
+            trustees.min_ballots
         );
         return Err(Problem::new(Code::RollBelowMinBallots, detail));
     }
-    check_guardable(definition, roll.voters)?;
-    check_mixable(election, roll)?;
-    check_weight(definition, roll)
+    check_guardable(definition, voters)
 }
 
 /// Like [`Charter::check`], for a draft. Nominees have no labels until the organiser gives them some, which may be after nominations

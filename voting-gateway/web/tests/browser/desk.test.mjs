@@ -109,7 +109,8 @@ test('an election’s pages, from the draft to the result', async () => {
   await office.api('POST', `${api}/publish`, {});
   await step(`${api}/open`);
   await check([
-    ['/app/admin', 'New election'],
+    ['/app/admin', 'Quick vote'],
+    ['/app/admin/poll', 'Start'],
     [at, 'Write to the voters'],
     [`${at}/ballot`, 'Write to the voters', SEEN],
     [`${at}/voters`, 'Write to the voters', LIST],

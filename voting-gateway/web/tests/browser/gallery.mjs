@@ -18,7 +18,6 @@ const shot = async (name) => {
   await page.screenshot({ path: join(OUT, `${name}.png`) });
 };
 await signIn(page, PEOPLE.alice);
-await shot('elections');
 await page.getByRole('link', { name: 'Vote in Board election' }).click();
 await page.getByLabel(/^Grace Hopper/).check();
 await castVote(page);

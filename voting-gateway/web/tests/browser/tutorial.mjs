@@ -7,7 +7,7 @@ import { openWindow, PEOPLE, tokenOf, WEB } from './harness.mjs';
 const TUTORIAL = readFileSync(join(WEB, '../../docs/start/first-election.md'), 'utf8');
 const DESKTOP = { theme: 'light', viewport: { width: 1120, height: 800 } };
 const PHONE = { theme: 'light', viewport: { width: 390, height: 720 } };
-const CHOICES = { ann: 'Ada', ben: 'Grace', cem: 'Ada' };
+const CHOICES = { ann: 'Pizza', ben: 'Sushi', cem: 'Pizza' };
 
 /** Returns what a reader does on a page. `read` is told each label. */
 function handsOn(page, read) {
@@ -21,18 +21,9 @@ function handsOn(page, read) {
         .getByRole('link', { name: read(label), exact: true })
         .first()
         .click(),
-    step: (label) =>
-      page
-        .getByRole('navigation')
-        .getByRole('button', { name: read(label) })
-        .click(),
     unfold: (label) => main.getByText(read(label), { exact: true }).click(),
     mark: (label) => page.getByLabel(read(label)).check(),
-    keep: (label) =>
-      main
-        .locator('label', { has: page.getByText(read(label), { exact: true }) })
-        .locator(':checked')
-        .waitFor(),
+    paste: (label, text) => page.getByLabel(read(label), { exact: true }).fill(text),
     see: (label) => main.getByText(read(label), { exact: true }).first().waitFor(),
     async enter(label, value) {
       assert.ok(TUTORIAL.includes(`\`${value}\``), `the tutorial has no ${value}`);
@@ -46,34 +37,23 @@ function handsOn(page, read) {
   };
 }
 
-async function setUp(page, you, url, picture) {
+async function setUp(page, you, picture) {
   await page.goto('/');
   await you.follow('Sign in');
   await you.enter('Email address', PEOPLE.admin.email);
   await you.enter('Password', PEOPLE.admin.password);
   await you.press('Sign in');
 
-  await you.follow('New election');
-  await you.enter('Title', 'Board 2030');
-  await you.press('Continue');
-  await you.enter('The question', 'Who should chair the board?');
-  await you.enter('Candidate 1', 'Ada');
-  await you.enter('Candidate 2', 'Grace');
-  await picture('question', page, page.getByLabel('The question'));
-  await you.press('Save and continue');
-  await you.mark('By hand');
-  await you.press('Save and continue');
-
-  // The tutorial names nothing on the page that imports the list, and that page has its own tests.
-  await page.waitForURL(/step=voters/);
-  const id = new URL(page.url()).pathname.split('/')[3];
-  const headers = { authorization: `Bearer ${await tokenOf(url, PEOPLE.admin)}`, 'content-type': 'text/csv' };
-  const body = TUTORIAL.match(/```csv\n(.*?)```/s)[1];
-  assert.equal((await fetch(`${url}/elections/${id}/voters`, { method: 'POST', headers, body })).ok, true);
-  await page.reload();
-  await you.step('Rules');
-  await you.keep('Secret');
-  await you.press('Save and continue');
+  await you.follow('Quick vote');
+  await you.enter('Question', 'Where do we eat?');
+  await you.enter('Answer 1', 'Pizza');
+  await you.enter('Answer 2', 'Sushi');
+  await you.paste('Who votes?', TUTORIAL.match(/```text\n(.*?)```/s)[1].replace(/^ +/gm, ''));
+  await page.getByText('3 voters get their link by email').waitFor();
+  await picture('question', page);
+  await you.press('Start');
+  await you.see('Voting is open');
+  await picture('started', page);
 }
 
 /** Opens a member's invitation in the outbox, and returns the path of its link. */
@@ -103,15 +83,12 @@ export async function followTutorial(browser, url, picture = async () => undefin
   };
   const { page, faults } = await openWindow(browser, url, DESKTOP);
   const you = handsOn(page, read);
-  await setUp(page, you, url, picture);
+  await setUp(page, you, picture);
 
-  await you.confirm('Announce the election');
-  await page.getByRole('button', { name: 'Open voting' }).waitFor();
-  await picture('checklist', page);
-  await you.confirm('Open voting');
-  await you.follow('Write to the voters');
-  await you.confirm('Send 3 invitations');
-  await page.getByRole('heading', { name: / · Done$/ }).waitFor();
+  // The outbox is complete once the mailing is.
+  const mailings = `${url}/elections/${new URL(page.url()).pathname.split('/')[3]}/mailings`;
+  const headers = { authorization: `Bearer ${await tokenOf(url, PEOPLE.admin)}` };
+  while ((await (await fetch(mailings, { headers })).json()).mailings[0].state !== 'done') await page.waitForTimeout(200);
 
   await you.follow('Outbox');
   for (const [name, choice] of Object.entries(CHOICES)) {
@@ -125,11 +102,11 @@ export async function followTutorial(browser, url, picture = async () => undefin
   }
 
   await you.follow('Elections');
-  await you.follow('Board 2030');
+  await you.follow('Where do we eat?');
   await you.confirm('Close voting');
   await you.confirm('Publish the result');
   await you.follow('Result');
-  await you.see('Ada is elected.');
+  await you.see('Most votes: Pizza');
   await picture('result', page);
   await you.follow('Public ballot list');
   await page.getByRole('heading', { level: 1, name: 'Public ballot list' }).waitFor();

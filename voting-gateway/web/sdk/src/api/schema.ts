@@ -855,6 +855,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/polls": {
+        parameters: { query?: never; header?: never; path?: never; cookie?: never };
+        get?: never;
+        put?: never;
+        post: operations["startPoll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/polls/preview": {
+        parameters: { query?: never; header?: never; path?: never; cookie?: never };
+        get?: never;
+        put?: never;
+        post: operations["previewPoll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}": {
         parameters: {
             query?: never;
@@ -5761,6 +5783,10 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        NewPoll: { question: string; answers: string[]; voters: components["schemas"]["PollVoters"]; invite?: boolean };
+        PollVoters: { members?: boolean; list?: string };
+        PollPreview: { voters: number; by_mail: number; is_too_small: boolean; needs_trustees: boolean; notes: string[]; table?: string };
+        StartedPoll: { election_id: string; voters: number; mailing?: number };
         /**
          * AccessCodeModel
          * @description The access code of a voting link.
@@ -18774,6 +18800,22 @@ export interface operations {
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["InternalServerError"];
             503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    startPoll: {
+        parameters: { query?: never; header?: { "Idempotency-Key"?: string }; path?: never; cookie?: never };
+        requestBody: { content: { "application/json; charset=utf-8": components["schemas"]["NewPoll"] } };
+        responses: {
+            201: { headers: { [name: string]: unknown }; content: { "application/json; charset=utf-8": components["schemas"]["StartedPoll"] } };
+            422: components["responses"]["UnprocessableEntity"];
+        };
+    };
+    previewPoll: {
+        parameters: { query?: never; header?: { "Idempotency-Key"?: string }; path?: never; cookie?: never };
+        requestBody: { content: { "application/json; charset=utf-8": components["schemas"]["PollVoters"] } };
+        responses: {
+            200: { headers: { [name: string]: unknown }; content: { "application/json; charset=utf-8": components["schemas"]["PollPreview"] } };
+            422: components["responses"]["UnprocessableEntity"];
         };
     };
     getElection: {

@@ -24,9 +24,12 @@ export default function ElectionList(): ReactNode {
     <Page
       title={t('nav.elections')}
       actions={
-        <ButtonLink to="/app/admin/new" variant="primary">
-          {t('admin.list.new')}
-        </ButtonLink>
+        <>
+          <ButtonLink to="/app/admin/poll">{t('desk.poll.title')}</ButtonLink>
+          <ButtonLink to="/app/admin/new" variant="primary">
+            {t('admin.list.new')}
+          </ButtonLink>
+        </>
       }
     >
       <Loaded query={query}>

@@ -22,6 +22,7 @@ import { isSecrecyLimit, STEPS, type Step } from './checklist';
 import { isChangeable } from './draft';
 import { Differences } from './Differences';
 import { IssueList } from './IssueList';
+import { carrying, useHandedOver } from './poll/handOver';
 import { ElectorateContext } from './rules/electorate';
 import { getStoredElection, getTemplate } from './service';
 import { LeaveGuard } from './LeaveGuard';
@@ -104,7 +105,9 @@ function Editor({ election, template, office, partner }: EditorProps) {
   const state = useDraft(election, office, () => toast(t('overtaken.joined')), template, partner);
   /** The gateway's refusal, shown at the step where it can be fixed. */
   const [refused, setRefused] = useState<unknown>(null);
-  const [list, setList] = useState<VoterList>(NO_LIST);
+  const poll = useHandedOver(state);
+  // A quick vote's list waits until there is a draft to import it into.
+  const [list, setList] = useState<VoterList>({ ...NO_LIST, text: (election && poll?.voters) ?? '' });
   // A saved draft shows the issues of all steps, a new one only those of visited steps.
   const [seen, setSeen] = useState<ReadonlySet<Step>>(() => new Set(election ? STEPS : []));
   const { draft, issues } = state;
@@ -132,9 +135,9 @@ function Editor({ election, template, office, partner }: EditorProps) {
     if (id === undefined) return;
     if (id !== null && wasDirty && issues.length === 0) announce(t('wizard.savedSaid'));
     // A template may be an election of only some members.
-    if (id !== null && election === null && template === null) await members.putOnRoll(id);
+    if (id !== null && election === null && template === null && !poll?.voters) await members.putOnRoll(id);
     // The first save gives the draft its own address.
-    if (id !== null && election === null) navigate(`/app/admin/${id}/edit?${queryOf(to, field)}`, { replace: true });
+    if (id !== null && election === null) navigate(`/app/admin/${id}/edit?${queryOf(to, field)}`, { replace: true, ...carrying(poll) });
     else navigate(addressOf(to, field));
   };
 

@@ -31,7 +31,7 @@ async function getLanguages(id: string): Promise<Map<string, string | undefined>
 }
 
 /** Returns all links, sorted by name. */
-async function getLinks(id: string): Promise<VotingLink[]> {
+export async function getLinks(id: string): Promise<VotingLink[]> {
   const links: VotingLink[] = [];
   let after: string | undefined;
   do {

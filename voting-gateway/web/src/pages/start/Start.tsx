@@ -109,7 +109,10 @@ function End({ progress }: { progress: Progress }): ReactElement {
   return (
     <Page title={t(count === 0 ? 'title' : 'titleOpen')} lead={t('lead', { count })} over={<StepLinks progress={progress} />}>
       <div className="row">
-        <ButtonLink to="/app/admin/new" variant="primary" large>
+        <ButtonLink to="/app/admin/poll" variant="primary" large>
+          {t('poll')}
+        </ButtonLink>
+        <ButtonLink to="/app/admin/new" large>
           {t('election')}
         </ButtonLink>
         <ButtonLink to="/app/admin" large>

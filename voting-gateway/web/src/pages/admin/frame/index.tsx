@@ -12,7 +12,7 @@ const Wizard = lazy(() => withTexts('start', () => import('../Wizard')));
 const NotInPractice = lazy(() => import('../../practice/NotInPractice'));
 
 /** The pages that make a new election or meeting. */
-const CREATING = ['/app/admin/new', '/app/admin/meetings/new', '/app/admin/meetings/:id/copy'];
+const CREATING = ['/app/admin/new', '/app/admin/poll', '/app/admin/meetings/new', '/app/admin/meetings/:id/copy'];
 
 const withNominations = (load: () => Promise<{ default: ComponentType }>): ComponentType =>
   lazy(() => withTexts('files', () => withTexts('nominate', () => withTexts('nominations', load))));
@@ -22,6 +22,7 @@ const PAGES: readonly [path: string, page: ComponentType][] = [
   ['/app/admin', lazy(() => withTexts('start', () => import('../today/Today')))],
   ['/app/admin/elections', lazy(() => import('../ElectionList'))],
   ['/app/admin/new', Wizard],
+  ['/app/admin/poll', lazy(() => import('../poll/Poll'))],
   ['/app/admin/meetings', lazy(() => import('../meetings/MeetingList'))],
   ['/app/admin/meetings/:id/:view?', lazy(() => withTexts('chair', () => withTexts('paper', () => import('../meetings'))))],
   ['/app/admin/:id', lazy(() => import('./OverviewTab'))],
@@ -30,6 +31,7 @@ const PAGES: readonly [path: string, page: ComponentType][] = [
   ['/app/admin/:id/nominations', withNominations(() => import('../nominations/Office'))],
   ['/app/admin/:id/nominations/letters', withNominations(() => import('../nominations/Letters'))],
   ['/app/admin/:id/voters', lazy(() => import('./VotersTab'))],
+  ['/app/admin/:id/links', lazy(() => import('../poll/Links'))],
   ['/app/admin/:id/letters', lazy(() => import('../../letters/Letters'))],
   ['/app/admin/:id/paper/:view?', lazy(() => withTexts('paper', () => import('../../paper/Paper')))],
   ['/app/admin/:id/mail', lazy(() => withTexts('mail', () => import('../../mail/Mail')))],

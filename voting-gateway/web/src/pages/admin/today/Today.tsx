@@ -29,9 +29,10 @@ export default function Today(): ReactNode {
       title={t('nav.today')}
       actions={
         <>
-          <ButtonLink to="/app/admin/new" variant="primary">
-            {t('admin.list.new')}
+          <ButtonLink to="/app/admin/poll" variant="primary">
+            {t('desk.poll.title')}
           </ButtonLink>
+          <ButtonLink to="/app/admin/new">{t('admin.list.new')}</ButtonLink>
           <ButtonLink to="/app/admin/meetings/new">{t('desk.meetings.new')}</ButtonLink>
         </>
       }

@@ -1,0 +1,27 @@
+//! A quick vote in one command.
+
+use crate::support::Person;
+use crate::support::server::Server;
+
+#[test]
+fn a_poll_prints_links_that_vote() {
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    let friends = secretary.write("friends.txt", "Ann\nBen\ncem@example.org\n");
+    let poll = ["poll", "Where do we eat?", "Pizza", "Sushi", "--voters", friends.as_str()];
+
+    let refused = secretary.run(&[&poll[..], &["--invite"]].concat());
+    assert_eq!(refused.stdout, "", "the server cannot send mail");
+    secretary.run(&poll[..4]).exits(2).says("--voters");
+
+    let printed = secretary.run(&poll).exits(0).says("is open, with 3 voters").stdout;
+    assert_eq!(printed.lines().count(), 3, "{printed}");
+    let link = printed.lines().find_map(|line| line.strip_suffix("  Ann")).unwrap();
+    Person::at(&server.url).run(&["vote", link, "--choice", "Pizza"]).exits(0).says("Your vote is recorded");
+    // The refused attempt has left no namesake.
+    secretary.run(&["elections", "close", "Where do we eat?"]).exits(0);
+
+    let pair = secretary.write("pair.txt", "Ann\nBen\n");
+    secretary.run(&["poll", "Tea?", "Yes", "No", "--voters", &pair]).exits(0).says("gives away how they voted");
+    server.stop();
+}

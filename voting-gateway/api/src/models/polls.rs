@@ -1,0 +1,91 @@
+//! A quick vote: one question, set up and opened by one request.
+
+use data_encoding::BASE64;
+use serde::{Deserialize, Serialize};
+
+/// A quick vote to start.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewPoll {
+    /// The question, which is also the election's title.
+    pub question: String,
+    /// The answers, of which each voter chooses one. Answers such as Yes and No need a simple majority, and a tie fails.
+    pub answers: Vec<String>,
+    /// Who votes.
+    pub voters: PollVoters,
+    /// Whether to mail the voters their links. Default: false.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub invite: Option<bool>,
+}
+
+impl NewPoll {
+    /// Creates a request that mails nobody.
+    #[must_use]
+    pub fn new(question: impl Into<String>, answers: impl IntoIterator<Item = impl Into<String>>, voters: PollVoters) -> Self {
+        Self { question: question.into(), answers: answers.into_iter().map(Into::into).collect(), voters, invite: None }
+    }
+}
+
+/// The voters of a quick vote. Give either `members` or `list`.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PollVoters {
+    /// Whether they are everybody on the member list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub members: Option<bool>,
+    /// A file in Base64: text with one name or email address on each line, or any list that an import reads.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub list: Option<String>,
+}
+
+impl PollVoters {
+    /// Everybody on the member list.
+    #[must_use]
+    pub const fn members() -> Self {
+        Self { members: Some(true), list: None }
+    }
+
+    /// The people in a file with these contents.
+    #[must_use]
+    pub fn listed(contents: &[u8]) -> Self {
+        Self { members: None, list: Some(BASE64.encode(contents)) }
+    }
+}
+
+/// What to know about the voters of a quick vote before it starts.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct PollPreview {
+    /// The number of voters.
+    pub voters: u64,
+    /// How many of them an invitation would be mailed to. It is 0 if the server cannot send mail.
+    pub by_mail: u64,
+    /// Whether they are so few that the result gives away their votes.
+    pub is_too_small: bool,
+    /// Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused.
+    pub needs_trustees: bool,
+    /// What was left out of the list or may be wrong with it, in English.
+    pub notes: Vec<String>,
+    /// A list with one person on each line, as a table that an import reads.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<String>,
+}
+
+/// A quick vote that has started.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct StartedPoll {
+    /// The id of its election.
+    pub election_id: String,
+    /// The number of voters.
+    pub voters: u64,
+    /// The number of the mailing with the invitations, if any are sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mailing: Option<u32>,
+}

@@ -1,0 +1,307 @@
+//! Routes for a quick vote: an ordinary election, taken through its steps by one request.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use poem::http::HeaderMap;
+use poem_openapi::payload::{Binary, Json};
+use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::full::{NewContest, NewElection};
+use voting_core::count::Ties;
+use voting_core::election::{CountMethodId, Phase};
+use voting_core::ids::ElectionId;
+
+use super::elections::ElectionsApi;
+use super::mail::address_of;
+use super::models::{MajorityRule, NewPoll, PollPreview, PollVoters, StartedPoll};
+use super::questions::default_contest;
+use super::sealing::name_partner;
+use super::upload::{VoterList, blocking, read_list};
+use crate::accounts::Role;
+use crate::audit::note_about;
+use crate::auth::caller::Caller;
+use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope};
+use crate::backup::announced::await_backup;
+use crate::codes::Code;
+use crate::demo;
+use crate::elections::preconditions::check_voters;
+use crate::idempotency::Key;
+use crate::mail::queue::Mailing;
+use crate::mail::template::Kind;
+use crate::problem::Problem;
+use crate::roll::columns::{ParsedList, PlainList, read_lines};
+use crate::roll::{List, Unlisted};
+use crate::state::GatewayState;
+
+/// With fewer voters, each can tell from the result how the other voted.
+const MIN_SECRET_VOTERS: u64 = 3;
+/// Maximum number of rows that the notes name as left out.
+const MAX_NOTED_ROWS: usize = 20;
+
+pub(crate) struct PollsApi(pub(super) GatewayState);
+
+/// A quick vote has started.
+#[derive(ApiResponse)]
+enum PollResponse {
+    /// Voting is open.
+    #[oai(status = 201)]
+    Started(Json<StartedPoll>),
+}
+
+/// The voters that a request names.
+struct Electorate {
+    list: List,
+    is_member_list: bool,
+    notes: Vec<String>,
+    table: Option<String>,
+}
+
+impl Electorate {
+    fn size(&self) -> u64 {
+        self.list.voters.len() as u64
+    }
+
+    fn with_address(&self) -> u64 {
+        self.list.voters.iter().filter(|voter| voter.email.is_some() || voter.label.contains('@')).count() as u64
+    }
+}
+
+#[OpenApi]
+impl PollsApi {
+    /// Start a quick vote
+    ///
+    /// For organisers and administrators. Creates a secret election with one question, for members only, and fills its roll,
+    /// publishes it and opens it. It stays open until it is closed. The server's partner guards it, if there is one; a server with
+    /// trustees of its own refuses it. `GET /elections/{id}/links` has the links. A program token needs the scopes `drafts`,
+    /// `rolls` and `run`, and `mail` to invite.
+    ///
+    /// If it fails before the election is published, the draft is deleted. A repetition with the same `Idempotency-Key` takes the
+    /// remaining steps.
+    #[oai(path = "/polls", method = "post", operation_id = "startPoll")]
+    async fn start(&self, headers: &HeaderMap, body: Json<NewPoll>) -> Result<PollResponse, Problem> {
+        let poll = body.0;
+        let invites = poll.invite == Some(true);
+        let caller = self.authorise(headers, invites).await?;
+        let electorate = self.electorate(headers, &poll.voters).await?;
+        if invites {
+            self.0.mail.current().await?.check_can_send()?;
+        }
+        let id = Box::pin(self.create(headers, &caller, &poll, electorate.size())).await?;
+        note_about(&format!("{id}: {} voters", electorate.size()));
+        if let Err(problem) = Box::pin(self.announce(headers, id, &electorate)).await {
+            self.discard(id).await;
+            return Err(problem);
+        }
+        let (_, election) = self.0.access.require_manager(headers, &id.to_string()).await?;
+        if election.phase() == Phase::Scheduled {
+            Box::pin(self.0.elections.open(&election)).await?;
+        }
+        let mut started = StartedPoll::default();
+        started.election_id = id.to_string();
+        started.voters = self.0.rolls.len(id).await?;
+        if invites && electorate.with_address() > 0 {
+            started.mailing = Some(self.invite(&caller, id).await?);
+            note_about(&format!("{id}: {} voters, invited by mail", started.voters));
+        }
+        Ok(PollResponse::Started(Json(started)))
+    }
+
+    /// Preview the voters of a quick vote
+    ///
+    /// For organisers and administrators. Refuses a list with invalid lines, as starting would. Changes nothing.
+    #[oai(path = "/polls/preview", method = "post", operation_id = "previewPoll")]
+    async fn preview(&self, headers: &HeaderMap, body: Json<PollVoters>) -> Result<Json<PollPreview>, Problem> {
+        self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        let electorate = self.electorate(headers, &body.0).await?;
+        let mut preview = PollPreview::default();
+        preview.voters = electorate.size();
+        if self.0.mail.can_send().await? {
+            preview.by_mail = electorate.with_address();
+        }
+        preview.is_too_small = electorate.size() < MIN_SECRET_VOTERS;
+        preview.needs_trustees = self.has_trustees() && !self.has_partner().await?;
+        preview.notes = electorate.notes;
+        preview.table = electorate.table;
+        if electorate.list.voters.iter().any(|voter| voter.weight.is_some_and(|weight| weight.to_string() != "1")) {
+            preview.notes.push("the voters have weights, and their votes count accordingly".to_owned());
+        }
+        Ok(Json(preview))
+    }
+}
+
+impl PollsApi {
+    /// Demands of the caller all that the single steps would. The middleware has asked only for the scope of the first.
+    async fn authorise(&self, headers: &HeaderMap, invites: bool) -> Result<Caller, Problem> {
+        let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        caller.check_confirmed()?;
+        if caller.is_program() {
+            let mut scopes = vec![TokenScope::Rolls, TokenScope::Run];
+            if invites {
+                scopes.push(TokenScope::Mail);
+            }
+            for scope in scopes {
+                REQUIRED_SCOPE.scope(Some(scope), Box::pin(self.0.access.signed_in(headers))).await?;
+            }
+        }
+        Ok(caller)
+    }
+
+    async fn has_partner(&self) -> Result<bool, Problem> {
+        Ok(self.0.partners.offer().await?.partner.is_some())
+    }
+
+    /// Whether the configuration names trustees for every election. Simulated ones guard nothing.
+    fn has_trustees(&self) -> bool {
+        let Some(trustees) = &self.0.config.trustees else { return false };
+        !(self.0.config.is_demo && demo::are_simulated(&self.0, trustees))
+    }
+
+    async fn electorate(&self, headers: &HeaderMap, voters: &PollVoters) -> Result<Electorate, Problem> {
+        let file = match (voters.members == Some(true), &voters.list) {
+            (true, None) => {
+                let list = self.0.members.voters(Vec::new()).await?;
+                return Ok(Electorate { list, is_member_list: true, notes: Vec::new(), table: None });
+            }
+            (false, Some(file)) => file,
+            _ => return Err(Problem::new(Code::InvalidRequest, "give either `members` or `list`")),
+        };
+        let bytes =
+            STANDARD.decode(file).map_err(|error| Problem::new(Code::InvalidRequest, format!("`list` is not Base64: {error}")))?;
+        let (plain, bytes) = blocking(move || (read_lines(&bytes), bytes)).await?;
+        let (people, notes, table) = match plain {
+            Some(PlainList { people, heading, table }) => {
+                let note = heading.map(|(line, text)| format!("line {line}, `{text}`, is taken for a heading"));
+                (people, Vec::from_iter(note), Some(table))
+            }
+            None => {
+                let (people, _) = read_list(&self.0, VoterList::File(Binary(bytes)), headers, None).await?;
+                blocking(move || {
+                    let notes = notes_on(&people);
+                    (people, notes, None)
+                })
+                .await?
+            }
+        };
+        if !people.issues.is_empty() {
+            return Err(people.refusal());
+        }
+        if people.list.voters.is_empty() {
+            return Err(Problem::new(Code::EmptyRoll, "the list names nobody"));
+        }
+        Ok(Electorate { list: people.list, is_member_list: false, notes, table })
+    }
+
+    /// Checks the election and creates its draft, unless an earlier attempt has.
+    async fn create(&self, headers: &HeaderMap, caller: &Caller, poll: &NewPoll, voters: u64) -> Result<ElectionId, Problem> {
+        let has_partner = self.has_partner().await?;
+        if self.has_trustees() && !has_partner {
+            let detail = "trustees guard this server's elections, and must make a key before voting opens: set it up step by step";
+            return Err(Problem::new(Code::InvalidRequest, detail));
+        }
+        let mut new = election_of(poll)?;
+        name_partner(&self.0, Some(has_partner), &mut new.secrecy, &mut new.sealing).await?;
+        let elections = ElectionsApi(self.0.clone());
+        let checked = |id: ElectionId| -> Result<_, Problem> {
+            let (charter, audiences) = elections.charter(id, new.clone(), None, &[])?;
+            check_voters(&charter.definition, voters)?;
+            Ok((charter, audiences))
+        };
+        let chain = self.0.monitor.least_busy_chain();
+        let id = match Key::of(headers)? {
+            None => self.0.rolls.keyring().new_id(chain)?,
+            Some(mut key) => loop {
+                let id = self.0.access.id_for_key(caller, &key, poll, chain, |id| checked(id).map(drop)).await?;
+                if !self.is_discarded(id) {
+                    break id;
+                }
+                key = key.successor();
+            },
+        };
+        if self.0.ledgers.chains().election(id).is_none() {
+            let (charter, audiences) = checked(id)?;
+            self.0.access.set_organiser(id, caller).await?;
+            self.0.access.hide_new(id).await?;
+            self.0.elections.create(charter, &audiences).await?;
+        }
+        Ok(id)
+    }
+
+    /// Fills the roll and publishes the election, as far as no earlier attempt has.
+    async fn announce(&self, headers: &HeaderMap, id: ElectionId, electorate: &Electorate) -> Result<(), Problem> {
+        let (_, election) = self.0.access.require_manager(headers, &id.to_string()).await?;
+        if election.was_announced() {
+            return Ok(());
+        }
+        if electorate.is_member_list {
+            self.0.rolls.fill(id, &electorate.list, Unlisted::Removed).await?;
+        } else {
+            self.0.rolls.enrol(id, &electorate.list).await?;
+        }
+        // Weights with decimals change the draft.
+        let (_, election) = self.0.access.require_manager(headers, &id.to_string()).await?;
+        self.0.elections.publish(&election, None).await?;
+        await_backup(&self.0, id).await;
+        Ok(())
+    }
+
+    /// Deletes the draft of a failed attempt. An election that was published after all stays, for a repetition to open.
+    async fn discard(&self, id: ElectionId) {
+        let Some(election) = self.0.ledgers.chains().election(id) else { return };
+        if let Err(problem) = Box::pin(self.0.elections.delete_draft(&election)).await {
+            tracing::warn!("the election {id} of a quick vote that failed was not deleted: {}", problem.detail());
+        }
+    }
+
+    fn is_discarded(&self, id: ElectionId) -> bool {
+        self.0.ledgers.chains().election(id).is_some_and(|found| found.phase() == Phase::Cancelled && !found.was_announced())
+    }
+
+    /// Queues the invitations once, and returns the mailing's number.
+    async fn invite(&self, caller: &Caller, id: ElectionId) -> Result<u32, Problem> {
+        let earlier = self.0.mail.mailings(id).await?;
+        if let Some(mailing) = earlier.iter().find(|mailing| mailing.kind == Kind::Invitation) {
+            return Ok(mailing.number);
+        }
+        let language = self.0.mail.mail_settings(id).await?.language;
+        let mailing = Mailing::new(Kind::Invitation, language, caller.account.name.clone(), address_of(caller), self.0.clock.now());
+        Ok(self.0.mail.start_mailing(id, mailing).await?.ok_or(Code::TooManyMailings)?.number)
+    }
+}
+
+/// Returns the request for the election. All that it leaves out has the API's default.
+fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
+    if poll.answers.len() < 2 {
+        return Err(Problem::new(Code::InvalidRequest, "a quick vote needs at least two answers"));
+    }
+    let title = poll.question.trim().to_owned();
+    let answers = poll.answers.iter().map(|answer| answer.trim().to_owned()).collect();
+    let usual = default_contest(title.clone(), CountMethodId::Plurality, answers);
+    let mut contest = NewContest::new(title.clone(), CountMethodId::Plurality, &usual.options);
+    // Only answers such as Yes and No fail on a tie.
+    if matches!(usual.thresholds.ties(), Ties::Fail) {
+        contest.majority = Some(MajorityRule::Simple);
+    }
+    let mut new = NewElection::default();
+    new.title = title;
+    new.contests = Some(vec![contest]);
+    Ok(new)
+}
+
+/// Says which rows of a table are not read as voters, and what may be wrong with the others.
+fn notes_on(table: &ParsedList) -> Vec<String> {
+    let mut notes = Vec::new();
+    notes.extend(table.headings().map(|line| format!("line {line} is taken for headings")));
+    notes.extend(table.findings().filter(|finding| finding.is_warning).map(|finding| finding.message));
+    let Some(ignored) = table.ignored() else { return notes };
+    let named = ignored.rows.len().min(MAX_NOTED_ROWS);
+    for row in ignored.rows.iter().take(named) {
+        notes.push(format!("line {}, `{}`, is left out: {}", row.row, row.text, row.message));
+    }
+    if ignored.row_count > named as u64 {
+        notes.push(format!("{} lines are left out in all", ignored.row_count));
+    }
+    if ignored.column_count > 0 {
+        let names: Vec<_> = ignored.columns.iter().map(|column| column.name.as_str()).collect();
+        notes.push(format!("these columns are not read: {}", names.join(", ")));
+    }
+    notes
+}

@@ -1,0 +1,108 @@
+//! A quick vote is an ordinary election that one request sets up and opens, or refuses without a trace.
+
+use serde_json::{Value, json};
+use voting_gateway::api::PollVoters;
+
+use crate::support::Gateway;
+use crate::support::site::{Site, text};
+
+fn poll(answers: &[&str], voters: &str) -> Value {
+    json!({"question": "Where do we eat?", "answers": answers, "voters": PollVoters::listed(voters.as_bytes())})
+}
+
+fn lunch() -> Value {
+    poll(&["Pizza", "Sushi"], "Ann\nben@example.org\nCem Kaya")
+}
+
+async fn elections(gateway: &Gateway, token: &str) -> usize {
+    gateway.get("/elections", Some(token)).await.1.as_array().unwrap().len()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_request_opens_a_secret_election_once() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let mut ids = Vec::new();
+    for _ in 0..2 {
+        let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "lunch");
+        let response = request.json(&lunch()).send().await.unwrap();
+        let status = response.status().as_u16();
+        let started: Value = response.json().await.unwrap();
+        assert_eq!((status, &started["voters"]), (201, &json!(3)), "{started}");
+        ids.push(text(&started["election_id"]));
+    }
+    assert_eq!(ids[0], ids[1]);
+    assert_eq!(elections(&gateway, &admin).await, 1);
+
+    let path = format!("/elections/{}", ids[0]);
+    let (_, election) = gateway.get(&path, Some(&admin)).await;
+    assert_eq!([&election["phase"], &election["timing"]], ["open", "officer"]);
+    assert_eq!([&election["title"], &election["contests"][0]["title"]], ["Where do we eat?"; 2]);
+    assert_eq!(election["contests"][0]["thresholds"]["majority"], "most-votes");
+    assert!(election["sealing"].is_object(), "{election}");
+    assert_ne!(gateway.get(&path, None).await.0, 200, "it is for members only");
+    let (_, page) = gateway.get(&format!("{path}/links"), Some(&admin)).await;
+    let mut labels: Vec<_> = page["links"].as_array().unwrap().iter().map(|link| text(&link["label"])).collect();
+    labels.sort();
+    assert_eq!(labels, ["Ann", "Cem Kaya", "ben@example.org"]);
+
+    let (_, motion) = gateway.post("/polls", Some(&admin), poll(&["Yes", "No"], "Ann\nBen\nCem")).await;
+    let (_, motion) = gateway.get(&format!("/elections/{}", text(&motion["election_id"])), Some(&admin)).await;
+    let thresholds = &motion["contests"][0]["thresholds"];
+    assert_eq!([&thresholds["majority"], &thresholds["ties"]], ["simple", "fail"]);
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_refusal_leaves_no_election() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let mut of_members = lunch();
+    of_members["voters"] = json!({"members": true});
+    // Only the announcement finds these weights too large.
+    let heavy = "Email,Weight\na@example.org,900000000\nb@example.org,900000000";
+    for (request, code) in [
+        (poll(&["Pizza"], "Ann"), "invalid_request"),
+        (poll(&["Pizza", "Pizza"], "Ann"), "invalid_definition"),
+        (poll(&["Pizza", "Sushi"], "Ann\nBen\nAnn"), "invalid_voters"),
+        (poll(&["Pizza", "Sushi"], "Ann, Ben, Cem"), "invalid_voters"),
+        (poll(&["Pizza", "Sushi"], "\n"), "empty_roll"),
+        (of_members, "no_members"),
+        (poll(&["Pizza", "Sushi"], heavy), "sealed_weight"),
+    ] {
+        assert_eq!(gateway.post("/polls", Some(&admin), request.clone()).await.1["code"], code, "{request}");
+        assert_eq!(elections(&gateway, &admin).await, 0, "{request}");
+    }
+    // The key of an attempt whose draft was deleted leads to the same refusal, and not to that draft.
+    for _ in 0..2 {
+        let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "heavy");
+        let problem: Value = request.json(&poll(&["Pizza", "Sushi"], heavy)).send().await.unwrap().json().await.unwrap();
+        assert_eq!(problem["code"], "sealed_weight");
+    }
+
+    let (_, preview) = gateway.post("/polls/preview", Some(&admin), json!(PollVoters::listed(b"Name\nAnn\nBen"))).await;
+    assert_eq!((&preview["voters"], &preview["is_too_small"]), (&json!(2), &json!(true)));
+    assert_eq!(preview["notes"], json!(["line 1, `Name`, is taken for a heading"]));
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_token_needs_the_scope_of_every_step() {
+    let site = Site::start().await;
+    let admin = site.login("admin").await;
+    site.add_passkey(&admin, 1).await;
+    let mut request = lunch();
+    request["invite"] = true.into();
+    let needed = ["drafts", "rolls", "run", "mail"];
+    for lacking in needed.into_iter().chain(["nothing"]) {
+        let scopes: Vec<_> = needed.into_iter().filter(|scope| *scope != lacking).collect();
+        let token = site.call("POST /account/tokens", &admin, json!({"name": lacking, "scopes": scopes, "days": 1})).await.unwrap();
+        let outcome = site.call("POST /polls", &text(&token["token"]), request.clone()).await;
+        if lacking == "nothing" {
+            assert!(outcome.unwrap()["mailing"].is_number());
+        } else {
+            assert_eq!(outcome.unwrap_err(), "scope_required", "{lacking}");
+        }
+    }
+    site.stop().await;
+}

@@ -1,0 +1,58 @@
+/** What starting a quick vote would do with its voters, or why it cannot. */
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { problemFrom } from 'voting-sdk/api/problem';
+import { Notice } from '../../../ui/Notice';
+import { AdminProblem } from '../AdminProblem';
+import type { Preview } from './service';
+
+/** The most invalid lines that are listed. */
+const LISTED_MAX = 10;
+
+export function Outlook({ preview }: { preview: Preview }): ReactNode {
+  const t = useTranslations('desk.poll');
+  const { voters, by_mail: mailed, notes } = preview;
+  if (preview.needs_trustees) {
+    return (
+      <Notice tone="warning" title={t('trustees')}>
+        <p>{t('trusteesBody')}</p>
+      </Notice>
+    );
+  }
+  return (
+    <>
+      <p>{t(mailed === 0 ? 'byHand' : mailed === voters ? 'byMail' : 'byBoth', { voters, mailed, rest: voters - mailed })}</p>
+      {preview.is_too_small && (
+        <Notice tone="warning" title={t('few')}>
+          <p>{t('fewBody', { voters })}</p>
+        </Notice>
+      )}
+      {notes.length > 0 && (
+        <Notice title={t('notes')}>
+          <Lines lines={notes} />
+        </Notice>
+      )}
+    </>
+  );
+}
+
+export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () => void }): ReactNode {
+  const t = useTranslations('desk.poll');
+  const { lines } = problemFrom(error);
+  if (lines.length === 0) return <AdminProblem error={error} onRetry={onRetry} />;
+  return (
+    <Notice tone="danger" title={t('invalid')}>
+      <p>{t('invalidBody')}</p>
+      <Lines lines={lines.slice(0, LISTED_MAX).map(({ line, message }) => `Line ${line}: ${message}`)} />
+    </Notice>
+  );
+}
+
+/** The gateway's own words. */
+function Lines({ lines }: { lines: string[] }): ReactNode {
+  return [...new Set(lines)].map((line) => (
+    <p key={line} lang="en">
+      {line}
+    </p>
+  ));
+}

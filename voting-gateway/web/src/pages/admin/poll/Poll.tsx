@@ -1,0 +1,135 @@
+/** A quick vote on one screen: the question, its answers, who votes, and Start. */
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type FormEvent, type ReactNode, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { useLocation } from 'wouter';
+import '../../../styles/vote.css';
+import { memberSummaryQuery } from '../../../services/members';
+import { Button } from '../../../ui/Button';
+import { Field } from '../../../ui/Field';
+import { LoadedPage } from '../../../ui/Loaded';
+import { Page } from '../../../ui/Page';
+import { AdminProblem } from '../AdminProblem';
+import { ChoiceField, TextArea } from '../fields';
+import { useDebounced } from '../useDebounced';
+import { carrying } from './handOver';
+import { Outlook, VotersProblem } from './Outlook';
+import { previewQuery, startPoll } from './service';
+
+export default function Poll(): ReactNode {
+  const t = useTranslations('desk.poll');
+  const members = useQuery(memberSummaryQuery);
+  return (
+    <LoadedPage query={members} title={t('title')}>
+      {({ total }) => <Form members={total} />}
+    </LoadedPage>
+  );
+}
+
+function Form({ members }: { members: number }): ReactNode {
+  const t = useTranslations('desk.poll');
+  const [, navigate] = useLocation();
+  const queries = useQueryClient();
+  const [question, setQuestion] = useState('');
+  const [typed, setTyped] = useState(['', '']);
+  const [who, setWho] = useState<'members' | 'list'>(members > 0 ? 'members' : 'list');
+  const [list, setList] = useState('');
+  const [wasTried, setTried] = useState(false);
+
+  const answers = typed.map((answer) => answer.trim()).filter((answer) => answer !== '');
+  const voters = who === 'members' ? null : list;
+  const hasVoters = voters === null || voters.trim() !== '';
+  const settled = useDebounced(list);
+  const isSettled = voters === null || settled === list;
+  const preview = useQuery({ ...previewQuery(voters), enabled: hasVoters && isSettled });
+
+  const start = useMutation({
+    mutationFn: (invite: boolean) => startPoll(question.trim(), answers, voters, invite),
+    onSuccess: ({ election_id: id }) => {
+      void queries.invalidateQueries({ queryKey: ['elections'] });
+      navigate(`/app/admin/${id}/links`);
+    },
+  });
+
+  const faults = {
+    question: question.trim() === '' ? t('noQuestion') : undefined,
+    answers: answers.length < 2 ? t('fewAnswers') : undefined,
+    voters: hasVoters ? undefined : t('noVoters'),
+  };
+  const shown: Partial<typeof faults> = wasTried ? faults : {};
+  const isChecking = hasVoters && preview.isPending;
+
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    setTried(true);
+    if (faults.question) return document.getElementById('poll-question')?.focus();
+    if (faults.answers) return document.getElementById(`poll-answer-${typed.findIndex((answer) => answer.trim() === '')}`)?.focus();
+    if (faults.voters) return document.getElementById('poll-voters')?.focus();
+    // Nothing starts before the organiser could read who gets an email.
+    if (!preview.data || preview.data.needs_trustees) return document.getElementById('poll-outlook')?.focus();
+    if (!start.isPending) start.mutate(preview.data.by_mail > 0);
+  };
+
+  const setAnswer = (place: number, answer: string): void => {
+    const next = typed.map((before, at) => (at === place ? answer : before));
+    // There is always room for one more.
+    setTyped(next.every((one) => one.trim() !== '') ? [...next, ''] : next);
+  };
+
+  const toEditor = async (): Promise<void> => {
+    // The editor reads tables. It gets a list with faults as it was typed, and points them out.
+    const read = voters !== null && hasVoters ? await queries.fetchQuery(previewQuery(voters)).catch(() => undefined) : undefined;
+    navigate('/app/admin/new', carrying({ question, answers, voters: read?.table ?? voters }));
+  };
+
+  return (
+    <Page title={t('title')} lead={t('lead')}>
+      <form className="stack" noValidate onSubmit={submit}>
+        <div className="halves">
+          <div className="stack">
+            <Field id="poll-question" label={t('question')} error={shown.question} value={question} onChange={({ target }) => setQuestion(target.value)} autoComplete="off" />
+            {typed.map((answer, place) => (
+              <Field
+                // biome-ignore lint/suspicious/noArrayIndexKey: answers are never moved or removed
+                key={place}
+                id={`poll-answer-${place}`}
+                label={t(place < 2 ? 'answer' : 'furtherAnswer', { number: place + 1 })}
+                error={place < 2 && answer.trim() === '' ? shown.answers : undefined}
+                value={answer}
+                onChange={({ target }) => setAnswer(place, target.value)}
+                autoComplete="off"
+              />
+            ))}
+          </div>
+          <div className="stack">
+            {members > 0 && (
+              <ChoiceField
+                legend={t('who')}
+                value={who}
+                choices={[
+                  { value: 'members', name: t('members'), hint: t('membersHint', { count: members }) },
+                  { value: 'list', name: t('others'), hint: t('othersHint') },
+                ]}
+                onChange={setWho}
+              />
+            )}
+            {who === 'list' && (
+              <TextArea id="poll-voters" label={t(members > 0 ? 'list' : 'who')} hint={t('listHint')} error={shown.voters} rows={5} value={list} onChange={setList} />
+            )}
+            <div id="poll-outlook" className="stack-tight" tabIndex={-1} aria-live="polite">
+              {preview.data && <Outlook preview={preview.data} />}
+              {preview.error && <VotersProblem error={preview.error} onRetry={() => void preview.refetch()} />}
+            </div>
+          </div>
+        </div>
+        {start.error && <AdminProblem error={start.error} />}
+        <div className="row">
+          <Button type="submit" variant="primary" large busy={start.isPending || isChecking}>
+            {t('start')}
+          </Button>
+          <Button onClick={() => void toEditor()}>{t('more')}</Button>
+        </div>
+      </form>
+    </Page>
+  );
+}

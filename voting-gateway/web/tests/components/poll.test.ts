@@ -1,0 +1,38 @@
+// A quick vote on one screen.
+import { beforeEach, expect, it } from 'vitest';
+import { allByLabel, allByRole, arrivesAt, draftId, eventually, field, fill, find, press, sees, signIn, stored, tick, toStep, visit } from './kit';
+
+beforeEach(() => signIn('admin'));
+
+async function ask(question: string, answers: [string, string], voters: string): Promise<void> {
+  await visit('/app/admin/poll');
+  await fill('Question', question);
+  await fill('Answer 1', answers[0]);
+  await fill('Answer 2', answers[1]);
+  // Other tests may have left a member list.
+  const hasMembers = allByRole('radio').length > 0;
+  if (hasMembers) await tick(/^Other people/);
+  await fill(hasMembers ? 'Voters' : 'Who votes?', voters);
+}
+
+it('says who gets an email, and then shows only the other links', async () => {
+  await ask('Lunch or dinner?', ['Lunch', 'Dinner'], 'Ann\nben@example.org');
+  await sees(/^1 voter gets their link by email/);
+  await sees(/the result gives away how they voted/);
+  await press('Start');
+  await arrivesAt(/\/links$/);
+  expect((await field('Ann')).value).toMatch(/\/vote\/\w+#/);
+  expect(allByLabel('ben@example.org')).toEqual([]);
+  await find('button', 'Close voting');
+});
+
+it('takes the question, the answers and the voters to the editor', async () => {
+  await ask('Shall we buy a boat?', ['Yes', 'No'], 'Ann\nBen\ncem@example.org');
+  await press('More settings');
+  await eventually(async () => expect((await field('Title')).value).toBe('Shall we buy a boat?'));
+  await toStep('Voters');
+  const election = await stored(await draftId());
+  expect(election).toMatchObject({ timing: 'officer', roll_size: 0 });
+  expect(election.contests).toMatchObject([{ title: 'Shall we buy a boat?', options: [{ name: 'Yes' }, { name: 'No' }], thresholds: { majority: 'simple' } }]);
+  await find('button', /3 voters/);
+});
