@@ -20,6 +20,8 @@ fn a_poll_prints_links_that_vote() {
     Person::at(&server.url).run(&["vote", link, "--choice", "Pizza"]).exits(0).says("Your vote is recorded");
     // The refused attempt has left no namesake.
     secretary.run(&["elections", "close", "Where do we eat?"]).exits(0);
+    secretary.run(&["elections", "publish-result", "Where do we eat?"]).exits(0);
+    secretary.run(&["elections", "results", "Where do we eat?"]).exits(0).says("Most votes: Pizza");
 
     let pair = secretary.write("pair.txt", "Ann\nBen\n");
     secretary.run(&["poll", "Tea?", "Yes", "No", "--voters", &pair]).exits(0).says("gives away how they voted");

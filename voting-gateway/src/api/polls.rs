@@ -275,11 +275,14 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
     let title = poll.question.trim().to_owned();
     let answers = poll.answers.iter().map(|answer| answer.trim().to_owned()).collect();
     let usual = default_contest(title.clone(), CountMethodId::Plurality, answers);
-    let mut contest = NewContest::new(title.clone(), CountMethodId::Plurality, &usual.options);
-    // Only answers such as Yes and No fail on a tie.
-    if matches!(usual.thresholds.ties(), Ties::Fail) {
-        contest.majority = Some(MajorityRule::Simple);
-    }
+    // By default, only answers such as Yes and No fail on a tie.
+    let contest = if matches!(usual.thresholds.ties(), Ties::Fail) {
+        let mut motion = NewContest::new(title.clone(), CountMethodId::Plurality, &usual.options);
+        motion.majority = Some(MajorityRule::Simple);
+        motion
+    } else {
+        NewContest::poll(title.clone(), &usual.options)
+    };
     let mut new = NewElection::default();
     new.title = title;
     new.contests = Some(vec![contest]);

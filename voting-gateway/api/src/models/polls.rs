@@ -11,7 +11,8 @@ use serde::{Deserialize, Serialize};
 pub struct NewPoll {
     /// The question, which is also the election's title.
     pub question: String,
-    /// The answers, of which each voter chooses one. Answers such as Yes and No need a simple majority, and a tie fails.
+    /// The answers, of which each voter chooses one. A tie decides nothing. Answers such as Yes and No make a motion, which needs a
+    /// simple majority.
     pub answers: Vec<String>,
     /// Who votes.
     pub voters: PollVoters,

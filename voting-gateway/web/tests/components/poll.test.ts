@@ -36,3 +36,11 @@ it('takes the question, the answers and the voters to the editor', async () => {
   expect(election.contests).toMatchObject([{ title: 'Shall we buy a boat?', options: [{ name: 'Yes' }, { name: 'No' }], thresholds: { majority: 'simple' } }]);
   await find('button', /3 voters/);
 });
+
+it('keeps a choice between answers a poll in the editor', async () => {
+  await ask('Where to?', ['Coast', 'Hills'], 'Ann');
+  await press('More settings');
+  await eventually(async () => expect((await field('Title')).value).toBe('Where to?'));
+  await toStep('Dates');
+  expect((await stored(await draftId())).contests[0]?.thresholds).toMatchObject({ ties: 'fail', quorum_of: 'weight' });
+});

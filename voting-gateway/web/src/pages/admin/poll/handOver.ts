@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { isMotion } from '../../elections/answers';
 import { asKind, newOption, newQuestion } from '../draft';
+import type { QuestionDraft } from '../model';
 import { NEVER } from '../moment';
 import type { DraftState } from '../useDraft';
 import type { Voters } from './service';
@@ -26,7 +27,9 @@ export function useHandedOver({ saved, change }: DraftState): HandedOver | undef
     const options = answers.map((name) => ({ ...newOption(), name }));
     while (options.length < 2) options.push(newOption());
     const question = { ...newQuestion(), title, options };
-    change({ title, timing: 'officer', opens: NEVER, closes: NEVER, questions: [isMotion(answers) ? asKind(question, 'motion', answers) : question] });
+    // These two settings mark a poll, whose result elects nobody.
+    const asked: QuestionDraft = isMotion(answers) ? asKind(question, 'motion', answers) : { ...question, ties: 'fail', quorumOf: 'weight' };
+    change({ title, timing: 'officer', opens: NEVER, closes: NEVER, questions: [asked] });
   }, [poll, isPending, change]);
   return poll;
 }
