@@ -1,6 +1,22 @@
 // A quick vote on one screen.
 import { beforeEach, expect, it } from 'vitest';
-import { allByLabel, allByRole, arrivesAt, draftId, eventually, field, fill, find, press, sees, signIn, stored, tick, toStep, visit } from './kit';
+import {
+  allByLabel,
+  allByRole,
+  arrivesAt,
+  draftId,
+  eventually,
+  field,
+  fill,
+  find,
+  press,
+  sees,
+  signIn,
+  stored,
+  tick,
+  toStep,
+  visit,
+} from './kit';
 
 beforeEach(() => signIn('admin'));
 
@@ -10,7 +26,7 @@ async function ask(question: string, answers: [string, string], voters: string):
   await fill('Answer 1', answers[0]);
   await fill('Answer 2', answers[1]);
   // Other tests may have left a member list.
-  const hasMembers = allByRole('radio').length > 0;
+  const hasMembers = allByRole('radio', /^Other people/).length > 0;
   if (hasMembers) await tick(/^Other people/);
   await fill(hasMembers ? 'Voters' : 'Who votes?', voters);
 }
@@ -33,7 +49,9 @@ it('takes the question, the answers and the voters to the editor', async () => {
   await toStep('Voters');
   const election = await stored(await draftId());
   expect(election).toMatchObject({ timing: 'officer', roll_size: 0 });
-  expect(election.contests).toMatchObject([{ title: 'Shall we buy a boat?', options: [{ name: 'Yes' }, { name: 'No' }], thresholds: { majority: 'simple' } }]);
+  expect(election.contests).toMatchObject([
+    { title: 'Shall we buy a boat?', options: [{ name: 'Yes' }, { name: 'No' }], thresholds: { majority: 'simple' } },
+  ]);
   await find('button', /3 voters/);
 });
 

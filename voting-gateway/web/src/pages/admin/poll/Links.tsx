@@ -52,7 +52,12 @@ function Started({ id }: { id: string }): ReactNode {
 function HandOut({ id, isMailed }: { id: string; isMailed: boolean }): ReactNode {
   const t = useTranslations('desk.poll');
   // Each listing is in the audit log, so it is fetched once a visit.
-  const query = useQuery({ queryKey: ['poll-links', id], queryFn: confirmedAtFirst(() => getLinks(id)), staleTime: Infinity, gcTime: 0 });
+  const query = useQuery({
+    queryKey: ['poll-links', id],
+    queryFn: confirmedAtFirst(() => getLinks(id)),
+    staleTime: Infinity,
+    gcTime: 0,
+  });
   const nameOf = ({ name, label }: VotingLink): string => (name === '' || name === label ? label : `${name} (${label})`);
   const urlOf = ({ url, code }: VotingLink): string => url ?? `${HOME}/vote/${id}#${code}`;
   return (

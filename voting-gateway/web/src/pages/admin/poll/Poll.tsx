@@ -59,15 +59,21 @@ function Form({ members }: { members: number }): ReactNode {
   const shown: Partial<typeof faults> = wasTried ? faults : {};
   const isChecking = hasVoters && preview.isPending;
 
+  /** Returns the id of what keeps the vote from starting. */
+  const obstacle = (): string | undefined => {
+    if (faults.question) return 'poll-question';
+    if (faults.answers) return `poll-answer-${typed.findIndex((answer) => answer.trim() === '')}`;
+    if (faults.voters) return 'poll-voters';
+    // Nothing starts before the organiser could read who gets an email.
+    return !preview.data || preview.data.needs_trustees ? 'poll-outlook' : undefined;
+  };
+
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     setTried(true);
-    if (faults.question) return document.getElementById('poll-question')?.focus();
-    if (faults.answers) return document.getElementById(`poll-answer-${typed.findIndex((answer) => answer.trim() === '')}`)?.focus();
-    if (faults.voters) return document.getElementById('poll-voters')?.focus();
-    // Nothing starts before the organiser could read who gets an email.
-    if (!preview.data || preview.data.needs_trustees) return document.getElementById('poll-outlook')?.focus();
-    if (!start.isPending) start.mutate(preview.data.by_mail > 0);
+    const id = obstacle();
+    if (id !== undefined) document.getElementById(id)?.focus();
+    else if (preview.data && !start.isPending) start.mutate(preview.data.by_mail > 0);
   };
 
   const setAnswer = (place: number, answer: string): void => {
@@ -87,7 +93,14 @@ function Form({ members }: { members: number }): ReactNode {
       <form className="stack" noValidate onSubmit={submit}>
         <div className="halves">
           <div className="stack">
-            <Field id="poll-question" label={t('question')} error={shown.question} value={question} onChange={({ target }) => setQuestion(target.value)} autoComplete="off" />
+            <Field
+              id="poll-question"
+              label={t('question')}
+              error={shown.question}
+              value={question}
+              onChange={({ target }) => setQuestion(target.value)}
+              autoComplete="off"
+            />
             {typed.map((answer, place) => (
               <Field
                 // biome-ignore lint/suspicious/noArrayIndexKey: answers are never moved or removed
@@ -114,7 +127,15 @@ function Form({ members }: { members: number }): ReactNode {
               />
             )}
             {who === 'list' && (
-              <TextArea id="poll-voters" label={t(members > 0 ? 'list' : 'who')} hint={t('listHint')} error={shown.voters} rows={5} value={list} onChange={setList} />
+              <TextArea
+                id="poll-voters"
+                label={t(members > 0 ? 'list' : 'who')}
+                hint={t('listHint')}
+                error={shown.voters}
+                rows={5}
+                value={list}
+                onChange={setList}
+              />
             )}
             <div id="poll-outlook" className="stack-tight" tabIndex={-1} aria-live="polite">
               {preview.data && <Outlook preview={preview.data} />}

@@ -28,7 +28,9 @@ export function useHandedOver({ saved, change }: DraftState): HandedOver | undef
     while (options.length < 2) options.push(newOption());
     const question = { ...newQuestion(), title, options };
     // These two settings mark a poll, whose result elects nobody.
-    const asked: QuestionDraft = isMotion(answers) ? asKind(question, 'motion', answers) : { ...question, ties: 'fail', quorumOf: 'weight' };
+    const asked: QuestionDraft = isMotion(answers)
+      ? asKind(question, 'motion', answers)
+      : { ...question, ties: 'fail', quorumOf: 'weight' };
     change({ title, timing: 'officer', opens: NEVER, closes: NEVER, questions: [asked] });
   }, [poll, isPending, change]);
   return poll;
