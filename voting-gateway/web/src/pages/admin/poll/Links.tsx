@@ -1,4 +1,4 @@
-/** The screen after a quick vote has started: the links that no email carries. The frame has the button that closes the vote. */
+/** The screen after a quick vote has started: the links that no email carries, and the way to close it. */
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
@@ -11,6 +11,7 @@ import { Field } from '../../../ui/Field';
 import { Loaded } from '../../../ui/Loaded';
 import { getLinks, needsLetter } from '../../letters/service';
 import { mailingsQuery } from '../../mail/service';
+import { ActButton } from '../ActButton';
 import { ElectionFrame } from '../frame/ElectionFrame';
 
 /** The most links that are shown one by one. */
@@ -19,7 +20,7 @@ const SHOWN_MAX = 100;
 export default function Links(): ReactNode {
   const { id = '' } = useParams();
   return (
-    <ElectionFrame id={id} tab="voters">
+    <ElectionFrame id={id} tab="voters" hasOwnAction>
       {({ phase }) => (phase === 'open' ? <Started id={id} /> : <Redirect to={`/app/admin/${id}`} replace />)}
     </ElectionFrame>
   );
@@ -35,13 +36,16 @@ function Started({ id }: { id: string }): ReactNode {
         return (
           <div className="stack">
             <h2>{t('started')}</h2>
-            <p>{t('closing')}</p>
             {isMailed && (
               <p>
                 {t('mailed')} <Link href={`/app/admin/${id}/mail`}>{t('toMail')}</Link>
               </p>
             )}
             {(!isMailed || unreached > 0) && <HandOut id={id} isMailed={isMailed} />}
+            <p>{t('closing')}</p>
+            <div>
+              <ActButton act="close" variant="secondary" />
+            </div>
           </div>
         );
       }}
