@@ -184,6 +184,7 @@ const TABLE: &[Row] = &[
     ("setMinutesText", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("getHelpers", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("setHelpers", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"helpers": ["nobody@example.com"]})),
+    ("checkAnnouncement", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("listAudiences", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("listVoters", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("addVoters", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"voters": []})),

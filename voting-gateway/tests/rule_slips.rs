@@ -57,7 +57,7 @@ async fn labels_that_no_rule_needs_are_named_and_not_stored() {
     assert_eq!(read["unused_columns"], json!(["phone"]), "{read}");
     assert!(read["table_notes"][0].as_str().unwrap().contains("rows that repeat the headings are not read"), "{read}");
     for (label, name) in [("born", "Ada"), ("gender=man", "Bob")] {
-        let caution = format!("No rule needs the label “{label}”, so it will not be published. It was entered for {name}.");
+        let caution = format!("No rule needs the label “{label}”, so it is left out when you save. It was entered for {name}.");
         assert!(read["cautions"].as_array().unwrap().contains(&json!(caution)), "{read}");
     }
 

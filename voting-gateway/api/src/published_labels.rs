@@ -1,10 +1,12 @@
 //! Decides which of the candidates' labels a question publishes: those that its count can depend on.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use voting_core::count::bylaws::{Bylaws, Labelled, Limit, TieStep};
 use voting_core::formats::rules::drop_unused_labels;
 use voting_core::text::{join_with_and, tidied};
+
+use crate::EarlierLabel;
 
 /// The most values that a note lists.
 const MAX_LISTED: usize = 10;
@@ -38,6 +40,7 @@ pub fn drop_unneeded(bylaws: &mut Bylaws, options: &[String]) -> BTreeMap<String
 }
 
 /// Returns a sentence that names the values for which no seat is reserved. One of them may be a misspelling that costs somebody theirs.
+/// It does not call them unpublished, because an earlier version of the draft may have them.
 #[must_use]
 pub fn note_on_unselected_values(bylaws: &Bylaws) -> Option<String> {
     let mut tags = Vec::new();
@@ -53,8 +56,8 @@ pub fn note_on_unselected_values(bylaws: &Bylaws) -> Option<String> {
     }
     match tags.as_slice() {
         [] => None,
-        [tag] => Some(format!("no seat is reserved for {tag}, so that label is not published")),
-        _ => Some(format!("no seat is reserved for {}, so those labels are not published", join_with_and(&tags))),
+        [tag] => Some(format!("no seat is reserved for {tag}, so that label is left out")),
+        _ => Some(format!("no seat is reserved for {}, so those labels are left out", join_with_and(&tags))),
     }
 }
 
@@ -79,7 +82,31 @@ fn has_other_use(bylaws: &Bylaws, label: &str) -> bool {
 /// Compares labels or values whatever their capitals. A file's spellings are unified only when it meets its options.
 #[must_use]
 pub fn is_same(one: &str, other: &str) -> bool {
-    tidied(one).to_lowercase() == tidied(other).to_lowercase()
+    folded(one) == folded(other)
+}
+
+fn folded(text: &str) -> String {
+    tidied(text).to_lowercase()
+}
+
+/// Returns the labels that candidates had under the `earlier` bylaws, and do not have with the same value under the `current` ones.
+#[must_use]
+pub fn lost_labels(earlier: &[Bylaws], current: &[Bylaws]) -> Vec<EarlierLabel> {
+    let mut kept = BTreeSet::new();
+    for candidate in current.iter().flat_map(|bylaws| &bylaws.candidates) {
+        for (label, value) in &candidate.labels {
+            kept.insert([folded(&candidate.name), folded(label), folded(value)]);
+        }
+    }
+    let mut lost: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for candidate in earlier.iter().flat_map(|bylaws| &bylaws.candidates) {
+        for (label, value) in &candidate.labels {
+            if !kept.contains(&[folded(&candidate.name), folded(label), folded(value)]) {
+                lost.entry(label.clone()).or_default().insert(candidate.name.clone());
+            }
+        }
+    }
+    lost.into_iter().map(|(label, names)| EarlierLabel { label, names: names.into_iter().collect() }).collect()
 }
 
 #[cfg(test)]
@@ -104,11 +131,21 @@ mod tests {
     fn a_reserved_seat_labels_only_those_who_stand_for_it() {
         let mut bylaws = with_reserved_seat();
         let note = note_on_unselected_values(&bylaws);
-        assert_eq!(note.as_deref(), Some("no seat is reserved for `gender=man`, so that label is not published"));
+        assert_eq!(note.as_deref(), Some("no seat is reserved for `gender=man`, so that label is left out"));
         let dropped = drop_unneeded(&mut bylaws, &options());
         assert_eq!(format!("{dropped:?}"), r#"{"born": ["Ada"], "gender=man": ["Bob"]}"#);
         assert_eq!(bylaws.candidates, [Labelled::new("Ada").with("gender", "woman")]);
         assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
+    }
+
+    #[test]
+    fn a_label_is_lost_if_it_is_gone_or_has_another_value() {
+        let mut current = Bylaws::default();
+        current.candidates.push(Labelled::new("Ada").with("Gender", "Woman"));
+        current.candidates.push(Labelled::new("Bob").with("gender", "other"));
+        let lost = lost_labels(&[with_reserved_seat(), with_reserved_seat()], &[current]);
+        let lost: Vec<_> = lost.iter().map(|one| format!("{}: {}", one.label, one.names.join(", "))).collect();
+        assert_eq!(lost, ["born: Ada", "gender: Bob"]);
     }
 
     #[test]

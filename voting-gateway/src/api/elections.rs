@@ -11,7 +11,7 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest, NewElection};
 use voting_api::motions::put_in_order;
-use voting_api::{SecrecyWarning, ServerReason, VotingStatus};
+use voting_api::{AnnouncementCheck, SecrecyWarning, ServerReason, VotingStatus};
 use voting_core::codec::Canonical as _;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::crypto::PublicKey;
@@ -260,6 +260,22 @@ impl ElectionsApi {
             })
         });
         Ok(Json(candidates.collect()))
+    }
+
+    /// Check a draft before announcing it
+    ///
+    /// For those who run the election. Changes nothing. Names the labels that only earlier versions of the draft have, and that its
+    /// bundle would publish. Fails with `wrong_phase` once the election is announced.
+    #[oai(path = "/elections/:id/announcement", method = "get", operation_id = "checkAnnouncement")]
+    async fn check_announcement(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<AnnouncementCheck>, Problem> {
+        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        refuse_vote(&election)?;
+        if !matches!(election.phase(), Phase::Draft | Phase::Ready) {
+            return Err(Problem::new(Code::WrongPhase, "the election is no longer a draft"));
+        }
+        let mut check = AnnouncementCheck::default();
+        check.earlier_labels = self.0.elections.earlier_labels(&election).await?;
+        Ok(Json(check))
     }
 
     /// Publish an election

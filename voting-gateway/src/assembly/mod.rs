@@ -5,6 +5,8 @@
 //!   ▲ code, or a file        in this process, or followed               listener, duties under a lease, backups
 //! ```
 
+#[cfg(test)]
+mod announcement_tests;
 mod authorities;
 mod builder;
 mod clock;

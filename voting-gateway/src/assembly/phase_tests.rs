@@ -61,6 +61,10 @@ async fn a_draft_from_an_earlier_release_is_announced_without_the_labels_that_no
     let stored = now().charter().with_bylaws(vec![bylaws]);
     state.ledgers.act_if(election.id(), stored.into_act(), &|_| Ok(())).await.unwrap();
 
+    let lost = election.check_announcement().await.unwrap().earlier_labels;
+    let lost: Vec<_> = lost.iter().map(|one| format!("{}: {}", one.label, one.names.join(", "))).collect();
+    assert_eq!(lost, ["gender: Bob", "phone: Ada"], "the bundle will have the stored version too");
+
     let seen = now();
     assert!(state.elections.publish(&seen, Some(Digest::ZERO)).await.is_err());
     assert_eq!(now().terms().bylaws(0).candidates.len(), 2, "a stale request changes nothing");

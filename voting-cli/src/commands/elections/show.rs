@@ -1,8 +1,8 @@
 //! `voting elections show`: prints an election.
 
-use voting_client::api::published_labels::drop_unneeded;
 use voting_client::office::Election;
 use voting_core::election::{CountMethodId, Order, Phase};
+use voting_core::text::join_with_and;
 use voting_gateway::api::{
     AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, Scale, VotingStatus, WithdrawalModel,
 };
@@ -98,18 +98,26 @@ pub(super) fn note_single_votes(election: &ParsedElection, out: &Output) {
 /// Warns of own rules that are valid, but may not do what their author means.
 pub(super) fn warn_of_rules(election: &ParsedElection, out: &Output) {
     for (contest, shown) in election.contests.iter().zip(&election.full.contests) {
-        let mut bylaws = shown.bylaws().unwrap_or_default();
+        let bylaws = shown.bylaws().unwrap_or_default();
         for caution in bylaws.cautions(contest) {
             out.warn(format!("{}: {caution}", contest.title));
         }
-        // Only a draft from an earlier release has any.
-        for label in drop_unneeded(&mut bylaws, &[]).into_keys() {
-            out.warn(format!(
-                "{}: no rule needs the label `{label}`, so the ballot leaves it out. It stays in the draft's earlier versions, \
-                 which anyone who exports the election can read. To avoid that, announce a new draft instead",
-                contest.title
-            ));
-        }
+    }
+}
+
+/// Warns of labels that the ballot no longer has, and that announcing a draft would publish all the same.
+pub(super) async fn warn_of_earlier_labels(handle: &Election, election: &ParsedElection, out: &Output) {
+    if !matches!(election.phase, Phase::Draft | Phase::Ready) {
+        return;
+    }
+    let Some(check) = out.checked("the draft's earlier versions for labels", handle.check_announcement().await) else { return };
+    for earlier in check.earlier_labels {
+        out.warn(format!(
+            "an earlier version of this draft has the label `{}` for {}. Once it is announced, anyone who exports the election can \
+             read that. To avoid it, create the draft afresh and announce that one instead",
+            earlier.label,
+            join_with_and(&earlier.names)
+        ));
     }
 }
 

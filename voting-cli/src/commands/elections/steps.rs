@@ -186,6 +186,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         crate::link_advice::warn_of_addresses(&handle, &context.out).await;
         super::create::warn_of_past_start(&draft.election, &context.out);
         super::show::warn_of_rules(&draft.election, &context.out);
+        super::show::warn_of_earlier_labels(&handle, &draft.election, &context.out).await;
         client.warn_of_counting_rules(id, &context.out).await;
         super::show::note_single_votes(&draft.election, &context.out);
         note_what_striking_takes(&draft.election, &context.out);

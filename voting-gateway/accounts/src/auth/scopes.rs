@@ -27,6 +27,7 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
             TokenScope::Mail
         }
         "getTrusteeMail" | "setTrusteeMail" => TokenScope::Mail,
+        "checkAnnouncement" => TokenScope::Run,
         "publishElection" | "closeCeremonyPhase" | "freezeRoll" | "openElection" | "prolongElection" | "closeElection"
         | "publishResult" | "cancelElection" => TokenScope::Run,
         "listMeetings" | "getMeeting" => TokenScope::Read,

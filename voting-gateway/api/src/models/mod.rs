@@ -17,6 +17,7 @@
 
 mod account;
 mod agenda;
+mod announcement;
 mod audiences;
 mod auth;
 mod ballots;
@@ -106,6 +107,7 @@ mod withdrawals;
 
 pub use account::*;
 pub use agenda::*;
+pub use announcement::*;
 pub use audiences::*;
 pub use auth::*;
 pub use ballots::*;

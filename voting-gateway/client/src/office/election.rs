@@ -13,7 +13,7 @@ use http::Method;
 use serde::Serialize;
 use tokio::time::{Instant, sleep};
 use voting_api::full::SecrecyModel;
-use voting_api::{Cancel, Close, ElectionPartner, NewTerms, Prolong};
+use voting_api::{AnnouncementCheck, Cancel, Close, ElectionPartner, NewTerms, Prolong};
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::tally::ElectionReport;
 use voting_core::{ElectionId, Timestamp};
@@ -96,6 +96,11 @@ impl Election {
     pub async fn announce(&self) -> Result<Progress> {
         let shown = self.show().await?;
         if has_opened(shown.election.phase) { Ok(done(shown)) } else { self.publish_from(shown).await }
+    }
+
+    /// Asks what announcing this draft would do now. It changes nothing.
+    pub async fn check_announcement(&self) -> Result<AnnouncementCheck> {
+        self.client().get_private(self.path("/announcement")).await
     }
 
     /// Like [`Self::announce`], but it is refused once the election has opened.

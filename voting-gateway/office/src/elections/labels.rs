@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use voting_api::published_labels::drop_unneeded;
+use voting_api::EarlierLabel;
+use voting_api::published_labels::{drop_unneeded, lost_labels};
 use voting_core::election::{Charter, Phase};
 use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
@@ -28,6 +29,16 @@ pub(super) fn with_needed_labels(charter: Charter) -> Charter {
 }
 
 impl Elections {
+    /// Returns the labels that would become public only because the bundle has every saved version of a draft.
+    pub async fn earlier_labels(&self, draft: &ElectionState) -> Result<Vec<EarlierLabel>, Problem> {
+        let mut earlier = Vec::new();
+        for version in self.saved_versions(draft).await? {
+            earlier.extend_from_slice(version.terms.all_bylaws());
+        }
+        let announced = with_needed_labels(draft.charter());
+        Ok(lost_labels(&earlier, announced.terms.all_bylaws()))
+    }
+
     /// Saves a draft again if an earlier release has stored it with labels that no rule needs, and then returns its new state.
     /// It must still have the `expected` context, or else that of `draft`.
     pub(crate) async fn drop_stored_labels(

@@ -62,7 +62,7 @@ pub fn in_words(sentences: &[Sentence], language: Option<&str>) -> Vec<String> {
     in_language(sentences, found(language))
 }
 
-/// Names each label that a question with these bylaws would not publish, and those who have it.
+/// Names each label that a question with these bylaws would leave out, and those who have it.
 pub fn unpublished_labels(mut bylaws: Bylaws, language: Option<&str>) -> Vec<String> {
     let language = found(language);
     let mut sentences = Vec::new();

@@ -27,4 +27,4 @@ minutes-table-person = Name
 minutes-table-list = Liste
 minutes-mark-substitute = Ersatzmitglied { $number }
 minutes-mark-passed-over = Übergangen
-result-label-unpublished = Keine Regel braucht das Merkmal „{ $label }“, deshalb wird es nicht veröffentlicht. Eingetragen wurde es bei { $names }.
+result-label-unpublished = Keine Regel braucht das Merkmal „{ $label }“, deshalb entfällt es beim Speichern. Eingetragen wurde es bei { $names }.

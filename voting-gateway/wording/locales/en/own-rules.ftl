@@ -27,4 +27,4 @@ minutes-table-person = Name
 minutes-table-list = List
 minutes-mark-substitute = Substitute { $number }
 minutes-mark-passed-over = Passed over
-result-label-unpublished = No rule needs the label “{ $label }”, so it will not be published. It was entered for { $names }.
+result-label-unpublished = No rule needs the label “{ $label }”, so it is left out when you save. It was entered for { $names }.

@@ -27,4 +27,4 @@ minutes-table-person = Nombre
 minutes-table-list = Lista
 minutes-mark-substitute = Suplente { $number }
 minutes-mark-passed-over = Sin puesto según las reglas
-result-label-unpublished = Ninguna regla necesita la etiqueta «{ $label }», así que no se publicará. Se indicó para { $names }.
+result-label-unpublished = Ninguna regla necesita la etiqueta «{ $label }», así que se omite al guardar. Se indicó para { $names }.

@@ -27,4 +27,4 @@ minutes-table-person = Nom
 minutes-table-list = Liste
 minutes-mark-substitute = Suppléant(e) { $number }
 minutes-mark-passed-over = Sans siège selon les règles
-result-label-unpublished = Aucune règle n’a besoin de l’étiquette « { $label } », qui ne sera donc pas publiée. Elle a été saisie pour { $names }.
+result-label-unpublished = Aucune règle n’a besoin de l’étiquette « { $label } », qui sera donc omise à l’enregistrement. Elle a été saisie pour { $names }.

@@ -129,6 +129,11 @@ impl Elections {
         if terms.nominations().is_none() && !is_by_head {
             return Ok(Vec::new());
         }
+        self.saved_versions(election).await
+    }
+
+    /// Reads every version of a draft from the ledger, the oldest first.
+    pub(crate) async fn saved_versions(&self, election: &ElectionState) -> Result<Vec<Charter>, Problem> {
         let chain = self.ledgers.chains().of(election.id());
         let mut charters = Vec::new();
         for act in election.acts() {

@@ -855,28 +855,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/polls": {
-        parameters: { query?: never; header?: never; path?: never; cookie?: never };
-        get?: never;
-        put?: never;
-        post: operations["startPoll"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/polls/preview": {
-        parameters: { query?: never; header?: never; path?: never; cookie?: never };
-        get?: never;
-        put?: never;
-        post: operations["previewPoll"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/elections/{id}": {
         parameters: {
             query?: never;
@@ -2423,6 +2401,23 @@ export interface paths {
          *     is safe to repeat. Whoever only works the door may do this too.
          */
         post: operations["setProxy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/announcement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Check a draft before announcing it */
+        get: operations["checkAnnouncement"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5783,10 +5778,13 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        NewPoll: { question: string; answers: string[]; voters: components["schemas"]["PollVoters"]; invite?: boolean };
-        PollVoters: { members?: boolean; list?: string };
-        PollPreview: { voters: number; by_mail: number; is_too_small: boolean; needs_trustees: boolean; notes: string[]; table?: string };
-        StartedPoll: { election_id: string; voters: number; mailing?: number };
+        AnnouncementCheck: {
+            earlier_labels: components["schemas"]["EarlierLabel"][];
+        };
+        EarlierLabel: {
+            label: string;
+            names: string[];
+        };
         /**
          * AccessCodeModel
          * @description The access code of a voting link.
@@ -7828,11 +7826,6 @@ export interface components {
              *     see this field, between count and publication.
              */
             discloses?: components["schemas"]["DisclosureModel"];
-            /**
-             * @description In the response to creating or replacing a draft: the request's labels that were left out because no rule needs them, such
-             *     as `born` or `gender=man`.
-             */
-            dropped_labels?: string[];
             /** @description Present if the caller does not run the election, but helps with this one duty. */
             duty?: components["schemas"]["HelperDuty"];
             /**
@@ -11866,10 +11859,10 @@ export interface components {
             post?: number;
             /** @description For the office: the label of the member who proposed it on paper. It is empty if nobody did, as with a committee's candidate. */
             proposer?: string;
-            /** @description For somebody who proposes themselves: those of the post's `reserved_for` that they stand for, and agree to have published. */
-            stands_for?: string[];
             /** @description The motion's wording, or the statement of somebody who proposes themselves. */
             text?: string;
+            /** @description The reserved seats that they stand for. */
+            stands_for?: string[];
         };
         /**
          * NewPairing
@@ -12227,11 +12220,9 @@ export interface components {
             reason?: string;
             /**
              * Format: uint32
-             * @description It rises whenever the name, the text, the photo or `stands_for` changes.
+             * @description It rises whenever the name, the text or the photo changes.
              */
             revision: number;
-            /** @description The reserved seats that the nominee stands for. These labels go on the ballot with their name. */
-            stands_for?: string[];
             /** @description How far it has come. */
             status: components["schemas"]["NominationStatus"];
             /**
@@ -12243,6 +12234,8 @@ export interface components {
             supporters?: components["schemas"]["NominationParty"][];
             /** @description The candidate's statement, or the motion's wording. It may be empty. */
             text: string;
+            /** @description The reserved seats that the nominee stands for. */
+            stands_for?: string[];
         };
         /**
          * NominationCall
@@ -12423,16 +12416,12 @@ export interface components {
             at?: string;
             /** @description For the office: the address of a nominee who is no member. */
             email?: string;
-            /** @description For the office, in the list: their groups in the member list as it is now. Omitted if they are in none. */
-            groups?: components["schemas"]["MemberGroup"][];
             /** @description For the office: a member's label on the roll. */
             label?: string;
             /** @description Their name. It may be empty. */
             name: string;
             /** @description Whether the office recorded it for them. */
             on_paper: boolean;
-            /** @description For the office, in the list: the name of the group that votes on the post, if they are not in it. This is only a warning. */
-            outside?: string;
             /** @description Why a supporter does not count. */
             uncounted?: components["schemas"]["SupportObstacle"];
         };
@@ -12450,8 +12439,6 @@ export interface components {
             number: number;
             /** @description What closing did with it. The office also sees, until then, what closing now would do. */
             outcome?: components["schemas"]["PostOutcome"];
-            /** @description The labels for which it reserves seats, such as `gender=woman`. Ask each nominee whether they stand for those. */
-            reserved_for?: string[];
             /**
              * Format: uint16
              * @description The number of seats.
@@ -12461,6 +12448,8 @@ export interface components {
             title: string;
             /** @description In a meeting, the id of the vote. */
             vote?: string;
+            /** @description The labels for which it reserves seats. */
+            reserved_for?: string[];
         };
         /**
          * NominationRecord
@@ -12571,10 +12560,7 @@ export interface components {
             accepted: boolean;
             /** @description For the office: the answer came on paper. */
             on_paper?: boolean;
-            /**
-             * @description Those of the post's `reserved_for` that they stand for, and agree to have published. If omitted, their earlier choice stays.
-             *     They can change it by accepting again, until they are admitted.
-             */
+            /** @description The reserved seats that they stand for. */
             stands_for?: string[];
         };
         /**
@@ -14436,8 +14422,6 @@ export interface components {
             other_result?: components["schemas"]["OtherResultAccount"];
             /** @description The part of the figures that rests on the tellers' word. Omitted if there is none. */
             paper?: components["schemas"]["PaperShare"];
-            /** @description Present if the question is a poll, whose result reads "Most votes: Pizza". A tie between its answers decides nothing. */
-            poll?: boolean;
             /**
              * @description The turnout that the contest needs. Omitted if it needs none, and until the result is final. Other conditions are only in
              *     `findings`, and if one of those is missed, this is omitted too.
@@ -14841,12 +14825,12 @@ export interface components {
             problem?: components["schemas"]["RulesProblem"];
             /** @description The rules in sentences. */
             sentences: string[];
-            /** @description What else that table has that was not read, such as a second sheet, in English sentences. */
-            table_notes?: string[];
             /** @description The same as a rules file, in TOML. */
             text: string;
-            /** @description The columns of the table of `labels` that were left out, because no rule uses them. */
+            /** @description The columns that were left out. */
             unused_columns?: string[];
+            /** @description What else that table has that was not read, such as a second sheet, in English sentences. */
+            table_notes?: string[];
         };
         /**
          * RulesToRead
@@ -18802,22 +18786,6 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
-    startPoll: {
-        parameters: { query?: never; header?: { "Idempotency-Key"?: string }; path?: never; cookie?: never };
-        requestBody: { content: { "application/json; charset=utf-8": components["schemas"]["NewPoll"] } };
-        responses: {
-            201: { headers: { [name: string]: unknown }; content: { "application/json; charset=utf-8": components["schemas"]["StartedPoll"] } };
-            422: components["responses"]["UnprocessableEntity"];
-        };
-    };
-    previewPoll: {
-        parameters: { query?: never; header?: { "Idempotency-Key"?: string }; path?: never; cookie?: never };
-        requestBody: { content: { "application/json; charset=utf-8": components["schemas"]["PollVoters"] } };
-        responses: {
-            200: { headers: { [name: string]: unknown }; content: { "application/json; charset=utf-8": components["schemas"]["PollPreview"] } };
-            422: components["responses"]["UnprocessableEntity"];
-        };
-    };
     getElection: {
         parameters: {
             query?: never;
@@ -19888,8 +19856,6 @@ export interface operations {
                 reason?: string;
                 /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
-                /** @description Whether the approval also mails their invitations, if the others have had theirs. Default: false. */
-                invite?: boolean;
             };
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
@@ -22232,6 +22198,42 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["MeetingMember"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    checkAnnouncement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["AnnouncementCheck"];
                 };
             };
             400: components["responses"]["BadRequest"];

@@ -31,6 +31,7 @@ import { RemedyNotices } from '../remedies';
 import { NomineesLabels, RulesInWords } from '../rules';
 import { votersQuery } from '../service';
 import { thresholdOf, trusteesOf } from '../trustees';
+import { useAnnouncementCheck } from '../useAnnouncementCheck';
 import { useAudiences } from '../useAudiences';
 import type { DraftState } from '../useDraft';
 import { useRollFacts } from '../useRollFacts';
@@ -39,6 +40,7 @@ import { Visits } from '../Visits';
 import { WeightsWarning } from '../WeightsWarning';
 import { AudienceWords, hasOwnTerms } from './AudienceWords';
 import { CancelsEarlier } from './CancelsEarlier';
+import { EarlierLabels } from './EarlierLabels';
 import { GroupWords } from './GroupWords';
 import { Namesakes } from './Namesakes';
 import { Phone } from './Preview';
@@ -73,6 +75,8 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   const audiences = useAudiences(state);
   const issues = publishIssues(draft, Date.now(), { ...useRollFacts(id), onRoll, waiting, audiences });
   const isReady = issues.length === 0;
+  const check = useAnnouncementCheck(roll.isLoading ? null : saved, onRoll);
+  const earlierLabels = check.data?.earlier_labels ?? [];
   const hasDoubtfulAddresses = useAddressFindings(id) !== undefined;
   const isNominating = issues.some(({ code }) => code === 'nominations');
   const { data: called } = useNominations(isNominating ? saved : null);
@@ -122,13 +126,14 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   return (
     <div className="stack">
       {draft.secrecy === 'partner' && <OfferPresence name={partner} />}
-      {isReady && !hasDoubtfulAddresses && (
+      {isReady && !hasDoubtfulAddresses && earlierLabels.length === 0 && (
         <Notice tone="success" title={t('readyTitle')}>
           <p>{t(hasCeremony ? 'readyBodySealed' : 'readyBody')}</p>
           {guarded && <Visits election={guarded} />}
         </Notice>
       )}
       {!isReady && <IssueList title={t('missingTitle', { count: issues.length })} issues={issues} current="check" onFix={onGo} />}
+      {saved && <EarlierLabels id={saved.id} labels={earlierLabels} />}
       {id !== null && <AddressWarnings id={id} />}
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}

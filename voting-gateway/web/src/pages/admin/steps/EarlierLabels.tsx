@@ -1,0 +1,26 @@
+/** Warns of labels that only earlier versions of a draft have. Announcing it publishes those versions too. */
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import type { Schemas } from 'voting-sdk/api/types';
+import { ButtonLink } from '../../../ui/Button';
+import { formatList } from '../../../ui/format';
+import { useRegion } from '../../../ui/hooks';
+import { Notice } from '../../../ui/Notice';
+
+export function EarlierLabels({ id, labels }: { id: string; labels: Schemas['EarlierLabel'][] }): ReactNode {
+  const t = useTranslations('admin.check.earlier');
+  const region = useRegion();
+  if (labels.length === 0) return null;
+  return (
+    <Notice tone="warning" title={t('title')}>
+      <p>{t('body')}</p>
+      <ul>
+        {labels.map(({ label, names }) => (
+          <li key={label}>{t('label', { label, names: formatList(names, region) })}</li>
+        ))}
+      </ul>
+      <p>{t('remedy')}</p>
+      <ButtonLink to={`/app/admin/new?from=${id}`}>{t('copy')}</ButtonLink>
+    </Notice>
+  );
+}
