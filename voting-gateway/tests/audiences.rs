@@ -234,7 +234,7 @@ async fn unknown_groups_and_people_and_empty_audiences_are_errors() {
 
     let election = club.filled(only(youth().except(["99"]))).await;
     assert!(election.audiences().await.unwrap()[0].problem.as_ref().unwrap().contains("`99`"));
-    assert!(election.publish().await.unwrap_err().has_code("exception_not_on_roll"));
+    assert!(crate::support::foretold_refusal(&election).await.has_code("exception_not_on_roll"));
     let except = async |labels: &[&str]| {
         let audience = json!({"groups": [{"column": "Section", "value": "Youth"}], "except": labels});
         let new =
@@ -244,12 +244,12 @@ async fn unknown_groups_and_people_and_empty_audiences_are_errors() {
     assert_eq!(except(&["98"]).await["code"], "exception_not_on_roll");
     assert_eq!(except(&["1", "2", "3", "4"]).await["contests"][0]["audience"]["voters"], 0);
     assert_eq!(election.audiences().await.unwrap()[0].size, AudienceSize::TooSmall);
-    assert!(election.publish().await.unwrap_err().has_code("audience_too_small"));
+    assert!(crate::support::foretold_refusal(&election).await.has_code("audience_too_small"));
     assert_eq!(except(&["1"]).await["contests"][0]["audience"]["voters"], 3);
 
     club.import(12, &[]).await;
     assert!(election.audiences().await.unwrap()[0].problem.is_some());
-    assert!(election.publish().await.unwrap_err().has_code("unknown_group"));
+    assert!(crate::support::foretold_refusal(&election).await.has_code("unknown_group"));
     club.import(12, &[1, 2, 12]).await;
     election.publish().await.unwrap();
     assert_eq!(club.sizes(&election), [(2, 13)], "publication takes the list as it is then");

@@ -32,7 +32,7 @@ async fn trustees_make_their_keys_by_a_link() {
     let publish = format!("/elections/{id}/publish");
     let (_, shown) = gateway.get(&format!("/elections/{id}"), Some(&admin)).await;
     assert_eq!(shown["sealing"]["trustees"][0]["awaited"], true);
-    let (status, awaited) = gateway.post(&publish, Some(&admin), json!({})).await;
+    let (status, awaited) = gateway.publish_checked(gateway.address, &id, &admin).await;
     assert_eq!((status, &awaited["code"]), (409, &json!("trustees_awaited")));
     assert!(awaited["detail"].as_str().unwrap().contains("Ann, Ben"), "{awaited}");
 

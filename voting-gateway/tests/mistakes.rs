@@ -215,6 +215,7 @@ async fn a_replacement_that_cannot_be_announced_leaves_the_election_alone() {
     desk.replace(&old).await;
     desk.post(&old, "/close", json!({})).await;
     assert_eq!(desk.get(&new, "").await["replaces"]["notes"], json!(["counted"]));
+    assert_eq!(desk.get(&new, "/announcement").await["refusal"]["code"], "wrong_phase");
     assert_eq!(desk.refusal(&new, "/publish", json!({})).await, "wrong_phase");
     desk.gateway.stop().await;
 }

@@ -171,7 +171,7 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     let draft = club.get(&path).await;
     assert_eq!(names(&draft["contests"][0]), ["Ada Lee"]);
     assert!(draft.to_string().contains(&photo) && !draft.to_string().contains("place kept"), "{draft}");
-    assert!(election.publish_now().await.unwrap_err().has_code("nominations_open"));
+    assert!(crate::support::foretold_refusal(&election).await.has_code("nominations_open"));
     assert!(office.close().await.unwrap_err().has_code("nominations_open"));
     let hash = office.close_early().await.unwrap().record_hash.unwrap();
     assert!(cem.support(1, &NominationSupport::new(false)).await.unwrap_err().has_code("nominations_over"));
@@ -313,7 +313,7 @@ async fn a_question_without_candidates_cannot_be_announced() {
     let election = club.call(Draft::new("Board"), json!({})).await;
     election.nominations().call_off().await.unwrap();
     assert!(election.nominations().show().await.unwrap_err().has_code("no_nominations"));
-    assert!(election.publish_now().await.unwrap_err().has_code("nominations_open"));
+    assert!(crate::support::foretold_refusal(&election).await.has_code("nominations_open"));
     let draft = club.get(&format!("/elections/{}", election.id())).await;
     assert!(names(&draft["contests"][0]).is_empty() && draft["contests"][0]["nominated"] == true, "{draft}");
 

@@ -324,7 +324,10 @@ async fn rules_that_cannot_work_are_refused_before_the_announcement_with_the_rea
     let mut secret =
         json!({"title": "Synod", "timing": "officer", "contests": [motion], "sealing": voting_api::NewSealing::server_alone()});
     secret["sealing"]["min_ballots"] = json!(3);
-    let problem = publish(synod.draft(secret).await.id().to_string()).await;
+    let draft = synod.draft(secret).await;
+    let foretold = draft.check_announcement().await.unwrap().refusal.unwrap();
+    let problem = publish(draft.id().to_string()).await;
+    assert_eq!(problem["detail"], foretold.detail);
     assert_eq!(problem["code"], "audience_too_small");
     assert!(problem["detail"].as_str().unwrap().contains("only 1 voter is in none of its groups"), "{problem}");
 

@@ -123,7 +123,7 @@ async fn a_lost_secret_certifies_nobody_again_until_a_backup_brings_it_back() {
     for (status, problem) in [
         post(&format!("/elections/{id}/key"), Some(alice.as_str()), json!({"key": key_of(2).public().to_string()})).await,
         post("/auth/link", None, code.clone()).await,
-        post(&format!("/elections/{draft}/publish"), Some(admin.as_str()), json!({})).await,
+        gateway.publish_checked(restarted.address, &draft, &admin).await,
     ] {
         assert_eq!((status, &problem["code"]), (409, &json!("election_secret_missing")), "{problem}");
     }

@@ -263,7 +263,7 @@ async fn weighted_rankings_are_refused_before_publication() {
     let club = Club::start().await;
     let election = club.enrolled(ranking("Weighted"), 3).await;
     election.enrol([Member::new("large@example.org").weighing(5)]).await.unwrap();
-    let refused = election.publish().await.unwrap_err();
+    let refused = crate::support::foretold_refusal(&election).await;
     assert!(refused.has_code("mix_weight") && refused.to_string().contains("or open ballots"), "{refused}");
     let state = club.state(&election);
     assert!(state.phase() == Phase::Draft && state.definition().is_mixed());

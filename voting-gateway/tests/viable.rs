@@ -60,7 +60,7 @@ async fn a_sealed_election_has_no_more_weight_than_can_be_decrypted() {
 async fn what_nobody_could_reach_is_not_published() {
     let gateway = Gateway::start().await;
     let admin = gateway.login("admin").await;
-    let publish = async |id: &str| gateway.post(&format!("/elections/{id}/publish"), Some(&admin), json!({})).await;
+    let publish = async |id: &str| gateway.publish_checked(gateway.address, id, &admin).await;
     let id = gateway.draft(&admin, sealed(4)).await;
     assert_eq!(publish(&id).await.1["code"], "empty_roll");
     assert_eq!(gateway.post(&format!("/elections/{id}/voters"), Some(&admin), voters(&[1, 1, 1])).await.0, 200);
@@ -94,6 +94,7 @@ async fn an_election_whose_end_has_passed_is_neither_published_nor_opened() {
         let (_, session) = gateway.ask_at(late.address, Method::POST, "/auth/login", None, Some(login)).await;
         session["access_token"].as_str().unwrap_or_default().to_owned()
     };
+    assert_eq!(gateway.publish_checked(late.address, &draft, &admin_there).await.1["code"], "too_late");
     for (id, step) in [(&draft, "publish"), (&announced, "open")] {
         let path = format!("/elections/{id}/{step}");
         let (status, problem) = gateway.ask_at(late.address, Method::POST, &path, Some(&admin_there), Some(json!({}))).await;

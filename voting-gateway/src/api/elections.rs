@@ -11,7 +11,7 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest, NewElection};
 use voting_api::motions::put_in_order;
-use voting_api::{AnnouncementCheck, SecrecyWarning, ServerReason, VotingStatus};
+use voting_api::{AnnouncementCheck, AnnouncementRefusal, SecrecyWarning, ServerReason, VotingStatus};
 use voting_core::codec::Canonical as _;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::crypto::PublicKey;
@@ -264,8 +264,9 @@ impl ElectionsApi {
 
     /// Check a draft before announcing it
     ///
-    /// For those who run the election. Changes nothing. Names the labels that only earlier versions of the draft have, and that its
-    /// bundle would publish. Fails with `wrong_phase` once the election is announced.
+    /// For those who run the election. Changes nothing. Makes the checks of publishing, and gives the first `refusal`, if any. Also
+    /// names the labels that only earlier versions of the draft have, and that its bundle would publish. Fails with `wrong_phase`
+    /// once the election is announced.
     #[oai(path = "/elections/:id/announcement", method = "get", operation_id = "checkAnnouncement")]
     async fn check_announcement(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<AnnouncementCheck>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
@@ -273,7 +274,17 @@ impl ElectionsApi {
         if !matches!(election.phase(), Phase::Draft | Phase::Ready) {
             return Err(Problem::new(Code::WrongPhase, "the election is no longer a draft"));
         }
+        let mut outcome = self.0.nominations.check_closed(&election).await;
+        if outcome.is_ok() {
+            outcome = Box::pin(self.0.elections.check_ready(&election)).await;
+        }
         let mut check = AnnouncementCheck::default();
+        match outcome {
+            Ok(()) => {}
+            // These say nothing about the draft.
+            Err(problem) if problem.is(Code::Internal) || problem.is(Code::StoreUnavailable) => return Err(problem),
+            Err(problem) => check.refusal = Some(refusal_model(&problem)),
+        }
         check.earlier_labels = self.0.elections.earlier_labels(&election).await?;
         Ok(Json(check))
     }
@@ -460,6 +471,14 @@ pub(super) fn refuse_meeting(election: &ElectionState) -> Result<(), Problem> {
     } else {
         Ok(())
     }
+}
+
+fn refusal_model(problem: &Problem) -> AnnouncementRefusal {
+    let mut refusal = AnnouncementRefusal::default();
+    problem.code().clone_into(&mut refusal.code);
+    problem.detail().clone_into(&mut refusal.detail);
+    refusal.field = problem.field_path().map(str::to_owned);
+    refusal
 }
 
 /// Refuses a vote where a route would publish or open it.

@@ -35,3 +35,20 @@ async fn a_label_whose_rule_was_removed_is_named() {
     assert_eq!(lost, ["gender: Ada"]);
     server.shutdown().await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_check_changes_nothing_and_agrees_with_announcing() {
+    let server = Server::builder().start().await.unwrap();
+    let election = server.office().create(board()).await.unwrap();
+    let acts = || server.gateway().ledgers.chains().election(election.id()).unwrap().acts().len();
+    assert_eq!(election.check_announcement().await.unwrap().refusal.unwrap().code, "empty_roll");
+    assert!(election.publish().await.unwrap_err().has_code("empty_roll"));
+
+    election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
+    let before = acts();
+    assert_eq!(election.check_announcement().await.unwrap().refusal, None);
+    assert_eq!(acts(), before);
+    election.publish().await.unwrap();
+    assert!(election.check_announcement().await.unwrap_err().has_code("wrong_phase"));
+    server.shutdown().await.unwrap();
+}

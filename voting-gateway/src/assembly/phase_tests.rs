@@ -89,10 +89,12 @@ async fn an_announcement_with_a_partner_can_be_repeated_and_two_ballots_are_not_
     assert!(elections.replace_draft(&now(), charter.clone(), &[], None).await.unwrap_err().is(Code::NoPartner));
     state.partners.insert(&pairing).await.unwrap();
     elections.replace_draft(&now(), charter, &[], None).await.unwrap();
+    assert!(elections.check_ready(&now()).await.unwrap_err().is(Code::EmptyRoll));
     assert!(elections.publish(&now(), None).await.unwrap_err().is(Code::EmptyRoll), "the partner is not asked for that");
     election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
 
     let (seen, _visit) = (now(), state.partners.visit(&pairing.id));
+    elections.check_ready(&seen).await.unwrap();
     let publish = || elections.publish(&seen, Some(seen.context()));
     tokio::select! {
         outcome = futures_util::future::try_join(publish(), publish()) => assert!(outcome.is_ok(), "{outcome:?}"),

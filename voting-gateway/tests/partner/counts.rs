@@ -186,6 +186,7 @@ async fn without_the_partner_voting_goes_on_but_nothing_can_be_decrypted_until_i
         pair.home.office().client().get::<Value>("/network/troubles").await.unwrap().to_string()
     };
     seen(troubles, |listed: &String| listed.contains(&format!("{PARTNER}, is not responding"))).await;
+    assert_eq!(pair.home.election(next).check_announcement().await.unwrap().refusal.unwrap().code, "partner_away");
     assert_refused(pair.home.election(next).announce().await, "partner_away", PARTNER);
 
     pair.partner.start().await;

@@ -125,6 +125,7 @@ async fn an_ending_pairing_finishes_the_running_election_and_takes_no_new_one() 
     let (running, draft) = (pair.open(board(), members(3)).await, pair.draft(board(), members(3)).await);
     pair.partner.partners().end(&pair.id).await.unwrap();
     pair.are_both(PairingState::Ending).await;
+    assert_eq!(pair.home.election(draft).check_announcement().await.unwrap().refusal.unwrap().code, "no_partner");
     assert_refused(pair.home.election(draft).announce().await, "no_partner", "");
     assert_refused(pair.home.office().create(board()).await, "no_partner", "");
     assert_refused(pair.partner.partners().remove(&pair.id).await, "invalid_pairing", "");

@@ -219,6 +219,22 @@ impl Gateway {
         self.ask(Method::POST, path, token, Some(body)).await
     }
 
+    /// Announces a draft, and asserts that its check has foretold the answer.
+    pub(crate) async fn publish_checked(&self, to: SocketAddr, id: &str, token: &str) -> (u16, Value) {
+        let (status, check) = self.ask_at(to, Method::GET, &format!("/elections/{id}/announcement"), Some(token), None).await;
+        assert_eq!(status, 200, "{check}");
+        let path = format!("/elections/{id}/publish");
+        let (status, answer) = self.ask_at(to, Method::POST, &path, Some(token), Some(json!({}))).await;
+        if status == 200 {
+            assert!(check["refusal"].is_null(), "{check}");
+        } else {
+            for key in ["code", "detail", "field"] {
+                assert_eq!(check["refusal"][key], answer[key], "{check}");
+            }
+        }
+        (status, answer)
+    }
+
     pub(crate) async fn login(&self, name: &str) -> String {
         let (email, password, _) = PEOPLE.iter().find(|(email, ..)| email.starts_with(name)).unwrap();
         let (status, session) = self.post("/auth/login", None, json!({"email": email, "password": password})).await;
@@ -291,6 +307,14 @@ impl Gateway {
         let _ = stream.write_all(bytes).await; // the server may refuse before it has read everything
         read_all(&mut stream).await
     }
+}
+
+/// Returns the error of announcing a draft, and asserts that its check has foretold it.
+pub(crate) async fn foretold_refusal(election: &voting_client::office::Election) -> voting_client::Error {
+    let refusal = election.check_announcement().await.unwrap().refusal.unwrap();
+    let error = election.publish().await.unwrap_err();
+    assert!(error.has_code(&refusal.code), "{error}, but the check said {refusal:?}");
+    error
 }
 
 pub(crate) async fn read_all(stream: &mut TcpStream) -> String {

@@ -55,6 +55,11 @@ impl Problem {
         }
     }
 
+    /// Returns the path of the field that is at fault, if the problem names one.
+    pub fn field_path(&self) -> Option<&str> {
+        self.0.field.as_ref().map(|field| field.path.as_str())
+    }
+
     fn at(mut self, path: String, limit: Option<usize>) -> Self {
         self.0.field = Some(Field { path, limit });
         self

@@ -78,15 +78,27 @@ impl Elections {
         if root.edition() == Edition::LATEST {
             return Ok(());
         }
+        if !self.can_take_latest_edition(root).await? {
+            tracing::warn!(election = %root.id(), "the earlier counting rules apply, because a partner or an authority is older");
+            return Ok(());
+        }
+        let act = Determination::Edition(Edition::LATEST.number()).into_act();
+        self.ledgers.act_unless(root.id(), act, &|now| now.edition() == Edition::LATEST).await
+    }
+
+    /// Refuses a draft for which [`Self::choose_edition`] would fail.
+    pub(super) async fn check_edition(&self, draft: &ElectionState) -> Result<(), Problem> {
+        if lacks_edition(draft) {
+            self.can_take_latest_edition(draft).await?;
+        }
+        Ok(())
+    }
+
+    /// Fails while the version of an authority is unknown.
+    async fn can_take_latest_edition(&self, root: &ElectionState) -> Result<bool, Problem> {
         match self.obstacle(root).await? {
-            None => {
-                let act = Determination::Edition(Edition::LATEST.number()).into_act();
-                self.ledgers.act_unless(root.id(), act, &|now| now.edition() == Edition::LATEST).await
-            }
-            Some(warning) if warning.unheard.is_empty() => {
-                tracing::warn!(election = %root.id(), "the earlier counting rules apply, because a partner or an authority is older");
-                Ok(())
-            }
+            None => Ok(true),
+            Some(warning) if warning.unheard.is_empty() => Ok(false),
             Some(warning) => Err(Problem::new(Code::AuthoritiesOutdated, warning.message)),
         }
     }

@@ -28,6 +28,7 @@ mod partnered_publication;
 pub mod phases;
 pub mod preconditions;
 mod proceedings;
+mod readiness;
 pub mod replacement;
 mod representatives;
 mod revoked_keys;

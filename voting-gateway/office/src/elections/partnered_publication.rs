@@ -75,12 +75,7 @@ impl Elections {
     async fn begin_ceremony(&self, draft: &ElectionState, partner: &PartnerName, until: Instant) -> Result<(), Problem> {
         let (id, pairing) = (draft.id(), self.pairing_with(partner).await?);
         let roll = self.rolls.check_publishable(id, |election, roll| self.check_can_be_held(election, roll)).await?;
-        check_size(draft, roll.voters, partner)?;
-        // An announcement that failed at its last step may have named the edition before the draft had this partner.
-        if !pairing.reads(draft.format()) {
-            let reason = "it runs an older version, which cannot read this draft; have it upgraded, or start from a new draft";
-            return Err(refusal(&partner.name, reason));
-        }
+        check_partner_takes(draft, roll.voters, partner, &pairing)?;
         let key = self.partners.key_from(&pairing, id, roll.voters, until).await?;
         // A new definition would discard a ceremony that another request has begun.
         let is_unchanged = |now: Option<&ElectionState>| -> Result<(), Problem> {
@@ -140,6 +135,22 @@ impl Elections {
     pub(super) fn context_of(&self, charter: &Charter) -> Digest {
         charter.context(self.ledgers.chains().of(charter.definition.id).replica.state().chain())
     }
+}
+
+/// Checks that a partner can guard a draft with so many voters.
+pub(super) fn check_partner_takes(
+    draft: &ElectionState,
+    voters: u64,
+    partner: &PartnerName,
+    pairing: &PairingRecord,
+) -> Result<(), Problem> {
+    check_size(draft, voters, partner)?;
+    // An announcement that failed at its last step may have named the edition before the draft had this partner.
+    if !pairing.reads(draft.format()) {
+        let reason = "it runs an older version, which cannot read this draft; have it upgraded, or start from a new draft";
+        return Err(refusal(&partner.name, reason));
+    }
+    Ok(())
 }
 
 fn why_stopped(guarding: &Guarding) -> Option<&str> {

@@ -107,15 +107,10 @@ impl Elections {
     pub(super) async fn make_way_for(&self, id: ElectionId) -> Result<(), Problem> {
         self.choose_edition(id).await?;
         let Some(earlier) = self.rolls.lineage().predecessor(id) else { return Ok(()) };
-        {
-            let now = self.ledgers.basis(id);
-            if now.state().election(earlier.id()).is_some_and(|earlier| earlier.phase() == Phase::Cancelled) {
-                return Ok(());
-            }
-            if let Some(refusal) = now.refusal_of(&now.act(Act::Advance { to: Phase::Scheduled }))? {
-                return Err(refusal.into());
-            }
+        if self.ledgers.basis(id).state().election(earlier.id()).is_some_and(|earlier| earlier.phase() == Phase::Cancelled) {
+            return Ok(());
         }
+        self.check_ledger_takes(id, Phase::Scheduled)?;
         let reason = self.rolls.replacement_order(id).await?.map_or_else(|| USUAL_REASON.to_owned(), |order| order.reason);
         self.stop(earlier.id(), reason).await
     }

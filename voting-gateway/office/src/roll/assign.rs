@@ -59,6 +59,28 @@ struct Survey {
     unknown_groups: Vec<(usize, Problem)>,
     /// The audiences that leave out people who are not on the roll, by index.
     unknown_people: Vec<(usize, Problem)>,
+    /// One for each voter, once the changes are made.
+    entitlements: Vec<Entitlement>,
+}
+
+impl Survey {
+    fn check(&self, election: &ElectionState, strictness: Strictness) -> Result<(), Problem> {
+        if let Some((_, problem)) = self.unknown_groups.first() {
+            return Err(problem.clone());
+        }
+        if strictness != Strictness::Publication {
+            return Ok(());
+        }
+        if let Some((_, problem)) = self.unknown_people.first() {
+            return Err(problem.clone());
+        }
+        check_sizes(election, if election.frozen_roll().is_some() { election.audience_sizes() } else { &self.sizes })
+    }
+
+    /// Whether there is nothing to write.
+    fn is_applied(&self, election: &ElectionState) -> bool {
+        election.frozen_roll().is_some() || (self.changes.is_empty() && self.sizes == election.audience_sizes())
+    }
 }
 
 impl Membership {
@@ -236,21 +258,14 @@ impl Rolls {
         let is_drafted = matches!(election.phase(), Phase::Draft | Phase::Ready);
         let audiences = if is_drafted { all_known(election, record.of(election))? } else { Vec::new() };
         let survey = self.survey(election, &audiences).await?;
-        let is_final = strictness == Strictness::Publication;
-        if let Some((_, problem)) = survey.unknown_groups.iter().chain(survey.unknown_people.iter().filter(|_| is_final)).next() {
-            return Err(problem.clone());
-        }
-        let is_frozen = election.frozen_roll().is_some();
-        if is_final {
-            check_sizes(election, if is_frozen { election.audience_sizes() } else { &survey.sizes })?;
-        }
+        survey.check(election, strictness)?;
         if is_drafted
             && record.applied != audiences
             && !(Record { applied: audiences, ..record }).write(store, id, condition).await?
         {
             return Ok(false);
         }
-        if is_frozen || (survey.changes.is_empty() && survey.sizes == election.audience_sizes()) {
+        if survey.is_applied(election) {
             return Ok(true);
         }
         // The sizes of an outdated roll must not replace those that were announced.
@@ -259,6 +274,18 @@ impl Rolls {
         }
         self.commit(election, free, Act::CountAudiences { sizes: survey.sizes }, &survey.changes, &Progress::default()).await?;
         Ok(false)
+    }
+
+    /// Makes the checks of a draft's last assignment without writing anything. Returns what each voter would then be entitled to, or
+    /// nothing if the roll says so already.
+    pub(super) async fn try_assignment(&self, draft: &ElectionState) -> Result<Option<Vec<Entitlement>>, Problem> {
+        if draft.terms().audiences().is_empty() {
+            return Ok(None);
+        }
+        let audiences = self.audiences(draft).await?;
+        let survey = self.survey(draft, &audiences).await?;
+        survey.check(draft, Strictness::Publication)?;
+        if survey.is_applied(draft) { Ok(None) } else { Ok(Some(survey.entitlements)) }
     }
 
     /// Checks that the member list still has the groups of these audiences. If one was renamed, a late voter would be missed.
@@ -287,6 +314,7 @@ impl Rolls {
         let secret = if follows && election.certified() > 0 { Some(self.secret(id).await?) } else { None };
         let mut absent: HashSet<&str> = audiences.iter().flat_map(|audience| &audience.except).map(String::as_str).collect();
         let (mut changes, mut sizes) = (Vec::new(), vec![Headcount::default(); election.terms().audiences().len()]);
+        let mut entitlements = Vec::new();
         each_voter(self.store.as_ref(), id, |stored, version| {
             absent.remove(stored.label.as_str());
             let certified = secret.as_ref().map(|secret| election.entitlement_of(&secret.pseudonym(&stored.label)));
@@ -298,6 +326,7 @@ impl Rolls {
             for (_, size) in sizes.iter_mut().enumerate().filter(|(index, _)| bits & bit(*index) != 0) {
                 size.add_voter(stored.weight);
             }
+            entitlements.push(Entitlement { weight: stored.weight, audiences: bits });
             if bits != stored.audiences {
                 let (weighed, voter) = (stored.weight, Voter { audiences: bits, ..stored });
                 changes.push(Change { voter, replaces: Some(version), weighed, is_struck_out: false });
@@ -309,7 +338,7 @@ impl Rolls {
             let labels: Vec<_> = audience.except.iter().map(String::as_str).filter(|label| absent.contains(label)).collect();
             Some((index, not_on_roll(audience, &labels)?))
         });
-        Ok(Survey { changes, sizes, unknown_people: unknown_people.collect(), unknown_groups: membership.problems })
+        Ok(Survey { changes, sizes, unknown_people: unknown_people.collect(), unknown_groups: membership.problems, entitlements })
     }
 
     /// Like [`Self::membership`]. In a replacement, late voters keep the groups that only their rows had given them.

@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use voting_core::count::Roll;
-use voting_core::election::Phase;
+use voting_core::election::{Entitlement, Phase};
 use voting_core::entry::{Act, Entry};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Condition, Store, StoreError};
@@ -207,8 +207,7 @@ impl Rolls {
                 continue;
             }
             if is_weighed {
-                Box::pin(self.check_all_conditions(&election)).await?;
-                Box::pin(self.check_draft(id)).await?;
+                self.check_assigned(&election, None).await?;
             }
             if let Some(step) = last_step.take_if(|_| is_weighed && to == Phase::Scheduled) {
                 step.await?;
@@ -250,6 +249,26 @@ impl Rolls {
         }
         Box::pin(self.check_draft(id)).await?;
         Ok(size)
+    }
+
+    /// Makes the checks of [`Self::publish_election`] without writing anything. Returns the size of the roll, and whether the ledger
+    /// has that size and those of the audiences already.
+    pub(crate) async fn try_publication(
+        &self,
+        draft: &ElectionState,
+        check: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
+    ) -> Result<(Size, bool), Problem> {
+        let (size, is_weighed) = size_to_publish(self.store.as_ref(), draft).await?;
+        check(draft, size)?;
+        let planned = Box::pin(self.try_assignment(draft)).await?;
+        self.check_assigned(draft, planned.as_deref()).await?;
+        Ok((size, is_weighed && planned.is_none()))
+    }
+
+    /// The last checks of a roll. Its voters must be assigned to their audiences, or else `planned` says how they will be.
+    async fn check_assigned(&self, election: &ElectionState, planned: Option<&[Entitlement]>) -> Result<(), Problem> {
+        Box::pin(self.check_all_conditions(election, planned)).await?;
+        Box::pin(self.check_draft(election.id())).await
     }
 
     /// Completes or discards a pending change from any gateway. Returns the store condition for starting the next one.

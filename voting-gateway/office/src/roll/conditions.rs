@@ -41,17 +41,31 @@ impl Rolls {
         Ok(found)
     }
 
-    /// Checks the conditions of an election that is about to be announced, or of a meeting's agenda. Its voters must be assigned.
-    pub(super) async fn check_all_conditions(&self, election: &ElectionState) -> Result<(), Problem> {
-        self.check_conditions(election, &election.charter()).await?;
+    /// Checks the conditions of an election that is about to be announced, or of a meeting's agenda. Its voters must be assigned, unless
+    /// `planned` says what they will be entitled to.
+    pub(super) async fn check_all_conditions(
+        &self,
+        election: &ElectionState,
+        planned: Option<&[Entitlement]>,
+    ) -> Result<(), Problem> {
+        self.check_conditions_among(election, &election.charter(), planned).await?;
         for vote in self.ledgers.votes_of(election).iter().filter(|vote| vote.phase() == Phase::Draft) {
-            self.check_conditions(election, &vote.charter()).await?;
+            self.check_conditions_among(election, &vote.charter(), planned).await?;
         }
         Ok(())
     }
 
     /// Checks a charter's conditions against the roll of `owner`: the election itself, or the meeting of a vote.
     pub(crate) async fn check_conditions(&self, owner: &ElectionState, charter: &Charter) -> Result<(), Problem> {
+        self.check_conditions_among(owner, charter, None).await
+    }
+
+    async fn check_conditions_among(
+        &self,
+        owner: &ElectionState,
+        charter: &Charter,
+        planned: Option<&[Entitlement]>,
+    ) -> Result<(), Problem> {
         let store = self.store.as_ref();
         if let Some((contest, condition)) = first_in_plain_votes(charter)
             && stored_scale(store, owner.id()).await?.is_some_and(|scale| scale != Scale::WHOLE)
@@ -68,10 +82,16 @@ impl Rolls {
             return Ok(());
         }
         let mut electorate = Electorate::new(owner.terms().audiences());
-        each_voter(store, owner.id(), |voter, _| {
-            electorate.add(Entitlement { weight: voter.weight, audiences: voter.audiences }, 1)
-        })
-        .await?;
+        if let Some(planned) = planned {
+            for entitlement in planned {
+                electorate.add(*entitlement, 1);
+            }
+        } else {
+            each_voter(store, owner.id(), |voter, _| {
+                electorate.add(Entitlement { weight: voter.weight, audiences: voter.audiences }, 1)
+            })
+            .await?;
+        }
         check_groups_suffice(&examine(charter, &electorate), "Change the groups, or set up the election with a lower `min_ballots`")
     }
 }

@@ -1,6 +1,6 @@
 // The checklist says only what the gateway's check of the draft allows.
-import { beforeEach, expect, it } from 'vitest';
-import { draft, intercept, sees, shownText, signIn, visit } from './kit';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { draft, heading, intercept, press, sees, shownText, signIn, visit } from './kit';
 
 beforeEach(() => signIn('admin'));
 
@@ -16,5 +16,36 @@ it('names the labels that only earlier versions have', async () => {
   await openChecklist(async () => Response.json({ earlier_labels: [{ label: 'born', names: ['Ada', 'Bob'] }] }));
   await sees('“born” for Ada and Bob');
   await sees('Make a copy');
+  expect(shownText()).not.toContain('Everything is ready');
+});
+
+it('is ready only once the gateway has said so', async () => {
+  let whilePending = '';
+  await openChecklist(async () => {
+    await vi.waitFor(() => expect(shownText()).toContain('Announce the election'), { timeout: 20_000 });
+    whilePending ||= shownText();
+    return Response.json({ earlier_labels: [] });
+  });
+  expect(whilePending).not.toContain('Everything is ready');
+  await sees('Everything is ready');
+});
+
+it('words a refusal, leads to its step, and lists it among the tasks', async () => {
+  const field = 'contests[0].rules.candidates';
+  const refusal = { code: 'invalid_definition', field, detail: `${field}: the rules of \`Chair\` need the label \`faculty\`` };
+  const words = 'Question 1: The rules of “Chair” need the label “faculty”.';
+  const id = await openChecklist(async () => Response.json({ refusal, earlier_labels: [] }));
+  await sees(words);
+  expect(shownText()).not.toContain('Everything is ready');
+  await press(/^Fix it/);
+  await heading('Questions');
+  await visit(`/app/admin/${id}`);
+  await sees(words);
+});
+
+it('claims nothing if the gateway is too old to check', async () => {
+  await openChecklist(async () => Response.json({ code: 'no_such_route' }, { status: 404 }));
+  await sees('The server could not check this draft.');
+  await sees('Announce the election');
   expect(shownText()).not.toContain('Everything is ready');
 });

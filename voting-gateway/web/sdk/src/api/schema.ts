@@ -5778,7 +5778,13 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        AnnouncementRefusal: {
+            code: string;
+            detail: string;
+            field?: string;
+        };
         AnnouncementCheck: {
+            refusal?: components["schemas"]["AnnouncementRefusal"];
             earlier_labels: components["schemas"]["EarlierLabel"][];
         };
         EarlierLabel: {

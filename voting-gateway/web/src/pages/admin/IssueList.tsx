@@ -2,13 +2,35 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import type { Issue, IssueCode, Step } from './checklist';
+import { plainReason } from './rules/reason';
+
+/** The refusals whose text needs nothing from the gateway. Only the gateway knows the names and figures of the others. */
+const WORDED = [
+  'empty_roll',
+  'too_late',
+  'roll_below_min_ballots',
+  'sealed_weight',
+  'mix_roll',
+  'mix_weight',
+  'no_partner',
+  'nominations_open',
+  'too_few_candidates',
+  'server_key_missing',
+] as const;
 
 /** Returns a function that describes an issue, with its question number if it has one. */
 export function useIssueText(): (issue: Issue) => string {
   const t = useTranslations('admin');
-  return ({ code, value = '', item = '', question, noun = 'option' }) => {
+  const refusalText = ({ code, detail }: NonNullable<Issue['refusal']>): string => {
+    if (code === 'partner_away') return t('check.partnerAway');
+    const worded = WORDED.find((one) => one === code);
+    return worded ? t(`problems.${worded}`) : t('check.issues.refused', { value: plainReason(detail).replace(/\.$/, '') });
+  };
+  return ({ code, value = '', item = '', question, noun = 'option', refusal }) => {
     const word = (form: 'many' | 'label' | 'inline'): string => t(`questions.nouns.${noun}.${form}`, { number: item });
-    const issue = t(`check.issues.${code}`, { value, item, many: word('many'), label: word('label'), inline: word('inline') });
+    const issue = refusal
+      ? refusalText(refusal)
+      : t(`check.issues.${code}`, { value, item, many: word('many'), label: word('label'), inline: word('inline') });
     return question === undefined ? issue : t('check.questionIs', { number: question, issue });
   };
 }

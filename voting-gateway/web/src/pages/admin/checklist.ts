@@ -1,4 +1,5 @@
 /** Validates a draft for saving and for publication. */
+import type { Schemas } from 'voting-sdk/api/types';
 import { usesScores } from 'voting-sdk/ballot/form';
 import { distinctPart } from 'voting-sdk/ballot/text';
 import { type Audience, isRestricted, isSameRule } from './audience';
@@ -61,7 +62,8 @@ export type IssueCode =
   | 'staleAudience'
   | 'emptyAudience'
   | 'smallAudience'
-  | 'listWaits';
+  | 'listWaits'
+  | 'refused';
 
 export interface Issue {
   step: Step;
@@ -75,6 +77,8 @@ export interface Issue {
   value?: string | number;
   /** What the question's options are called. */
   noun?: Noun;
+  /** What the gateway said, if the code is `refused`. */
+  refusal?: Schemas['AnnouncementRefusal'];
 }
 
 /** An issue whose field is named within its question. */

@@ -1,6 +1,6 @@
 /** Maps the gateway's refusals to wizard steps and fields. */
 import type { Problem } from 'voting-sdk/api/problem';
-import type { Step } from './checklist';
+import type { Issue, Step } from './checklist';
 
 const STEP_OF: ReadonlyMap<string, Step> = new Map([
   ['too_late', 'dates'],
@@ -13,6 +13,10 @@ const STEP_OF: ReadonlyMap<string, Step> = new Map([
   ['roll_not_weighed', 'voters'],
   ['secrecy_unsaid', 'rules'],
   ['no_partner', 'rules'],
+  ['trustees_awaited', 'rules'],
+  ['audience_too_small', 'voters'],
+  ['unknown_group', 'voters'],
+  ['exception_not_on_roll', 'voters'],
 ]);
 
 /** The steps of fields, by the start of their paths. The first match counts. */
@@ -58,3 +62,11 @@ export function placeOf(field: string): FieldPlace {
 /** Returns the address of a field in the editor. */
 export const editorAddress = (id: string, field: string): string =>
   `/app/admin/${id}/edit?step=${stepOfField(field) ?? 'check'}&field=${encodeURIComponent(field)}`;
+
+/** Adds the gateway's refusal to the issues. It names only its first, so it would just repeat one of those that the page has found. */
+export function withRefusal(issues: Issue[], refusal: Issue['refusal']): Issue[] {
+  if (issues.length > 0 || refusal === undefined) return issues;
+  const { field } = refusal;
+  const question = field === undefined ? undefined : (placeOf(field).question ?? undefined);
+  return [{ step: stepOf(refusal) ?? 'check', code: 'refused', question, field, refusal }];
+}

@@ -145,7 +145,8 @@ function nominationsTask(nominations: Summary): Task {
 
 const isKeyMade = (sealing: Sealing, phase: string): boolean => hasReached(phase, 'scheduled') || (phase === 'ready' && stepOf(sealing) === null);
 
-const isRule = ({ step }: Issue): boolean => step === 'rules';
+/** Whether no earlier task lists an issue. */
+const isRule = ({ step, code }: Issue): boolean => step === 'rules' || (step === 'check' && code === 'refused');
 
 function keyTask(sealing: Sealing, { election: { phase }, secrecy, issues }: TaskInputs): Task {
   if (secrecy?.shared_key) return task('key', 'done', { textKey: 'keyShared' });

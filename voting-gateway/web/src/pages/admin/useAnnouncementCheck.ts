@@ -4,6 +4,9 @@ import type { Election } from 'voting-sdk/api/types';
 import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
 
+/** A partner or an authority may come back while the page is open. */
+const POLL_MS = 10_000;
+
 export function useAnnouncementCheck(draft: Election | null, onRoll: number) {
   const id = draft?.id ?? '';
   return useQuery({
@@ -14,5 +17,6 @@ export function useAnnouncementCheck(draft: Election | null, onRoll: number) {
     // Never from the cache: the answer also depends on the member list, the partner and the time.
     gcTime: 0,
     staleTime: 0,
+    refetchInterval: ({ state }) => (state.data?.refusal ? POLL_MS : false),
   });
 }

@@ -13,8 +13,10 @@ import { hasTrustees } from '../sealed/sealing';
 import { publishIssues } from './checklist';
 import { draftFrom, isChangeable } from './draft';
 import { summaryOf, useNominations } from './nominations/summary';
+import { withRefusal } from './refusal';
 import { audiencesQuery, reachQuery } from './service';
 import { type Task, tasksOf } from './tasks';
+import { useAnnouncementCheck } from './useAnnouncementCheck';
 import { isWeighted } from './useRollFacts';
 
 /** Mail is sent and bounces in the background, so poll for it. */
@@ -52,15 +54,20 @@ export function useTasks(election: Election): LiveTasks {
   const { data: result } = useQuery({ ...resultsQuery(election.id), enabled: hasCountedPaper });
   const votedInAll = hasCountedPaper ? result?.total_votes : undefined;
   const called = useNominations(election);
+  const onRoll = reach ? reach.by_mail + reach.by_letter + reach.own_key : 0;
+  // During a ceremony, its own task says what is missing.
+  const check = useAnnouncementCheck(reach && election.phase === 'draft' ? election : null, onRoll);
   if (reach === undefined || mails === undefined || called.isLoading)
     return { ...turnout, tasks: undefined, error: reachError ?? mailError };
   const roll = {
-    onRoll: reach.by_mail + reach.by_letter + reach.own_key,
+    onRoll,
     isWeighted: isWeighted(election),
     waiting: false,
     audiences,
   };
-  const issues = isChangeable(election) ? publishIssues(draftFrom(election, localZone()), now, roll) : [];
+  const issues = isChangeable(election)
+    ? withRefusal(publishIssues(draftFrom(election, localZone()), now, roll), check.data?.refusal)
+    : [];
   const nominations = summaryOf(
     called.data,
     isChangeable(election) && election.contests.some(({ nominated }) => nominated),

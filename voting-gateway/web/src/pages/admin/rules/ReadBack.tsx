@@ -5,6 +5,7 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import { Notice } from '../../../ui/Notice';
 import { ProblemNotice } from '../../../ui/problems';
 import type { QuestionDraft } from '../model';
+import { Objection } from '../Objection';
 import { fileOf } from './file';
 import { plainReason } from './reason';
 import { slipsOf } from './slips';
@@ -21,6 +22,7 @@ function Flaw({ reason }: { reason: string }): ReactNode {
   const t = useTranslations('ownRules');
   return (
     <Notice tone="warning" title={t('flaw')}>
+      <Objection />
       <p lang="en">{plainReason(reason)}</p>
     </Notice>
   );
@@ -73,6 +75,7 @@ export function SentencesOrSlips({ question, live }: { question: QuestionDraft; 
   if (lines.length === 0) return <Sentences {...live} />;
   return (
     <Notice tone="warning" title={t('flaw')}>
+      <Objection />
       {[...new Set(lines)].map((line) => (
         <p key={line}>{line}</p>
       ))}

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Notice } from '../../../ui/Notice';
 import { nominationsQuery } from '../../nominations/service';
 import type { QuestionDraft } from '../model';
+import { Objection } from '../Objection';
 import { labelMismatches } from './nominees';
 
 export default function UnseenLabels({ question, id }: { question: QuestionDraft; id: string }): ReactNode {
@@ -14,6 +15,7 @@ export default function UnseenLabels({ question, id }: { question: QuestionDraft
   if (lines.length === 0) return null;
   return (
     <Notice tone="warning">
+      <Objection />
       {lines.map((line) => (
         <p key={line}>{line}</p>
       ))}

@@ -1,7 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useReducer, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { useLocation } from 'wouter';
 import { secrecyQuery } from '../../../services/secrecy';
 import { Button, ButtonLink } from '../../../ui/Button';
@@ -24,9 +25,10 @@ import { IssueList } from '../IssueList';
 import type { Draft } from '../model';
 import { utcOf } from '../moment';
 import { officePath, useNominations } from '../nominations/summary';
+import { ObjectionsContext } from '../Objection';
 import { ProxyLimits } from '../ProxyLimits';
 import { ResultReaders } from '../ResultReaders';
-import { stepOfField } from '../refusal';
+import { stepOfField, withRefusal } from '../refusal';
 import { RemedyNotices } from '../remedies';
 import { NomineesLabels, RulesInWords } from '../rules';
 import { votersQuery } from '../service';
@@ -42,7 +44,6 @@ import { AudienceWords, hasOwnTerms } from './AudienceWords';
 import { CancelsEarlier } from './CancelsEarlier';
 import { EarlierLabels } from './EarlierLabels';
 import { GroupWords } from './GroupWords';
-import { Namesakes } from './Namesakes';
 import { Phone } from './Preview';
 import { PublishAndInvite, useInvitable } from './PublishAndInvite';
 import { Translations } from './Translations';
@@ -73,11 +74,20 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   const onRoll = roll.data?.total ?? 0;
   const { draft, saved, partner = '' } = state;
   const audiences = useAudiences(state);
-  const issues = publishIssues(draft, Date.now(), { ...useRollFacts(id), onRoll, waiting, audiences });
-  const isReady = issues.length === 0;
+  const ownIssues = publishIssues(draft, Date.now(), { ...useRollFacts(id), onRoll, waiting, audiences });
+  // The gateway's refusal does not lock the button: it may be out of date, and announcing asks again.
+  const isComplete = ownIssues.length === 0;
   const check = useAnnouncementCheck(roll.isLoading ? null : saved, onRoll);
+  // Announcing saves a draft with the present partner first.
+  const isUnsaved = state.isDirty || (draft.secrecy === 'partner' && partnerOf(saved?.sealing)?.name !== state.partner);
+  const answer = isUnsaved || check.isError ? undefined : check.data;
+  // The page shows a failed attempt at its top.
+  const issues = withRefusal(ownIssues, state.problem === null ? answer?.refusal : undefined);
+  const [objections, countObjections] = useReducer((count: number, change: number) => count + change, 0);
   const earlierLabels = check.data?.earlier_labels ?? [];
   const hasDoubtfulAddresses = useAddressFindings(id) !== undefined;
+  const hasDoubts = hasDoubtfulAddresses || earlierLabels.length > 0 || objections > 0 || state.problem !== null;
+  const isReady = isComplete && answer !== undefined && answer.refusal === undefined && !hasDoubts;
   const isNominating = issues.some(({ code }) => code === 'nominations');
   const { data: called } = useNominations(isNominating ? saved : null);
   const guarded = draft.secrecy === 'guarded' ? saved : null;
@@ -126,23 +136,32 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   return (
     <div className="stack">
       {draft.secrecy === 'partner' && <OfferPresence name={partner} />}
-      {isReady && !hasDoubtfulAddresses && earlierLabels.length === 0 && (
+      {isReady && (
         <Notice tone="success" title={t('readyTitle')}>
           <p>{t(hasCeremony ? 'readyBodySealed' : 'readyBody')}</p>
           {guarded && <Visits election={guarded} />}
         </Notice>
       )}
-      {!isReady && <IssueList title={t('missingTitle', { count: issues.length })} issues={issues} current="check" onFix={onGo} />}
+      {isComplete && check.isError && <Notice>{t('unchecked')}</Notice>}
+      {issues.length > 0 && (
+        <IssueList
+          title={isComplete ? t('refusedTitle') : t('missingTitle', { count: issues.length })}
+          issues={issues}
+          current="check"
+          onFix={(step, field) => (step === 'check' && field !== undefined ? onShow(field) : onGo(step, field))}
+        />
+      )}
       {saved && <EarlierLabels id={saved.id} labels={earlierLabels} />}
       {id !== null && <AddressWarnings id={id} />}
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
-      <Namesakes state={state} />
       {saved && <CountingWarning id={saved.id} version={saved.context} of="election" />}
       <Vacancies questions={draft.questions} />
       <div className="check-columns">
-        <BallotWords ballot={ballotOf(draft)} onChange={changeField} termsOf={termsOf} rulesOf={rulesOf} />
+        <ObjectionsContext value={countObjections}>
+          <BallotWords ballot={ballotOf(draft)} onChange={changeField} termsOf={termsOf} rulesOf={rulesOf} />
+        </ObjectionsContext>
         <ul className="card checklist">
           {SETTINGS.map((step) => (
             <CheckLine
@@ -167,7 +186,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
         </Fold>
         <Translations state={state} />
       </div>
-      {state.isDirty && isReady && <p className="muted small">{t('unsavedFirst')}</p>}
+      {isUnsaved && isComplete && <p className="muted small">{t('unsavedFirst')}</p>}
       <div className="wizard-foot">
         {back}
         {isNominating && id !== null ? (
@@ -175,11 +194,11 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
             {deeds(called ? 'wait' : 'call')}
           </ButtonLink>
         ) : (
-          <Button variant={reach ? 'secondary' : 'primary'} large aria-disabled={!isReady} onClick={() => setAsking(true)}>
+          <Button variant={reach ? 'secondary' : 'primary'} large aria-disabled={!isComplete} onClick={() => setAsking(true)}>
             {t(hasCeremony ? 'begin' : 'publish')}
           </Button>
         )}
-        {id !== null && reach && !isNominating && <PublishAndInvite id={id} state={state} reach={reach} isReady={isReady} />}
+        {id !== null && reach && !isNominating && <PublishAndInvite id={id} state={state} reach={reach} isReady={isComplete} />}
       </div>
       <Dialog
         open={asking}
