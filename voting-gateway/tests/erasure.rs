@@ -249,6 +249,7 @@ async fn one_members_data_is_exported_and_erased() {
     assert_eq!(office.refusal(Method::POST, "/members/erase", alice()).await, "unknown_member");
     assert_eq!(office.post("/members/export", alice()).await.get("member_list"), None);
     office.post(&format!("{election}/erasure"), json!({})).await;
+    assert_eq!(office.get("/elections").await[0]["erased"], true);
     assert_eq!(office.refusal(Method::POST, "/members/export", alice()).await, "unknown_member");
     office.gateway.stop().await;
 }

@@ -205,6 +205,7 @@ async fn a_member_who_has_lost_the_call_gets_it_again() {
     until("the end of the mailing", async || club.get(&progress).await.to_string().contains(r#""state":"done""#).then_some(()))
         .await;
     election.nominations().call_off().await.unwrap();
+    assert!(club.get(&progress).await.to_string().contains(r#""state":"done""#), "everybody has had it");
     assert!(election.mail_link("2").await.unwrap_err().has_code("wrong_phase"), "the call is untrue now, and its link is dead");
     club.gateway.stop().await;
 }

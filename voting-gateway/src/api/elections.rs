@@ -589,6 +589,7 @@ impl ElectionsApi {
         for election in page {
             let mut item = list_item(&election, self.status(caller, &election).await?);
             item.managed = run.has(election.id());
+            item.erased = (item.managed && self.0.ledgers.erased_at(election.id()).is_some()).then_some(true);
             if let Some(helper) = caller.filter(|_| !item.managed) {
                 item.duty = Box::pin(self.0.access.duty(&helper.account, &election)).await?;
             }

@@ -413,6 +413,8 @@ fn show(mailing: Mailing, voters: u64, unreached: u64, pause: Option<&Pause>) ->
             "planned"
         }
         MailingState::Going => "going",
+        // A call is marked as stopped once nominations close, even if everybody has had it.
+        MailingState::Stopped if mailing.kind == Kind::Nominations && *later == 0 && mailing.counts.all() >= voters => "done",
         MailingState::Stopped => "stopped",
         MailingState::Done => "done",
     };

@@ -92,7 +92,8 @@ If the meeting amends a motion, early votes on its original wording do not count
 If you cannot attend
 --------------------
 
-Open your link and appoint another member as your proxy, to vote on your behalf. A member can hold up to 2 proxies. \
+Open your link and appoint another member as your proxy, to vote on your behalf. You can also send us a written proxy. \
+A member can hold up to 2 proxies. \
 To decide an item yourself, vote early where the agenda offers it: your proxy cannot change that vote.
 
 Rules

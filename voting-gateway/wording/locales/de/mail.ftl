@@ -475,7 +475,7 @@ mail-notice-details = Die ausführliche Tagesordnung finden Sie über Ihren Link
 mail-notice-private-files = Die Unterlagen und Vorstellungen finden Sie über Ihren Link.
 
 mail-notice-proxies = Wenn Sie nicht teilnehmen können
-mail-notice-proxy-how = Öffnen Sie Ihren Link und erteilen Sie einem anderen Mitglied eine Vollmacht. Es stimmt dann für Sie ab.
+mail-notice-proxy-how = Öffnen Sie Ihren Link und erteilen Sie einem anderen Mitglied eine Vollmacht. Es stimmt dann für Sie ab. Sie können uns auch eine schriftliche Vollmacht schicken.
 mail-notice-proxy-chair = Auch die Versammlungsleitung übernimmt Vollmachten.
 mail-notice-proxy-outsider = Sie können auch jemanden benennen, der kein Mitglied ist.
 mail-notice-proxy-limit-one = Ein Mitglied kann nur eine Vollmacht übernehmen.

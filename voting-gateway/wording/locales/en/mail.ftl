@@ -478,7 +478,7 @@ mail-notice-details = Open your link to read the agenda in full.
 mail-notice-private-files = Open your link to read the papers and statements.
 
 mail-notice-proxies = If you cannot attend
-mail-notice-proxy-how = Open your link and appoint another member as your proxy, to vote on your behalf.
+mail-notice-proxy-how = Open your link and appoint another member as your proxy, to vote on your behalf. You can also send us a written proxy.
 mail-notice-proxy-chair = The chair of the meeting also accepts proxies.
 mail-notice-proxy-outsider = You can also name someone who is not a member.
 mail-notice-proxy-limit-one = A member can hold only one proxy.

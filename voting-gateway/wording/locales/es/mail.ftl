@@ -475,7 +475,7 @@ mail-notice-details = Abra su enlace para leer el orden del día completo.
 mail-notice-private-files = Abra su enlace para leer los documentos y las presentaciones.
 
 mail-notice-proxies = Si no puede asistir
-mail-notice-proxy-how = Abra su enlace y delegue su voto en otro miembro, que votará en su nombre.
+mail-notice-proxy-how = Abra su enlace y delegue su voto en otro miembro, que votará en su nombre. También puede enviarnos una delegación por escrito.
 mail-notice-proxy-chair = Quien preside la asamblea también acepta delegaciones.
 mail-notice-proxy-outsider = También puede designar a alguien que no sea miembro.
 mail-notice-proxy-limit-one = Cada miembro puede recibir una sola delegación.

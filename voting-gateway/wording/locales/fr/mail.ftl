@@ -475,7 +475,7 @@ mail-notice-details = Ouvrez votre lien pour lire l’ordre du jour détaillé.
 mail-notice-private-files = Ouvrez votre lien pour lire les documents et les présentations.
 
 mail-notice-proxies = Si vous ne pouvez pas participer
-mail-notice-proxy-how = Ouvrez votre lien et donnez procuration à un autre membre, qui votera en votre nom.
+mail-notice-proxy-how = Ouvrez votre lien et donnez procuration à un autre membre, qui votera en votre nom. Vous pouvez aussi nous envoyer une procuration écrite.
 mail-notice-proxy-chair = La personne qui préside l’assemblée accepte elle aussi les procurations.
 mail-notice-proxy-outsider = Vous pouvez aussi désigner une personne qui n’est pas membre.
 mail-notice-proxy-limit-one = Un membre ne peut détenir qu’une seule procuration.

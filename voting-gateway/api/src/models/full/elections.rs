@@ -349,6 +349,10 @@ pub struct ElectionListItem {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaced_by: Option<String>,
+    /// Present if the caller runs the election, and its personal data has been erased. Its roll cannot be copied then.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub erased: Option<bool>,
     /// Where the caller stands. Omitted by older gateways.
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]

@@ -8006,6 +8006,7 @@ export interface components {
          * @description An election in a list.
          */
         ElectionListItem: {
+            erased?: boolean;
             /** @description Description. */
             description: string;
             /** @description Present if the caller does not run the election, but helps with this one duty. */

@@ -35,7 +35,9 @@ export function FillRoll({ id }: { id: string }): ReactElement | null {
   const elections = useQuery(electionsQuery).data;
   const [isOpen, setIsOpen] = useState<boolean | null>(null);
   if (!summary || !elections) return null;
-  const earlier = elections.filter((election) => election.managed && election.id !== id && election.roll_size > 0).reverse();
+  const earlier = elections
+    .filter((election) => election.managed && !election.erased && election.id !== id && election.roll_size > 0)
+    .reverse();
   const hasMembers = summary.total > 0;
   const offer = isAdmin && !hasMembers && (
     <p className="small muted">

@@ -1,4 +1,5 @@
 /** An election's tab Overview: its tasks, its rules and who runs it. */
+import { useQuery } from '@tanstack/react-query';
 import { lazy, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
@@ -9,6 +10,7 @@ import type { Election } from 'voting-sdk/api/types';
 import { Redirect, useParams } from 'wouter';
 import { HOME } from '../../../basePath';
 import { withTexts } from '../../../i18n/sections';
+import { electionQuery } from '../../../services/elections';
 import { CopyButton } from '../../../ui/CopyButton';
 import { GuideLink } from '../../../ui/GuideLink';
 import { Notice } from '../../../ui/Notice';
@@ -61,6 +63,8 @@ function Overview({ election }: { election: Election }): ReactNode {
   const isErased = useErasedAt(election) !== undefined;
   const shortfall = useShortfall(election, election.voted ?? 0);
   const isRunning = phase === 'scheduled' || phase === 'open';
+  // The turnout is live, but the number of opened links comes with the election.
+  useQuery({ ...electionQuery(id), enabled: isRunning, refetchInterval: 15_000 });
   // While the election waits for trustees, show them in the main column.
   const isAwaited = phase === 'ready' || phase === 'closed';
   return (
