@@ -87,3 +87,17 @@ fn the_server_makes_a_new_key_and_trustees_use_theirs_again() {
         assert_eq!((&winner["name"], &winner["elected"]), (&json!("Bob"), &json!(true)));
     }
 }
+
+#[test]
+fn reopened_nominations_lead_to_a_new_election() {
+    let (_network, office) = club();
+    let admin = &office.admin;
+    let first = draft(&office, &format!("{CHAIR} --open --reopen"));
+    hold(&office, &first, &["4", "4", "Ada"]);
+    admin.run(&["elections", "results", &first]).exits(0).says(&format!("voting elections fill-vacancy {first}"));
+    admin.run(&["elections", "fill-vacancy", &first]).exits(0).says("1 seat is vacant");
+    admin.run(&["elections", "fill-vacancy", &first, "--resigned", "Ada"]).exits(2).says("no post has");
+    let created = admin.json(&["elections", "fill-vacancy", &first, "--question", "Chair"]);
+    let second = admin.json(&["elections", "show", created["id"].as_str().unwrap()]);
+    assert_eq!(names(&second), ["Re-open nominations"]);
+}

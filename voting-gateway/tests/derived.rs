@@ -586,3 +586,76 @@ async fn repeating_a_held_vote_says_how_to_get_a_run_off_and_names_no_winner() {
     assert!(differences.contains("publish the figures first") && !differences.contains("Ada"), "{differences}");
     synod.gateway.stop().await;
 }
+
+async fn posts_of(synod: &Synod, path: &str) -> Vec<Value> {
+    get(synod, &format!("{path}/vacancies")).await["posts"].as_array().unwrap().clone()
+}
+
+/// Returns the draft for a post's open seats, and its differences.
+async fn fill(synod: &Synod, path: &str, held: &Value, resigned: &[&str]) -> (Value, Value) {
+    let mut created = post(synod, &format!("{path}/vacancies"), json!({"post": held["key"], "resigned": resigned})).await;
+    (get(synod, &path_of(&created)).await, created["differences"].take())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_resigned_womans_seat_stays_reserved_and_keeps_its_name() {
+    let synod = Synod::start().await;
+    let rules = json!({
+        "limits": [{"label": "gender", "value": "woman", "at_least": 1}],
+        "named_seats": [{"name": "Long term", "seats": 1}, {"name": "Short term", "seats": 1}],
+        "substitutes": 1,
+        "candidates": [{"name": "Ada", "gender": "woman"}],
+    });
+    let board =
+        json!({"title": "Board", "method": "approval", "seats": 2, "options": options(&["Ada", "Bob", "Cyd"]), "rules": rules});
+    let election = synod.open(open_ballots(&json!([board]))).await;
+    let path = format!("/elections/{}", election.id());
+    synod.vote(&election, [vec![marks(&[0, 1, 2])], vec![marks(&[0, 1])], vec![marks(&[0])]]).await;
+    assert!(posts_of(&synod, &path).await.is_empty(), "nothing is known before the result");
+    synod.close(&election).await;
+
+    let held = posts_of(&synod, &path).await.remove(0);
+    assert_eq!(json!([held["vacant"], held["holders"], held["substitutes"]]), json!([0, ["Ada", "Bob"], ["Cyd"]]));
+    for resigned in [json!([]), json!(["Cyd"])] {
+        let request = json!({"post": held["key"], "resigned": resigned});
+        assert_eq!(synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), request).await.0, 422);
+    }
+    let (draft, differences) = fill(&synod, &path, &held, &["Ada"]).await;
+    let contest = &draft["contests"][0];
+    assert_eq!(json!([contest["seats"], contest["options"], contest["nominated"]]), json!([1, [], true]));
+    assert_eq!(contest["rules"]["limits"], rules["limits"]);
+    assert_eq!(contest["rules"]["named_seats"], json!([{"name": "Long term", "seats": 1}]));
+    assert_eq!(draft["roll_size"], get(&synod, &path).await["roll_size"]);
+    assert!(messages(&differences).iter().any(|one| one.starts_with("Still in office: Bob.")), "{differences}");
+    let (draft, _) = fill(&synod, &path, &held, &["Bob"]).await;
+    assert_eq!(draft["contests"][0]["rules"]["limits"], Value::Null, "Ada still fills the reserved seat");
+
+    let export = get(&synod, &format!("{path}/ballot-file")).await;
+    assert!(export["ballots"].as_str().unwrap().starts_with("3 2"), "{export}");
+    assert!(export["rules"].as_str().unwrap().contains("Long term"), "{export}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn seats_that_nobody_stood_for_are_vacant() {
+    let synod = Synod::start().await;
+    let draft = post(&synod, "/elections", open_ballots(&json!([called("Law", 1), called("Auditors", 3)]))).await;
+    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    nominate(&synod, &election, &[2, 2]).await;
+    election.open().await.unwrap();
+    synod.vote(&election, [vec![marks(&[0, 1])]]).await;
+    synod.close(&election).await;
+
+    let path = path_of(&draft);
+    let posts = posts_of(&synod, &path).await;
+    let vacant: Vec<Value> = posts.iter().map(|one| json!([one["title"], one["vacant"]])).collect();
+    assert_eq!(vacant, [json!(["Auditors", 1]), json!(["Law", 1])]);
+    for held in &posts {
+        let (draft, _) = fill(&synod, &path, held, &[]).await;
+        let contests = draft["contests"].as_array().unwrap().iter();
+        let contests: Vec<Value> = contests.map(|one| json!([one["title"], one["seats"], one["options"]])).collect();
+        assert_eq!(contests, [json!([held["title"], 1, []])]);
+        assert!(!draft.to_string().contains("vacant"), "{draft}");
+    }
+    synod.gateway.stop().await;
+}

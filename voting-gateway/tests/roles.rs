@@ -98,6 +98,7 @@ const TABLE: &[Row] = &[
     ("getMinutes", NOBODY, NOT_BEFORE_THE_RESULT, nothing),
     ("getEditableMinutes", NOBODY, NOT_BEFORE_THE_RESULT, nothing),
     ("getBundle", NOBODY, NOT_BEFORE_THE_RESULT, nothing),
+    ("getBallotFile", NOBODY, NOT_BEFORE_THE_RESULT, nothing),
     // Requests of voters and trustees are authorised by a signature or a link's code.
     ("castBallot", EVERYONE, EVERYONE, || json!({"ballot": ""})),
     ("getTrusteeInvitation", EVERYONE, EVERYONE, || json!({"code": "wrong"})),
@@ -164,6 +165,8 @@ const TABLE: &[Row] = &[
     ("repeatVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"keep": "all"})),
     ("getVoteDifferences", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("getTemplate", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
+    ("listVacancies", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
+    ("fillVacancy", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"post": ""})),
     ("getMeetingNotice", DRAFT_OF_ONES_OWN, EVERYONE, nothing),
     ("changeMeetingNotice", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("addTopic", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"title": ""})),

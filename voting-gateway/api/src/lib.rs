@@ -1,6 +1,8 @@
 #![doc = include_str!("../README.md")]
 
 pub mod codes;
+#[doc(hidden)]
+pub mod counted_ballots;
 pub mod cursor;
 #[cfg(feature = "rules-files")]
 pub mod fitting;

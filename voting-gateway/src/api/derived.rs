@@ -1,16 +1,23 @@
-//! Routes that show what a new vote would take from an old one, without setting it up.
+//! Routes that show what a new vote would take from an old one, and that fill a vacancy.
+
+use std::sync::Arc;
 
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
-use voting_api::full::{ElectionTemplate, NextVote, VoteDifferences};
+use voting_api::full::{ElectionTemplate, NewVacancyElection, NextVote, Vacancies, VacancyElection, VoteDifferences};
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
 
 use super::agenda::AgendaApi;
 use super::elections::refuse_in_meetings;
 use super::meetings::as_meeting;
 use super::models::{RepeatVote, RunOffKeep};
 use super::run_off::{amendment_title, next_title};
+use crate::audit::note_about;
+use crate::elections::vacancies::Post;
+use crate::idempotency::Key;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -34,6 +41,60 @@ impl DerivedApi {
             template.audiences.clear();
         }
         Ok(Json(template))
+    }
+
+    /// List the posts and their vacant seats
+    ///
+    /// For those who run the election or meeting. Lists who holds each post after all run-offs and casting votes, including posts
+    /// that needed no vote. It is empty until the result is published, or the meeting is over. Seats that go to lists, and posts that
+    /// await a further round, are left out. A run-off answers for its first round, and a vote for its meeting.
+    #[oai(path = "/elections/:id/vacancies", method = "get", operation_id = "listVacancies")]
+    async fn vacancies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Vacancies>, Problem> {
+        let earlier = self.with_all_posts(headers, &id).await?;
+        let mut all = Vacancies::default();
+        all.posts = self.0.elections.posts(&earlier).await?.iter().map(Post::model).collect();
+        Ok(Json(all))
+    }
+
+    /// Fill a vacancy
+    ///
+    /// For those who run the election or meeting. Creates the draft of an election for a post's vacant seats, and for those of the
+    /// winners who have `resigned`. It has no candidates yet, is opened by hand, and has the same team, voters and level of secrecy.
+    /// Those who stay count towards the limits, and the open seats keep their names. Only this response has the `differences`.
+    #[oai(path = "/elections/:id/vacancies", method = "post", operation_id = "fillVacancy")]
+    async fn fill_vacancy(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        body: Json<NewVacancyElection>,
+    ) -> Result<Json<VacancyElection>, Problem> {
+        let (caller, _) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let earlier = self.with_all_posts(headers, &id).await?;
+        let request = body.0;
+        let post = self.0.elections.requested_post(&earlier, &request).await?;
+        let derive =
+            |id: ElectionId| self.0.elections.vacancy_charter(&post, &request.resigned, id, self.0.config.trustees.as_ref());
+        let chain = self.0.monitor.least_busy_chain();
+        let id = match Key::of(headers)? {
+            Some(key) => {
+                let check = |id: ElectionId| derive(id).map(drop);
+                self.0.access.id_for_key(&caller, &key, &(earlier.id(), request.clone()), chain, check).await?
+            }
+            None => self.0.rolls.keyring().new_id(chain)?,
+        };
+        let mut derived = derive(id)?;
+        if self.0.ledgers.chains().election(id).is_none() {
+            self.0.rolls.check_parts(earlier.id()).await?;
+            self.0.access.copy_team(earlier.id(), id).await?;
+        }
+        self.0.elections.create_for_vacancy(&earlier, &mut derived).await?;
+        note_about(&format!("election {id}"));
+        // The draft may have been deleted, or its team changed, since the first attempt.
+        self.0.access.require_manager(headers, &id.to_string()).await?;
+        let mut created = VacancyElection::default();
+        created.id = id.to_string();
+        created.differences = derived.differences.into_sentences();
+        Ok(Json(created))
     }
 
     /// See how the next vote would differ
@@ -74,5 +135,15 @@ impl DerivedApi {
         found.differences = next.map(|next| next.differences.into_sentences()).unwrap_or_default();
         found.differences.extend(meetings.notes_before_call(&meeting, &charter));
         Ok(Json(found))
+    }
+}
+
+impl DerivedApi {
+    /// Returns the meeting of a vote, or the first round of an election, if the caller runs that too.
+    async fn with_all_posts(&self, headers: &HeaderMap, id: &str) -> Result<Arc<ElectionState>, Problem> {
+        let (_, election) = self.0.access.require_manager(headers, id).await?;
+        let whole = self.0.ledgers.meeting_of(&election);
+        let first = if whole.is_meeting() { whole } else { self.0.elections.run_offs().first_round(whole) };
+        Ok(self.0.access.require_manager(headers, &first.id().to_string()).await?.1)
     }
 }

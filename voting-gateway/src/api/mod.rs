@@ -9,6 +9,7 @@ mod attendance;
 mod audiences;
 mod audit;
 mod auth;
+mod ballot_export;
 mod calendar;
 mod called_vote;
 mod clock;

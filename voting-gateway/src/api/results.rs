@@ -9,7 +9,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Attachment, AttachmentType, Json};
 use serde_json::Value;
-use voting_api::full::{ContestResult, ElectionResult, Event, Events};
+use voting_api::full::{BallotExport, ContestResult, ElectionResult, Event, Events};
 use voting_api::{QuestionOutcome, Scale};
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
@@ -21,6 +21,7 @@ use voting_core::state::{ElectionState, Fate, Position};
 use voting_core::tally::ContestReport;
 use voting_core::time::Timestamp;
 
+use super::ballot_export::export;
 use super::elections::refuse_meeting;
 use super::models::{
     CandidateResult, Decision, PairsModel, PaperShare, PlainVerdict, ResultAccount, RollModel, RoundModel, TieAccount, TieEnding,
@@ -151,6 +152,24 @@ impl ResultsApi {
         self.exportable(headers, &id, is_for_roll).await?;
         let name = format!("election-{}.bundle", election.id());
         Ok(Attachment::new(body).attachment_type(AttachmentType::Attachment).filename(name))
+    }
+
+    /// Get the ballots as a file
+    ///
+    /// For those who may have the bundle, once the result is published. Returns the ballots that count in one question, and its rules,
+    /// for `voting count`. Of secret ballots, only mixed rankings can be had. A question with paper ballots is refused, unless the
+    /// tellers have entered them as rankings.
+    #[oai(path = "/elections/:id/ballot-file", method = "get", operation_id = "getBallotFile")]
+    async fn ballot_file(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// The index of the question. Default: 0.
+        contest: Query<Option<u16>>,
+    ) -> Result<Json<BallotExport>, Problem> {
+        self.exportable(headers, &id, false).await?;
+        let election = self.visible(headers, &id, Viewer::sees_ballots).await?;
+        Ok(Json(export(&self.0, election, contest.0.unwrap_or_default().into()).await?))
     }
 }
 

@@ -128,6 +128,7 @@ const SESSION_OPTIONAL: &[&str] = &[
     "getEditableMinutes",
     "listEvents",
     "getBundle",
+    "getBallotFile",
     "getFile",
     "getMeetingCalendar",
     "getVisibility",

@@ -14,7 +14,7 @@ pub(crate) enum Handling {
 }
 
 const AT_MOST_ONCE: &[&str] = &["closeCeremonyPhase", "sendMailing", "tellVoters", "mailLink", "createToken", "askToLeaveOut"];
-const NAMES_ID: &[&str] = &["createElection", "createMeeting", "copyMeeting", "createVote"];
+const NAMES_ID: &[&str] = &["createElection", "createMeeting", "copyMeeting", "createVote", "fillVacancy"];
 
 /// The operations that ignore a key, by reason.
 const IGNORED: &[(&str, &[&str])] = &[

@@ -13,7 +13,7 @@ use crate::problem::Problem;
 const ALLOWED_PATHS: [&str; 3] = ["/elections/", "/meetings/", "/votes/"];
 /// The exceptions there. Like a new election, a copy would have no mark, and somebody might take it for real work. A small
 /// photo can take hundreds of megabytes to decode.
-const REFUSED: [&str; 3] = ["startPractice", "copyMeeting", "setNomineePhoto"];
+const REFUSED: [&str; 4] = ["startPractice", "copyMeeting", "fillVacancy", "setNomineePhoto"];
 /// The other operations that may change something.
 const ALLOWED: [&str; 9] = [
     "enterPractice",

@@ -16,6 +16,7 @@ mod result;
 mod run_off;
 mod show;
 mod steps;
+mod vacancy;
 mod visibility;
 mod withdraw;
 
@@ -129,6 +130,7 @@ Examples:
     )]
     Results(ElectionArg),
     RunOff(run_off::Args),
+    FillVacancy(vacancy::Args),
     Visibility(visibility::Args),
     Helpers(helpers::Args),
     #[command(
@@ -229,6 +231,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Erase(args) => erase::erase(&client, context, &args).await,
         Command::Hold(args) => erase::hold(&client, context, args).await,
         Command::Retention(args) => erase::retention(&client, context, &args).await,
+        Command::FillVacancy(args) => vacancy::run(&client, context, args).await,
         Command::RunOff(args) => run_off::run(&client, context, args).await,
     }
 }

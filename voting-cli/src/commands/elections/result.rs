@@ -5,7 +5,7 @@ use voting_core::election::Phase;
 use voting_gateway::api::full::{ContestResult, ElectionResult};
 use voting_gateway::api::{AwaitedDecision, AwaitedPaper, ParsedElection, RestoreModel, StruckModel};
 
-use super::{ElectionArg, run_off};
+use super::{ElectionArg, run_off, vacancy};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::journey;
@@ -43,6 +43,7 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
         if result.contests.iter().any(has_unfilled) {
             run_off::mention(&handle, context).await;
         }
+        vacancy::mention(&handle, context).await;
         journey::wind_up(&handle, &context.out).await;
     }
     Ok(())

@@ -2,20 +2,18 @@
 
 use std::fs::File;
 use std::io::BufReader;
-use std::iter::repeat_n;
 use std::path::Path;
 
 use serde_json::json;
 use voting_ballot_files::rules::RulesFile;
+use voting_client::api::counted_ballots;
 use voting_client::audit::{Extent, Replay};
 use voting_core::ElectionId;
 use voting_core::ballot::Selection;
-use voting_core::bundle::{BundleReader, ballots_that_count};
 use voting_core::count::bylaws::BallotKind;
-use voting_core::election::BallotForm;
 use voting_core::entry::Wording;
 use voting_core::formats::ballots::{BallotFile, BallotFileError};
-use voting_core::state::{ElectionState, PaperContest};
+use voting_core::state::ElectionState;
 use voting_core::verify::Options;
 
 use super::{Args, Contents, recount};
@@ -53,7 +51,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
         let what = format!("so few answered `{}` that their ballots were never decrypted", contests[at].title);
         return Err(CliError::usage(what, "choose another --question"));
     }
-    let is_mixed = election.definition().is_mixed() && contests[at].method.form() == BallotForm::Ranking;
+    let is_mixed = counted_ballots::is_mixed(&election, at);
     let mut chosen = if is_mixed { mixed_ballots(&election, at, context)? } else { cast_ballots(&bundle, &election, at)? };
     let wrong = |error: BallotFileError| CliError::usage(&error, &error.next);
     let roll = recount::roll(&election, at);
@@ -140,52 +138,28 @@ fn warn_of_bare_lists(chosen: &[(Selection, u64)], context: &Context) {
 
 /// Returns the online answers to a contest with their weights in it, in the order of the ledger.
 fn cast_ballots(bundle: &Path, election: &ElectionState, contest: usize) -> Result<Vec<(Selection, u64)>> {
-    let mut chosen = Vec::new();
     let file = File::open(bundle).map_err(|error| state::io_error("read", bundle, &error))?;
-    let broken = |error: voting_core::bundle::ReadBundleError| {
-        CliError::failure(format!("the bundle cannot be read again: {error}"), "try again")
-    };
-    let reader = BundleReader::open(BufReader::new(file)).map_err(broken)?;
-    let is_by_head = election.terms().question(contest).is_by_head;
-    let take = |ballot: voting_core::ballot::Ballot, weight| {
-        let answer = ballot.selections.into_iter().nth(contest).filter(|selection| !selection.is_absent());
-        chosen.extend(answer.map(|selection| (selection, if is_by_head { 1 } else { weight })));
-    };
-    ballots_that_count(reader, election, take).map_err(broken)?;
-    Ok(chosen)
+    counted_ballots::cast(BufReader::new(file), election, contest)
+        .map_err(|error| CliError::failure(format!("the bundle cannot be read again: {error}"), "try again"))
 }
 
-/// Returns the rankings that the tellers have entered. Of marks and scores they enter only totals, which are no ballots.
+/// Returns the rankings that the tellers have entered, and warns if they have entered only totals.
 fn paper_ballots(election: &ElectionState, contest: usize, is_weighted: bool, context: &Context) -> Vec<(Selection, u64)> {
-    let Some(paper) = election.paper() else { return Vec::new() };
-    let counted = paper.contests().get(contest);
-    let is_ranked = election.rules().contests[contest].method.form() == BallotForm::Ranking;
-    let Some((_, figures)) = counted.and_then(PaperContest::agreed).filter(|_| is_ranked) else {
-        let ballots = counted.map_or(paper.marked(), |counted| counted.turnout().voters);
-        if ballots > 0 {
-            let ballots = pluralize(ballots, "paper ballot is", "paper ballots are");
-            context.out.warn(format!("{ballots} not in the file, so counting it may give a different result from the election's"));
-        }
-        return Vec::new();
-    };
-    let rankings = figures.rankings.iter().map(|(ranking, weight)| (Selection::Ranking(ranking.clone()), *weight));
-    let kinds = rankings.chain([(Selection::Blank, figures.blank)]).filter(|(_, weight)| *weight > 0);
-    if is_weighted { kinds.collect() } else { one_by_one(kinds) }
+    counted_ballots::paper(election, contest, is_weighted).unwrap_or_else(|ballots| {
+        let ballots = pluralize(ballots, "paper ballot is", "paper ballots are");
+        context.out.warn(format!("{ballots} not in the file, so counting it may give a different result from the election's"));
+        Vec::new()
+    })
 }
 
-/// Returns the rankings of a mixed contest, decrypted or from paper, sorted, and then its blank ballots. Each weighs 1.
+/// Returns the ballots of a mixed contest, and warns of the invalid ones.
 fn mixed_ballots(election: &ElectionState, contest: usize, context: &Context) -> Result<Vec<(Selection, u64)>> {
-    let Some(tally) = election.tally().and_then(|tally| tally.0.get(contest)) else {
+    let Some(ballots) = counted_ballots::mixed(election, contest) else {
         return Err(CliError::usage("the rankings are secret until they are mixed and decrypted", "export them after the count"));
     };
-    if tally.overvotes > 0 {
-        context.out.warn(format!("{} left out", pluralize(tally.overvotes, "invalid ballot is", "invalid ballots are")));
+    let invalid = election.tally().and_then(|tally| tally.0.get(contest)).map_or(0, |tally| tally.overvotes);
+    if invalid > 0 {
+        context.out.warn(format!("{} left out", pluralize(invalid, "invalid ballot is", "invalid ballots are")));
     }
-    let rankings = tally.rankings.sorted().into_iter().map(|(ranking, ballots)| (Selection::Ranking(ranking.clone()), ballots));
-    Ok(one_by_one(rankings.chain([(Selection::Blank, tally.blank)])))
-}
-
-/// Turns selections and their numbers into ballots of weight 1.
-fn one_by_one(kinds: impl Iterator<Item = (Selection, u64)>) -> Vec<(Selection, u64)> {
-    kinds.flat_map(|(selection, ballots)| repeat_n((selection, 1), ballots as usize)).collect()
+    Ok(ballots)
 }

@@ -44,6 +44,8 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "getNamedMinutes" | "getEditableNamedMinutes" | "getMinutesText" => TokenScope::Rolls,
         "setMinutesText" => TokenScope::Run,
         "getTie" | "getTemplate" | "getVoteDifferences" => TokenScope::Read,
+        "listVacancies" | "getBallotFile" => TokenScope::Read,
+        "fillVacancy" => TokenScope::Drafts,
         "listStrikeRequests" => TokenScope::Rolls,
         "declareRollFinal" | "decideTie" => TokenScope::Run,
         "getPaper" | "listPaperVersions" => TokenScope::Read,

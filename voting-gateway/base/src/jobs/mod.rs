@@ -26,6 +26,7 @@ pub const LONG_OPERATIONS: &[&str] = &[
     "createRunOff",
     "createReplacement",
     "copyMeeting",
+    "fillVacancy",
     "fillRoll",
     "previewFill",
     "removeVoters",

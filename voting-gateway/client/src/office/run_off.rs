@@ -19,6 +19,16 @@ impl Election {
         Ok(self.client().get_private::<full::RunOffOffers>(self.path("/run-off")).await?.contests)
     }
 
+    /// Lists who holds each post, and how many seats are vacant. There are none until the result is published, or the meeting is over.
+    pub async fn vacancies(&self) -> Result<Vec<full::PostHolders>> {
+        Ok(self.client().get_private::<full::Vacancies>(self.path("/vacancies")).await?.posts)
+    }
+
+    /// Sets up a new election for a post's vacant seats, as a draft without candidates.
+    pub async fn fill_vacancy(&self, new: &full::NewVacancyElection) -> Result<full::VacancyElection> {
+        self.client().request(Method::POST, self.path("/vacancies")).json(new).patient().fetch().await
+    }
+
     /// Sets up a run-off as a draft, with the same roll, audience, rules and level of secrecy. Safe to repeat.
     pub async fn run_off(&self, new: &NewRunOff) -> Result<ShownElection> {
         self.client().request(Method::POST, self.path("/run-off")).json(new).patient().fetch().await

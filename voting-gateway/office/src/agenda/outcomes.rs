@@ -55,6 +55,17 @@ impl Outline<'_> {
         vec![Settled::of(&history).awaiting(&self.open_ties(item))]
     }
 
+    /// Returns the first vote of each item, with what stands on each of its questions.
+    pub(crate) fn settled_votes(&self) -> Vec<(ElectionId, Vec<Settled>)> {
+        let mut all = Vec::new();
+        for item in &self.items {
+            if let Some(vote) = item.vote() {
+                all.push((vote.id(), (0..item.questions()).map(|question| self.settle(item, question)).collect()));
+            }
+        }
+        all
+    }
+
     pub(super) fn settle(&self, item: &Item<'_>, question: u16) -> Settled {
         let title = item.vote().and_then(|vote| vote.wording(&Wording::Question { question })).unwrap_or(item.title());
         let decided = item.own.decision().map(|decision| decision.subject.vote());

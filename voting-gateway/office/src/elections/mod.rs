@@ -40,6 +40,7 @@ mod template;
 mod ties;
 pub mod translations;
 pub mod trustees;
+pub mod vacancies;
 mod voter_keys;
 pub mod withdrawals;
 

@@ -134,6 +134,12 @@ result-change-rule-gone = This rule no longer applies: { $rule }
 result-change-rule-new = This rule is new: { $rule }
 result-change-own-rules = A detail of its own rules has changed.
 result-change-still-withdrawn = “{ $title }”: { $name } stays on the ballot, marked as withdrawn, because its rules do not work otherwise.
+result-change-sitting = Still in office: { $names }. They must not stand. The server does not check this, so refuse their nomination.
+result-change-sitting-unknown = { $name } was not on the first ballot under this name, and is not counted towards the limits. Add their seat in the rules.
+result-change-other-offices = Those who hold another office are not left out automatically. Check this before you admit a candidate.
+result-change-outside-meeting = This election takes place outside the meeting, so the meeting’s quorum and proxies do not apply.
+result-change-same-voters = The draft has the voters of that time. Check who has joined or left since, and add again anybody who votes with their own key.
+result-change-no-voters = The earlier voter list has been erased, so the draft has no voters yet.
 
 ## What a repeat undoes
 

@@ -50,3 +50,61 @@ pub struct VoteDifferences {
     /// Each difference, those in the ballot first.
     pub differences: Vec<VoteDifference>,
 }
+
+/// The posts of a finished election or meeting.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct Vacancies {
+    /// Each post, even if all its seats are filled.
+    pub posts: Vec<PostHolders>,
+}
+
+/// Who holds a post after all its rounds.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct PostHolders {
+    /// Identifies the post in a request.
+    pub key: String,
+    /// The post.
+    pub title: String,
+    /// The seats that nobody has won.
+    pub vacant: u16,
+    /// The winners. The server does not record resignations.
+    pub holders: Vec<String>,
+    /// The substitutes, in order, if the post's rules name any.
+    pub substitutes: Vec<String>,
+}
+
+/// Asks for a new election for the vacant seats of a post.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
+#[non_exhaustive]
+pub struct NewVacancyElection {
+    /// The post's `key`.
+    pub post: String,
+    /// Those of its `holders` who have left. Their seats are filled too.
+    #[cfg_attr(feature = "openapi", oai(default))]
+    #[serde(default)]
+    pub resigned: Vec<String>,
+}
+
+impl NewVacancyElection {
+    /// Creates a request for the post with this key.
+    #[must_use]
+    pub const fn new(post: String, resigned: Vec<String>) -> Self {
+        Self { post, resigned }
+    }
+}
+
+/// The draft of an election for vacant seats.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct VacancyElection {
+    /// The id of the draft.
+    pub id: String,
+    /// How it differs from the earlier vote, and what its organiser has to see to.
+    pub differences: Vec<VoteDifference>,
+}

@@ -227,3 +227,16 @@ impl ContestResult {
         Some(Verdict { needed: number("needed").map(u128::from), quorum: number("quorum")?, ballots })
     }
 }
+
+/// The ballots of one question and its rules, as files for `voting count`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct BallotExport {
+    /// The text of the file of ballots. Names are those that the ballots had, without corrections.
+    pub ballots: String,
+    /// Its format: `blt`, or `csv` where BLT cannot hold the ballots.
+    pub format: String,
+    /// The text of the rules file, in TOML.
+    pub rules: String,
+}

@@ -1,4 +1,5 @@
-//! The one way to make a new vote from an old one: a run-off, a repeat, an amendment, a replacement, a practice or next year's copy.
+//! The one way to make a new vote from an old one: a run-off, a repeat, an amendment, a replacement, a practice, next year's copy,
+//! or the election for a vacant seat.
 //!
 //! ```text
 //!  the ledger ─▶ as it stands ─▶ Start ─▶ the caller's change ─▶ the new charter
@@ -16,6 +17,7 @@ mod question_differences;
 mod sheet;
 #[cfg(test)]
 mod tests;
+mod vacancy;
 mod words;
 
 use voting_core::election::Charter;
@@ -25,7 +27,9 @@ pub(crate) use self::afresh::gone_from_lists;
 pub(crate) use self::corrections::{carried_corrections, carried_from, carry_corrections};
 pub use self::differences::Differences;
 pub(crate) use self::history::History;
+pub(crate) use self::posts::CalledPost;
 use self::sheet::{Sheet, with_sheets};
+pub(crate) use self::vacancy::{Holder, Vacancy};
 pub(crate) use self::words::{difference, in_every_language, listed, number_of};
 use super::labels::with_needed_labels;
 pub use crate::current_charter::standing;
@@ -50,6 +54,8 @@ pub(crate) enum Start<'a> {
     Replacement(&'a History),
     /// That ballot, with every post waiting for new nominees, and with the weights that it was set up with.
     NextYear(&'a History),
+    /// An election of its own for the open seats of one post, which waits for new candidates.
+    Vacancy(&'a Vacancy<'a>),
 }
 
 /// A new charter, and how it differs from the one that it was made from.
@@ -64,7 +70,12 @@ pub(crate) fn derive(
     start: Start<'_>,
     change: impl FnOnce(Charter) -> Result<Charter, Problem>,
 ) -> Result<Derived, Problem> {
-    derive_from(source, with_office_holders(standing(source), source), start, change)
+    let stands = with_office_holders(standing(source), source);
+    match start {
+        // The other questions have nothing to do with it, so they are not compared.
+        Start::Vacancy(vacancy) => derive_from(source, vacancy.post.alone_in(stands), start, change),
+        _ => derive_from(source, stands, start, change),
+    }
 }
 
 /// Makes next year's copy of a meeting's vote. `mend` gets its charter in the bound words, and adds what all its rounds have put right.
@@ -89,8 +100,9 @@ fn derive_from(
         Start::Afresh => afresh::without_withdrawn(stands.clone()),
         Start::Replacement(history) => afresh::without_withdrawn(posts::with_called_seats(stands.clone(), &announced, history)),
         Start::NextYear(history) => afresh::without_withdrawn(posts::for_next_year(stands.clone(), &announced, history)),
+        Start::Vacancy(vacancy) => vacancy.election_from(stands.clone()),
     };
-    let is_new_ballot = matches!(start, Start::Afresh | Start::Replacement(_) | Start::NextYear(_));
+    let is_new_ballot = matches!(start, Start::Afresh | Start::Replacement(_) | Start::NextYear(_) | Start::Vacancy(_));
     // Saving the new charter would drop unneeded labels too, but the differences would not say so.
     let first = if is_new_ballot { with_needed_labels(first) } else { first };
     let charter = change(first.with_nominations_of(&announced))?;
@@ -104,8 +116,10 @@ fn derive_from(
     if is_new_ballot {
         differences.ballot.extend(afresh::still_withdrawn(&charter));
     }
-    if !matches!(start, Start::RunOff) {
-        differences.ballot.extend(gone_from_lists(source, &charter));
+    match start {
+        Start::RunOff => {}
+        Start::Vacancy(vacancy) => differences.ballot.extend(vacancy.notes(source)),
+        _ => differences.ballot.extend(gone_from_lists(source, &charter)),
     }
     Ok(Derived { charter, differences })
 }

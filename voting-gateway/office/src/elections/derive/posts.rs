@@ -2,11 +2,18 @@
 //! for, and added sentences that say so. Whatever the organiser has changed since then stays.
 
 use voting_api::{awaits_nominations, is_kept_place, kept_places, takes_all};
-use voting_core::election::{Charter, ContestOption};
+use voting_core::election::{Charter, Contest, ContestOption};
 
 use super::afresh::with_sheet_if_valid;
 use super::history::{BETWEEN_PARAGRAPHS, Closing, History};
 use super::sheet::{Sheet, with_sheets};
+
+/// A question with all the seats that it was meant to fill.
+pub(crate) struct CalledPost {
+    pub(super) sheet: Sheet,
+    /// It says how many options a voter may choose for those seats.
+    pub(super) limits: Contest,
+}
 
 /// A question for which nominations were called.
 struct Post {
@@ -50,6 +57,25 @@ pub(super) fn with_called_seats(mut charter: Charter, announced: &Charter, histo
         charter = with_sheet_if_valid(charter, at, as_called);
     }
     charter
+}
+
+/// Returns each question of a ballot with the seats that it was called with, and then the posts that left it without a vote.
+pub(super) fn as_called(charter: &Charter, announced: &Charter, history: &History) -> Vec<CalledPost> {
+    let mut all = Vec::new();
+    for sheet in Sheet::all(charter) {
+        all.push(CalledPost { limits: sheet.contest.clone(), sheet });
+    }
+    for post in history.closing.iter().flat_map(Closing::posts) {
+        match find(charter, announced, &post.called) {
+            Some((at, sheet)) => {
+                let sheet = post.undone(sheet, &announced.terms.question(at).text);
+                all[at] = CalledPost { limits: post.limits(&sheet).clone(), sheet };
+            }
+            None if post.closed.is_none() => all.push(CalledPost { limits: post.called.contest.clone(), sheet: post.called }),
+            None => {}
+        }
+    }
+    all
 }
 
 /// Returns a ballot whose posts are all there and wait for new nominees, and which counts by weight if it was set up to.
@@ -114,22 +140,29 @@ impl Post {
         sheet
     }
 
-    /// Returns its question without any candidate, and with places kept for new ones.
-    fn waiting(&self, sheet: &Sheet) -> Sheet {
-        // Too few nominees may have lowered the limits of a ballot.
+    /// Returns the contest that says how many options a voter may choose. Too few nominees may have lowered those limits.
+    fn limits<'a>(&'a self, sheet: &'a Sheet) -> &'a Contest {
         let has_same_limits = |closed: &Sheet| (closed.contest.min, closed.contest.max) == (sheet.contest.min, sheet.contest.max);
-        let limits = if self.closed.as_ref().is_none_or(has_same_limits) { &self.called.contest } else { &sheet.contest };
-        let max = if takes_all(limits) { None } else { Some(limits.max) };
-        let mut answers = sheet.answers();
-        answers.retain(|answer| sheet.contest.options.get(usize::from(*answer)).is_some_and(|one| !is_kept_place(&one.name)));
-
-        let mut waiting = sheet.with_only(&answers);
-        let places = kept_places(answers.len(), sheet.contest.seats.max(limits.min).max(max.unwrap_or_default()));
-        waiting.contest.options.extend(places.into_iter().map(|name| ContestOption { name, description: String::new() }));
-        waiting.contest.min = limits.min;
-        waiting.contest.max = max.unwrap_or(u16::try_from(waiting.contest.options.len()).unwrap_or(u16::MAX));
-        waiting
+        if self.closed.as_ref().is_none_or(has_same_limits) { &self.called.contest } else { &sheet.contest }
     }
+
+    fn waiting(&self, sheet: &Sheet) -> Sheet {
+        let limits = self.limits(sheet);
+        without_candidates(sheet, limits.min, if takes_all(limits) { None } else { Some(limits.max) })
+    }
+}
+
+/// Returns a question without any candidate, and with places kept for new ones. Without a `max`, voters may choose them all.
+pub(super) fn without_candidates(sheet: &Sheet, min: u16, max: Option<u16>) -> Sheet {
+    let mut answers = sheet.answers();
+    answers.retain(|answer| sheet.contest.options.get(usize::from(*answer)).is_some_and(|one| !is_kept_place(&one.name)));
+
+    let mut waiting = sheet.with_only(&answers);
+    let places = kept_places(answers.len(), sheet.contest.seats.max(min).max(max.unwrap_or_default()));
+    waiting.contest.options.extend(places.into_iter().map(|name| ContestOption { name, description: String::new() }));
+    waiting.contest.min = min;
+    waiting.contest.max = max.unwrap_or(u16::try_from(waiting.contest.options.len()).unwrap_or(u16::MAX));
+    waiting
 }
 
 /// Removes what closing has said in the description about the posts that left the ballot.

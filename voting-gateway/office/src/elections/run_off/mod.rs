@@ -26,7 +26,9 @@ use voting_core::time::Timestamp;
 
 pub use self::offer::Offer;
 pub(crate) use self::offer::Since;
+pub(super) use self::offer::choices_for;
 use self::offer::narrowed;
+pub(super) use self::own_rules::after_round;
 pub use self::rounds::RunOffs;
 use super::derive::{Derived, Start, derive};
 use super::service::Elections;

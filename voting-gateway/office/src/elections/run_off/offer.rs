@@ -138,15 +138,8 @@ impl Offer {
 /// Returns a defined contest and its question with only these seats and options. The audience is the run-off's first.
 pub(super) fn narrowed(contest: &Contest, question: &Question, seats: u16, options: &[u16]) -> (Contest, Question) {
     let renumbered = |option: u16| (0..).zip(options).find(|(_, kept)| **kept == option).map(|(place, _)| place);
-    // A vote for each seat stays a vote for each seat. The limits of other methods do not depend on the seats.
-    let max = match contest.method {
-        CountMethodId::Plurality if contest.max <= contest.seats => contest.max.min(seats),
-        CountMethodId::Plurality => contest.max - contest.seats + seats,
-        _ => contest.max,
-    };
+    let (min, max) = choices_for(contest, seats);
     let max = max.min(u16::try_from(options.len()).unwrap_or(u16::MAX));
-    // Voters who had to choose between candidates must not now have to mark them all.
-    let min = if contest.method.form() == BallotForm::Marks { contest.min.min(seats) } else { contest.min };
     let contest = Contest {
         seats,
         min: min.min(max),
@@ -164,6 +157,19 @@ pub(super) fn narrowed(contest: &Contest, question: &Question, seats: u16, optio
         ..question.clone()
     };
     (contest, question)
+}
+
+/// Returns the fewest and the most options that a voter may choose, if a contest is held again for only so many `seats`.
+pub(in crate::elections) fn choices_for(contest: &Contest, seats: u16) -> (u16, u16) {
+    // A vote for each seat stays a vote for each seat. The limits of other methods do not depend on the seats.
+    let max = match contest.method {
+        CountMethodId::Plurality if contest.max <= contest.seats => contest.max.min(seats),
+        CountMethodId::Plurality => contest.max - contest.seats + seats,
+        _ => contest.max,
+    };
+    // Voters who had to choose between candidates must not now have to mark them all.
+    let min = if contest.method.form() == BallotForm::Marks { contest.min.min(seats) } else { contest.min };
+    (min, max)
 }
 
 #[cfg(test)]

@@ -165,7 +165,7 @@ fn limits_after(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], seats: u16)
 
 /// Returns a limit's maximum, and its minimum for each value that still lacks seats. A value must not lose its minimum only because
 /// none of its candidates stands again.
-fn after_round(limit: &Limit, bylaws: &Bylaws, sitting: &[&Labelled], seats: u16) -> Vec<Limit> {
+pub(in crate::elections) fn after_round(limit: &Limit, bylaws: &Bylaws, sitting: &[&Labelled], seats: u16) -> Vec<Limit> {
     let mut limit = limit.clone();
     for value in sitting.iter().filter_map(|winner| winner.get(&limit.label)) {
         let held = limit.held.entry(value.to_owned()).or_default();

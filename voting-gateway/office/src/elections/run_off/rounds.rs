@@ -169,6 +169,18 @@ impl<'a> RunOffs<'a> {
         settle(&self.ledgers.chains().of(election).replica.state(), &self.up_to(election, contest))
     }
 
+    /// Returns what stands on a question of a first round, after all its run-offs.
+    pub(in crate::elections) fn settled(&self, first: &Arc<ElectionState>, contest: u16) -> Option<Settled> {
+        let mut rounds = vec![(Arc::clone(first), contest)];
+        rounds.extend(self.after(first, contest));
+        settle(&self.ledgers.chains().of(first.id()).replica.state(), &rounds)
+    }
+
+    /// Returns the election that first asked a run-off's question. Any other election is its own first round.
+    pub fn first_round(&self, election: Arc<ElectionState>) -> Arc<ElectionState> {
+        self.up_to(election.id(), 0).into_iter().next().map_or(election, |(first, _)| first)
+    }
+
     /// Returns the rounds from the first to this one.
     fn up_to(&self, election: ElectionId, contest: u16) -> Vec<Round> {
         let own = self.ledgers.chains().election(election).map(|election| (election, contest));

@@ -34,6 +34,7 @@ import { PartnerNote } from '../partner';
 import { ResultNote, SealingCard } from '../sealed';
 import { isHidden, pollInterval } from '../sealed/sealing';
 import { type Account, withCorrectedTitles, withTextsOf } from './account';
+import { BallotFiles } from './BallotFiles';
 import { ContestView } from './ContestView';
 import { Level } from './Level';
 import { MinutesButton } from './MinutesButton';
@@ -279,6 +280,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
           />
         </p>
       )}
+      {result.final && <BallotFiles election={given} />}
       <Details>
         {result.final && <ResultNote election={election} final />}
         {result.report && (

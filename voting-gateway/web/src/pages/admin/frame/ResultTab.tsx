@@ -1,4 +1,4 @@
-/** An election's tab Result: the result, run-offs, the public pages, the bundle and the erasure of personal data. */
+/** An election's tab Result: the result, run-offs, vacancies, the public pages, the bundle and the erasure of personal data. */
 import { useMutation } from '@tanstack/react-query';
 import { lazy, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
@@ -16,6 +16,7 @@ import { ViewingLink } from '../../membersOnly';
 import { PartnerNote } from '../../partner';
 import { AdminProblem } from '../AdminProblem';
 import { RunOffs } from '../RunOffs';
+import { FillVacancy } from '../FillVacancy';
 import { ElectionFrame } from './ElectionFrame';
 
 const Summary = lazy(() => withTexts<{ election: Election }>('result', () => import('./ResultSummary')));
@@ -41,6 +42,7 @@ function Result({ election }: { election: Election }): ReactNode {
         {phase === 'tallied' || phase === 'published' ? <Summary election={election} /> : !isCancelled(phase) && notYet}
         <PartnerNote election={election} parts={['alarms', 'objections', 'link']} />
         {!isErased && <RunOffs election={election} />}
+        {phase === 'published' && <FillVacancy id={election.id} />}
         <Erasure election={election} />
       </div>
       <PublicPages election={election} />

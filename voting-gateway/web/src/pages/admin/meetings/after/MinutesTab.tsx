@@ -13,6 +13,7 @@ import { hasMinutes } from '../../../meeting/api';
 import { Downloads } from '../../../meeting/minutes/Downloads';
 import { AdminProblem } from '../../AdminProblem';
 import { type LoadedMeeting, MeetingFrame } from '../../frame/MeetingFrame';
+import { FillVacancy } from '../../FillVacancy';
 import { MailingStatus } from '../MailingStatus';
 import { MeetingPages } from '../MeetingPages';
 
@@ -42,6 +43,7 @@ export function MinutesTab(loaded: LoadedMeeting): ReactNode {
             <p className="empty">{t(phase === 'cancelled' ? 'desk.meetings.noMinutes' : 'desk.meetings.minutesLater')}</p>
           )}
           {isReady && !isErased && <ResultsMail id={id} />}
+          {isReady && <FillVacancy id={id} />}
           <Erasure election={election} />
         </div>
         {!isDraft(phase) && phase !== 'scheduled' && <MeetingPages meeting={meeting} />}

@@ -1,0 +1,105 @@
+//! Writes the ballots of a published question as a file. It has nothing that the election's bundle does not show.
+
+use std::io::{self, Cursor, Read};
+use std::sync::Arc;
+
+use futures_util::StreamExt;
+use futures_util::stream::{self, BoxStream};
+use tokio::runtime::Handle;
+use tokio::sync::Semaphore;
+use voting_api::counted_ballots;
+use voting_api::full::BallotExport;
+use voting_core::election::Phase;
+use voting_core::formats::ballots::BallotFile;
+use voting_core::formats::rules::RulesFile;
+use voting_core::state::ElectionState;
+
+use crate::codes::Code;
+use crate::ledger::bundles::BundleBytes;
+use crate::problem::Problem;
+use crate::state::GatewayState;
+
+/// An export has all ballots of its question in memory, and anybody may ask for one.
+static ONE_AT_A_TIME: Semaphore = Semaphore::const_new(1);
+
+/// The caller has checked that its reader may have the bundle.
+pub(super) async fn export(state: &GatewayState, election: Arc<ElectionState>, at: usize) -> Result<BallotExport, Problem> {
+    if election.phase() != Phase::Published {
+        return Err(Problem::new(Code::WrongPhase, "the ballots can be downloaded once the result is published"));
+    }
+    if at >= election.rules().contests.len() {
+        return Err(refused("there is no such question"));
+    }
+    let is_mixed = counted_ballots::is_mixed(&election, at);
+    if (election.sealed().is_some() && !is_mixed) || election.has_unopened_ballots(at) || election.is_withheld(at) {
+        return Err(refused("the ballots of this question are secret, and have never been decrypted one by one"));
+    }
+    let turn = ONE_AT_A_TIME.acquire().await.map_err(Problem::internal)?;
+    let rest = if is_mixed {
+        stream::empty().boxed()
+    } else {
+        match state.ledgers.bundle(state.ledgers.meeting_of(&election).id(), true).await? {
+            BundleBytes::Whole(bytes) => stream::iter([Ok(bytes)]).boxed(),
+            BundleBytes::Pieces(pieces) => pieces.fuse().boxed(),
+        }
+    };
+    let bundle = Pieces { current: Cursor::default(), rest, runtime: Handle::current() };
+    let work = move || {
+        let _turn = turn;
+        write(&election, at, bundle)
+    };
+    tokio::task::spawn_blocking(work).await.map_err(Problem::internal)?
+}
+
+fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotExport, Problem> {
+    let contest = &election.rules().contests[at];
+    let bylaws = election.terms().bylaws(at);
+    let is_mixed = counted_ballots::is_mixed(election, at);
+    let mut chosen = if is_mixed {
+        counted_ballots::mixed(election, at).ok_or_else(|| Problem::internal("a published election has no tally"))?
+    } else {
+        counted_ballots::cast(bundle, election, at).map_err(Problem::internal)?
+    };
+    let roll = election.roll_of(at);
+    let is_weighted = roll.weight.is_some_and(|weight| weight != roll.voters) || chosen.iter().any(|(_, weight)| *weight != 1);
+    if !is_mixed {
+        let only_totals = |_| refused("the tellers have entered only totals for the paper ballots, so a file would be incomplete");
+        chosen.extend(counted_ballots::paper(election, at, is_weighted).map_err(only_totals)?);
+    }
+    let cast = chosen.iter().map(|(selection, weight)| (selection, *weight));
+    let file = BallotFile::of_contest_under(contest, bylaws, cast, is_weighted).map_err(|error| refused(&error.to_string()))?;
+    // Only BLT says who has withdrawn.
+    let (format, ballots) = match file.to_blt() {
+        Ok(text) => ("blt", text),
+        Err(_) => ("csv", file.to_csv().map_err(Problem::internal)?),
+    };
+    let mut export = BallotExport::default();
+    export.ballots = ballots;
+    format.clone_into(&mut export.format);
+    export.rules = RulesFile::of(contest, bylaws).to_toml();
+    Ok(export)
+}
+
+fn refused(reason: &str) -> Problem {
+    Problem::invalid_field("contest", reason)
+}
+
+/// Reads a bundle piece by piece on a blocking thread, so that a large one is never in memory.
+struct Pieces {
+    current: Cursor<Vec<u8>>,
+    rest: BoxStream<'static, io::Result<Vec<u8>>>,
+    runtime: Handle,
+}
+
+impl Read for Pieces {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        loop {
+            let length = self.current.read(buffer)?;
+            if length > 0 || buffer.is_empty() {
+                return Ok(length);
+            }
+            let Some(piece) = self.runtime.block_on(self.rest.next()) else { return Ok(0) };
+            self.current = Cursor::new(piece?);
+        }
+    }
+}

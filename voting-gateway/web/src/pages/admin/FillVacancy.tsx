@@ -1,0 +1,91 @@
+/** Offers a new election for each post that has a vacant seat, and for those whose winners have resigned. */
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button, ButtonLink } from '../../ui/Button';
+import { formatList } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
+import { AdminProblem } from './AdminProblem';
+import { Differences } from './Differences';
+import { CheckField, Fold } from './fields';
+import { fillVacancy, getPosts, type Post } from './vacancyService';
+
+/** `id` is that of a published election, or of a meeting that is over. */
+export function FillVacancy({ id }: { id: string }): ReactNode {
+  const t = useTranslations('desk.vacancy');
+  const { data: posts = [], error } = useQuery({ queryKey: ['vacancies', id], queryFn: () => getPosts(id), staleTime: 0 });
+  const card = (post: Post) => <Vacancy key={post.key} id={id} post={post} />;
+  const filled = posts.filter(({ vacant }) => vacant === 0);
+  return (
+    <>
+      {error && <AdminProblem error={error} />}
+      {posts.filter(({ vacant }) => vacant > 0).map(card)}
+      {filled.length > 0 && (
+        <Fold title={t('resignation')} isUsed={false}>
+          {filled.map(card)}
+        </Fold>
+      )}
+    </>
+  );
+}
+
+function Vacancy({ id, post }: { id: string; post: Post }): ReactNode {
+  const { key, title, vacant, holders, substitutes } = post;
+  const t = useTranslations('desk.vacancy');
+  const region = useRegion();
+  const heading = useId();
+  const done = useRef<HTMLParagraphElement>(null);
+  const [resigned, setResigned] = useState<string[]>([]);
+  const filling = useMutation({ mutationFn: () => fillVacancy(id, key, resigned) });
+  const draft = filling.data;
+  // The button that had the focus is gone.
+  useEffect(() => {
+    if (draft) done.current?.focus();
+  }, [draft]);
+  const seats = vacant + resigned.length;
+  return (
+    <section className="card stack" aria-labelledby={heading}>
+      <h2 id={heading} className="h3 check-words">
+        {vacant > 0 ? t('vacant', { title, seats: vacant }) : title}
+      </h2>
+      {draft ? (
+        <>
+          <p ref={done} tabIndex={-1}>
+            {t('done')}
+          </p>
+          <Differences differences={draft.differences} />
+          <div>
+            <ButtonLink to={`/app/admin/${draft.id}`} variant="primary">
+              {t('open')}
+            </ButtonLink>
+          </div>
+        </>
+      ) : (
+        <>
+          {holders.length > 0 && (
+            <fieldset className="stack-tight">
+              <legend>{t(vacant > 0 ? 'whoElse' : 'who')}</legend>
+              {holders.map((name) => (
+                <CheckField
+                  key={name}
+                  label={name}
+                  checked={resigned.includes(name)}
+                  onChange={(isGone) => setResigned(isGone ? [...resigned, name] : resigned.filter((other) => other !== name))}
+                />
+              ))}
+            </fieldset>
+          )}
+          {substitutes.length > 0 && <p>{t('substitutes', { names: formatList(substitutes, region) })}</p>}
+          {filling.error && <AdminProblem error={filling.error} />}
+          {seats > 0 && (
+            <div>
+              <Button busy={filling.isPending} onClick={() => filling.mutate()}>
+                {t('fill', { seats })}
+              </Button>
+            </div>
+          )}
+        </>
+      )}
+    </section>
+  );
+}
