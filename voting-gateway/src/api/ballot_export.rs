@@ -76,7 +76,10 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
     let mut export = BallotExport::default();
     export.ballots = ballots;
     format.clone_into(&mut export.format);
-    export.rules = RulesFile::of(contest, bylaws).to_toml();
+    // A rules file has no other place for the majority and the quorum.
+    let mut rules = bylaws.clone();
+    rules.conditions.extend(contest.thresholds.conditions(election.terms().question(at).is_by_head));
+    export.rules = RulesFile::of(contest, &rules).to_toml();
     Ok(export)
 }
 

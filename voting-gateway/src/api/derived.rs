@@ -52,7 +52,7 @@ impl DerivedApi {
     async fn vacancies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Vacancies>, Problem> {
         let earlier = self.with_all_posts(headers, &id).await?;
         let mut all = Vacancies::default();
-        all.posts = self.0.elections.posts(&earlier).await?.iter().map(Post::model).collect();
+        all.posts = self.0.meetings.posts(&earlier).await?.iter().map(Post::model).collect();
         Ok(Json(all))
     }
 
@@ -71,7 +71,7 @@ impl DerivedApi {
         let (caller, _) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let earlier = self.with_all_posts(headers, &id).await?;
         let request = body.0;
-        let post = self.0.elections.requested_post(&earlier, &request).await?;
+        let post = self.0.meetings.post_with_key(&earlier, &request.post).await?;
         let derive =
             |id: ElectionId| self.0.elections.vacancy_charter(&post, &request.resigned, id, self.0.config.trustees.as_ref());
         let chain = self.0.monitor.least_busy_chain();

@@ -1,10 +1,10 @@
-//! Finds who holds each post after an election or a meeting, and sets up a new election for seats that are vacant.
+//! Finds who holds each post after a vote, and sets up a new election for seats that are vacant.
 //!
 //! A resignation is not recorded: a published result stays as it is. The new election is an ordinary draft.
 
 use std::sync::Arc;
 
-use voting_api::full::{NewVacancyElection, PostHolders};
+use voting_api::full::PostHolders;
 use voting_api::{QuestionKind, QuestionOutcome, RoundStatus};
 use voting_core::election::{Charter, Phase, Trustees};
 use voting_core::entry::Wording;
@@ -15,8 +15,6 @@ use super::derive::{CalledPost, Derived, Holder, Start, Vacancy, derive, differe
 use super::outcome::Settled;
 use super::preconditions::check_draft;
 use super::service::Elections;
-use crate::agenda::{Outline, is_vacant_post};
-use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::Unlisted;
 
@@ -24,7 +22,7 @@ use crate::roll::Unlisted;
 pub struct Post {
     /// The election, or the meeting's vote, that first asked it.
     vote: Arc<ElectionState>,
-    key: String,
+    pub(crate) key: String,
     called: CalledPost,
     seats: u16,
     holders: Vec<Holder>,
@@ -61,39 +59,30 @@ impl Post {
 }
 
 impl Elections {
-    /// Returns the posts of a published first round or of a meeting that is over, except those that await a further round.
-    pub async fn posts(&self, earlier: &Arc<ElectionState>) -> Result<Vec<Post>, Problem> {
+    /// Returns the posts of a first round, given what stands on each of its questions. `is_empty` says that nobody stood in it.
+    pub(crate) async fn posts_in(
+        &self,
+        vote: &Arc<ElectionState>,
+        outcomes: &[Settled],
+        is_empty: bool,
+    ) -> Result<Vec<Post>, Problem> {
+        let history = self.history(vote).await?;
         let mut posts = Vec::new();
-        for (id, outcomes) in self.settled_votes(earlier) {
-            let Some(vote) = self.ledgers.chains().election(id) else { continue };
-            let history = self.history(&vote).await?;
-            for (at, called) in CalledPost::all_in(&vote, &history).into_iter().enumerate() {
-                let (holders, substitutes) = match outcomes.get(at) {
-                    _ if called.is_for_lists() => continue,
-                    // It left the ballot when nominations closed.
-                    None => (called.unopposed(), Vec::new()),
-                    Some(_) if is_vacant_post(&vote) => (Vec::new(), Vec::new()),
-                    Some(settled) if is_decided_post(&settled.outcome) => (holders_of(settled), self.substitutes(settled)),
-                    Some(_) => continue,
-                };
-                let seats = called.contest().seats.max(outcomes.get(at).map_or(0, |settled| settled.outcome.seats));
-                posts.push(Post { vote: Arc::clone(&vote), key: format!("{id}-{at}"), called, seats, holders, substitutes });
+        for (at, called) in CalledPost::all_in(vote, &history).into_iter().enumerate() {
+            if called.is_for_lists() {
+                continue;
             }
+            let (holders, substitutes) = match outcomes.get(at) {
+                // It left the ballot when nominations closed.
+                None => (called.unopposed(), Vec::new()),
+                Some(_) if is_empty => (Vec::new(), Vec::new()),
+                Some(settled) if is_decided_post(&settled.outcome) => (holders_of(settled), self.substitutes(settled)),
+                Some(_) => continue,
+            };
+            let seats = called.contest().seats.max(outcomes.get(at).map_or(0, |settled| settled.outcome.seats));
+            posts.push(Post { vote: Arc::clone(vote), key: format!("{}-{at}", vote.id()), called, seats, holders, substitutes });
         }
         Ok(posts)
-    }
-
-    fn settled_votes(&self, earlier: &Arc<ElectionState>) -> Vec<(ElectionId, Vec<Settled>)> {
-        if !is_over(earlier) {
-            return Vec::new();
-        }
-        if earlier.is_meeting() {
-            let state = self.ledgers.chains().of(earlier.id()).replica.state();
-            return Outline::of(&state, earlier).settled_votes();
-        }
-        let contests = (0..=u16::MAX).take(earlier.definition().contests.len());
-        let outcomes: Option<Vec<Settled>> = contests.map(|contest| self.run_offs().settled(earlier, contest)).collect();
-        outcomes.map(|outcomes| (earlier.id(), outcomes)).into_iter().collect()
     }
 
     /// Returns the substitutes of the rounds that stand, those of the last round first.
@@ -114,15 +103,6 @@ impl Elections {
             }
         }
         names
-    }
-
-    /// Returns the post that a request names.
-    pub async fn requested_post(&self, earlier: &Arc<ElectionState>, request: &NewVacancyElection) -> Result<Post, Problem> {
-        if !is_over(earlier) {
-            return Err(Problem::new(Code::WrongPhase, "a vacancy can only follow a published result, or a meeting that is over"));
-        }
-        let found = self.posts(earlier).await?.into_iter().find(|post| post.key == request.post);
-        found.ok_or_else(|| Problem::invalid_field("post", "there is no such post, or it is waiting for a further round"))
     }
 
     /// Returns the charter of the election for a post's vacant seats. `standing` are the office's trustees.
@@ -177,13 +157,6 @@ impl Elections {
         derived.differences.setting.push(difference("result-change-same-voters", &[]));
         Ok(())
     }
-}
-
-fn is_over(election: &ElectionState) -> bool {
-    if election.is_meeting() {
-        return matches!(election.phase(), Phase::Closed | Phase::Tallied | Phase::Published);
-    }
-    election.phase() == Phase::Published
 }
 
 /// Whether people stood in a question that was put, and no further round is under way.

@@ -24,6 +24,7 @@ mod offers;
 mod offices;
 mod order;
 mod own_quorum;
+mod posts;
 mod repeats;
 mod service;
 mod session;

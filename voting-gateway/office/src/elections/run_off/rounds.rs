@@ -170,7 +170,7 @@ impl<'a> RunOffs<'a> {
     }
 
     /// Returns what stands on a question of a first round, after all its run-offs.
-    pub(in crate::elections) fn settled(&self, first: &Arc<ElectionState>, contest: u16) -> Option<Settled> {
+    pub(crate) fn settled(&self, first: &Arc<ElectionState>, contest: u16) -> Option<Settled> {
         let mut rounds = vec![(Arc::clone(first), contest)];
         rounds.extend(self.after(first, contest));
         settle(&self.ledgers.chains().of(first.id()).replica.state(), &rounds)

@@ -1,0 +1,55 @@
+//! Gathers the posts of a finished election or meeting, for [filling their vacancies](crate::elections::vacancies).
+
+use std::sync::Arc;
+
+use voting_core::election::Phase;
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::service::Meetings;
+use crate::agenda::{Outline, is_vacant_post};
+use crate::codes::Code;
+use crate::elections::outcome::Settled;
+use crate::elections::vacancies::Post;
+use crate::problem::Problem;
+
+impl Meetings {
+    /// Returns the posts of a published first round or of a meeting that is over, except those that await a further round.
+    pub async fn posts(&self, earlier: &Arc<ElectionState>) -> Result<Vec<Post>, Problem> {
+        let mut posts = Vec::new();
+        for (id, outcomes) in self.settled_votes(earlier) {
+            let Some(vote) = self.ledgers.chains().election(id) else { continue };
+            posts.extend(self.elections.posts_in(&vote, &outcomes, is_vacant_post(&vote)).await?);
+        }
+        Ok(posts)
+    }
+
+    /// Returns the one of those posts that has this key.
+    pub async fn post_with_key(&self, earlier: &Arc<ElectionState>, key: &str) -> Result<Post, Problem> {
+        if !is_over(earlier) {
+            return Err(Problem::new(Code::WrongPhase, "a vacancy can only follow a published result, or a meeting that is over"));
+        }
+        let found = self.posts(earlier).await?.into_iter().find(|post| post.key == key);
+        found.ok_or_else(|| Problem::invalid_field("post", "there is no such post, or it is waiting for a further round"))
+    }
+
+    fn settled_votes(&self, earlier: &Arc<ElectionState>) -> Vec<(ElectionId, Vec<Settled>)> {
+        if !is_over(earlier) {
+            return Vec::new();
+        }
+        if earlier.is_meeting() {
+            let state = self.ledgers.chains().of(earlier.id()).replica.state();
+            return Outline::of(&state, earlier).settled_votes();
+        }
+        let contests = (0..=u16::MAX).take(earlier.definition().contests.len());
+        let outcomes: Option<Vec<Settled>> = contests.map(|contest| self.elections.run_offs().settled(earlier, contest)).collect();
+        outcomes.map(|outcomes| (earlier.id(), outcomes)).into_iter().collect()
+    }
+}
+
+fn is_over(election: &ElectionState) -> bool {
+    if election.is_meeting() {
+        return matches!(election.phase(), Phase::Closed | Phase::Tallied | Phase::Published);
+    }
+    election.phase() == Phase::Published
+}
