@@ -49,6 +49,7 @@ const ONLY_ELECTIONS: &[(&[&str], &str)] = &[
     (&["final-roll"], "nobody is struck from a meeting's roll"),
     (&["publish-result"], "each vote has its own result: `meetings publish-vote`"),
     (&["run-off"], "`meetings repeat` calls a vote again or calls its run-off, whichever is due"),
+    (&["fill-vacancy"], "it takes a meeting too, and what it creates is an election"),
     (&["retention"], "the server has one period, for meetings too"),
 ];
 
