@@ -85,6 +85,11 @@ impl Words<'_> {
         self.outcome.rounds.iter().rfind(|round| round.status == RoundStatus::Stands)
     }
 
+    /// Returns the last round of a poll, unless the chair has had the last word.
+    fn counted_poll(&self) -> Option<&OutcomeRound> {
+        self.last_standing().filter(|round| self.outcome.poll == Some(true) && round.is_ballot())
+    }
+
     fn verdict(&self) -> Vec<String> {
         let outcome = self.outcome;
         let last_round = self.last_standing();
@@ -103,6 +108,7 @@ impl Words<'_> {
             (OutcomeVerdict::Rejected, _) => "result-rejected",
             // What it is waiting for says it all.
             _ if outcome.awaits.is_some() => return Vec::new(),
+            _ if self.counted_poll().is_some_and(|round| round.counted == Some(PlainVerdict::Tied)) => "result-poll-tied",
             (OutcomeVerdict::Nobody, _) if outcome.kind.is_proposal() => "result-outcome-no-answer",
             (OutcomeVerdict::Nobody, _) => "result-nobody",
             _ => match last_round.and_then(|round| round.counted) {
@@ -159,7 +165,8 @@ impl Words<'_> {
     }
 
     fn answered(&self, last: Option<RoundKind>) -> Vec<String> {
-        let verdict = Verdict::Answered(names(self.winners(|_| true)));
+        let answers = names(self.winners(|_| true));
+        let verdict = if self.counted_poll().is_some() { Verdict::MostVotes(answers) } else { Verdict::Answered(answers) };
         let mut sentences = vec![self.with_full_stop(&self.language.verdict(&verdict))];
         if last == Some(RoundKind::CastingVote) {
             sentences.push(self.language.text("result-outcome-casting-vote"));
@@ -295,6 +302,26 @@ mod tests {
         assert_eq!(outcome.summary.len(), Language::all().count());
         let rounds = outcome.rounds.iter().map(|round| round.summary_in("en").unwrap_or_default());
         [outcome.summary_in("en")].into_iter().chain(rounds).map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn a_poll_says_what_has_the_most_votes() {
+        let poll = |verdict: OutcomeVerdict, rounds: &[(RoundKind, RoundStatus)]| {
+            let mut poll = outcome(QuestionKind::Answers, verdict, rounds);
+            poll.poll = Some(true);
+            poll
+        };
+        let mut won = poll(OutcomeVerdict::Answered, &[(Ballot, Stands)]);
+        won.winners = vec![winner("Pizza", 0)];
+        assert_eq!(said(won)[0], "Most votes: Pizza.");
+
+        let mut tied = poll(OutcomeVerdict::Nobody, &[(Ballot, Stands)]);
+        tied.rounds[0].counted = Some(PlainVerdict::Tied);
+        assert_eq!(said(tied)[0], "Nothing is decided, because the vote is tied.");
+
+        let mut decided = poll(OutcomeVerdict::Answered, &[(Ballot, Stands), (CastingVote, Stands)]);
+        decided.winners = vec![winner("Pizza", 1)];
+        assert!(said(decided)[0].starts_with("Decision: Pizza."));
     }
 
     #[test]

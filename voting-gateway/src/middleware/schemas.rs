@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use poem_openapi::registry::MetaApi;
 use serde_json::{Map, Value};
+use voting_api::full::NewContest;
 use voting_ballot_files::internal::syntax::words::{cut, nearest};
 
 use crate::api::spec::generators::REQUIRED_UNLESS_MOTION;
@@ -161,13 +162,14 @@ impl Schemas {
             "object" => {
                 let Value::Object(fields) = value else { return is("an object") };
                 let within = |name: &str| if place.is_empty() { name.to_owned() } else { format!("{place}.{name}") };
-                let also =
-                    schema[REQUIRED_UNLESS_MOTION].as_array().filter(|_| value["motion"] != true && value["rules"].is_null());
-                let required = schema["required"].as_array().into_iter().chain(also).flatten().filter_map(Value::as_str);
-                let missing = required.into_iter().find(|name| fields.get(*name).is_none_or(Value::is_null));
-                if let Some(name) = missing {
+                let also = schema[REQUIRED_UNLESS_MOTION].as_array();
+                let completed = also.map(|_| NewContest::completed_json(value.clone()));
+                let given = completed.as_ref().unwrap_or(value);
+                let mut required = schema["required"].as_array().into_iter().chain(also).flatten().filter_map(Value::as_str);
+                if let Some(name) = required.find(|name| given[*name].is_null()) {
                     // The framework stops at a missing field, and never gets to the misspelling that caused it.
-                    return Some(format!("{} is missing{}", within(name), misspelling(schema, fields).unwrap_or_default()));
+                    let cause = misspelling(schema, fields).or_else(|| misspelling_in_rules(name, value));
+                    return Some(format!("{} is missing{}", within(name), cause.unwrap_or_default()));
                 }
                 fields.iter().find_map(|(name, value)| {
                     let schema = schema["properties"].get(name).filter(|_| !value.is_null())?;
@@ -207,6 +209,14 @@ fn misspelling(schema: &Value, fields: &Map<String, Value>) -> Option<String> {
     let candidates = absent(known, fields);
     let mut unknown = fields.keys().filter(|name| !known.contains_key(name.as_str())).take(MAX_COMPARED);
     unknown.find_map(|name| Some(format!(", and the field `{}` is unknown{}", cut(name), suggestion(name, &candidates)?)))
+}
+
+/// Like [`misspelling`], for the method, which a contest's rules may give in its place.
+fn misspelling_in_rules(missing: &str, contest: &Value) -> Option<String> {
+    let rules = contest["rules"].as_object().filter(|_| missing == "method")?;
+    let mut others = rules.keys().filter(|name| name.as_str() != missing).take(MAX_COMPARED);
+    others
+        .find_map(|name| Some(format!(", and the field `{}` of its rules is unknown{}", cut(name), suggestion(name, &[missing])?)))
 }
 
 /// Returns the known fields that an object does not have. Only one of those can have been meant.
@@ -299,6 +309,11 @@ mod tests {
                 r#"{"title": "x", "contests": [{"title": "x", "motoin": true}]}"#,
                 "contests[0].method is missing, and the field `motoin` is unknown; did you mean `motion`?",
             ),
+            (
+                r#"{"title": "x", "contests": [{"title": "x", "options": [], "rules": {"metod": "stv"}}]}"#,
+                "contests[0].method is missing, and the field `metod` of its rules is unknown; did you mean `method`?",
+            ),
+            (r#"{"title": "x", "contests": [{"title": "x", "rules": {"method": "stv"}}]}"#, "contests[0].options is missing"),
             (r#"{"title": "x", "secrecy": "secrt"}"#, "secrecy must be one of open, sealed, secret; did you mean `secret`?"),
             (r#"{"title": "x", "secrecy": 7}"#, "secrecy must be one of open, sealed, secret"),
         ] {

@@ -36,6 +36,9 @@ pub struct QuestionOutcome {
     /// Present if ballots decided a motion that was announced with, say, "No" as its first option, which counts in favour.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub misleading_sides: Option<MisleadingSides>,
+    /// Present if ballots decided a poll, whose outcome reads "Most votes: Pizza".
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub poll: Option<bool>,
     /// The outcome in words, for each language of the server, such as `en`.
     pub summary: BTreeMap<String, String>,
     /// Whether there is more to it than the verdict of one count or one decision. If not, that verdict says the same as `summary`.
@@ -58,6 +61,7 @@ impl QuestionOutcome {
             rounds: Vec::new(),
             inconclusive: None,
             misleading_sides: None,
+            poll: None,
             summary: BTreeMap::new(),
             has_history: false,
         }

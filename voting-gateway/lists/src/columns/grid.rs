@@ -8,6 +8,7 @@ use voting_core::formats::table::{MAX_CELLS, Row, Sheet, TableError};
 
 use super::Field;
 use super::assign::{INSPECTED_CELLS, assign};
+use super::guess::guess;
 use super::layout::{MAX_COLUMNS, headings};
 use super::leftovers::{cleaned, has_decimals, is_error};
 use super::words::{folded, joined};
@@ -93,6 +94,11 @@ impl Surveyed {
 
     pub(super) fn head(&self) -> Option<Row<'_>> {
         self.sheet.table.row(self.head?)
+    }
+
+    /// The row of headings, if none of them is known. It may be a voter without an address.
+    pub(super) fn unknown_head(&self) -> Option<Row<'_>> {
+        self.head().filter(|head| head.cells().all(|cell| guess(cell).is_none()))
     }
 
     fn first(&self) -> usize {

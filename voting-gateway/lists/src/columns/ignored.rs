@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use voting_api::{Ignored, IgnoredColumn, IgnoredRow};
+use voting_core::formats::table::Row;
 
 use super::findings::caption;
 use super::grid::{Column, clipped};
@@ -23,6 +24,7 @@ const QUOTED_CELLS: usize = 3;
 type Reason = (&'static str, &'static str);
 
 const ABOVE_HEADINGS: Reason = ("above_headings", "it is above the headings");
+const UNKNOWN_HEADINGS: Reason = ("headings", "it is taken for the headings");
 const ALREADY_ON_ROLL: Reason = ("already_on_roll", "this voter is already on the roll");
 const UNRECOGNISED: Reason = ("unrecognised", "it is not recognised as a detail of a voter");
 const OVERRULED: Reason = ("overruled", "its cells do not fit its heading, or another column is read instead");
@@ -74,9 +76,10 @@ impl ParsedList {
     fn report_rows(&self, report: &mut Report) {
         for (part, sheet) in self.grid.parts.iter().zip(self.grid.read_sheets()) {
             for row in sheet.title() {
-                let cells = row.cells().filter(|cell| !cell.is_empty()).take(QUOTED_CELLS);
-                let place = Place { sheet: part.name.clone(), line: row.line() };
-                report.row(&place, ABOVE_HEADINGS, || clipped(&cells.collect::<Vec<_>>().join(" ")));
+                report.row(&Place { sheet: part.name.clone(), line: row.line() }, ABOVE_HEADINGS, || quoted(&row));
+            }
+            if let Some(row) = sheet.unknown_head() {
+                report.row(&Place { sheet: part.name.clone(), line: row.line() }, UNKNOWN_HEADINGS, || quoted(&row));
             }
             for row in self.grid.rows_of(part) {
                 if let Some(reason) = self.left_out[row.at] {
@@ -132,6 +135,12 @@ impl ParsedList {
         }
         breaks
     }
+}
+
+/// Quotes a row that is not read as a voter.
+pub(super) fn quoted(row: &Row<'_>) -> String {
+    let cells: Vec<_> = row.cells().filter(|cell| !cell.is_empty()).take(QUOTED_CELLS).collect();
+    clipped(&cells.join(" "))
 }
 
 impl Report {

@@ -32,8 +32,8 @@ pub fn read_lines(bytes: &[u8]) -> Option<PlainList> {
     let first = lines.peek().filter(|(_, first)| !first.contains('@')).and_then(|(_, first)| Field::of_heading(first));
     let heading = match first.map(Field::name) {
         Some("number" | "email") => return None,
-        Some("name") => lines.next(),
-        _ => None,
+        Some(_) => lines.next(),
+        None => None,
     };
     let mut collector = Collector::default();
     let mut rows = vec!["Member number\tName\tEmail".to_owned()];
@@ -73,6 +73,7 @@ mod tests {
         let list = read_lines(b"Name\nAnn").unwrap();
         assert_eq!(labels(&list), ["Ann"]);
         assert_eq!(list.heading, Some((1, "Name".to_owned())));
+        assert_eq!(labels(&read_lines(b"First name\nAnn").unwrap()), ["Ann"]);
         assert!(read_lines(b"Email\nann@example.org").is_none());
         assert!(read_lines(b"Ann, Ben, Cem").is_none());
     }

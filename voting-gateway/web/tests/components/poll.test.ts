@@ -40,6 +40,11 @@ it('says who gets an email, and then shows only the other links', async () => {
   expect((await field('Ann')).value).toMatch(/\/vote\/\w+#/);
   expect(allByLabel('ben@example.org')).toEqual([]);
   await find('button', 'Close voting');
+
+  await visit(location.pathname.replace(/\/links$/, ''));
+  expect((await find('link', 'Pass on the links yourself')).getAttribute('href')).toMatch(/\/links$/);
+  await visit(`${location.pathname}/voters`);
+  expect((await find('link', 'Links')).getAttribute('href')).toMatch(/\/links$/);
 });
 
 it('takes the question, the answers and the voters to the editor', async () => {

@@ -330,6 +330,15 @@ impl From<&ContestModel> for NewContest {
     }
 }
 
+impl NewContest {
+    /// Returns the JSON of a contest with what it implies filled in. The gateway names a missing field by it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn completed_json(contest: Value) -> Value {
+        completed(contest)
+    }
+}
+
 fn read_contests<'de, T: serde::de::DeserializeOwned, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
     serde_json::from_value(completed(Value::deserialize(deserializer)?)).map_err(serde::de::Error::custom)
 }

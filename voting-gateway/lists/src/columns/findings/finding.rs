@@ -55,6 +55,7 @@ kinds! {
     StruckCells = "struck_cells", true;
     FormattingLost = "formatting_lost", true;
     AboveHeadings = "above_headings", true;
+    UnknownHeadings = "unknown_headings", true;
     VacantRows = "vacant_rows", true;
     Nameless = "nameless", true;
     ChoicesUnused = "choices_unused", true;
@@ -143,6 +144,9 @@ impl fmt::Display for Finding {
                 "hidden rows, struck-through rows and leading zeros cannot be seen in this kind of workbook: if it has any, save it as .xlsx"
             ),
             Kind::AboveHeadings => write!(f, "`{value}` is above the headings, and is not read"),
+            Kind::UnknownHeadings => {
+                write!(f, "`{value}` is taken for a heading, and is left out; if it is a voter, give them an address or a number")
+            }
             Kind::VacantRows => {
                 write!(f, "{rows} {have} only a number, like a total or an unused number, and {are} left out: {other}")
             }

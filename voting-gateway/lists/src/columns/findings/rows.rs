@@ -7,6 +7,7 @@ use super::finding::{Finding, Kind, examples};
 use super::standing::is_about_former_members;
 use crate::columns::Field;
 use crate::columns::grid::{Grid, Record, Surveyed, clipped};
+use crate::columns::ignored::quoted;
 use crate::columns::rows::LeftOut;
 
 pub(super) fn find(facts: &Facts<'_>) -> Vec<Finding> {
@@ -26,6 +27,7 @@ pub(super) fn find(facts: &Facts<'_>) -> Vec<Finding> {
         Finding::about(Kind::StruckCells, "", &struck_cells).map(|found| found.remedy(facts.skipping(&struck_cells))),
         facts.grid.read_sheets().any(|sheet| sheet.sheet.is_formatting_lost).then(|| Finding::new(Kind::FormattingLost, "")),
         facts.grid.read_sheets().find_map(above_headings),
+        facts.grid.read_sheets().find_map(Surveyed::unknown_head).map(|row| Finding::new(Kind::UnknownHeadings, quoted(&row))),
         Finding::about(Kind::VacantRows, "", &vacant)
             .map(|found| found.remedy(facts.keys(&vacant).map(|take| ListChoices { take, ..none() }))),
         nameless(facts),

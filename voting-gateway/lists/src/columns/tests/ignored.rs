@@ -27,6 +27,16 @@ fn rows_have_the_numbers_that_a_spreadsheet_shows() {
 }
 
 #[test]
+fn a_first_row_that_is_no_known_heading_is_named() {
+    for text in ["Ann\nb@example.org\nc@example.org", "Ann,\nBen,b@example.org\nCem,c@example.org"] {
+        let list = reading(text);
+        assert_eq!(rows(&list.ignored().unwrap()), [(1, "headings", "Ann")]);
+        assert!(list.findings().any(|found| found.code == "unknown_headings" && found.is_warning && found.value == "Ann"));
+    }
+    assert_eq!(reading("Email\nb@example.org").ignored(), None);
+}
+
+#[test]
 fn columns_have_their_reasons_unless_they_make_groups() {
     let text = "#,Name,Email,Weight (kg),Team,,IBAN\n1,Ann,ann@example.org,61,A,,x\n2,Ben,ben@example.org,80,B,,y\n";
     let filters = vec![RowFilter { column: "team".to_owned(), values: vec!["A".to_owned()], keep: true }];

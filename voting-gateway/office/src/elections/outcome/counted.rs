@@ -21,6 +21,7 @@ pub(super) struct Counted {
     pub(super) seats: Vec<Seat>,
     pub(super) inconclusive: Option<bool>,
     pub(super) misleading_sides: Option<MisleadingSides>,
+    pub(super) poll: Option<bool>,
 }
 
 /// What one person, list or answer has won.
@@ -67,6 +68,7 @@ impl Counted {
             seats,
             inconclusive: public.inconclusive,
             misleading_sides: public.misleading_sides,
+            poll: account.poll,
         }
     }
 }

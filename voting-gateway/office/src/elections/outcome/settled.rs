@@ -106,6 +106,7 @@ impl Fold<'_, '_> {
         };
         self.settled.outcome.inconclusive = self.settled.outcome.inconclusive.or(counted.inconclusive);
         self.settled.outcome.misleading_sides.clone_from(&counted.misleading_sides);
+        self.settled.outcome.poll = counted.poll;
         let casting_vote = history.ruling(Some(at));
         let mut seats = counted.seats.clone();
         if let Some((_, ruled)) = casting_vote

@@ -76,6 +76,7 @@ const PAGES = {
   write: '/mail',
   remind: '/mail?kind=reminder',
   letters: '/letters',
+  links: '/links',
   paper: '/paper',
   ballots: '/paper/ballots',
 } as const;

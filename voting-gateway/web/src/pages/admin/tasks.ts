@@ -18,7 +18,7 @@ export type TaskName = 'repair' | 'questions' | 'dates' | 'voters' | 'nomination
 type TaskState = 'done' | 'todo' | 'going' | 'later';
 
 /** An action that a task offers the organiser. */
-export type TaskAction = 'trustees' | 'edit' | 'nominations' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'paper' | 'ballots' | 'open' | 'close' | 'finalRoll' | 'tie' | 'certify' | 'publish';
+export type TaskAction = 'trustees' | 'edit' | 'nominations' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'links' | 'lettersOut' | 'lettersBack' | 'paper' | 'ballots' | 'open' | 'close' | 'finalRoll' | 'tie' | 'certify' | 'publish';
 
 type NoteKey = 'dates' | keyof Messages['admin']['tasks']['say'];
 
@@ -197,7 +197,8 @@ function lettersTask({ election: { phase }, reach: { by_letter: all, letters_out
   if (all === 0 || (hasReached(phase, 'closed') && out === 0)) return null;
   if (!hasReached(phase, 'scheduled')) return task('letters', 'later', { textKey: 'lettersLater', count: all });
   if (out === all || !needsLinks(phase)) return task('letters', 'done', { textKey: 'lettersOut', count: out }, needsLinks(phase) ? ['lettersBack'] : []);
-  return task('letters', 'todo', { textKey: out === 0 ? 'letters' : 'lettersMore', count: all, rest: all - out }, ['letters', 'lettersOut']);
+  const actions: TaskAction[] = phase === 'open' ? ['letters', 'links', 'lettersOut'] : ['letters', 'lettersOut'];
+  return task('letters', 'todo', { textKey: out === 0 ? 'letters' : 'lettersMore', count: all, rest: all - out }, actions);
 }
 
 /** Returns the total number of reminders sent. */

@@ -1,8 +1,8 @@
-/** The screen after a quick vote has started: the links that no email carries, and the way to close it. */
+/** The links of an open election that no email carries, and the way to close it. A quick vote arrives here. */
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import type { VotingLink } from 'voting-sdk/api/types';
+import type { Election, VotingLink } from 'voting-sdk/api/types';
 import { Link, Redirect, useParams } from 'wouter';
 import { confirmedAtFirst } from '../../../api/client';
 import { HOME } from '../../../basePath';
@@ -13,6 +13,7 @@ import { getLinks, needsLetter } from '../../letters/service';
 import { mailingsQuery } from '../../mail/service';
 import { ActButton } from '../ActButton';
 import { ElectionFrame } from '../frame/ElectionFrame';
+import { VoterPages } from '../frame/VoterPages';
 
 /** The most links that are shown one by one. */
 const SHOWN_MAX = 100;
@@ -21,12 +22,13 @@ export default function Links(): ReactNode {
   const { id = '' } = useParams();
   return (
     <ElectionFrame id={id} tab="voters" hasOwnAction>
-      {({ phase }) => (phase === 'open' ? <Started id={id} /> : <Redirect to={`/app/admin/${id}`} replace />)}
+      {(election) => (election.phase === 'open' ? <Started election={election} /> : <Redirect to={`/app/admin/${id}`} replace />)}
     </ElectionFrame>
   );
 }
 
-function Started({ id }: { id: string }): ReactNode {
+function Started({ election }: { election: Election }): ReactNode {
+  const { id } = election;
   const t = useTranslations('desk.poll');
   const query = useQuery(mailingsQuery(id));
   return (
@@ -35,6 +37,7 @@ function Started({ id }: { id: string }): ReactNode {
         const isMailed = mailings.some(({ kind }) => kind === 'invitation');
         return (
           <div className="stack">
+            <VoterPages election={election} page="links" />
             <h2>{t('started')}</h2>
             {isMailed && (
               <p>
@@ -42,10 +45,14 @@ function Started({ id }: { id: string }): ReactNode {
               </p>
             )}
             {(!isMailed || unreached > 0) && <HandOut id={id} isMailed={isMailed} />}
-            <p>{t('closing')}</p>
-            <div>
-              <ActButton act="close" variant="secondary" />
-            </div>
+            {election.timing === 'officer' && (
+              <>
+                <p>{t('closing')}</p>
+                <div>
+                  <ActButton act="close" variant="secondary" />
+                </div>
+              </>
+            )}
           </div>
         );
       }}

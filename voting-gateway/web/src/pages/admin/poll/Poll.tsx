@@ -57,6 +57,8 @@ function Form({ members }: { members: number }): ReactNode {
     voters: hasVoters ? undefined : t('noVoters'),
   };
   const shown: Partial<typeof faults> = wasTried ? faults : {};
+  // The form stays until the next page has loaded, and a press then would start a second vote.
+  const isStarting = start.isPending || start.isSuccess;
   const isChecking = hasVoters && preview.isPending;
 
   /** Returns the id of what keeps the vote from starting. */
@@ -73,7 +75,7 @@ function Form({ members }: { members: number }): ReactNode {
     setTried(true);
     const id = obstacle();
     if (id !== undefined) document.getElementById(id)?.focus();
-    else if (preview.data && !start.isPending) start.mutate(preview.data.by_mail > 0);
+    else if (preview.data && !isStarting) start.mutate(preview.data.by_mail > 0);
   };
 
   const setAnswer = (place: number, answer: string): void => {
@@ -145,10 +147,12 @@ function Form({ members }: { members: number }): ReactNode {
         </div>
         {start.error && <AdminProblem error={start.error} />}
         <div className="row">
-          <Button type="submit" variant="primary" large busy={start.isPending || isChecking}>
+          <Button type="submit" variant="primary" large busy={isStarting || isChecking}>
             {t('start')}
           </Button>
-          <Button onClick={() => void toEditor()}>{t('more')}</Button>
+          <Button busy={isStarting} onClick={() => void toEditor()}>
+            {t('more')}
+          </Button>
         </div>
       </form>
     </Page>
