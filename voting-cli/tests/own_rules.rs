@@ -143,6 +143,22 @@ fn a_draft_keeps_its_rules_groups_and_striking_through_a_file() {
 }
 
 #[test]
+fn announcing_warns_of_a_label_that_only_an_earlier_version_has() {
+    let (_network, office) = club();
+    let admin = &office.admin;
+    admin.write("board.toml", BOARD);
+    admin.write("people.csv", PEOPLE);
+    let file = admin
+        .write("election.toml", "title = 'Board'\nsecrecy = 'open'\n[[contests]]\nrules = 'board.toml'\nlabels = 'people.csv'\n");
+    let created = admin.json(&["elections", "apply", &file]);
+    let id = created["election"]["id"].as_str().unwrap();
+    admin.write("people.csv", PEOPLE.replace("Cork", "Dell"));
+    admin.run(&["elections", "apply", &file]).exits(0);
+    admin.run(&["voters", "fill", id, "--members"]).exits(0);
+    admin.run(&["elections", "announce", id]).exits(0).says("an earlier version of this draft has the label `employer` for Dan.");
+}
+
+#[test]
 fn an_export_has_no_command_if_its_file_cannot_give_the_result() {
     let (_network, office) = club();
     let admin = &office.admin;

@@ -3,9 +3,16 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{NewNomination, NominationDecision, RollSource};
+use voting_ballot_files::ballots::Meanings;
+use voting_ballot_files::rules::RulesFile;
+use voting_ballot_files::{FileCounter, ReadOptions};
 use voting_client::draft_file::DraftText;
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client};
+use voting_core::ballot::Selection;
+use voting_core::election::CountMethodId;
+use voting_core::ranking::Ranking;
+use voting_core::report::Rules;
 use voting_gateway::Role;
 
 use crate::minutes::pdf_text;
@@ -656,6 +663,106 @@ async fn seats_that_nobody_stood_for_are_vacant() {
         let contests: Vec<Value> = contests.map(|one| json!([one["title"], one["seats"], one["options"]])).collect();
         assert_eq!(contests, [json!([held["title"], 1, []])]);
         assert!(!draft.to_string().contains("vacant"), "{draft}");
+    }
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meetings_vacancy_follows_its_run_off_and_is_an_election_of_its_own() {
+    let synod = Synod::start().await;
+    let chair = json!({"title": "Chair", "method": "plurality", "majority": "simple", "options": options(&["Ada", "Bob", "Cyd"])});
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[chair], &[1, 2, 3, 4]).await;
+    let first = &session.votes[0];
+    session.hold(&synod, first, &[1, 1, 2, 2]).await;
+    let run_off = post(&synod, &format!("{}/votes/{first}/repeat", session.path), json!({"keep": "top-two"})).await;
+    session.hold(&synod, run_off["id"].as_str().unwrap(), &[1, 1, 1]).await;
+    let path = session.path.replace("meetings", "elections");
+    assert!(posts_of(&synod, &path).await.is_empty(), "the meeting may still vote again");
+    post(&synod, &format!("{}/close", session.path), json!({})).await;
+
+    let posts = posts_of(&synod, &path).await;
+    let held: Vec<Value> = posts.iter().map(|one| json!([one["vacant"], one["holders"]])).collect();
+    assert_eq!(held, [json!([0, ["Cyd"]])]);
+    let (draft, differences) = fill(&synod, &path, &posts[0], &["Cyd"]).await;
+    let contest = &draft["contests"][0];
+    assert_eq!(json!([contest["title"], contest["seats"], contest["options"]]), json!(["Chair", 1, []]));
+    assert_eq!(draft["roll_size"], 9, "the absent members vote too");
+    for words in ["outside the meeting", "Any other election for a vacancy"] {
+        assert!(differences.to_string().contains(words), "{differences}");
+    }
+    synod.gateway.stop().await;
+}
+
+/// Ada and Bob work for Acme, which may have one seat.
+fn board_with_a_limit(method: &str) -> Value {
+    let employers = [("Ada", "Acme"), ("Bob", "Acme"), ("Cyd", "Bolt"), ("Dee", "Cork")];
+    let candidates = employers.map(|(name, employer)| json!({"name": name, "employer": employer}));
+    let rules = json!({"limits": [{"label": "employer", "at_most": 1}], "candidates": candidates});
+    json!({"title": "Board", "method": method, "seats": 2, "options": options(&["Ada", "Bob", "Cyd", "Dee"]), "rules": rules})
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_winner_of_a_run_off_keeps_their_seat_and_counts_towards_a_limit() {
+    let synod = Synod::start().await;
+    let mut board = board_with_a_limit("approval");
+    board["rules"]["conditions"] = json!([{"measure": "votes", "needs": "more than 1/2"}]);
+    board["rules"]["named_seats"] = json!([{"name": "Long term", "seats": 1}, {"name": "Short term", "seats": 1}]);
+    let election = synod.open(open_ballots(&json!([board]))).await;
+    let path = format!("/elections/{}", election.id());
+    synod.vote(&election, [&[0, 2][..], &[0, 3], &[0]].map(|cells| vec![marks(cells)])).await;
+    synod.close(&election).await;
+    let second = post(&synod, &format!("{path}/run-off"), json!({"contest": 0, "keep": "all"})).await;
+    assert_eq!(names(&second["contests"][0]), ["Cyd", "Dee"]);
+    let run_off = synod.office.election(second["id"].as_str().unwrap().parse().unwrap());
+    run_off.open().await.unwrap();
+    synod.voter(&run_off, 4).await.cast([Choice::several(["Dee"])]).await.unwrap();
+    synod.close(&run_off).await;
+
+    let held = posts_of(&synod, &path_of(&second)).await.remove(0);
+    assert_eq!(json!([held["vacant"], held["holders"]]), json!([0, ["Ada", "Dee"]]));
+    for (resigned, sitting, seat) in [("Ada", json!({"Cork": 1}), "Long term"), ("Dee", json!({"Acme": 1}), "Short term")] {
+        let (draft, _) = fill(&synod, &path, &held, &[resigned]).await;
+        let contest = &draft["contests"][0];
+        assert_eq!(contest["seats"], 1);
+        assert_eq!(contest["rules"]["limits"], json!([{"label": "employer", "at_most": 1, "held": sitting}]));
+        assert_eq!(contest["rules"]["named_seats"], json!([{"name": seat, "seats": 1}]));
+    }
+    synod.gateway.stop().await;
+}
+
+/// Counts a download with nothing but what it has, and returns the winners.
+fn recounted(export: &Value) -> Vec<String> {
+    let text = |field: &str| export[field].as_str().unwrap();
+    let rules = RulesFile::read(text("rules").as_bytes()).unwrap();
+    let mut counter = FileCounter::new(Rules::of(CountMethodId::Plurality), rules);
+    counter.rules.withdrawn = serde_json::from_value(export["withdrawn"].clone()).unwrap();
+    let name = format!("ballots.{}", text("format"));
+    let source = counter.read(&name, text("ballots").as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
+    counter.count(source).unwrap().elected().into_iter().map(str::to_owned).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn downloaded_ballots_and_rules_elect_the_certified_winners() {
+    let synod = Synod::start().await;
+    let olga = someone(&synod.gateway, "olga", Role::Admin).await;
+    let mut scored = board_with_a_limit("score");
+    scored["max_score"] = json!(5);
+    // Cyd leads and withdraws, and the limit keeps Bob out.
+    let cases = [
+        (board_with_a_limit("schulze"), Selection::Ranking(Ranking::strict([2, 0, 1, 3])), "blt", json!([])),
+        (scored, Selection::Scores(vec![(0, 4), (1, 3), (2, 5), (3, 1)]), "csv", json!(["Cyd"])),
+    ];
+    for (board, ballot, format, unmarked) in cases {
+        let election = synod.open(open_ballots(&json!([board]))).await;
+        synod.vote(&election, [vec![ballot.clone()], vec![ballot]]).await;
+        withdraw(&synod, &olga, &election.id().to_string(), 2).await;
+        let certified = synod.close(&election).await[0].winner_names();
+        assert_eq!(certified, ["Ada", "Dee"]);
+
+        let export = get(&synod, &format!("/elections/{}/ballot-file", election.id())).await;
+        assert_eq!(json!([export["format"], export["withdrawn"]]), json!([format, unmarked]));
+        assert_eq!(export["rules"].as_str().unwrap().contains("--withdrawn Cyd"), format == "csv", "{export}");
+        assert_eq!(recounted(&export), certified, "{export}");
     }
     synod.gateway.stop().await;
 }

@@ -5,6 +5,8 @@ use std::iter::repeat_n;
 
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::bundle::{BundleReader, ReadBundleError, ballots_that_count};
+use voting_core::count::Roll;
+use voting_core::count::bylaws::BallotKind;
 use voting_core::election::BallotForm;
 use voting_core::state::{ElectionState, PaperContest};
 
@@ -51,6 +53,29 @@ pub fn mixed(election: &ElectionState, contest: usize) -> Option<Vec<(Selection,
     let tally = election.tally()?.0.get(contest)?;
     let rankings = tally.rankings.sorted().into_iter().map(|(ranking, ballots)| (Selection::Ranking(ranking.clone()), ballots));
     Some(one_by_one(rankings.chain([(Selection::Blank, tally.blank)])))
+}
+
+/// Whether a file must keep identical ballots apart, because their weight is not their number.
+#[must_use]
+pub fn is_weighted(roll: Roll, chosen: &[(Selection, u64)]) -> bool {
+    roll.weight.is_some_and(|weight| weight != roll.voters) || chosen.iter().any(|(_, weight)| *weight != 1)
+}
+
+/// Returns how many ballots choose a list and strike out everyone on it. A file shows them as blank.
+#[must_use]
+pub fn bare_lists(election: &ElectionState, contest: usize, chosen: &[(Selection, u64)]) -> usize {
+    if election.terms().bylaws(contest).ballot != BallotKind::StrikeOuts {
+        return 0;
+    }
+    chosen.iter().filter(|(selection, _)| matches!(selection, Selection::Marks(cells) if cells.len() == 1)).count()
+}
+
+/// Returns the names of those who have withdrawn from closed lists. No format can mark them.
+#[must_use]
+pub fn withdrawn_from_lists(election: &ElectionState, contest: usize) -> Vec<&str> {
+    let people = &election.terms().bylaws(contest).candidates;
+    let withdrawn = election.determinations().withdrawn_in(contest as u16); // an election has far fewer contests
+    withdrawn.filter_map(|person| people.get(usize::from(person))).map(|person| person.name.as_str()).collect()
 }
 
 fn is_ranked(election: &ElectionState, contest: usize) -> bool {

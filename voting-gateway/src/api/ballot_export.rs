@@ -9,6 +9,8 @@ use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use voting_api::counted_ballots;
 use voting_api::full::BallotExport;
+use voting_ballot_files::report::command_as_counted;
+use voting_core::count::Edition;
 use voting_core::election::Phase;
 use voting_core::formats::ballots::BallotFile;
 use voting_core::formats::rules::RulesFile;
@@ -60,8 +62,12 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
     } else {
         counted_ballots::cast(bundle, election, at).map_err(Problem::internal)?
     };
-    let roll = election.roll_of(at);
-    let is_weighted = roll.weight.is_some_and(|weight| weight != roll.voters) || chosen.iter().any(|(_, weight)| *weight != 1);
+    if counted_ballots::bare_lists(election, at, &chosen) > 0 {
+        return Err(refused(
+            "a file cannot show the ballots that strike out a whole list, so counting it might give another result",
+        ));
+    }
+    let is_weighted = counted_ballots::is_weighted(election.roll_of(at), &chosen);
     if !is_mixed {
         let only_totals = |_| refused("the tellers have entered only totals for the paper ballots, so a file would be incomplete");
         chosen.extend(counted_ballots::paper(election, at, is_weighted).map_err(only_totals)?);
@@ -73,14 +79,30 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
         Ok(text) => ("blt", text),
         Err(_) => ("csv", file.to_csv().map_err(Problem::internal)?),
     };
+    let mut unmarked = counted_ballots::withdrawn_from_lists(election, at);
+    if format == "csv" {
+        let options = contest.withdrawn.iter().filter_map(|option| contest.options.get(usize::from(*option)));
+        unmarked.extend(options.map(|option| option.name.as_str()));
+    }
     let mut export = BallotExport::default();
     export.ballots = ballots;
     format.clone_into(&mut export.format);
     // A rules file has no other place for the majority and the quorum.
     let mut rules = bylaws.clone();
     rules.conditions.extend(contest.thresholds.conditions(election.terms().question(at).is_by_head));
-    export.rules = RulesFile::of(contest, &rules).to_toml();
+    export.rules = comment_on(&unmarked) + RulesFile::of(contest, &rules).to_toml().as_str();
+    export.withdrawn = unmarked.into_iter().map(str::to_owned).collect();
     Ok(export)
+}
+
+/// Returns the first lines of a rules file, for a reader who was handed the files and has never seen the page.
+fn comment_on(withdrawn: &[&str]) -> String {
+    if withdrawn.is_empty() {
+        return String::new();
+    }
+    let command = command_as_counted("voting count BALLOTS --rules RULES", withdrawn, None, Edition::LATEST);
+    let command = command.replace(char::is_control, " ");
+    format!("# The file of ballots does not show who has withdrawn, so name them when you count:\n# {command}\n")
 }
 
 fn refused(reason: &str) -> Problem {

@@ -158,7 +158,7 @@ impl ResultsApi {
     ///
     /// For those who may have the bundle, once the result is published. Returns the ballots that count in one question, and its rules,
     /// for `voting count`. Of secret ballots, only mixed rankings can be had. A question with paper ballots is refused, unless the
-    /// tellers have entered them as rankings.
+    /// tellers have entered them as rankings. So is one in which a ballot strikes out a whole list.
     #[oai(path = "/elections/:id/ballot-file", method = "get", operation_id = "getBallotFile")]
     async fn ballot_file(
         &self,

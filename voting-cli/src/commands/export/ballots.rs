@@ -10,7 +10,6 @@ use voting_client::api::counted_ballots;
 use voting_client::audit::{Extent, Replay};
 use voting_core::ElectionId;
 use voting_core::ballot::Selection;
-use voting_core::count::bylaws::BallotKind;
 use voting_core::entry::Wording;
 use voting_core::formats::ballots::{BallotFile, BallotFileError};
 use voting_core::state::ElectionState;
@@ -54,8 +53,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let is_mixed = counted_ballots::is_mixed(&election, at);
     let mut chosen = if is_mixed { mixed_ballots(&election, at, context)? } else { cast_ballots(&bundle, &election, at)? };
     let wrong = |error: BallotFileError| CliError::usage(&error, &error.next);
-    let roll = recount::roll(&election, at);
-    let is_weighted = roll.weight.is_some_and(|weight| weight != roll.voters) || chosen.iter().any(|(_, weight)| *weight != 1);
+    let is_weighted = counted_ballots::is_weighted(recount::roll(&election, at), &chosen);
     if !is_mixed {
         chosen.extend(paper_ballots(&election, at, is_weighted, context));
     }
@@ -73,9 +71,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
         }
     }
     files::write(&args.out, &text, args.force)?;
-    if bylaws.ballot == BallotKind::StrikeOuts {
-        warn_of_bare_lists(&chosen, context);
-    }
+    warn_of_bare_lists(counted_ballots::bare_lists(&election, at, &chosen), context);
     note_corrected_names(&election, at, context);
     if scale.one() > 1 {
         context.out.note(format!("ballot files have whole numbers, so one vote is {} in this file and in its count", scale.one()));
@@ -126,8 +122,7 @@ fn note_corrected_names(election: &ElectionState, at: usize, context: &Context) 
 }
 
 /// Warns of ballots that choose a list and strike out everyone on it.
-fn warn_of_bare_lists(chosen: &[(Selection, u64)], context: &Context) {
-    let bare = chosen.iter().filter(|(selection, _)| matches!(selection, Selection::Marks(cells) if cells.len() == 1)).count();
+fn warn_of_bare_lists(bare: usize, context: &Context) {
     if bare > 0 {
         let ballots = pluralize(bare as u64, "ballot strikes", "ballots strike");
         context

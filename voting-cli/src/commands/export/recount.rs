@@ -4,7 +4,7 @@ use std::process::{Command, Stdio};
 
 use serde::Deserialize;
 use serde_json::Value;
-use voting_client::api::{ResultAccount, Scale};
+use voting_client::api::{ResultAccount, Scale, counted_ballots};
 use voting_core::count::bylaws::{Base, Condition, Measure};
 use voting_core::count::findings::{Findings, Reason};
 use voting_core::count::{Edition, Lot, Roll};
@@ -61,8 +61,7 @@ pub(super) fn plain_command(election: &ElectionState, at: usize, file: &str, is_
 /// Adds who left a closed list, the election's lot, and its edition where that matters.
 fn as_counted(command: &str, election: &ElectionState, at: usize) -> String {
     let bylaws = election.terms().bylaws(at);
-    let withdrawn = withdrawn_people(election, at).into_iter().filter_map(|person| bylaws.candidates.get(usize::from(person)));
-    let names: Vec<&str> = withdrawn.map(|person| person.name.as_str()).collect();
+    let names = counted_ballots::withdrawn_from_lists(election, at);
     let lot = election.lot_seed().map(|seed| Lot { seed, contest: at as u16 }); // an election has far fewer contests
     let matters = Edition::matters_for(&election.rules().contests[at], bylaws);
     command_as_counted(command, &names, lot, if matters { election.edition() } else { Edition::LATEST })

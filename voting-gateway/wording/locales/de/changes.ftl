@@ -124,6 +124,7 @@ result-change-own-rules = Eine Einzelheit ihrer eigenen Regeln ist anders.
 result-change-still-withdrawn = „{ $title }“: { $name } bleibt als zurückgezogen auf dem Stimmzettel, weil die Regeln sonst nicht aufgehen.
 result-change-sitting = Weiter im Amt: { $names }. Wer im Amt ist, darf nicht kandidieren. Der Server prüft das nicht; lehnen Sie eine solche Nominierung ab.
 result-change-sitting-unknown = { $name } stand nicht unter diesem Namen auf dem ersten Stimmzettel und wird bei den Grenzen nicht mitgezählt. Tragen Sie den Sitz in den Regeln nach.
+result-change-other-vacancies = Andere Nachwahlen für dieses Amt sind nicht berücksichtigt. Falls es eine gab, prüfen Sie die Zahl der Sitze und wer im Amt ist.
 result-change-other-offices = Wer ein anderes Amt hat, wird nicht automatisch ausgeschlossen. Prüfen Sie das, bevor Sie eine Kandidatur zulassen.
 result-change-outside-meeting = Diese Wahl findet außerhalb der Versammlung statt. Deren Quorum und Vollmachten gelten daher nicht.
 result-change-same-voters = Der Entwurf hat die damaligen Wahlberechtigten. Berücksichtigen Sie Ein- und Austritte, und tragen Sie nach, wer mit eigenem Schlüssel wählt.

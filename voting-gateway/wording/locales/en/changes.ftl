@@ -136,6 +136,7 @@ result-change-own-rules = A detail of its own rules has changed.
 result-change-still-withdrawn = “{ $title }”: { $name } stays on the ballot, marked as withdrawn, because its rules do not work otherwise.
 result-change-sitting = Still in office: { $names }. They must not stand. The server does not check this, so refuse their nomination.
 result-change-sitting-unknown = { $name } was not on the first ballot under this name, and is not counted towards the limits. Add their seat in the rules.
+result-change-other-vacancies = Any other election for a vacancy in this post is not taken into account. If there has been one, check the seats and who is in office.
 result-change-other-offices = Those who hold another office are not left out automatically. Check this before you admit a candidate.
 result-change-outside-meeting = This election takes place outside the meeting, so the meeting’s quorum and proxies do not apply.
 result-change-same-voters = The draft has the voters of that time. Check who has joined or left since, and add again anybody who votes with their own key.

@@ -124,6 +124,7 @@ result-change-own-rules = Ha cambiado un detalle de sus reglas propias.
 result-change-still-withdrawn = «{ $title }»: { $name } sigue en la papeleta, con su retirada indicada, porque de otro modo las reglas no funcionarían.
 result-change-sitting = Siguen en el cargo: { $names }. Quien está en el cargo no puede presentarse. El servidor no lo comprueba: rechace su candidatura.
 result-change-sitting-unknown = { $name } no figuraba con este nombre en la primera papeleta, y no cuenta para los límites. Añada su puesto en las reglas.
+result-change-other-vacancies = No se tienen en cuenta otras elecciones para cubrir vacantes de este cargo. Si ha habido alguna, compruebe los puestos y quién está en el cargo.
 result-change-other-offices = Quienes ocupan otro cargo no quedan excluidos automáticamente. Compruébelo antes de admitir una candidatura.
 result-change-outside-meeting = Esta elección se celebra fuera de la asamblea, por lo que no se aplican su cuórum ni sus delegaciones de voto.
 result-change-same-voters = El borrador tiene los votantes de entonces. Tenga en cuenta las altas y las bajas, y añada a quienes votan con su propia clave.

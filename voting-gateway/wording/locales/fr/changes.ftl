@@ -124,6 +124,7 @@ result-change-own-rules = Un détail de ses règles propres a changé.
 result-change-still-withdrawn = « { $title } » : { $name } reste sur le bulletin, avec la mention du retrait, car les règles ne s’appliqueraient pas sinon.
 result-change-sitting = Toujours en fonction : { $names }. Une personne en fonction ne peut pas se présenter. Le serveur ne le vérifie pas : refusez sa candidature.
 result-change-sitting-unknown = { $name } ne figurait pas sous ce nom sur le premier bulletin, et ne compte pas dans les limites. Ajoutez son siège dans les règles.
+result-change-other-vacancies = Les autres élections partielles pour cette fonction ne sont pas prises en compte. S’il y en a eu, vérifiez les sièges et qui est en fonction.
 result-change-other-offices = Les personnes qui occupent une autre fonction ne sont pas écartées automatiquement. Vérifiez-le avant d’admettre une candidature.
 result-change-outside-meeting = Cette élection a lieu hors de l’assemblée : son quorum et ses procurations ne s’appliquent pas.
 result-change-same-voters = Le brouillon reprend les électeurs d’alors. Tenez compte des arrivées et des départs, et ajoutez ceux qui votent avec leur propre clé.

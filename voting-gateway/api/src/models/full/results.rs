@@ -239,4 +239,6 @@ pub struct BallotExport {
     pub format: String,
     /// The text of the rules file, in TOML.
     pub rules: String,
+    /// Those who have withdrawn, if the file cannot mark them. A count must be told of them, or it may elect one.
+    pub withdrawn: Vec<String>,
 }

@@ -138,6 +138,8 @@ impl Vacancy<'_> {
                 notes.push(difference("result-change-sitting-unknown", &[("name", &holder.name)]));
             }
         }
+        // Nothing links such an election to the earlier vote, so there is no telling whether there was one.
+        notes.push(difference("result-change-other-vacancies", &[]));
         if self.post.sheet.bylaws.one_office {
             notes.push(difference("result-change-other-offices", &[]));
         }

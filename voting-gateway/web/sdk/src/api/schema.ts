@@ -8207,7 +8207,7 @@ export interface components {
         PostHolders: { key: string; title: string; vacant: number; holders: string[]; substitutes: string[] };
         NewVacancyElection: { post: string; resigned?: string[] };
         VacancyElection: { id: string; differences: components["schemas"]["VoteDifference"][] };
-        BallotExport: { ballots: string; format: string; rules: string };
+        BallotExport: { ballots: string; format: string; rules: string; withdrawn: string[] };
         ElectionTemplate: {
             /** @description Who is in the audiences and groups that the questions name. One is missing if the server no longer knows. */
             audiences: components["schemas"]["NewAudience"][];

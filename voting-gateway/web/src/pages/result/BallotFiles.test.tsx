@@ -8,7 +8,7 @@ vi.mock('../../ui/saveFile', () => ({ saveFile }));
 vi.mock('../../api/client', () => ({ api: { GET } }));
 vi.mock('../../api/http', async (original) => ({
   ...(await original<object>()),
-  responseBody: async () => ({ ballots: '2 1', format: 'blt', rules: 'seats = 1' }),
+  responseBody: async () => ({ ballots: '2 1', format: 'blt', rules: 'seats = 1', withdrawn: ['Ada'] }),
 }));
 
 it('offers a secret election’s rankings, and none of its other ballots', async () => {
@@ -21,4 +21,5 @@ it('offers a secret election’s rankings, and none of its other ballots', async
   expect(screen.queryByText('Ballots for “Chair”')).toBeNull();
   await waitFor(() => expect(saveFile).toHaveBeenCalledWith(expect.any(Blob), 'ballots-abcdef01-2.blt'));
   expect(GET.mock.calls[0]?.[1].params.query).toEqual({ contest: 1 });
+  await screen.findByText(/does not show who has withdrawn: Ada/);
 });

@@ -6,6 +6,9 @@ import { isMixed } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
+import { formatList } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
+import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { saveFile } from '../../ui/saveFile';
 
@@ -13,14 +16,20 @@ const FILES = ['ballots', 'rules'] as const;
 
 export function BallotFiles({ election }: { election: Election }): ReactNode {
   const t = useTranslations('result.files');
+  const region = useRegion();
   const { id, sealing, contests } = election;
   const saving = useMutation({
     mutationFn: async ({ contest, file }: { contest: number; file: (typeof FILES)[number] }) => {
       const found = await responseBody(api.GET('/elections/{id}/ballot-file', { params: { path: { id }, query: { contest } } }));
       const extension = file === 'rules' ? 'rules.toml' : found.format;
-      saveFile(new Blob([found[file]], { type: 'text/plain;charset=utf-8' }), `ballots-${id.slice(0, 8)}-${contest + 1}.${extension}`);
+      saveFile(
+        new Blob([found[file]], { type: 'text/plain;charset=utf-8' }),
+        `ballots-${id.slice(0, 8)}-${contest + 1}.${extension}`,
+      );
+      return found.withdrawn;
     },
   });
+  const withdrawn = saving.data ?? [];
   const readable = [...contests.entries()].filter(([, one]) => !sealing || isMixed({ sealing, contests: [one] }));
   if (election.phase !== 'published' || readable.length === 0) return null;
   return (
@@ -36,6 +45,11 @@ export function BallotFiles({ election }: { election: Election }): ReactNode {
             ))}
           </p>
         ))}
+        {withdrawn.length > 0 && (
+          <Notice tone="warning" urgent>
+            <p>{t('withdrawn', { names: formatList(withdrawn, region) })}</p>
+          </Notice>
+        )}
         {saving.error && <ProblemNotice error={saving.error} />}
         <p className="small muted">{t('hint')}</p>
       </div>

@@ -15,8 +15,8 @@ import { useErasedAt } from '../../erasure/service';
 import { ViewingLink } from '../../membersOnly';
 import { PartnerNote } from '../../partner';
 import { AdminProblem } from '../AdminProblem';
-import { RunOffs } from '../RunOffs';
 import { FillVacancy } from '../FillVacancy';
+import { RunOffs } from '../RunOffs';
 import { ElectionFrame } from './ElectionFrame';
 
 const Summary = lazy(() => withTexts<{ election: Election }>('result', () => import('./ResultSummary')));

@@ -12,8 +12,8 @@ import { mailingsQuery, send } from '../../../mail/service';
 import { hasMinutes } from '../../../meeting/api';
 import { Downloads } from '../../../meeting/minutes/Downloads';
 import { AdminProblem } from '../../AdminProblem';
-import { type LoadedMeeting, MeetingFrame } from '../../frame/MeetingFrame';
 import { FillVacancy } from '../../FillVacancy';
+import { type LoadedMeeting, MeetingFrame } from '../../frame/MeetingFrame';
 import { MailingStatus } from '../MailingStatus';
 import { MeetingPages } from '../MeetingPages';
 
