@@ -128,20 +128,20 @@ fn usual_account(facts: &Facts<'_>) -> ResultAccount {
         corrected_people: Vec::new(),
         edition: None,
         misleading_sides: MisleadingSides::of(rules),
-        poll: (is_poll(rules) && facts.bylaws.is_empty()).then_some(true),
+        poll: is_poll(rules, facts.bylaws).then_some(true),
     }
 }
 
 impl QuestionKind {
-    /// Returns the kind of a contest whose options have these roles.
+    /// Returns the kind of a contest whose options have these roles under these bylaws.
     #[doc(hidden)]
     #[must_use]
-    pub fn of(rules: &Contest, roles: &[Role]) -> Self {
+    pub fn of(rules: &Contest, roles: &[Role], bylaws: &Bylaws) -> Self {
         if rules.thresholds.is_motion() {
             Self::Motion
         } else if rules.method.is_list_method() {
             Self::Lists
-        } else if roles.contains(&Role::Person) && !is_poll(rules) {
+        } else if roles.contains(&Role::Person) && !is_poll(rules, bylaws) {
             Self::Candidates
         } else {
             Self::Answers
@@ -151,7 +151,7 @@ impl QuestionKind {
 
 impl Facts<'_> {
     fn kind(&self) -> QuestionKind {
-        QuestionKind::of(self.rules, &self.roles)
+        QuestionKind::of(self.rules, &self.roles, self.bylaws)
     }
 
     fn has_role(&self, option: u16, role: Role) -> bool {

@@ -3,6 +3,7 @@
 //! Names do not tell things from people, and a definition has no field for it. So a poll is marked by a setting that has no effect:
 //! it has no quorum, and yet measures that quorum by weight. The mark only changes how the result is worded.
 
+use voting_core::count::bylaws::Bylaws;
 use voting_core::count::{CountMethodId, QuorumOf, Ties};
 use voting_core::election::{Contest, ContestOption};
 
@@ -23,7 +24,7 @@ impl NewContest {
 }
 
 /// Whether a contest is one that [`NewContest::poll`] asks for. It must have its clauses.
-pub(super) fn is_poll(contest: &Contest) -> bool {
+pub(super) fn is_poll(contest: &Contest, bylaws: &Bylaws) -> bool {
     let thresholds = contest.thresholds;
     contest.method == CountMethodId::Plurality
         && contest.seats == 1
@@ -31,4 +32,5 @@ pub(super) fn is_poll(contest: &Contest) -> bool {
         && thresholds.quorum_of() == QuorumOf::Weight
         && !thresholds.demands()
         && !thresholds.has_clauses()
+        && bylaws.is_empty()
 }

@@ -62,6 +62,10 @@ fn a_poll_elects_nobody() {
     for thresholds in [without_lots, marked.with_ties(Ties::Lot), Thresholds { quorum_percent: 1, ..marked }] {
         assert_eq!(said(thresholds), (QuestionKind::Candidates, PlainVerdict::Elected, None));
     }
+
+    let contest = candidates(CountMethodId::Plurality, 1, marked);
+    let bylaws: Bylaws = serde_json::from_value(json!({ "ties": ["person"] })).unwrap();
+    assert_eq!(QuestionKind::of(&contest, &contest.roles(&bylaws), &bylaws), QuestionKind::Candidates);
 }
 
 #[test]

@@ -206,7 +206,8 @@ fn unanswered(history: &History<'_>) -> QuestionOutcome {
         && let Some(rules) = vote.rules().contests.get(usize::from(contest))
     {
         outcome.contest = contest;
-        outcome.kind = QuestionKind::of(rules, &rules.roles(vote.terms().bylaws(contest.into())));
+        let bylaws = vote.terms().bylaws(contest.into());
+        outcome.kind = QuestionKind::of(rules, &rules.roles(bylaws), bylaws);
         if outcome.kind != QuestionKind::Motion {
             outcome.seats = rules.seats.max(called_seats(vote, contest).unwrap_or_default());
         }

@@ -285,3 +285,9 @@ it('keeps a partner in drafts and copies, and asks for three voters', () => {
   expect(isSame(draftFrom(stored, ZONE), guarded)).toBe(true);
   expect(draftFromTemplate(stored, ZONE, NOW)).toMatchObject({ secrecy: 'partner', partner: 'Hill' });
 });
+
+it('does not make a poll of an election whose quorum by weight was removed', () => {
+  const question: QuestionDraft = { ...(draft().questions[0] as QuestionDraft), quorum: null, quorumOf: 'weight', ties: 'fail' };
+  expect(contestOf(question).quorum_of).toBe('voters');
+  expect(contestOf({ ...question, isPoll: true }).quorum_of).toBe('weight');
+});

@@ -179,6 +179,7 @@ function questionFrom(contest: Contest, audience: AudienceDraft, groups: Audienc
     ...majorityFrom(contest),
     quorum: nullIfDefault(thresholds.quorum_percent, 0),
     quorumOf: thresholds.quorum_of,
+    ...(thresholds.quorum_percent === 0 && thresholds.quorum_of === 'weight' && { isPoll: true }),
     // Keep `fail` even if the options are renamed later. A default `lot` keeps following the options.
     ties: contest.tie_order ? 'listed' : thresholds.ties === 'lot' ? nullIfDefault(thresholds.ties, defaultTies(options.map(({ name }) => name))) : thresholds.ties,
     settings: settingsFrom(contest),
@@ -286,7 +287,7 @@ export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contes
   const options = optionsOf(question).map(({ name, description, withdrawn }) => ({ name: name.trim(), description: description.trim(), withdrawn }));
   const required = majorityToApi(takes.thresholds ? question : { ...question, majority: 'most-votes' });
   const quorum = question.quorum ?? 0;
-  const quorumOf = takes.thresholds || quorum > 0 ? question.quorumOf : 'voters';
+  const quorumOf = quorum > 0 || (takes.thresholds && question.isPoll) ? question.quorumOf : 'voters';
   // Steps for ties take the place of the question's rule.
   const tied = !question.rules.ties?.length ? tiesOf(question) : question.kind === 'formalMotion' ? 'fail' : 'lot';
   const ties = tied === 'fail' && takes.ties ? 'fail' : 'lot';

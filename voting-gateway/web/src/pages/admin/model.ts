@@ -76,6 +76,8 @@ export interface QuestionDraft {
   fraction: FractionDraft;
   quorum: number | null;
   quorumOf: QuorumBase;
+  /** Keeps `quorumOf` without a quorum, where it marks a poll. Otherwise it is left over from a quorum that was removed. */
+  isPoll?: boolean;
   /** Null for the default, which depends on the options; `listed` if their order decides. */
   ties: TieRule | 'listed' | null;
   /** The method's non-default settings. */

@@ -27,10 +27,10 @@ export function useHandedOver({ saved, change }: DraftState): HandedOver | undef
     const options = answers.map((name) => ({ ...newOption(), name }));
     while (options.length < 2) options.push(newOption());
     const question = { ...newQuestion(), title, options };
-    // These two settings mark a poll, whose result elects nobody.
+    // These settings mark a poll, whose result elects nobody.
     const asked: QuestionDraft = isMotion(answers)
       ? asKind(question, 'motion', answers)
-      : { ...question, ties: 'fail', quorumOf: 'weight' };
+      : { ...question, ties: 'fail', quorumOf: 'weight', isPoll: true };
     change({ title, timing: 'officer', opens: NEVER, closes: NEVER, questions: [asked] });
   }, [poll, isPending, change]);
   return poll;
