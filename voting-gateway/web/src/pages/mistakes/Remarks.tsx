@@ -16,13 +16,15 @@ export interface RemarksProps {
   of: Partial<Pick<Election, 'id' | 'corrections' | 'replaces' | 'replaced_by' | 'standing' | 'hasVoted'> & Texts>;
   /** Keeps to this question's page of the ballot. That shows the corrected words, so the originals are folded. */
   question?: number;
+  /** The texts of a ballot that is cast without a review. The originals are folded if it has the corrected words. */
+  shown?: (string | undefined)[];
   /** Leaves out what concerns the whole election, because an earlier page has said it. */
   isLater?: boolean;
   /** Lines without a box, for the projector. */
   isPlain?: boolean;
 }
 
-export default function Remarks({ of, question, isLater = false, isPlain = false }: RemarksProps) {
+export default function Remarks({ of, question, shown, isLater = false, isPlain = false }: RemarksProps) {
   const t = useTranslations('mistakes.correction');
   const isHere = ({ question: its }: Correction): boolean =>
     question === undefined || (its === undefined ? !isLater : its === question);
@@ -30,17 +32,20 @@ export default function Remarks({ of, question, isLater = false, isPlain = false
   // A meeting's later round repeats the corrections of an earlier one.
   const corrections = all.filter(({ carried_from: origin }) => !all.some(({ election_id: id }) => id === origin));
   if (isPlain) return <CorrectionLines corrections={corrections} />;
+  const texts = question === undefined ? shown : textsOf(of, question);
+  // A changed name decides whom a vote is for, so the voter must see the original once. Here no review follows to show it.
+  const hasUnseenName = shown !== undefined && corrections.some(isOfName);
   return (
     <>
       {of.replaced_by && <Replaced id={of.id} by={of.replaced_by} />}
       {of.replaces && !isLater && <Replaces earlier={of.replaces} isDue={canVote({ standing: of.standing }) && !of.hasVoted} />}
-      {corrections.length > 0 && question !== undefined && (
-        <details className="more" open={!showsAll(of, question, corrections)}>
+      {corrections.length > 0 && texts && (
+        <details className="more" open={hasUnseenName || !showsAll(texts, corrections)}>
           <summary>{t('title', { count: corrections.length })}</summary>
           <CorrectionLines corrections={corrections} />
         </details>
       )}
-      {corrections.length > 0 && question === undefined && (
+      {corrections.length > 0 && !texts && (
         <Notice title={t('title', { count: corrections.length })}>
           <CorrectionLines corrections={corrections} />
         </Notice>
@@ -49,15 +54,21 @@ export default function Remarks({ of, question, isLater = false, isPlain = false
   );
 }
 
-/** Whether a question's page has the corrected words, which a translation does not. Names see to their own. */
-function showsAll({ title, description, contests }: Partial<Texts>, question: number, corrections: Correction[]): boolean {
+const isOfName = ({ place, person }: Correction): boolean => place === 'option' || person !== undefined;
+
+function textsOf({ title, description, contests }: Partial<Texts>, question: number): (string | undefined)[] {
   const contest = contests?.[question];
-  const shown = [title, description, contest?.title, contest?.text, ...(contest?.options.map((one) => one.description) ?? [])];
+  return [title, description, contest?.title, contest?.text, ...(contest?.options.map((one) => one.description) ?? [])];
+}
+
+/** Whether a page has the corrected words, which a translation does not. Names see to their own. */
+function showsAll(texts: (string | undefined)[], corrections: Correction[]): boolean {
   const newest = new Map<string, string>();
-  for (const { place, option, person, corrected } of corrections) {
-    if (place !== 'option' && person === undefined) newest.set(`${place} ${option}`, corrected);
+  for (const correction of corrections) {
+    const { place, question, option, corrected } = correction;
+    if (!isOfName(correction)) newest.set(`${place} ${question} ${option}`, corrected);
   }
-  return [...newest.values()].every((text) => shown.includes(text));
+  return [...newest.values()].every((text) => texts.includes(text));
 }
 
 export function CorrectionLines({ corrections }: { corrections: Correction[] }) {

@@ -10,6 +10,8 @@ import { Notice } from '../../../ui/Notice';
 import { Skeleton } from '../../../ui/Skeleton';
 import { CancelReason } from '../../cancelled';
 import { Remarks, Ruled } from '../../elections/Extras';
+import { useTranslated } from '../../elections/useTranslated';
+import { corrected } from '../../vote/corrected';
 import type { Meeting, MeetingVote } from '../api';
 import { itemOfVote } from '../business';
 import { correctionsOf } from '../corrections';
@@ -17,6 +19,7 @@ import { HeldResult } from '../HeldResult';
 import { MarkedText } from '../MarkedText';
 import { OwnQuorum } from '../OwnQuorum';
 import { SecrecyNotice } from '../SecrecyNotice';
+import { needsSubtitles } from '../titles';
 import { Ballots } from './Ballots';
 import { LostBallots } from './LossNotices';
 import type { Loss } from './losses';
@@ -67,6 +70,16 @@ export function VoteCard({ children, ...props }: VoteProps & { children?: ReactN
   );
 }
 
+/** Returns the texts that a vote's card and its ballot show. */
+function textsOf(vote: MeetingVote, ballot: Election): (string | undefined)[] {
+  const texts: (string | undefined)[] = [vote.title, ballot.description];
+  for (const { title, text, options } of ballot.contests) {
+    if (needsSubtitles(ballot) || vote.title.includes(title)) texts.push(title);
+    texts.push(text, ...options.map(({ description }) => description));
+  }
+  return texts;
+}
+
 export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: VoteProps) {
   const t = useTranslations('phone.vote');
   const isOpen = vote.phase === 'open';
@@ -82,6 +95,8 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
   const isCancelled = vote.phase === 'cancelled';
   const election = isCancelled ? undefined : query.data;
   const mandates = isOpen ? mandatesIn(standing, vote.id) : [];
+  const ballot = useTranslated(election && corrected(election));
+  const shown = ballot && mandates.length > 0 ? textsOf(vote, ballot) : undefined;
   const isListed = standing.votes.some(({ id, ballots }) => id === vote.id && ballots.length > 0);
   const item = itemOfVote(meeting, vote.id);
   const amendment = item?.amendments.find(({ votes }) => votes.includes(vote.id));
@@ -100,7 +115,7 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
         isMeeting
       />
       <Suspense>
-        <Remarks of={correctionsOf(meeting, [vote.id])} />
+        <Remarks of={correctionsOf(meeting, [vote.id])} shown={shown} />
       </Suspense>
       {amendment && (
         <div className="stack-tight">
