@@ -24,7 +24,9 @@ use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 /// A late voter gets their groups from the member list, or from the columns of the same names in the file, where `-` means none.
 /// If neither tells, the request is refused. Both organisers are warned if it would void or reveal the result.
 ///
-/// Both must run the election: see `voting elections helpers`. A request lapses when voting closes.
+/// A request that is made here emails nobody. Once it is agreed, `voting voters invite` sends the new voters their links.
+///
+/// Both organisers must run the election: see `voting elections helpers`. A request lapses when voting closes.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -90,7 +92,8 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     context.out.result(&request, || {
         let (id, number) = (election.id(), request.number);
         format!(
-            "Asked for {}: {}.\nThey can vote once another organiser agrees: voting voters late {id} --agree {number}\n{}",
+            "Asked for {}: {}.\nThey can vote once another organiser agrees: voting voters late {id} --agree {number}\n\
+             Then send them their links: voting voters invite {id}\n{}",
             pluralize(request.voters.len() as u64, "voter", "voters"),
             names_with_groups(&request, is_weighted),
             describe_ignored(request.ignored.as_ref()),

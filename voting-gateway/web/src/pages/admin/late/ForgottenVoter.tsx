@@ -65,7 +65,8 @@ function Form({ id, election, columns, onList, onLeave }: FormProps): ReactNode 
   const member = card?.member;
   const obstacle = obstacleOf(card);
   const scale = Scale.of(election);
-  const hasWeights = isWeighted(election);
+  // Where everybody has a tenth of a vote, the roll does not look weighted, and one vote would be ten times too much.
+  const hasWeights = isWeighted(election) || scale.decimals > 0;
   const units = scale.parse(hasWeights ? votes : '1', decimalSign(region));
   const openFor = (listed?: Member) => columns.filter(([column]) => valuesOf(listed, column).length === 0);
 
@@ -103,7 +104,7 @@ function Form({ id, election, columns, onList, onLeave }: FormProps): ReactNode 
   const lacking = (text: string): string | undefined => (isTried && text.trim() === '' ? t('required') : undefined);
   const factsOf = (listed: Member): string[] => [
     listed.name || listed.label,
-    ...(hasWeights ? [t('weight', { weight: formatDecimal(listed.weight, region) })] : []),
+    ...(hasWeights || Number(listed.weight) !== 1 ? [t('weight', { weight: formatDecimal(listed.weight, region) })] : []),
     ...columns.flatMap(([column]) => valuesOf(listed, column).map((value) => `${column}: ${value}`)),
   ];
   return (
