@@ -1,6 +1,6 @@
 result-elected = Candidaturas elegidas
 result-answer = Decisión
-result-most-votes = Más votos
+result-most-votes = Opción más votada
 result-carried = La moción queda aprobada.
 result-rejected = La moción queda rechazada.
 result-nobody = Nadie resulta elegido.

@@ -49,7 +49,7 @@ it('names a tested ballot’s choices alike on both devices, whatever order was 
 it('states a cap on the ballot, and says there and in the review who cannot all be elected', async () => {
   const props = { contest: CAPPED, draft: { ...EMPTY, marks: [0, 1] }, onChange: () => {} };
   await show([<ContestField key="ballot" {...props} issue={null} />, <Choice key="review" {...props} />]);
-  await screen.findByText('At most 1 seat can go to candidates with the same “employer”.');
+  await screen.findByText('At most one seat can go to candidates with the same “employer”.');
   await waitFor(() => expect(screen.getAllByText(/Ada and Bob \(employer: Acme\)\. Only 1 of them/)).toHaveLength(2));
 });
 
@@ -64,7 +64,7 @@ it('prints a cap and the address of the rules, but not for plain yes and no', as
     [CAPPED, YES_NO].map((contest) => <Lead key={JSON.stringify(contest)} id="e1" contest={contest} isByHead={false} />),
     ['paper'],
   );
-  await screen.findByText(/At most 1 seat/);
+  await screen.findByText(/At most one seat/);
   expect(screen.getByText(/Special rules/).textContent).toMatch(/http.*\/app\/elections\/e1$/);
 });
 

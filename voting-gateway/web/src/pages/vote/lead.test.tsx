@@ -55,7 +55,7 @@ it.each(Object.entries(KINDS))('has one sentence before the first name: %s', asy
 it('says for whom a seat is reserved, and tells a screen reader with the question', async () => {
   await showField(RESERVED);
   screen.getByRole('group', {
-    description: /^Select your first.*At least 1 seat is reserved for candidates marked “gender: woman”\./,
+    description: /^Select your first.*At least one seat is reserved for candidates marked “gender: woman”\./,
   });
 });
 
@@ -102,4 +102,13 @@ it.each([
 ])('%s', async (_, election, isOpen) => {
   await show(<Remarks of={election} question={0} />, ['mistakes']);
   await waitFor(() => expect(screen.getByText(/“Presdient” should read “President”/).closest('details')?.open).toBe(isOpen));
+});
+
+it.each([
+  ['folds a correction whose words a meeting’s ballot has', correction({ question: 0 }, 'President'), false],
+  ['unfolds one whose words it lacks', correction({ question: 0 }, 'Chair'), true],
+  ['unfolds a corrected name, since no review follows', correction({ place: 'option', question: 0, option: 0 }, 'Ada'), true],
+])('%s', async (_, one, isOpen) => {
+  await show(<Remarks of={{ corrections: [one] } as Election} shown={['President', 'Ada']} />, ['mistakes']);
+  await waitFor(() => expect(screen.getByText(/“Presdient” should read/).closest('details')?.open).toBe(isOpen));
 });
