@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
+import { call, castVote, chooseMethod, openDetails, openElection, openRule, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, token, office;
@@ -63,7 +63,7 @@ test.describe('setting up', () => {
     await button(page, 'Remove candidate 3').click();
     await button(page, 'Add a question').click();
     await page.getByLabel('The question').fill('Which of these?');
-    await page.getByLabel('Kind of vote').selectOption('score');
+    await chooseMethod(page, 'score');
     await page.getByText('gives each option points').waitFor();
     const second = page.getByRole('region', { name: 'Question 2' });
     for (const [number, name] of [[1, 'Tea'], [2, 'Coffee']]) await second.getByLabel(`Option ${number}`, { exact: true }).fill(name);
@@ -246,8 +246,11 @@ test.describe('setting up', () => {
     const { page } = office;
     const id = await draft('Ties by the list');
     await page.goto(`/app/admin/${id}/edit?step=questions`);
-    await page.getByLabel('Kind of vote').selectOption('Condorcet (ranked pairs)');
+    await chooseMethod(page, 'Condorcet (ranked pairs)');
+    await openRule(page, 'Ties');
     await page.getByLabel('If there is a tie', { exact: true }).selectOption('Whoever is listed first wins');
+    await audit(page, 'the rule for ties');
+    await openRule(page, 'Incomplete rankings');
     await page.getByLabel('Unranked candidates').selectOption('Are not compared with others');
     await audit(page, 'settings of a method');
     await button(page, 'Save and continue').click();

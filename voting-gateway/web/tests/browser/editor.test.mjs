@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { audit } from './audit.mjs';
 import { chooseMore } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut } from './harness.mjs';
+import { openRule, openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const DESKTOP = { width: 1280, height: 800 };
@@ -78,8 +78,7 @@ async function writeSeat(seat) {
   await seat.getByLabel('Candidate 1', { exact: true }).fill('Ann');
   await seat.getByLabel('Candidate 2', { exact: true }).fill('Ben');
   assert.equal(await seat.getByText(/Re-open|Attach|Who may answer/).count(), 0, 'nobody meets these unasked');
-  await seat.getByText(/^More: groups/).click();
-  await seat.getByLabel('Offer “Re-open nominations”').check();
+  await openRule(seat, 'Re-open nominations');
   for (const number of [1, 2]) await press(`Details of candidate ${number}`, seat);
   const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 200, height: 200 } });
   await pick('Add a photo: Ann', seat, { name: 'ann.png', mimeType: 'image/png', buffer });
@@ -98,6 +97,7 @@ async function writeMotion(motion) {
   await motion.getByLabel('Wording of the motion').fill('The club buys the boathouse from Dan. '.repeat(20));
   await pick('Attach a PDF', motion, { name: 'Contract.pdf', mimeType: 'application/pdf', buffer: PDF });
   await motion.getByRole('button', { name: 'Remove: Contract' }).waitFor();
+  await openRule(motion, 'Majority');
   await motion.getByLabel('What the motion needs').selectOption('Three quarters of the votes');
   await sees(/at least 3\/4 of the votes cast.* that is 68 votes/, motion);
   await motion.getByLabel('What the motion needs').selectOption('other');
@@ -120,7 +120,7 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await page.getByRole('button', { name: /^Fix it in Questions: Question 2: The title is too long/ }).click();
   await page.locator('[id="contests[1].title"]:focus').fill('Boathouse');
   await page.getByRole('button', { name: /^Edit question 1/ }).click();
-  await press('Choose who may answer', region('Question 1'));
+  await openRule(region('Question 1'), 'Who may answer');
 
   const [seat, motion] = [region('1. Youth seat'), region('2. Boathouse')];
   await sees('12 are already on the roll');

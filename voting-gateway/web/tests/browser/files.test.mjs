@@ -91,7 +91,7 @@ test('voters get the uploaded files, and nothing that does not have their hash',
   await page.getByRole('dialog').getByRole('textbox').fill('<b>Read</b> www.ada.example/plan.');
   await button('Save the statement').click();
   await button('Edit the statement: Ada').waitFor();
-  await page.getByText('More: groups, documents', { exact: true }).click();
+  await page.getByText('Text and documents', { exact: true }).click();
   await pick('Attach a PDF', { name: 'Minutes.pdf', mimeType: 'application/pdf', buffer: PDF });
   await button('Remove: Minutes').waitFor();
   await audit(page, 'the editor with files');

@@ -196,6 +196,23 @@ export async function castVote(page) {
 
 export const voted = (page) => page.getByRole('heading', { level: 1, name: 'You have voted' }).waitFor();
 
+/** Opens a rule of the unfolded question, and adds it if the question does not have it. */
+export async function openRule(within, name) {
+  const named = (text) => within.getByRole('button', { name: text, exact: true });
+  await named('Add a rule').waitFor();
+  if ((await named(`Change ${name}`).count()) > 0) return named(`Change ${name}`).click();
+  await named('Add a rule').click();
+  await named(name).click();
+}
+
+/** Chooses a kind of vote that is not among the common ones. */
+export async function chooseMethod(within, method) {
+  const more = within.getByRole('button', { name: 'More kinds of vote' });
+  await within.getByLabel('Kind of vote').waitFor();
+  if ((await more.count()) > 0) await more.click();
+  await within.getByLabel('Kind of vote').selectOption(method);
+}
+
 /** Expands "Technical details". */
 export const openDetails = (page) => page.locator('main').getByText('Technical details').click();
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
+import { addAdministrator, openRule, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
 import { button, confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
@@ -107,6 +107,7 @@ test.describe('an annual meeting', () => {
     await chair.keyboard.type('Bob');
     await press(chair, 'Add a candidate');
     await chair.locator('[id="contests[0].options"] input').nth(2).fill('Cleo');
+    await openRule(chair, 'Majority');
     await chair.locator('[id="contests[0].majority"]').selectOption('other');
     await chair.getByLabel('Fraction of').selectOption('The members present');
     await chair.getByLabel('By name').check();

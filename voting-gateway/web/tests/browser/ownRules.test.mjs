@@ -36,12 +36,11 @@ test(
 
     const { page, faults } = await openWindow(browser, app.url);
     await startSession(page, PEOPLE.admin, `/app/admin/${id}/edit?step=questions`);
-    await page.getByText('More: groups, documents', { exact: true }).click();
-    await page.getByText('Your own rules', { exact: true }).click();
+    await page.getByText('Saved rules and rules files', { exact: true }).click();
     await page.getByLabel('Saved rules').selectOption('Board');
     await button(page, 'Use these rules').click();
     const inWords = page.getByRole('region', { name: 'What these rules say' });
-    const flaw = inWords.getByText('no candidate has the label');
+    const flaw = page.getByText('no candidate has the label');
     await flaw.waitFor();
     for (const [name, employer] of Object.entries(EMPLOYERS)) await page.getByLabel(`employer of ${name}`).fill(employer);
     await flaw.waitFor({ state: 'detached' });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, startSession, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
+import { castVote, chooseMethod, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, admin, shed;
@@ -301,14 +301,14 @@ test.describe('administration', () => {
     await page.getByLabel('The question').fill('Who chairs?');
     await page.getByLabel('Candidate 1', { exact: true }).fill('Ada');
     await page.getByLabel('Candidate 2', { exact: true }).fill('Grace');
-    await page.getByLabel('Kind of vote').selectOption('schulze');
+    await chooseMethod(page, 'schulze');
     await step(page, 'Rules');
     await page.getByRole('heading', { level: 1, name: 'Rules' }).waitFor();
     await page.getByText('could dictate a rare order').waitFor();
     assert.equal(await page.getByRole('radio', { name: 'Secret There is nothing' }).isChecked(), true, 'a ranking does not make the vote open');
     await inOrder(page, 'rules of a ranked election');
     await step(page, 'Questions');
-    await page.getByLabel('Kind of vote').selectOption('plurality');
+    await chooseMethod(page, 'plurality');
     await step(page, 'Dates');
     await page.getByLabel(/^By hand/).check();
     await step(page, 'Voters');

@@ -8,8 +8,10 @@ import { closeWindows, test } from './fixtures.mjs';
 import {
   applicationAt,
   castVote,
+  chooseMethod,
   freePort,
   linksOf,
+  openRule,
   openWindow,
   runAs,
   startServing,
@@ -191,9 +193,10 @@ test('says what cannot be secret where it arises, and makes the vote open only w
   assert.equal(await button(page, 'Announce the election').getAttribute('aria-disabled'), 'true');
 
   await step(page, 'Questions');
-  await page.getByLabel('Kind of vote').selectOption('score');
+  await chooseMethod(page, 'score');
   await page.getByLabel('Highest score').fill('100');
   await page.getByText('The ballot is too large to encrypt').waitFor();
+  await openRule(page, 'Number of choices');
   await page.getByLabel('How many may each voter score?').fill('2');
   await page.getByRole('region', { name: 'Question 1' }).getByText('cannot limit how many options are scored').waitFor();
   await step(page, 'Rules');

@@ -18,6 +18,7 @@ import {
   follow,
   heading,
   intercept,
+  openRule,
   options,
   press,
   saveAndReach,
@@ -148,7 +149,7 @@ it('shows one question at a time beside its preview, and leads to an error in a 
   expect(allByLabel('Title of the motion')).toHaveLength(0);
   await fill('Candidate 3', 'Ivo');
   await find('checkbox', 'Ivo', await find('region', 'Preview'));
-  await toggle('More rules');
+  await openRule('Number of choices');
   await fill('How many may each voter choose?', '9');
 
   await press(/^Edit question 2: Boathouse Motion/);

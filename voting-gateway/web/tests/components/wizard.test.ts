@@ -4,6 +4,7 @@ import type { Contest } from 'voting-sdk/api/types';
 import {
   all,
   allByLabel,
+  allByRole,
   allByText,
   answer,
   api,
@@ -20,12 +21,12 @@ import {
   heading,
   intercept,
   openElection,
+  openRule,
   press,
   saveAndReach,
   sees,
   signIn,
   stored,
-  toggle,
   toStep,
   user,
   visit,
@@ -136,16 +137,19 @@ it('shows what the gateway refuses', async () => {
 it('offers what becomes of ties by the kind of options, and refuses majorities out of reach', async () => {
   const id = await draft('Who wins');
   await visit(`/app/admin/${id}/edit?step=questions`);
-  await toggle('More rules');
+  await openRule('Ties');
   expect((await field('If there is a tie')).value).toBe('lot');
   await nameOptions('Yes', 'No');
   expect((await field('If there is a tie')).value).toBe('fail');
+  await press('More kinds of vote');
   await choose('Kind of vote', 'Most votes win');
   await fill('Seats', '2');
+  await openRule('Majority');
   await choose('What winners need', 'simple');
   await sees('This many winners cannot all reach this majority', '.field-error');
   await fill('Seats', '1');
-  await fill('Quorum in percent', '40');
+  await openRule('Quorum');
+  await fill('Quorum', '40%');
   await choose('The quorum counts', 'weight');
   await saveAndReach('Dates');
   expect((await contestOf(id)).thresholds).toEqual({ majority: 'simple', quorum_percent: 40, quorum_of: 'weight', ties: 'fail' });
@@ -154,8 +158,11 @@ it('offers what becomes of ties by the kind of options, and refuses majorities o
 it('has ties go by the order of the list, and rankings by the settings of their method', async () => {
   const id = await draft('Ties by the list');
   await visit(`/app/admin/${id}/edit?step=questions`);
+  await press('More kinds of vote');
   await choose('Kind of vote', 'Condorcet (ranked pairs)');
+  await openRule('Ties');
   await choose('If there is a tie', 'Whoever is listed first wins');
+  await openRule('Incomplete rankings');
   await choose('Unranked candidates', 'Are not compared with others');
   await saveAndReach('Dates');
   expect(await contestOf(id)).toMatchObject({ tie_order: ['Ada', 'Bob'], unranked: 'no-opinion' });
@@ -163,8 +170,9 @@ it('has ties go by the order of the list, and rankings by the settings of their 
   await sees('A tie goes to whoever is listed first');
   await toStep('Questions');
   await choose('Kind of vote', 'Instant runoff');
+  await openRule('Ties');
   await choose('If there is a tie in a later stage', 'Earlier stages are ignored');
-  expect(allByLabel(/unranked candidates/i)).toHaveLength(0);
+  expect(allByText(/unranked candidates/i)).toHaveLength(0);
   await saveAndReach('Dates');
   const { tie_order, unranked, earlier_stages } = await contestOf(id);
   expect([tie_order?.length, unranked, earlier_stages]).toEqual([2, undefined, 'ignore']);
@@ -173,17 +181,15 @@ it('has ties go by the order of the list, and rankings by the settings of their 
 it('has names stand in an order drawn for each voter, if that is wanted, and never yes and no', async () => {
   const id = await draft('Names drawn');
   await visit(`/app/admin/${id}/edit?step=questions`);
-  await toggle('More rules');
-  await choose('Names appear', 'in random order for each voter');
+  await openRule('Random order');
   await saveAndReach('Dates');
   expect((await contestOf(id)).order).toBe('drawn');
   await toStep('Checklist');
   await sees('The names are in random order.');
   await toStep('Questions');
-  await toggle('More rules');
-  expect((await field('Names appear')).value).toBe('drawn');
+  await find('button', 'Remove Random order');
   await nameOptions('Yes', 'No');
-  await gone(() => allByLabel('Names appear'));
+  await gone(() => allByRole('button', /Random order/));
   await saveAndReach('Dates');
   expect((await contestOf(id)).order).toBe('listed');
 });

@@ -114,7 +114,7 @@ function QuestionWords({
           <Instructions contest={contest} />
         </Row>
         {rules && (
-          <Row {...at('rules')} label={t('statutes.ownRules')}>
+          <Row {...at('rules')} label={t('ruleList.title')}>
             {rules}
           </Row>
         )}

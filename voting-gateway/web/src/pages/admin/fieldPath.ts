@@ -10,14 +10,14 @@ function elementOf(path: string): HTMLElement | null {
 }
 
 /** Unfolds, shows and focuses a field. */
-export function focusField(path: string): void {
+export function focusField(path: string, block: ScrollLogicalPosition = 'center'): void {
   const element = elementOf(path);
   if (element === null) return;
   for (let around = element.closest('details'); around; around = around.parentElement?.closest('details') ?? null)
     around.open = true;
   const inputs = 'input, select, textarea, button';
   (element.matches(inputs) ? element : element.querySelector<HTMLElement>(inputs))?.focus({ preventScroll: true });
-  element.scrollIntoView({ block: 'center' });
+  element.scrollIntoView({ block });
 }
 
 /** Returns the field that the page's address names. */

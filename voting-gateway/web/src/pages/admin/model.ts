@@ -89,7 +89,7 @@ export interface QuestionDraft {
   groups: AudienceDraft[];
 }
 
-/** The organisation's own rules for a question. Its options hold the labels; `rules/document.ts` puts the two together. */
+/** The rules that have no plain setting. Its options hold the labels; `rules/document.ts` puts the two together. */
 export type RulesDraft = Omit<Bylaws, 'candidates' | 'allows_vacancies'>;
 
 export type Labels = Record<string, string>;

@@ -1,7 +1,7 @@
 /** Steps through the wizard, the organiser's frame and the ballot that many tests take. */
 import { signIn, visit } from './app';
 import type { Person } from './gateway';
-import { arrivesAt, find, follow, heading, press, sees, settled, shownText, user } from './page';
+import { allByRole, arrivesAt, find, follow, heading, press, sees, settled, shownText, user } from './page';
 
 export async function toStep(name: string): Promise<void> {
   await press(new RegExp(name), await find('navigation', 'Setup steps'));
@@ -17,6 +17,14 @@ export async function saveAndReach(step: string): Promise<void> {
 export async function draftId(): Promise<string> {
   await arrivesAt(/^\/app\/admin\/[0-9a-f]+\/edit/);
   return location.pathname.split('/')[3] as string;
+}
+
+/** Opens a rule of the unfolded question, and adds it if the question does not have it. */
+export async function openRule(name: string): Promise<void> {
+  await find('button', 'Add a rule');
+  if (allByRole('button', `Change ${name}`).length > 0) return press(`Change ${name}`);
+  await press('Add a rule');
+  await press(name, await find('group', 'Add a rule'));
 }
 
 /** Opens a tab of an election or a meeting. */

@@ -1,101 +1,112 @@
 /** The quorum, and the threshold for lists. */
 import { type ReactNode, useContext, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Condition, Measure } from 'voting-sdk/bylaws/types';
+import { QUORUM_BASES } from 'voting-sdk/api/enums';
+import type { Measure } from 'voting-sdk/bylaws/types';
+import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
+import { contestField, focusField } from '../fieldPath';
 import { SelectField } from '../fields';
-import { InMeeting } from '../steps/questionFields';
+import { InMeeting, type QuestionFieldsProps } from '../steps/questionFields';
 import { useDebounced } from '../useDebounced';
 import { COMPARISONS, type Comparison } from './bars';
-import { barOf, type ConditionKind, givesSeatsToLists, isQuorum, isThreshold, partsOf, withCondition } from './controls';
+import { barOf, isQuorum, isThreshold, partsOf, withCondition } from './controls';
+import { type Quorum, quorumIn, withQuorum, withWrittenQuorum } from './forms';
 import type { ControlProps } from './parts';
 import { barSlip } from './slips';
 import { useSlipText } from './useSlipText';
 
-export function ConditionFields(props: ControlProps): ReactNode {
-  const t = useTranslations('ownRules.quorum');
-  const { question, onRules } = props;
+export function QuorumFields({ question, place, onChange }: QuestionFieldsProps): ReactNode {
+  const t = useTranslations();
   const isInMeeting = useContext(InMeeting);
-  const quorum = question.rules.conditions?.find(isQuorum);
-  const [chosen, setChosen] = useState<Measure>('turnout');
-  const percent = quorum ? null : question.quorum;
-  const choose = (measure: Measure): void => {
-    setChosen(measure);
-    if (quorum) onRules(withCondition(question.rules, isQuorum, { ...quorum, measure }));
+  // "1/2" is stored as 50%, and must not turn into that while it is being typed.
+  const [quorum, setQuorum] = useState(() => quorumIn(question));
+  // A file or another client may have set a quorum in each form. Both hold until the organiser removes one.
+  const [hasBoth, setHasBoth] = useState(Boolean(question.quorum && question.rules.conditions?.some(isQuorum)));
+  const id = contestField(place, 'quorum_percent');
+  const set = (changes: Partial<Quorum>): void => {
+    const next = { ...quorum, ...changes };
+    setQuorum(next);
+    onChange(hasBoth ? withWrittenQuorum(question, next) : withQuorum(question, next, isInMeeting));
+  };
+  const dropSecond = (): void => {
+    setHasBoth(false);
+    onChange(withQuorum(question, quorum, isInMeeting));
+    focusField(id);
   };
   return (
     <>
-      {percent ? (
-        <p className="muted">{t('inPercent', { percent })}</p>
-      ) : (
-        <BarFields {...props} name="quorum" kind={isQuorum} measure={chosen} />
-      )}
-      {!percent && (isInMeeting || quorum?.measure === 'attendance') && (
+      <BarFields id={id} name="quorum" {...quorum} onChange={(comparison, figure) => set({ comparison, figure })} />
+      {(isInMeeting || quorum.measure === 'attendance') && (
         <SelectField<Measure>
-          label={t('measure')}
-          hint={t('inMeeting')}
-          value={quorum?.measure ?? chosen}
-          options={(['turnout', 'attendance'] as const).map((value) => ({
-            value,
-            label: t(`measures.${value}`),
-          }))}
-          onChange={choose}
+          label={t('ownRules.quorum.measure')}
+          hint={t('ownRules.quorum.inMeeting')}
+          value={quorum.measure}
+          options={(['turnout', 'attendance'] as const).map((value) => ({ value, label: t(`ownRules.quorum.measures.${value}`) }))}
+          onChange={(measure) => set({ measure })}
         />
       )}
-      {(givesSeatsToLists(question) || question.rules.conditions?.some(isThreshold)) && (
-        <BarFields {...props} name="threshold" kind={isThreshold} measure="votes" />
+      <SelectField
+        label={t('admin.questions.quorumOf')}
+        value={quorum.by === 'weight' ? 'weight' : 'voters'}
+        options={QUORUM_BASES.map((value) => ({ value, label: t(`admin.questions.quorumBases.${value}`) }))}
+        onChange={(base) => set({ by: base === 'weight' ? 'weight' : undefined })}
+      />
+      {hasBoth && (
+        <div>
+          <Button onClick={dropSecond}>{t('admin.ruleList.dropSecond', { percent: question.quorum ?? 0 })}</Button>
+        </div>
       )}
     </>
   );
 }
 
-interface BarFieldsProps extends ControlProps {
-  name: 'quorum' | 'threshold';
-  kind: ConditionKind;
-  /** The measure of a new condition. */
-  measure: Measure;
-}
-
-function BarFields({ id, question: { rules }, name, kind, measure, onRules }: BarFieldsProps): ReactNode {
-  const t = useTranslations('ownRules');
-  const condition = rules.conditions?.find(kind);
+export function ThresholdFields({ id, question: { rules }, onRules }: ControlProps): ReactNode {
+  const condition = rules.conditions?.find(isThreshold);
   const [comparison, figure] = partsOf(condition?.needs);
-  const isInMeeting = useContext(InMeeting);
-  const textOf = useSlipText();
-  const slip = barSlip(condition?.needs);
-  // Half a fraction is no slip while it is being typed.
-  const isSettled = useDebounced(slip ?? '') === slip;
   const set = (words: Comparison, typed: string): void => {
     // The base is the usual one, and a fixed number must not state any.
-    const next: Condition = {
-      measure,
-      ...condition,
-      of: undefined,
-      needs: barOf(words, typed),
-    };
-    onRules(withCondition(rules, kind, typed.trim() === '' ? null : next));
+    const next = { ...condition, measure: 'votes', of: undefined, needs: barOf(words, typed) } as const;
+    onRules(withCondition(rules, isThreshold, typed.trim() === '' ? null : next));
   };
+  return <BarFields id={`${id}.threshold`} name="threshold" comparison={comparison} figure={figure} onChange={set} />;
+}
+
+interface BarFieldsProps {
+  id: string;
+  name: 'quorum' | 'threshold';
+  comparison: Comparison;
+  figure: string;
+  onChange: (comparison: Comparison, figure: string) => void;
+}
+
+function BarFields({ id, name, comparison, figure, onChange }: BarFieldsProps): ReactNode {
+  const t = useTranslations('ownRules');
+  const isInMeeting = useContext(InMeeting);
+  const textOf = useSlipText();
+  const isEmpty = figure.trim() === '';
+  const slip = isEmpty ? undefined : barSlip(barOf(comparison, figure));
+  // Half a fraction is no slip while it is being typed.
+  const isSettled = useDebounced(slip ?? '') === slip;
   return (
-    <div id={condition && `${id}.conditions[${rules.conditions?.indexOf(condition)}]`} className="stack">
+    <>
       <Field
+        id={id}
         label={t(`${name}.label`)}
         hint={t(name === 'quorum' && isInMeeting ? 'quorum.meetingHint' : `${name}.hint`)}
         error={isSettled ? textOf(slip) : undefined}
         value={figure}
         autoComplete="off"
-        onChange={({ target }) => set(comparison, target.value)}
+        onChange={({ target }) => onChange(...partsOf(barOf(comparison, target.value)))}
       />
-      {condition && (
+      {!isEmpty && (
         <SelectField
           label={t(`${name}.exactly`)}
           value={comparison}
-          options={COMPARISONS.map((value) => ({
-            value,
-            label: t(value === 'at least' ? 'isEnough' : 'isNotEnough'),
-          }))}
-          onChange={(words) => set(words, figure)}
+          options={COMPARISONS.map((value) => ({ value, label: t(value === 'at least' ? 'isEnough' : 'isNotEnough') }))}
+          onChange={(words) => onChange(words, figure)}
         />
       )}
-    </div>
+    </>
   );
 }

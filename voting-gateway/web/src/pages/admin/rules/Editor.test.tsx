@@ -8,10 +8,11 @@ import { Problem } from 'voting-sdk/api/problem';
 import { catalogueOf, sectionOf } from '../../../i18n/catalogues';
 import type { Locale } from '../../../preferences';
 import { asKind, newDraft, newOption, newQuestion, requestOf } from '../draft';
-import { focusField } from '../fieldPath';
 import type { QuestionDraft } from '../model';
 import { QuestionsStep } from '../steps/QuestionsStep';
+import { type OpenQuestion, useOpenQuestion } from '../useOpenQuestion';
 import { Vacancies } from '../Vacancies';
+import { withTies } from './forms';
 import { deleteRules, type Reading, type ReadingRequest, readRules, type SavedRules, saveRules } from './service';
 
 const saved = vi.hoisted((): SavedRules[] => []);
@@ -47,10 +48,12 @@ beforeEach(() => {
 });
 
 let current: QuestionDraft;
+let opened: OpenQuestion;
 
 function Form({ first }: { first: QuestionDraft }): ReactNode {
   const [question, setQuestion] = useState(first);
   current = question;
+  opened = useOpenQuestion(1);
   const draft = { ...newDraft('UTC', 0), questions: [question] };
   return (
     <>
@@ -61,7 +64,7 @@ function Form({ first }: { first: QuestionDraft }): ReactNode {
           change: vi.fn(),
           changeQuestion: (_, changes) => setQuestion((now) => ({ ...now, ...changes(now) })),
         }}
-        opened={{ place: 0, open: vi.fn(), show: vi.fn() }}
+        opened={opened}
         isSeen={false}
       />
       <Vacancies questions={draft.questions} />
@@ -85,14 +88,12 @@ async function show(changes: Partial<QuestionDraft> = {}, locale: Locale = 'en')
       </QueryClientProvider>
     </IntlProvider>,
   );
-  await screen.findByDisplayValue('Ada');
+  await screen.findByText(locale === 'en' ? 'Add a rule' : 'Regel hinzufügen');
 }
 
 async function open(changes?: Partial<QuestionDraft>): Promise<void> {
   await show(changes);
-  for (const title of ['More settings', 'Your own rules']) {
-    fireEvent((await screen.findByText(title)).parentElement as HTMLElement, new Event('toggle'));
-  }
+  fireEvent(screen.getByText('Saved rules and rules files').parentElement as HTMLElement, new Event('toggle'));
   await screen.findByText(/^en: quorum/);
 }
 
@@ -107,14 +108,25 @@ const press = (name: string, where = document.body): Promise<void> =>
     const button = within(where).getByText(name, { selector: 'button:not([aria-disabled])' });
     fireEvent.click(button);
   });
+/** Presses a button whose name has a hidden part. */
+const pressNamed = (name: string): Promise<void> =>
+  waitFor(() => {
+    fireEvent.click([...document.querySelectorAll('button')].find((button) => button.textContent === name) ?? expect.unreachable(name));
+  });
+async function add(rule: string): Promise<void> {
+  await press('Add a rule');
+  await press(rule);
+}
+const sentences = (): (string | null)[] => [...document.querySelectorAll('.rule-line p')].map((line) => line.textContent);
 const dialog = (): Promise<HTMLElement> =>
   waitFor(() => document.querySelector<HTMLElement>('dialog[open]') ?? expect.unreachable());
 const sends = (rules: object | undefined): Promise<void> => waitFor(() => expect(requestOf(current).rules).toEqual(rules));
 
-it('shows nothing and asks nothing until it is unfolded', async () => {
+it('lists the majority and ties without their fields, and asks the gateway nothing', async () => {
   await show();
   await vi.dynamicImportSettled();
-  expect(screen.queryByText('Your own rules')).toBeNull();
+  expect(sentences()).toEqual(['The most votes win.', 'A tie is decided by lot.']);
+  expect(screen.queryByLabelText('If there is a tie')).toBeNull();
   expect(readRules).not.toHaveBeenCalled();
 });
 
@@ -139,7 +151,7 @@ it('warns of “Abstain” under the options and in the checklist, and does not 
   expect(screen.queryByText(/counts like any other option/)).toBeNull();
 });
 
-it('leaves the warning of “Abstain” to the reading of a question’s own rules', async () => {
+it('leaves the warning of “Abstain” to the reading of a rules document', async () => {
   await show({ rules: { one_office: true }, options: ['Ada', 'Abstain'].map((name) => ({ ...newOption(), name })) });
   expect(screen.queryByText(/counts like any other option/)).toBeNull();
 });
@@ -165,18 +177,23 @@ it('uses saved rules, asks for the labels that they need, and saves them without
 
 it('edits one document with all its controls', async () => {
   await open();
+  await press('More kinds of vote');
   await set('Kind of vote', 'ers97');
+  await add('Quorum');
   await set('Quorum', '1/3');
   await set('Reaching the quorum exactly', 'more than');
-  await press('Add a limit');
+  await add('Limit on seats');
   await set('Label', 'employer');
   await set('Most seats', '1');
   await set('If a winner breaks a limit', 'recount');
+  await add('Substitutes');
   await set('Substitutes', '2');
-  fireEvent.click(screen.getByLabelText('One office each'));
-  await set('Who decides a tie', 'person');
+  await add('One office each');
+  await pressNamed('Change Ties');
+  await set('If there is a tie', 'person');
   const shared = { ...CAP, conditions: [{ measure: 'turnout', needs: 'more than 1/3' }], substitutes: 2, one_office: true };
   await sends({ ...shared, method: 'ers97', stv_limits: 'recount', ties: ['first-stages', 'person'] });
+  await add('Yes or no for each, or points');
   await set('Ballot', 'yes-no');
   const moreYes = { measure: 'votes', needs: 'more than 1/2', of: 'for-and-against' };
   await sends({ ...shared, conditions: [...shared.conditions, moreYes], ballot: 'yes-no', ties: ['person'] });
@@ -192,11 +209,15 @@ it('edits one document with all its controls', async () => {
 
 it('names every slip at its field, in the organiser’s language', async () => {
   await show({ rules: { limits: [{ label: 'employer', at_most: 1, at_least: 2 }] } }, 'de');
+  await pressNamed('Ändern Begrenzung 1');
+  expect((await screen.findByLabelText('Mindestzahl an Sitzen')).getAttribute('aria-invalid')).toBe('true');
+  await press('Regel hinzufügen');
+  await press('Quorum');
   await set('Quorum', '4/3');
   await screen.findByText('Das verlangt mehr als 100% und ist nie zu erreichen.');
-  for (const label of ['Quorum', 'Mindestzahl an Sitzen'])
-    expect(screen.getByLabelText(label).getAttribute('aria-invalid')).toBe('true');
+  expect(screen.getByLabelText('Quorum').getAttribute('aria-invalid')).toBe('true');
   await set('Quorum', 'ein Drittel');
+  await pressNamed('Fertig Quorum');
   await screen.findByText('Quorum: Verwenden Sie Ziffern, etwa 1/3, 25% oder 40.');
 });
 
@@ -206,28 +227,75 @@ it('warns of a candidate who escapes a cap for want of a label', async () => {
   await waitFor(() => expect(screen.getAllByText(/the limit does not apply/)).toHaveLength(2));
 });
 
-it('is pointed to from the other rules, and takes over their field for a quorum', async () => {
-  await show();
-  screen.getByText(/see “Your own rules” under “More settings”/);
-  screen.getByLabelText('Quorum in percent');
-  for (const title of ['More settings', 'Your own rules']) {
-    fireEvent((await screen.findByText(title)).parentElement as HTMLElement, new Event('toggle'));
-  }
-  await screen.findByLabelText('Quorum');
-  await waitFor(() => expect(screen.queryByLabelText('Quorum in percent')).toBeNull());
+it.each([
+  ['25%', 25, undefined],
+  ['1/2', 50, undefined],
+  ['1/3', 0, 'at least 1/3'],
+  ['40', 0, 'at least 40'],
+  ['>25%', 0, 'more than 25%'],
+])('stores a quorum of %s in the plainest form that says the same', async (typed, percent, needs) => {
+  await show({ quorum: 10 });
+  await pressNamed('Change Quorum');
+  await set('Quorum', typed);
+  await waitFor(() => expect(requestOf(current).quorum_percent).toBe(percent));
+  await sends(needs ? { conditions: [{ measure: 'turnout', needs }] } : undefined);
 });
 
-it('leaves a quorum in percent where it was set', async () => {
-  await open({ quorum: 25 });
-  screen.getByText(/has a quorum of 25%/);
-  screen.getByLabelText('Quorum in percent');
-  expect(screen.queryByLabelText('Quorum')).toBeNull();
+it('shows a quorum in both forms as one rule, and keeps both until one is removed', async () => {
+  await show({ quorum: 25, rules: { conditions: [{ measure: 'turnout', needs: 'at least 40' }] } });
+  expect(sentences().filter((line) => line?.includes('quorum'))).toEqual([expect.stringMatching(/at least 40 .* at least 25% /)]);
+  await pressNamed('Change Quorum');
+  await set('Quorum', '50%');
+  await sends({ conditions: [{ measure: 'turnout', needs: 'at least 50%' }] });
+  expect(current.quorum).toBe(25);
+  await press('Remove the second quorum of 25%');
+  await sends(undefined);
+  expect(current.quorum).toBe(50);
+});
+
+it('saves a plain quorum and rule for ties with the other rules', async () => {
+  await open({ quorum: 25, ties: 'listed' });
+  await press('Save for other elections');
+  await set('Name of these rules', 'Plain');
+  await press('Save');
+  const written = { conditions: [{ measure: 'turnout', needs: 'at least 25%' }], ties: ['listed'] };
+  await waitFor(() => expect(saveRules).toHaveBeenCalledWith('Plain', expect.objectContaining(written)));
+});
+
+it('stores ties plainly where it can, and keeps the further steps of a file', async () => {
+  await show({ rules: { ties: ['person'] } });
+  await pressNamed('Change Ties');
+  await set('If there is a tie', 'fail');
+  await sends(undefined);
+  expect(requestOf(current).ties).toBe('fail');
+  const further = { ...current, rules: { ties: [{ lowest: 'born' }, 'lot' as const] } };
+  expect(withTies(further, 'fail').rules?.ties).toEqual([{ lowest: 'born' }, 'fail']);
+});
+
+it('reads a majority as a share', async () => {
+  await show({ seats: 1 });
+  await pressNamed('Change Majority');
+  await set('What winners need', 'other');
+  await set('Share needed', 'more than 60%');
+  const required = { numerator: 3, denominator: 5, comparison: 'more-than', base: 'cast' };
+  await waitFor(() => expect(requestOf(current).required_majority).toEqual(required));
+  await set('Share needed', '60');
+  await screen.findByText(/Write the majority as a share/);
+});
+
+it('offers five kinds of vote first, and only the rules that can apply', async () => {
+  await show({ kind: 'motion' });
+  expect(screen.getByLabelText<HTMLSelectElement>('Kind of vote').options).toHaveLength(5);
+  await press('Add a rule');
+  const offers = within(await screen.findByRole('group', { name: 'Add a rule' })).getAllByRole('button');
+  expect(offers.map((offer) => offer.textContent)).toEqual(['Quorum', 'No blank votes', 'Count by head']);
 });
 
 it('takes a threshold, and the people of each list in order', async () => {
   await open({ kind: 'lists', method: 'dhondt' });
+  await add('Threshold');
   await set('Threshold', '5%');
-  fireEvent.click(screen.getByLabelText('Name the people on each list'));
+  await add('People on each list');
   await press('Add a person to Bob');
   fireEvent.paste(await screen.findByLabelText('Place 1 on Bob'), { clipboardData: { getData: () => 'Eve\nIvo\n' } });
   fireEvent.click(await screen.findByLabelText('Move up: Place 2 on Bob'));
@@ -237,23 +305,25 @@ it('takes a threshold, and the people of each list in order', async () => {
 
 it('asks once for quick changes, and never shows a late answer', async () => {
   await open();
+  await add('Quorum');
+  await screen.findByLabelText('Quorum');
   const late: (() => void)[] = [];
   vi.mocked(readRules)
     .mockClear()
     .mockImplementationOnce((request) => new Promise((resolve) => late.push(() => resolve(answer(request)))));
   for (const value of ['1', '1/', '1/3']) fireEvent.input(screen.getByLabelText('Quorum'), { target: { value } });
   await waitFor(() => expect(late).toHaveLength(1));
-  await set('Quorum', '1/2');
-  await screen.findByText('en: quorum at least 1/2');
+  await set('Quorum', '2/3');
+  await screen.findByText('en: quorum at least 2/3');
   late[0]?.();
   await press('Edit as text');
-  expect((await screen.findByLabelText<HTMLTextAreaElement>('The rules')).value).toContain('1/2');
+  expect((await screen.findByLabelText<HTMLTextAreaElement>('The rules')).value).toContain('2/3');
   expect(
     vi
       .mocked(readRules)
       .mock.calls.slice(0, 2)
       .map(([request]) => answer(request).sentences),
-  ).toEqual([['en: quorum at least 1/3'], ['en: quorum at least 1/2']]);
+  ).toEqual([['en: quorum at least 1/3'], ['en: quorum at least 2/3']]);
 });
 
 it('keeps its rules if a file cannot be read, and takes over edited text', async () => {
@@ -266,6 +336,7 @@ it('keeps its rules if a file cannot be read, and takes over edited text', async
   await set('The rules', '{"conditions":[{"measure":"turnout","needs":"9","among":"Youth"}]}');
   await within(await dialog()).findByText('en: quorum 9');
   await press('Use this text');
+  await pressNamed('Change Groups');
   await screen.findByText('Who is in the group “Youth”?');
   expect(screen.queryByText('Line 1: no such key')).toBeNull();
   fireEvent.click(await screen.findByLabelText(/Under 25/));
@@ -309,22 +380,36 @@ it('keeps saying what was not read of a table, although later readings lack it',
   expect(screen.getByText(note).lang).toBe('en');
 });
 
-it('says that the label of a reserved seat may stay empty', async () => {
-  await show({ rules: { limits: [{ label: 'gender', value: 'woman', at_least: 1 }] } });
-  const hints = await screen.findAllByText(
-    'Enter “woman” only for those who stand for the reserved seat. Otherwise leave it empty.',
-  );
-  expect(hints).toHaveLength(current.options.length);
+it('asks who stands for a reserved seat, says that this is public, and forgets it with the rule', async () => {
+  await show();
+  await add('Reserved seat');
+  await set('Label', 'gender');
+  await set('Reserved for', 'woman');
+  fireEvent.click(await screen.findByLabelText('Ada stands for the reserved seat (woman)'));
+  await sends({ limits: [{ label: 'gender', value: 'woman', at_least: 1 }], candidates: [{ name: 'Ada', gender: 'woman' }] });
+  screen.getByText(/is public\. Once saved, it stays in the draft’s history/);
+  await pressNamed('Remove Reserved seat 1');
+  await sends(undefined);
 });
 
-it('opens by itself in the organiser’s language, shows a contradiction, and can be led to', async () => {
+it('keeps a label in sight that is not that of the reserved seat', async () => {
+  const options = [{ ...newOption(), name: 'Bob', labels: { gender: 'man' } }];
+  await show({ options, rules: { limits: [{ label: 'gender', value: 'woman', at_least: 1 }] } });
+  expect((await screen.findByLabelText<HTMLInputElement>('gender of Bob')).value).toBe('man');
+});
+
+it('shows a contradiction, and opens the rule that a link leads to', async () => {
   vi.mocked(readRules).mockImplementation(async (request) => ({
     ...answer(request),
     problem: { field: 'limits[0]', reason: '`limits[0].label`: nobody has the label `employer`' },
   }));
   await show({ rules: CAP }, 'de');
+  expect((await screen.findByText('Nobody has the label “employer”')).lang).toBe('en');
+  opened.show('contests[0].rules.limits[0].at_most');
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Merkmal')));
+});
+
+it('spells out by itself the rules that only a file can state', async () => {
+  await show({ rules: { named_seats: [{ name: 'Chair', seats: 1 }] } }, 'de');
   await screen.findByText('de: quorum none');
-  expect(screen.getByText('Nobody has the label “employer”').lang).toBe('en');
-  focusField('contests[0].rules.limits[0].at_most');
-  expect(document.activeElement).toBe(await screen.findByLabelText('Merkmal'));
 });

@@ -1,165 +1,161 @@
-/** Edits a question's own rules. Controls, files and text all change one document, which the gateway reads back. */
-import { type ReactNode, useEffect, useId, useState } from 'react';
+/** A question's rules as a list of sentences. Only the rule that is being changed shows its fields. */
+import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { isPartyList } from 'voting-sdk/ballot/form';
+import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
-import { Dialog } from '../../../ui/Dialog';
-import { formatList } from '../../../ui/format';
-import { useRegion } from '../../../ui/hooks';
-import { Notice } from '../../../ui/Notice';
-import { saveFile } from '../../../ui/saveFile';
-import { FileField } from '../../trustee/FileField';
+import { FieldError } from '../../../ui/Field';
 import { hasRules } from '../draft';
-import { contestField } from '../fieldPath';
-import type { QuestionDraft } from '../model';
-import { ConditionFields } from './ConditionFields';
-import { hasPeople, labelNames } from './document';
-import { fileOf, withoutRules } from './file';
-import { GroupFields } from './GroupFields';
-import { LimitFields } from './LimitFields';
+import { contestField, focusField } from '../fieldPath';
+import { Fold } from '../fields';
+import type { WantedField } from '../useOpenQuestion';
+import { Files } from './Files';
+import { hasFurtherRules } from './forms';
 import type { ControlProps, EditorProps } from './parts';
-import { RulesProblem, SentencesOrSlips, useReadingOf } from './ReadBack';
-import { SavedChoice, SaveForm } from './Saved';
-import { BallotFields, SeatFields, TieField } from './SeatFields';
-import { TextForm } from './TextForm';
-import { type Loading, useLoading } from './useLoading';
-import type { LiveReading } from './useReading';
+import { Troubles } from './ReadBack';
+import { holds, type Rule } from './rule';
+import { useBallotRules } from './useBallotRules';
+import { useCountRules } from './useCountRules';
+import { useSeatRules } from './useSeatRules';
 
-/** A table for the wrong question has a row for each of its candidates. A few show that. */
-const MAX_STRANGERS_NAMED = 10;
-
-export default function Editor({ onUpdate, onShown, ...fields }: EditorProps): ReactNode {
-  const t = useTranslations('ownRules');
-  const heading = useId();
-  const { question, place, onChange } = fields;
-  const { kind, method, rules } = question;
-  const live = useReadingOf(question);
-  const loading = useLoading(question, onUpdate);
-  useEffect(() => {
-    onShown(true);
-    return () => onShown(false);
-  }, [onShown]);
+export default function Editor(props: EditorProps): ReactNode {
+  const t = useTranslations('admin.ruleList');
+  const id = useId();
+  const { question, place, wanted, onChange, onUpdate } = props;
   const controls: ControlProps = {
     id: contestField(place, 'rules'),
     question,
     onRules: (changes) => onUpdate((now) => ({ rules: { ...now.rules, ...changes } })),
+    onChange,
   };
-  const isMotion = kind === 'formalMotion' || kind === 'motion';
-  const electsPeople = !isMotion && (!isPartyList(method) || hasPeople(question));
-  // What a file or an earlier method has left behind needs its control, or it could not be removed.
-  const hasSeatRules = Boolean(rules.limits?.length || rules.substitutes || rules.one_office);
+  const rules = [...useCountRules(props, controls), ...useSeatRules(controls), ...useBallotRules(props, controls)];
+  const [open, setOpen] = useState<string>();
+  const [isAdding, setIsAdding] = useState(false);
+  const lines = rules.filter((rule) => rule.sentence !== undefined || rule.error !== undefined || (rule.key === open && rule.fields));
+  const offers = rules.filter((rule) => rule.isOffered && !lines.includes(rule));
+  const hasFurther = hasFurtherRules(question);
+
+  const prefix = contestField(place, '');
+  const path = wanted?.field.startsWith(prefix) ? wanted.field.slice(prefix.length) : '';
+  const holder = rules.find((rule) => holds(rule, path) && (rule.fields || lines.includes(rule)));
+  const [followed, setFollowed] = useState<WantedField>();
+  if (wanted !== followed) {
+    setFollowed(wanted);
+    if (holder) setOpen(holder.key);
+  }
+  // The list may load after the link was followed, so it moves the focus itself.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new link moves the focus
+  useEffect(() => {
+    if (!wanted) return;
+    if (holder) focusField(document.getElementById(wanted.field) ? wanted.field : `${id}-${holder.key}.fields`);
+    else if (/^(rules|counting)/.test(path)) focusField(controls.id);
+  }, [wanted]);
+
+  const toFocus = useRef<string>(null);
+  useLayoutEffect(() => {
+    if (toFocus.current !== null) focusField(toFocus.current, 'nearest');
+    toFocus.current = null;
+  });
+  const change = (key: string): void => {
+    toFocus.current = `${id}-${key}.fields`;
+    setOpen(key);
+    setIsAdding(false);
+  };
+  const add = (rule: Rule): void => {
+    if (rule.added) onChange(rule.added);
+    change(rule.becomes ?? rule.key);
+  };
+  const close = (rule: Rule): void => {
+    toFocus.current = rule.sentence === undefined ? `${id}-add` : `${id}-${rule.key}`;
+    setOpen(undefined);
+  };
+  const remove = (rule: Rule): void => {
+    toFocus.current = `${id}-add`;
+    setOpen(undefined);
+    if (rule.removed) onChange(rule.removed);
+    announce(t('removedSaid', { name: rule.name }));
+  };
+
   return (
-    <>
-      <div className="stack">
-        <p className="muted">{t('lead')}</p>
-        <SavedChoice isBusy={loading.isPending} onUse={(document) => loading.load({ document })} />
-        <FileField label={t('file')} onFile={(file) => loading.load({ rules: file })} />
-        {electsPeople && (labelNames(question).length > 0 || hasPeople(question)) && (
-          <FileField label={t('labels.file')} hint={t('labels.fileHint')} onFile={(file) => loading.load({ labels: file })} />
-        )}
-        <LoadingNotes {...loading} />
+    <section id={controls.id} className="stack-tight" aria-labelledby={id}>
+      <h3 id={id} className="field-legend">
+        {t('title')}
+      </h3>
+      <ul className="rule-lines">
+        {lines.map((rule) => (
+          <RuleLine
+            key={rule.key}
+            id={`${id}-${rule.key}`}
+            rule={rule}
+            isOpen={rule.key === open && Boolean(rule.fields)}
+            onOpen={rule.onGo ?? (() => change(rule.key))}
+            onClose={() => close(rule)}
+            onRemove={() => remove(rule)}
+          />
+        ))}
+        {hasFurther && <li>{t('further')}</li>}
+      </ul>
+      {hasRules(question) && <Troubles question={question} isEditing={lines.some((rule) => rule.key === open && rule.fields)} />}
+      <div>
+        <Button id={`${id}-add`} aria-expanded={isAdding} onClick={() => setIsAdding(!isAdding)}>
+          {t('add')}
+        </Button>
       </div>
-      <div className="stack">
-        {!isMotion && <BallotFields {...controls} onChange={onChange} />}
-        <ConditionFields {...controls} />
-        {(electsPeople || hasSeatRules) && (
-          <>
-            <LimitFields {...controls} />
-            <SeatFields {...controls} />
-          </>
-        )}
-        <TieField {...controls} />
-        <GroupFields {...fields} />
-      </div>
-      <section className="stack-tight" aria-labelledby={heading}>
-        <h3 id={heading} className="field-legend">
-          {t('inWords')}
-        </h3>
-        <SentencesOrSlips question={question} live={live} />
-      </section>
-      <Actions question={question} live={live} loading={loading} onClear={() => onUpdate(withoutRules)} />
-    </>
-  );
-}
-
-function LoadingNotes({ error, isTooLarge, strangers, unusedColumns, tableNotes }: Loading): ReactNode {
-  const t = useTranslations('ownRules');
-  const region = useRegion();
-  const names = formatList(strangers.slice(0, MAX_STRANGERS_NAMED), region);
-  return (
-    <>
-      {error && (
-        <div role="alert">
-          <RulesProblem error={error} />
-        </div>
+      {isAdding && (
+        <fieldset className="row" aria-labelledby={`${id}-add`}>
+          {offers.map((rule) => (
+            <Button key={rule.key} variant="quiet" onClick={rule.onGo ?? (() => add(rule))}>
+              {rule.name}
+            </Button>
+          ))}
+        </fieldset>
       )}
-      {isTooLarge && (
-        <Notice tone="danger" urgent>
-          {t('tooLarge')}
-        </Notice>
-      )}
-      {unusedColumns.length > 0 && (
-        <Notice tone="warning" urgent>
-          {t('labels.unusedColumns', { count: unusedColumns.length, names: formatList(unusedColumns, region) })}
-        </Notice>
-      )}
-      {tableNotes.map((note) => (
-        <Notice key={note} tone="warning" urgent>
-          <p lang="en">{note}</p>
-        </Notice>
-      ))}
-      {strangers.length > 0 && (
-        <Notice tone="warning" urgent>
-          {t('labels.strangers', { count: strangers.length, names })}
-        </Notice>
-      )}
-    </>
-  );
-}
-
-interface ActionsProps {
-  question: QuestionDraft;
-  live: LiveReading;
-  loading: Loading;
-  onClear: () => void;
-}
-
-function Actions({ question, live, loading, onClear }: ActionsProps): ReactNode {
-  const t = useTranslations('ownRules');
-  const [open, setOpen] = useState<'text' | 'save' | null>(null);
-  const close = (): void => setOpen(null);
-  const text = live.isCurrent ? live.reading?.text : undefined;
-  return (
-    <div className="row">
-      <Button aria-disabled={text === undefined} onClick={() => setOpen('text')}>
-        {t('text.edit')}
-      </Button>
-      <Button
-        aria-disabled={text === undefined}
-        onClick={() => saveFile(new Blob([text ?? ''], { type: 'application/toml' }), 'rules.toml')}
-      >
-        {t('download')}
-      </Button>
-      <Button aria-disabled={text === undefined} onClick={() => setOpen('save')}>
-        {t('saved.open')}
-      </Button>
-      <Button variant="quiet" aria-disabled={!hasRules(question)} onClick={onClear}>
-        {t('clear')}
-      </Button>
-      <Dialog open={open === 'text'} title={t('text.edit')}>
-        <TextForm
+      <Fold title={t('files')} isUsed={hasFurther || (path.startsWith('rules.') && !holder)}>
+        <Files
           question={question}
-          first={text ?? ''}
-          onLeave={close}
-          onUse={(reading) => {
-            loading.adopt(reading);
-            close();
+          onUpdate={(changes) => {
+            // Open fields may hold what was typed for the rules that are now replaced.
+            setOpen(undefined);
+            onUpdate(changes);
           }}
         />
-      </Dialog>
-      <Dialog open={open === 'save'} title={t('saved.open')} onDismiss={close}>
-        <SaveForm document={fileOf(question)} onLeave={close} />
-      </Dialog>
-    </div>
+      </Fold>
+    </section>
+  );
+}
+
+interface RuleLineProps {
+  id: string;
+  rule: Rule;
+  isOpen: boolean;
+  onOpen: () => void;
+  onClose: () => void;
+  onRemove: () => void;
+}
+
+function RuleLine({ id, rule, isOpen, onOpen, onClose, onRemove }: RuleLineProps): ReactNode {
+  const t = useTranslations('admin.ruleList');
+  const name = <span className="visually-hidden">{rule.name}</span>;
+  return (
+    <li id={id} className="stack-tight">
+      <div className="row rule-line">
+        <p className="check-words">{isOpen ? <strong>{rule.name}</strong> : (rule.sentence ?? rule.name)}</p>
+        {(rule.fields || rule.onGo) && (
+          <Button variant="quiet" aria-expanded={rule.onGo ? undefined : isOpen} onClick={isOpen ? onClose : onOpen}>
+            {t(isOpen ? 'done' : 'change')} {name}
+          </Button>
+        )}
+        {rule.removed && (
+          <Button variant="quiet" onClick={onRemove}>
+            {t('remove')} {name}
+          </Button>
+        )}
+      </div>
+      {isOpen && (
+        <div id={`${id}.fields`} className="stack">
+          {rule.fields}
+        </div>
+      )}
+      {!isOpen && rule.error && <FieldError id={`${id}-error`} text={rule.error} />}
+    </li>
   );
 }

@@ -1,14 +1,16 @@
 /** What the rules need to know of one option: a candidate's labels, or a list's people. */
 import { type ReactNode, useRef } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Limit } from 'voting-sdk/bylaws/types';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { moved } from '../draft';
+import { CheckField } from '../fields';
 import { newKey } from '../keys';
 import { MoveButtons } from '../MoveButtons';
 import type { Labels as LabelValues, OptionDraft, PersonDraft } from '../model';
 import { useRefocus } from '../useRefocus';
+
+type Reserved = { label: string; value: string }[];
 
 interface LabelsProps {
   option: OptionDraft;
@@ -17,21 +19,21 @@ interface LabelsProps {
   labels: string[];
   /** The labels that draw a warning if they are left empty. */
   expected: string[];
-  /** The limits of the question. */
-  limits: Limit[];
+  /** The seats for which a tick is enough. */
+  reserved: Reserved;
   isList: boolean;
   onChange: (changes: Partial<OptionDraft>) => void;
 }
 
-export default function Labels({ option, name, labels, expected, limits, isList, onChange }: LabelsProps): ReactNode {
+export default function Labels({ option, name, labels, expected, reserved, isList, onChange }: LabelsProps): ReactNode {
   return isList ? (
-    <People list={name} people={option.people ?? []} labels={labels} onChange={(people) => onChange({ people })} />
+    <People list={name} people={option.people ?? []} labels={labels} reserved={reserved} onChange={(people) => onChange({ people })} />
   ) : (
     <Values
       name={name}
       labels={labels}
       expected={expected}
-      limits={limits}
+      reserved={reserved}
       values={option.labels}
       onChange={(values) => onChange({ labels: values })}
     />
@@ -42,52 +44,57 @@ interface ValuesProps {
   name: string;
   labels: string[];
   expected?: string[];
-  limits?: Limit[];
+  reserved: Reserved;
   values: LabelValues | undefined;
   onChange: (values: LabelValues) => void;
 }
 
-function Values({ name, labels, expected = [], limits = [], values = {}, onChange }: ValuesProps): ReactNode {
+function Values({ name, labels, expected = [], reserved, values = {}, onChange }: ValuesProps): ReactNode {
   const t = useTranslations('ownRules.labels');
+  const seats = useTranslations('admin.ruleList.reserved');
   // A label may be called "constructor".
   const own = new Map(Object.entries(values));
-  const hintFor = (label: string): string | undefined => {
-    if (own.get(label)?.trim()) return undefined;
-    if (expected.includes(label)) return t('missing');
-    const ofLabel = limits.filter((limit) => limit.label.trim() === label);
-    const isReserved = ofLabel.every(({ value, at_least: least, at_most: most }) => value?.trim() && least && most === undefined);
-    if (ofLabel.length === 0 || !isReserved) return undefined;
-    return t('reserved', { values: ofLabel.map(({ value }) => value?.trim()).join(' / ') });
+  const fieldsOf = (label: string): ReactNode => {
+    const given = own.get(label)?.trim().toLowerCase() ?? '';
+    const choices = [...new Set(reserved.filter((seat) => seat.label === label).map(({ value }) => value))];
+    // Any other value is public too, so it must stay in sight.
+    const isTicked = choices.length > 0 && (given === '' || choices.some((value) => value.toLowerCase() === given));
+    if (isTicked) {
+      return choices.map((value) => (
+        <CheckField
+          key={`${label}=${value}`}
+          label={seats('stands', { name, value })}
+          checked={value.toLowerCase() === given}
+          onChange={(isOn) => onChange({ ...values, [label]: isOn ? value : '' })}
+        />
+      ));
+    }
+    return (
+      <Field
+        key={label}
+        label={label}
+        aria-label={t('of', { label, name })}
+        hint={given === '' && expected.includes(label) ? t('missing') : undefined}
+        value={own.get(label) ?? ''}
+        autoComplete="off"
+        onChange={({ target }) => onChange({ ...values, [label]: target.value })}
+      />
+    );
   };
-  return (
-    labels.length > 0 && (
-      <div className="row">
-        {labels.map((label) => (
-          <Field
-            key={label}
-            label={label}
-            aria-label={t('of', { label, name })}
-            hint={hintFor(label)}
-            value={own.get(label) ?? ''}
-            autoComplete="off"
-            onChange={({ target }) => onChange({ ...values, [label]: target.value })}
-          />
-        ))}
-      </div>
-    )
-  );
+  return labels.length > 0 && <div className="row">{labels.flatMap(fieldsOf)}</div>;
 }
 
 interface PeopleProps {
   list: string;
   people: PersonDraft[];
   labels: string[];
+  reserved: Reserved;
   onChange: (people: PersonDraft[]) => void;
 }
 
 const newPerson = (name = ''): PersonDraft => ({ key: newKey(), name, labels: {} });
 
-function People({ list, people, labels, onChange }: PeopleProps): ReactNode {
+function People({ list, people, labels, reserved, onChange }: PeopleProps): ReactNode {
   const t = useTranslations('ownRules.people');
   const root = useRef<HTMLDivElement>(null);
   const refocus = useRefocus(root);
@@ -142,6 +149,7 @@ function People({ list, people, labels, onChange }: PeopleProps): ReactNode {
               <Values
                 name={person.name.trim() || item}
                 labels={labels}
+                reserved={reserved}
                 values={person.labels}
                 onChange={(values) => update(person.key, { labels: values })}
               />

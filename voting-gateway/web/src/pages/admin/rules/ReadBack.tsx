@@ -38,35 +38,44 @@ export function RulesProblem({ error, onRetry }: { error: unknown; onRetry?: () 
   );
 }
 
-export function Sentences({ reading, isCurrent, error, retry }: LiveReading): ReactNode {
+interface SentencesProps extends LiveReading {
+  /** The part of the reading to show, if not all of it. */
+  only?: 'sentences' | 'troubles';
+}
+
+export function Sentences({ reading, isCurrent, error, retry, only }: SentencesProps): ReactNode {
   const t = useTranslations('ownRules');
+  const hasTroubles = only !== 'sentences';
+  const hasSentences = only !== 'troubles';
   return (
     <div className={isCurrent ? 'stack-tight' : 'stack-tight muted'} aria-live="polite" aria-busy={!isCurrent}>
       {error ? (
-        <RulesProblem error={error} onRetry={retry} />
+        hasTroubles && <RulesProblem error={error} onRetry={retry} />
       ) : reading ? (
         <>
-          {reading.problem && <Flaw reason={reading.problem.reason} />}
-          {[...new Set(reading.sentences)].map((sentence) => (
-            <p key={sentence} className="check-words">
-              {sentence}
-            </p>
-          ))}
-          {[...new Set(reading.cautions)].map((caution) => (
-            <Notice key={caution} tone="warning">
-              <p className="check-words">{caution}</p>
-            </Notice>
-          ))}
+          {hasTroubles && reading.problem && <Flaw reason={reading.problem.reason} />}
+          {hasSentences &&
+            [...new Set(reading.sentences)].map((sentence) => (
+              <p key={sentence} className="check-words">
+                {sentence}
+              </p>
+            ))}
+          {hasTroubles &&
+            [...new Set(reading.cautions)].map((caution) => (
+              <Notice key={caution} tone="warning">
+                <p className="check-words">{caution}</p>
+              </Notice>
+            ))}
         </>
       ) : (
-        <p>{t('reading')}</p>
+        hasSentences && <p>{t('reading')}</p>
       )}
     </div>
   );
 }
 
 /** Names the slips in a question's controls, in the reader's language. Without any, it reads the rules back. */
-export function SentencesOrSlips({ question, live }: { question: QuestionDraft; live: LiveReading }): ReactNode {
+function SentencesOrSlips({ question, ...live }: SentencesProps & { question: QuestionDraft }): ReactNode {
   const t = useTranslations('ownRules');
   const textOf = useSlipText();
   const lines = slipsOf(question).map(({ name, number, slip }) =>
@@ -83,6 +92,13 @@ export function SentencesOrSlips({ question, live }: { question: QuestionDraft; 
   );
 }
 
+/** Says what is wrong with the rules. While a rule is being changed, its fields name the slips. */
+export function Troubles({ question, isEditing }: { question: QuestionDraft; isEditing: boolean }): ReactNode {
+  const live = useReadingOf(question);
+  if (isEditing && slipsOf(question).length > 0) return null;
+  return <SentencesOrSlips question={question} {...live} only="troubles" />;
+}
+
 export default function ReadBack({ question }: { question: QuestionDraft }): ReactNode {
-  return <SentencesOrSlips question={question} live={useReadingOf(question)} />;
+  return <SentencesOrSlips question={question} {...useReadingOf(question)} />;
 }

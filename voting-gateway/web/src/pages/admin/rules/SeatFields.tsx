@@ -1,13 +1,13 @@
-/** The kind of ballot, who else gets a place, and who decides a tie. */
+/** The kind of ballot, and who else gets a place. */
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { isPartyList, usesScores } from 'voting-sdk/ballot/form';
-import { isForPeopleOnLists, isYesNo } from 'voting-sdk/bylaws/cells';
+import { usesScores } from 'voting-sdk/ballot/form';
+import { isYesNo } from 'voting-sdk/bylaws/cells';
 import { asMethod } from '../draft';
 import { CheckField, NumberField, SelectField } from '../fields';
 import { MAX_SEATS } from '../methods';
 import type { QuestionDraft } from '../model';
-import { givesSeatsToLists, LAST_STEPS, type LastStep, withCondition, withLastStep } from './controls';
+import { givesSeatsToLists, withCondition } from './controls';
 import { isMoreYesThanNo, MORE_YES_THAN_NO } from './document';
 import type { ControlProps } from './parts';
 import { MAX_POINTS, pointsSlip, seatsSlip, USUAL_POINTS } from './slips';
@@ -16,7 +16,7 @@ import { useSlipText } from './useSlipText';
 const BALLOTS = ['usual', 'yes-no', 'yes-no-by-share', 'points'] as const;
 type Ballot = (typeof BALLOTS)[number];
 
-function asBallot(question: QuestionDraft, ballot: Ballot): QuestionDraft {
+export function asBallot(question: QuestionDraft, ballot: Ballot): QuestionDraft {
   const { ballot: _, total_points: _total, ...rules } = question.rules;
   if (ballot === 'usual') return { ...question, rules };
   const method = ballot === 'points' ? 'score' : 'approval';
@@ -27,38 +27,20 @@ function asBallot(question: QuestionDraft, ballot: Ballot): QuestionDraft {
   return { ...next, rules: { ...next.rules, ...own } };
 }
 
-export function BallotFields({
-  id,
-  question,
-  onRules,
-  onChange,
-}: ControlProps & { onChange: (question: QuestionDraft) => void }): ReactNode {
+export function BallotFields({ id, question, onRules, onChange }: ControlProps): ReactNode {
   const t = useTranslations('ownRules');
   const textOf = useSlipText();
   const { method, rules } = question;
-  if (isPartyList(method)) {
-    return (
-      <CheckField
-        id={`${id}.lists`}
-        label={t('people.name')}
-        hint={t('people.hint')}
-        checked={rules.lists !== undefined}
-        onChange={(isOn) => onRules({ lists: isOn ? {} : undefined })}
-      />
-    );
-  }
   const hasTotal = usesScores(method) && rules.total_points !== undefined;
   return (
     <>
-      {!isForPeopleOnLists(rules) && (
-        <SelectField<Ballot>
-          id={`${id}.ballot`}
-          label={t('ballot.label')}
-          value={hasTotal ? 'points' : isYesNo(rules) ? (rules.ballot as Ballot) : 'usual'}
-          options={BALLOTS.map((value) => ({ value, label: t(`ballot.kinds.${value}`) }))}
-          onChange={(ballot) => onChange(asBallot(question, ballot))}
-        />
-      )}
+      <SelectField<Ballot>
+        id={`${id}.ballot`}
+        label={t('ballot.label')}
+        value={hasTotal ? 'points' : isYesNo(rules) ? (rules.ballot as Ballot) : 'usual'}
+        options={BALLOTS.map((value) => ({ value, label: t(`ballot.kinds.${value}`) }))}
+        onChange={(ballot) => onChange(asBallot(question, ballot))}
+      />
       {isYesNo(rules) && method === 'approval' && (
         <CheckField
           label={t('ballot.moreYes')}
@@ -82,46 +64,20 @@ export function BallotFields({
   );
 }
 
-export function SeatFields({ id, question, onRules }: ControlProps): ReactNode {
+export function SubstituteField({ id, question, onRules }: ControlProps): ReactNode {
   const t = useTranslations('ownRules');
   const textOf = useSlipText();
-  const { substitutes, one_office: isOneOffice = false } = question.rules;
+  const { substitutes } = question.rules;
   return (
-    <>
-      <NumberField
-        id={`${id}.substitutes`}
-        label={t('substitutes.label')}
-        hint={t(givesSeatsToLists(question) ? 'substitutes.listsHint' : 'substitutes.hint')}
-        error={textOf(seatsSlip(substitutes))}
-        value={substitutes ?? null}
-        min={0}
-        max={MAX_SEATS}
-        onChange={(count) => onRules({ substitutes: count || undefined })}
-      />
-      <CheckField
-        id={`${id}.one_office`}
-        label={t('oneOffice.label')}
-        hint={t('oneOffice.hint')}
-        checked={isOneOffice}
-        onChange={(isOn) => onRules({ one_office: isOn })}
-      />
-    </>
-  );
-}
-
-export function TieField({ id, question, onRules }: ControlProps): ReactNode {
-  const t = useTranslations('ownRules.ties');
-  const last = LAST_STEPS.find((step) => step === question.rules.ties?.at(-1));
-  const isMotion = question.kind === 'formalMotion';
-  const steps = LAST_STEPS.filter((step) => !isMotion || step === 'person' || step === last);
-  return (
-    <SelectField<LastStep | 'usual'>
-      id={`${id}.ties`}
-      label={t('label')}
-      hint={last === 'person' ? t('personHint') : undefined}
-      value={last ?? 'usual'}
-      options={(['usual', ...steps] as const).map((value) => ({ value, label: t(`steps.${value}`) }))}
-      onChange={(step) => onRules(withLastStep(question, step === 'usual' ? null : step))}
+    <NumberField
+      id={`${id}.substitutes`}
+      label={t('substitutes.label')}
+      hint={t(givesSeatsToLists(question) ? 'substitutes.listsHint' : 'substitutes.hint')}
+      error={textOf(seatsSlip(substitutes))}
+      value={substitutes ?? null}
+      min={0}
+      max={MAX_SEATS}
+      onChange={(count) => onRules({ substitutes: count || undefined })}
     />
   );
 }

@@ -2,9 +2,9 @@
 import { isPartyList } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { Bar, Condition, TieStep } from 'voting-sdk/bylaws/types';
-import type { QuestionDraft, RulesDraft } from '../model';
+import type { Labels, QuestionDraft, RulesDraft } from '../model';
 import { COMPARISONS, type Comparison, readBar } from './bars';
-import { transfersVotes } from './document';
+import { labelNames, transfersVotes } from './document';
 
 type Ruled = Pick<QuestionDraft, 'method' | 'rules'>;
 
@@ -37,13 +37,29 @@ export function withCondition({ conditions = [] }: RulesDraft, kind: ConditionKi
   };
 }
 
+/** Removes a limit, and everybody's label for it unless another rule needs that. */
+export function withoutLimit({ method, rules: before, options }: QuestionDraft, at: number): Partial<QuestionDraft> {
+  const label = before.limits?.[at]?.label.trim() ?? '';
+  const rules = { ...before, limits: before.limits?.filter((_, place) => place !== at) };
+  if (labelNames({ method, rules, options: [] }).includes(label)) return { rules };
+  const others = (labels: Labels = {}): Labels => Object.fromEntries(Object.entries(labels).filter(([name]) => name !== label));
+  return {
+    rules,
+    options: options.map((option) => ({
+      ...option,
+      labels: others(option.labels),
+      people: option.people?.map((person) => ({ ...person, labels: others(person.labels) })),
+    })),
+  };
+}
+
 export const givesSeatsToLists = ({ method, rules }: Ruled): boolean => isPartyList(method) || isForPeopleOnLists(rules);
 
-export const LAST_STEPS = ['person', 'lot', 'listed', 'fail'] as const satisfies readonly TieStep[];
+export const LAST_STEPS = ['lot', 'fail', 'listed', 'person'] as const satisfies readonly TieStep[];
 export type LastStep = (typeof LAST_STEPS)[number];
 
 /** The steps with which a new chain begins, so that choosing who has the last word changes nothing before it. */
-function firstSteps(question: Ruled & Pick<QuestionDraft, 'settings'>): TieStep[] {
+export function firstSteps(question: Ruled & Pick<QuestionDraft, 'settings'>): TieStep[] {
   const { method, rules, settings } = question;
   if (givesSeatsToLists(question)) return ['more-votes'];
   if (!transfersVotes(method) || settings['earlier-stages'] === 'ignore') return [];

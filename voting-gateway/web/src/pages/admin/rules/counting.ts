@@ -1,4 +1,4 @@
-/** The count methods that only a question's own rules can choose. Each borrows the ballot of a usual method. */
+/** The count methods that only the rules document can choose. Each borrows the ballot of a usual method. */
 import type { Method } from 'voting-sdk/api/types';
 import { isPartyList } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';

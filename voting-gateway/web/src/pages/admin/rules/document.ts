@@ -1,11 +1,11 @@
 /**
- * A question's own rules, between the draft and the API. The API's document names candidates. In a draft each option holds its own
+ * A question's rules document, between the draft and the API. The API's document names candidates. In a draft each option holds its own
  * labels and people, so that they follow it. What rules mean is left to the gateway.
  */
 import type { Method } from 'voting-sdk/api/types';
 import { factsOf, isPartyList, usesScores } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists, isYesNo } from 'voting-sdk/bylaws/cells';
-import type { Bylaws, Condition, Labelled, TieStep } from 'voting-sdk/bylaws/types';
+import type { Bylaws, Condition, Labelled, Limit, TieStep } from 'voting-sdk/bylaws/types';
 import { newKey } from '../keys';
 import type { Labels, OptionDraft, QuestionDraft, RulesDraft } from '../model';
 
@@ -44,6 +44,18 @@ export function labelNames(question: Ruled & Pick<QuestionDraft, 'options'>): st
     ...holders.flatMap(({ labels = {} }) => Object.keys(labels)),
   ];
   return [...new Set(names)].filter((name) => name !== '' && name !== 'name');
+}
+
+/** Whether a limit only keeps seats for those with one value. That is still empty in a new one. */
+export const isReservation = ({ value, at_least: least, at_most: most }: Limit): boolean =>
+  value !== undefined && Boolean(least) && most === undefined;
+
+/** Returns the reserved seats whose label serves nothing else, so that it is enough to ask who stands for them. */
+export function reservedSeats({ method, rules }: Ruled): { label: string; value: string }[] {
+  const seats = (rules.limits ?? []).filter((limit) => isReservation(limit) && limit.value?.trim());
+  const others = rules.limits?.filter((limit) => !seats.includes(limit));
+  const needed = labelNames({ method, rules: { ...rules, limits: others }, options: [] });
+  return seats.map(({ label, value = '' }) => ({ label: label.trim(), value: value.trim() })).filter(({ label }) => !needed.includes(label));
 }
 
 /** Gives options other names, wherever the rules mention them. */

@@ -1,14 +1,10 @@
-/** The doors to the editor for a question's own rules. Its code and texts load only when one of them opens. */
+/** The doors to the editor for a question's rules. Its code and texts load only when one of them is shown. */
 import { lazy, type ReactNode, Suspense } from 'react';
-import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { withTexts } from '../../../i18n/sections';
 import { rolesOfNames } from '../../elections/roles';
-import { hasRules } from '../draft';
-import { contestField } from '../fieldPath';
-import { Fold } from '../fields';
 import type { OptionDraft, QuestionDraft } from '../model';
-import { hasPeople, labelNames } from './document';
+import { hasPeople, labelNames, reservedSeats } from './document';
 import type { EditorProps } from './parts';
 
 const Editor = lazy(() => withTexts('ownRules', () => import('./Editor')));
@@ -16,14 +12,11 @@ const Labels = lazy(() => withTexts('ownRules', () => import('./Labels')));
 const ReadBack = lazy(() => withTexts('ownRules', () => import('./ReadBack')));
 const UnseenLabels = lazy(() => withTexts('ownRules', () => import('./UnseenLabels')));
 
-export function OwnRules(props: EditorProps): ReactNode {
-  const t = useTranslations('admin.statutes');
+export function RuleList(props: EditorProps): ReactNode {
   return (
-    <Fold id={contestField(props.place, 'rules')} title={t('ownRules')} isUsed={hasRules(props.question)}>
-      <Suspense>
-        <Editor {...props} />
-      </Suspense>
-    </Fold>
+    <Suspense>
+      <Editor {...props} />
+    </Suspense>
   );
 }
 
@@ -46,7 +39,7 @@ export function labelFields(question: QuestionDraft): OptionFields | undefined {
         name={name}
         labels={labels}
         expected={option.name.trim() && !option.isReopen && rolesOfNames([option.name])[0] === 'person' ? capped : []}
-        limits={question.rules.limits ?? []}
+        reserved={reservedSeats(question)}
         isList={isList}
         onChange={onChange}
       />

@@ -1,10 +1,13 @@
 import type { QuestionDraft, RulesDraft } from '../model';
 import type { QuestionFieldsProps, QuestionUpdate } from '../steps/questionFields';
+import type { WantedField } from '../useOpenQuestion';
 
 export interface EditorProps extends QuestionFieldsProps {
+  /** The field that a link has led to. */
+  wanted?: WantedField;
   onUpdate: QuestionUpdate;
-  /** Says whether the editor is there, because its quorum then takes the place of the one in percent. */
-  onShown: (isShown: boolean) => void;
+  /** Leads to the step where the audience is chosen. */
+  onAudience?: () => void;
 }
 
 /** What every group of controls gets. */
@@ -13,4 +16,5 @@ export interface ControlProps {
   id: string;
   question: QuestionDraft;
   onRules: (changes: RulesDraft) => void;
+  onChange: (changes: Partial<QuestionDraft>) => void;
 }

@@ -6,7 +6,9 @@ import { announce } from '../../../ui/announcer';
 import type { QuestionDraft } from '../model';
 import type { QuestionUpdate } from '../steps/questionFields';
 import { useAsKind } from '../useAsKind';
+import { isQuorum } from './controls';
 import { fileOf, type RulesFile, withFile, withLabels } from './file';
+import { withoutQuorum } from './forms';
 import { type Reading, type ReadingRequest, readRules } from './service';
 import { openContestFor } from './useReading';
 
@@ -49,7 +51,9 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
   const apply = ({ document, contest, unused_columns: unused = [], table_notes: notes = [] }: Reading, isLabels: boolean): void => {
     const applied = (now: QuestionDraft) => {
       if (isLabels) return withLabels(now, document.candidates ?? []);
-      return withFile(contest.motion && now.kind !== 'formalMotion' ? asKind(now, 'formalMotion') : now, document, contest);
+      // A question has one quorum, so the file's takes the place of the plain one.
+      const base = document.conditions?.some(isQuorum) ? { ...now, ...withoutQuorum(now) } : now;
+      return withFile(contest.motion && now.kind !== 'formalMotion' ? asKind(base, 'formalMotion') : base, document, contest);
     };
     setStrangers(applied(question).strangers);
     setUnusedColumns(unused);

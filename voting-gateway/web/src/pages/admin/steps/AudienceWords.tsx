@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 import { byColumn, isRestricted } from '../audience';
-import type { QuestionDraft } from '../model';
+import type { AudienceDraft, QuestionDraft } from '../model';
 
 interface AudienceWordsProps {
   question: Pick<QuestionDraft, 'audience'> & { isByHead?: boolean };
@@ -10,17 +10,23 @@ interface AudienceWordsProps {
 /** Whether there is more to say than that everyone may answer with their weight. */
 export const hasOwnTerms = ({ audience, isByHead }: QuestionDraft): boolean => isRestricted(audience) || isByHead;
 
-/** Says who may answer a question, and whether it is counted by head. `voters` is their number, if it is known. */
-export function AudienceWords({ question: { audience, isByHead }, voters }: AudienceWordsProps) {
+/** Returns who is in an audience, with a full stop. */
+export function useAudienceWords({ groups, except }: AudienceDraft): string {
   const t = useTranslations('admin');
-  const { groups, except } = audience;
   const columns = byColumn(groups).map(
     ([column, values]) => `${column}: ${values.map((value) => value || t('fill.noValue')).join(t('statutes.audience.or'))}`,
   );
   const who = columns.join('; ') || t('statutes.audience.everyone');
+  return t('statutes.audience.words', { who, except: except.length });
+}
+
+/** Says who may answer a question, and whether it is counted by head. `voters` is their number, if it is known. */
+export function AudienceWords({ question: { audience, isByHead }, voters }: AudienceWordsProps) {
+  const t = useTranslations('admin');
+  const words = useAudienceWords(audience);
   return (
     <p className="check-words">
-      {t('statutes.audience.words', { who, except: except.length })}
+      {words}
       {voters !== undefined && <strong> {t('statutes.audience.size', { count: voters })}</strong>}
       {isByHead && ` ${t('statutes.audience.byHeadWords')}`}
     </p>

@@ -1,13 +1,14 @@
-import { useContext } from 'react';
+import { useContext, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ordered } from 'voting-sdk/api/enums';
-import { FieldError } from '../../../ui/Field';
+import { Field, FieldError } from '../../../ui/Field';
 import { abstainOptions } from '../AbstainWarning';
 import { contestOf } from '../draft';
 import { contestField } from '../fieldPath';
-import { NumberField, SelectField } from '../fields';
+import { SelectField } from '../fields';
 import { MAJORITY_CHOICES, MAX_DENOMINATOR, needed, requiredOf } from '../majority';
 import type { FractionDraft, MajorityChoice, QuestionDraft } from '../model';
+import { readBar } from '../rules/bars';
 import { InMeeting, type QuestionFieldsProps } from './questionFields';
 
 const COMPARISONS = ordered<FractionDraft['comparison']>({ 'at-least': 0, 'more-than': 1 });
@@ -19,7 +20,8 @@ const EXAMPLE: Record<FractionDraft['base'], number> = { entitled: 120, present:
 /** Chooses a majority by name or as a fraction, and says what it means. */
 export function MajorityFields({ question, place, errorOf, onChange }: QuestionFieldsProps) {
   const t = useTranslations('admin.questions');
-  const meaning = useMeaning(question);
+  const words = useMeaning(question);
+  const meaning = words && [words.rule, words.example].filter(Boolean).join(' ');
   const isOther = question.majority === 'other';
   // A fraction starts from the majority that was chosen before.
   const choose = (majority: MajorityChoice): void => onChange({ majority, fraction: requiredOf(question) ?? question.fraction });
@@ -47,7 +49,7 @@ export function MajorityFields({ question, place, errorOf, onChange }: QuestionF
 }
 
 /** Returns the rule in words with an example, or undefined if there is no rule. */
-function useMeaning(question: QuestionDraft): string | undefined {
+export function useMeaning(question: QuestionDraft): { rule: string; example?: string } | undefined {
   const t = useTranslations('admin.statutes.majority');
   const required = requiredOf(question);
   if (required === null) return undefined;
@@ -57,14 +59,14 @@ function useMeaning(question: QuestionDraft): string | undefined {
   const rule = t(maxScore > 0 ? `points.${base}` : `votes.${base}`, { share });
   const [name] = abstainOptions(question);
   // Votes for such an option are votes cast, so the example, which leaves abstentions out, would be wrong too.
-  if (name !== undefined && base === 'cast') return maxScore > 0 ? rule : t('withAbstainOption', { share, name });
+  if (name !== undefined && base === 'cast') return { rule: maxScore > 0 ? rule : t('withAbstainOption', { share, name }) };
   const example = t(maxScore > 0 ? 'examplePoints' : 'example', {
     entitled: EXAMPLE.entitled,
     voted: EXAMPLE['with-abstentions'],
     abstained: EXAMPLE['with-abstentions'] - EXAMPLE.cast,
     count: needed(required, EXAMPLE[base] * Math.max(1, maxScore)),
   });
-  return `${rule} ${example}`;
+  return { rule, example };
 }
 
 interface FractionProps {
@@ -78,8 +80,29 @@ interface FractionProps {
 function FractionFields({ id, fraction, meaning, onChange }: FractionProps) {
   const t = useTranslations('admin');
   const isInMeeting = useContext(InMeeting);
+  const [typed, setTyped] = useState(fraction.denominator === null ? '' : `${fraction.numerator}/${fraction.denominator}`);
+  const type = (text: string): void => {
+    const read = readBar(text);
+    const stated = read?.comparison === 'more than' ? 'more-than' : 'at-least';
+    // A comparison that was typed moves to its own field.
+    setTyped(read?.comparison ? read.figure : text);
+    onChange({
+      ...fraction,
+      numerator: read?.above ?? null,
+      denominator: read?.below ?? null,
+      comparison: read?.comparison ? stated : fraction.comparison,
+    });
+  };
   return (
     <>
+      <Field
+        id={`${id}.numerator`}
+        label={t('statutes.majority.figure')}
+        hint={t('statutes.majority.figureHint')}
+        value={typed}
+        autoComplete="off"
+        onChange={({ target }) => type(target.value)}
+      />
       <SelectField
         id={`${id}.comparison`}
         label={t('statutes.majority.comparison')}
@@ -87,19 +110,6 @@ function FractionFields({ id, fraction, meaning, onChange }: FractionProps) {
         options={COMPARISONS.map((value) => ({ value, label: t(`statutes.majority.comparisons.${value}`) }))}
         onChange={(comparison) => onChange({ ...fraction, comparison })}
       />
-      <div className="numbers">
-        {(['numerator', 'denominator'] as const).map((part) => (
-          <NumberField
-            key={part}
-            id={`${id}.${part}`}
-            label={t(`statutes.majority.${part}`)}
-            hint={t(`statutes.majority.${part}Hint`)}
-            value={fraction[part]}
-            max={MAX_DENOMINATOR}
-            onChange={(value) => onChange({ ...fraction, [part]: value })}
-          />
-        ))}
-      </div>
       <SelectField
         id={`${id}.base`}
         label={t('statutes.majority.base')}

@@ -22,6 +22,8 @@ interface OptionsEditorProps {
   onUpdate: QuestionUpdate;
   /** Further fields of each option. */
   fieldsOf?: OptionFields;
+  /** What to say of those fields, once. */
+  fieldsHint?: string;
   /** Further ways to fill the list, beside the button that adds a line. */
   children?: ReactNode;
 }
@@ -39,7 +41,7 @@ export const optionsIn = (text: string): Pick<OptionDraft, 'name' | 'description
     .filter(({ name }) => name !== '');
 
 /** Edits, reorders and removes the options of a question. */
-export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, children }: OptionsEditorProps) {
+export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, fieldsHint, children }: OptionsEditorProps) {
   const t = useTranslations('admin.questions');
   const words = useNoun(noun);
   const root = useRef<HTMLFieldSetElement>(null);
@@ -109,6 +111,7 @@ export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, ch
           />
         ))}
       </ol>
+      {fieldsHint && <p className="field-hint">{fieldsHint}</p>}
       {error && <FieldError id={`${id}-error`} text={error} />}
       <div className="row">
         <Button data-focus="add" onClick={() => addAfter(options.length - (options.at(-1)?.isReopen ? 2 : 1))}>

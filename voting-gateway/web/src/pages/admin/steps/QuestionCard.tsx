@@ -9,21 +9,23 @@ import { Field } from '../../../ui/Field';
 import { AbstainWarning } from '../AbstainWarning';
 import type { Issue } from '../checklist';
 import { asMethod, contestOf } from '../draft';
-import { contestField } from '../fieldPath';
+import { contestField, focusField } from '../fieldPath';
 import { SelectField } from '../fields';
 import { useErrorOf } from '../IssueList';
 import { MoveButtons } from '../MoveButtons';
 import { KINDS, type Kind, type QuestionDraft } from '../model';
 import { nounOf } from '../nouns';
-import { labelFields } from '../rules';
+import { labelFields, RuleList } from '../rules';
 import { countedBy, FURTHER_METHODS, type Further } from '../rules/counting';
+import { labelNames } from '../rules/document';
 import { useAsKind } from '../useAsKind';
 import { useMethodHint } from '../useMethodHint';
-import { MoreFields, moreTitle, TextFields } from './MoreFields';
+import type { WantedField } from '../useOpenQuestion';
+import { MoreFields, TextFields } from './MoreFields';
 import { NominatedField } from './NominatedField';
 import { OptionsEditor } from './OptionsEditor';
 import type { QuestionFieldsProps, QuestionUpdate } from './questionFields';
-import { RuleFields, WayFields } from './RuleFields';
+import { WayFields } from './RuleFields';
 
 const AllPhotos = lazy(() => withTexts('files', () => import('./AllPhotos')));
 
@@ -32,11 +34,11 @@ interface QuestionCardProps {
   place: number;
   count: number;
   issues: Issue[];
+  wanted?: WantedField;
   /** The button that opens the preview, if that is not beside the card. */
   preview: ReactNode;
   onUpdate: QuestionUpdate;
   onAudience?: () => void;
-  onDuplicate?: () => void;
   onMove: (to: number, button: string) => void;
   onRemove: () => void;
   /** Notes and fields below the rules. */
@@ -48,17 +50,16 @@ export function QuestionCard({
   place,
   count,
   issues,
+  wanted,
   preview,
   onUpdate,
   onAudience,
-  onDuplicate,
   onMove,
   onRemove,
   children,
 }: QuestionCardProps) {
   const t = useTranslations('admin');
   const id = useId();
-  const [hasEditor, setHasEditor] = useState(false);
   const number = place + 1;
   const errorOf = useErrorOf(issues, number);
   const onChange = (changes: Partial<QuestionDraft>): void => onUpdate(() => changes);
@@ -99,8 +100,10 @@ export function QuestionCard({
           autoComplete="off"
           onChange={(event) => onChange({ title: event.target.value })}
         />
-        <KindField {...fields} />
-        <WayFields {...fields} />
+        <div className="pairs">
+          <KindField {...fields} />
+          <WayFields {...fields} />
+        </div>
       </div>
       {isMotion ? (
         !question.isNominated && <TextFields {...fields} onUpdate={onUpdate} />
@@ -112,6 +115,7 @@ export function QuestionCard({
           error={errorOf('longName', 'longNote', 'sameOption', 'optionName', 'manyOptions')}
           onUpdate={onUpdate}
           fieldsOf={labelFields(question)}
+          fieldsHint={labelNames(question).length > 0 ? t('ruleList.labelsPublic') : undefined}
         >
           {noun !== 'answer' && noun !== 'date' && !(question.isNominated && question.options.length === 0) && (
             <Suspense>
@@ -122,14 +126,16 @@ export function QuestionCard({
       )}
       <AbstainWarning question={question} />
       <NominatedField {...fields} />
-      <RuleFields {...fields} hasEditor={hasEditor} editorFold={t(`statutes.${moreTitle(isMotion, onAudience !== undefined)}`)} />
+      <RuleList {...fields} wanted={wanted} onUpdate={onUpdate} onAudience={onAudience} />
       {children}
-      <MoreFields {...fields} onUpdate={onUpdate} onAudience={onAudience} onDuplicate={onDuplicate} onEditor={setHasEditor} />
+      {!isMotion && <MoreFields {...fields} onUpdate={onUpdate} />}
     </section>
   );
 }
 
-/** Selects a preset or a count method. */
+const COMMON_KINDS: readonly Kind[] = KINDS.filter((kind) => kind !== 'lists');
+
+/** Selects a common kind of vote or, after one more press, any preset or count method. */
 function KindField({ question, place, onChange }: QuestionFieldsProps) {
   const t = useTranslations('admin.questions');
   const titleOf = useMethodTitle(TITLES);
@@ -137,19 +143,35 @@ function KindField({ question, place, onChange }: QuestionFieldsProps) {
   const asKind = useAsKind();
   const { kind } = question;
   const method = countedBy(question);
+  const id = contestField(place, 'method');
+  const isCommon = kind !== null && COMMON_KINDS.includes(kind);
+  const [hasAll, setHasAll] = useState(false);
+  if (!isCommon && !hasAll) setHasAll(true);
+  const offerAll = (): void => {
+    setHasAll(true);
+    focusField(id, 'nearest');
+  };
+  const methods = [...METHODS, ...FURTHER_METHODS].map((value) => ({ value, label: titleOf(value) }));
   const choose = (chosen: Kind | Method | Further): void => {
     const known = KINDS.find((one) => one === chosen);
     onChange(known ? asKind(question, known) : asMethod(question, chosen as Method | Further));
   };
   return (
-    <SelectField<Kind | Method | Further>
-      id={contestField(place, 'method')}
-      label={t('kind')}
-      hint={kind ? t(`kinds.${kind}.hint`) : hintOf(method)}
-      value={kind ?? method}
-      options={KINDS.map((value) => ({ value, label: t(`kinds.${value}.name`) }))}
-      more={{ label: t('otherWays'), options: [...METHODS, ...FURTHER_METHODS].map((value) => ({ value, label: titleOf(value) })) }}
-      onChange={choose}
-    />
+    <div>
+      <SelectField<Kind | Method | Further>
+        id={id}
+        label={t('kind')}
+        hint={kind ? t(`kinds.${kind}.hint`) : hintOf(method)}
+        value={kind ?? method}
+        options={(hasAll ? KINDS : COMMON_KINDS).map((value) => ({ value, label: t(`kinds.${value}.name`) }))}
+        more={hasAll ? { label: t('otherWays'), options: methods } : []}
+        onChange={choose}
+      />
+      {!hasAll && (
+        <button type="button" className="link-button small" onClick={offerAll}>
+          {t('moreKinds')}
+        </button>
+      )}
+    </div>
   );
 }

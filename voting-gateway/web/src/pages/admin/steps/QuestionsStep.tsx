@@ -44,6 +44,7 @@ export function QuestionsStep({ state: { draft, issues, change, changeQuestion }
   const unlessUploading = useUnlessUploading();
   const { questions } = draft;
   const { place } = opened;
+  const unfolded = questions[place];
   const issuesOf = (at: number) => issues.filter(({ step, question }) => step === 'questions' && question === at + 1);
 
   /** Unfolds a question of a changed list, and focuses its title. */
@@ -77,10 +78,10 @@ export function QuestionsStep({ state: { draft, issues, change, changeQuestion }
               place={place}
               count={questions.length}
               issues={issuesOf(place).filter((issue) => isSeen || issue.code.startsWith('long') || isSecrecyLimit(issue))}
+              wanted={opened.wanted}
               preview={!hasRoom && <PreviewButton draft={draft} place={place} />}
               onUpdate={(changes) => changeQuestion(question.key, changes)}
               onAudience={onGo && (() => onGo('voters', contestField(place, 'audience')))}
-              onDuplicate={questions.length < MAX_QUESTIONS ? () => duplicate(question) : undefined}
               onMove={(to, button) => move(question, to, button)}
               onRemove={remove}
             >
@@ -103,7 +104,7 @@ export function QuestionsStep({ state: { draft, issues, change, changeQuestion }
           ),
         )}
         <SecrecyLimits issues={issues.filter((issue) => issue.question === undefined)} change={change} />
-        <div>
+        <div className="row">
           <Button
             data-focus="add-question"
             aria-disabled={questions.length >= MAX_QUESTIONS}
@@ -111,6 +112,11 @@ export function QuestionsStep({ state: { draft, issues, change, changeQuestion }
           >
             {t('addQuestion')}
           </Button>
+          {unfolded && questions.length < MAX_QUESTIONS && (
+            <Button variant="quiet" onClick={() => duplicate(unfolded)}>
+              {t('duplicate', { number: place + 1 })}
+            </Button>
+          )}
         </div>
       </div>
       {hasRoom && <Preview draft={draft} place={place} />}

@@ -2,7 +2,7 @@ import { createContext } from 'react';
 import type { useErrorOf } from '../IssueList';
 import type { QuestionDraft } from '../model';
 
-/** Whether the question is for a meeting. A quorum is then among its own rules, and it may need a majority of the members present. */
+/** Whether the question is for a meeting. A quorum is then in its rules document, and it may need a majority of the members present. */
 export const InMeeting = createContext(false);
 
 /** Whether the chair of that meeting decides a tie. */

@@ -1,0 +1,131 @@
+/**
+ * A quorum and the rule for ties can be stored as a plain setting or in the rules document. The organiser sees one of each. The
+ * plain setting is used if it says the same, because released partners can read it.
+ */
+import type { Condition, Measure, TieStep } from 'voting-sdk/bylaws/types';
+import { optionsOf, tiesOf } from '../draft';
+import { supportedRules } from '../methods';
+import type { QuestionDraft } from '../model';
+import { type Comparison, readBar } from './bars';
+import { barOf, firstSteps, isQuorum, isThreshold, LAST_STEPS, type LastStep, partsOf, withCondition, withLastStep } from './controls';
+import { documentOf, isMoreYesThanNo } from './document';
+import { withoutRules } from './file';
+
+type Changes = Partial<QuestionDraft>;
+
+export interface Quorum {
+  comparison: Comparison;
+  /** As it was typed. It is empty if there is no quorum. */
+  figure: string;
+  measure: Measure;
+  by: Condition['by'];
+}
+
+export function plainQuorumOf({ quorum, quorumOf }: QuestionDraft): Quorum {
+  return {
+    comparison: 'at least',
+    figure: quorum ? `${quorum}%` : '',
+    measure: 'turnout',
+    by: quorumOf === 'weight' ? 'weight' : undefined,
+  };
+}
+
+/** Returns the quorum of the document, or else the plain one. */
+export function quorumIn(question: QuestionDraft): Quorum {
+  const condition = question.rules.conditions?.find(isQuorum);
+  if (!condition) return plainQuorumOf(question);
+  const [comparison, figure] = partsOf(condition.needs);
+  return { comparison, figure, measure: condition.measure, by: condition.by };
+}
+
+const conditionOf = ({ comparison, figure, measure, by }: Quorum): Condition => ({ measure, needs: barOf(comparison, figure), by });
+
+/** Returns the percentage that says the same as a quorum, if there is one. */
+function percentOf(quorum: Quorum): number | undefined {
+  const read = readBar(conditionOf(quorum).needs);
+  if (quorum.measure !== 'turnout' || read?.below === undefined || read.comparison === 'more than') return undefined;
+  const percent = (read.above * 100) / read.below;
+  return Number.isInteger(percent) && percent >= 1 && percent <= 100 ? percent : undefined;
+}
+
+/** Sets the quorum of the document, and leaves the plain one as it is. */
+export function withWrittenQuorum({ rules }: QuestionDraft, quorum: Quorum): Changes {
+  const condition = quorum.figure.trim() === '' ? null : conditionOf(quorum);
+  return { rules: { ...rules, ...withCondition(rules, isQuorum, condition) } };
+}
+
+export const withoutQuorum = ({ rules }: QuestionDraft): Changes => ({
+  quorum: null,
+  quorumOf: 'voters',
+  rules: { ...rules, ...withCondition(rules, isQuorum, null) },
+});
+
+/** Sets the only quorum. The ledger takes no plain one for a meeting's vote. */
+export function withQuorum(question: QuestionDraft, quorum: Quorum, isInMeeting: boolean): Changes {
+  const percent = isInMeeting ? undefined : percentOf(quorum);
+  if (percent === undefined) return { ...withoutQuorum(question), ...withWrittenQuorum(question, quorum) };
+  return { ...withoutQuorum(question), quorum: percent, quorumOf: quorum.by === 'weight' ? 'weight' : 'voters' };
+}
+
+const stepsOf = (question: QuestionDraft): TieStep[] => documentOf(question, optionsOf(question))?.ties ?? [];
+
+function isPlainTie({ method, rules, isNominated }: QuestionDraft, last: LastStep): last is Exclude<LastStep, 'person'> {
+  if (last === 'fail') return supportedRules(method, rules).ties;
+  return last === 'lot' || (last === 'listed' && !isNominated);
+}
+
+/** Returns what settles a tie at last, or undefined if that is a step which only a file can state. */
+export function lastStepOf(question: QuestionDraft): LastStep | undefined {
+  const { ties } = question.rules;
+  if (ties?.length) return LAST_STEPS.find((step) => step === ties.at(-1));
+  const plain = tiesOf(question);
+  return isPlainTie(question, plain) ? plain : 'lot';
+}
+
+/** Whether other steps than the method's usual ones come before the last. */
+export function hasFurtherSteps(question: QuestionDraft): boolean {
+  const steps = stepsOf(question);
+  if (steps.length === 0) return false;
+  return lastStepOf(question) === undefined || JSON.stringify(steps.slice(0, -1)) !== JSON.stringify(firstSteps(question));
+}
+
+/** Sets what settles a tie at last, and the method's settings, which decide what comes before. A file's further steps stay. */
+export function withTies(question: QuestionDraft, last: LastStep, settings = question.settings): Changes {
+  if (hasFurtherSteps(question)) return { rules: { ...question.rules, ...withLastStep(question, last) } };
+  const rules = { ...question.rules, ties: undefined };
+  if (isPlainTie(question, last)) return { settings, rules, ties: last };
+  return { settings, rules: { ...rules, ...withLastStep({ ...question, settings, rules }, last) } };
+}
+
+/** Moves the quorum and a chosen rule for ties into the document, so that a file or saved rules have them. */
+export function allWritten(question: QuestionDraft): QuestionDraft {
+  const rules = { ...question.rules };
+  if (question.quorum) rules.conditions = [...(rules.conditions ?? []), conditionOf(plainQuorumOf(question))];
+  const last = lastStepOf(question);
+  const isMotion = question.kind === 'motion' || question.kind === 'formalMotion';
+  if (!isMotion && !rules.ties?.length && last !== 'lot' && last === question.ties) rules.ties = withLastStep(question, last).ties;
+  return { ...question, quorum: null, quorumOf: 'voters', rules };
+}
+
+/** Removes all that `allWritten` would put into a file. */
+export function withoutWritten(question: QuestionDraft): QuestionDraft {
+  const written = allWritten(question);
+  return { ...withoutRules(written), ties: written.rules.ties === question.rules.ties ? question.ties : null };
+}
+
+/** Whether the document says something that the list of rules has no sentence for. */
+export function hasFurtherRules(question: QuestionDraft): boolean {
+  const document = documentOf(question, optionsOf(question)) ?? {};
+  const { conditions = [], limits = [], lists = {}, ballot } = document;
+  const listed = [isQuorum, isThreshold, isMoreYesThanNo].map((kind) => conditions.find(kind));
+  return (
+    conditions.some((condition) => !listed.includes(condition) || (condition.except ?? condition.only) !== undefined) ||
+    conditions.some((condition) => condition.by !== undefined && !isQuorum(condition)) ||
+    limits.some((limit) => (limit.held ?? limit.if_too_few) !== undefined) ||
+    Object.keys(lists).length > 0 ||
+    ballot === 'people' ||
+    ballot === 'strike-outs' ||
+    (document.default_option ?? document.quota ?? document.named_seats) !== undefined ||
+    hasFurtherSteps(question)
+  );
+}

@@ -1,0 +1,88 @@
+/** The rules that say when a question is decided: the majority, the threshold, the quorum and ties. */
+import { useContext } from 'react';
+import { useTranslations } from 'use-intl';
+import { supportedRules } from '../methods';
+import { MajorityFields, useMeaning } from '../steps/MajorityFields';
+import { HasCastingVote, type QuestionFieldsProps } from '../steps/questionFields';
+import { QuorumFields, ThresholdFields } from './ConditionFields';
+import { type ConditionKind, givesSeatsToLists, isQuorum, isThreshold, partsOf, withCondition } from './controls';
+import { transfersVotes } from './document';
+import { hasFurtherSteps, lastStepOf, plainQuorumOf, type Quorum, quorumIn, withoutQuorum } from './forms';
+import type { ControlProps } from './parts';
+import type { Rule } from './rule';
+import { TieFields } from './TieFields';
+
+export function useCountRules(fields: QuestionFieldsProps, controls: ControlProps): Rule[] {
+  const t = useTranslations('admin.ruleList');
+  const hasCastingVote = useContext(HasCastingVote);
+  const { question, errorOf } = fields;
+  const { method, rules, settings } = question;
+  const { conditions = [] } = rules;
+  const meaning = useMeaning(question);
+  const pathOf = (kind: ConditionKind): string => `rules.conditions[${conditions.findIndex(kind)}]`;
+
+  const takesMajority = supportedRules(method, rules).thresholds;
+  let majority = meaning?.rule ?? t('unfinished', { name: t('names.majority') });
+  if (question.majority === 'most-votes') majority = t('mostVotes');
+  // "The most votes win" would contradict a condition on the votes.
+  const hasMajority = question.majority !== 'most-votes' || !conditions.some(({ measure }) => measure === 'votes');
+
+  const threshold = conditions.find(isThreshold);
+  const [comparison, figure] = partsOf(threshold?.needs);
+
+  const quorumWords = (quorum: Quorum): string =>
+    t(`quorum.${quorum.measure === 'attendance' ? 'attendance' : 'turnout'}`, {
+      bar: t(`bars.${quorum.comparison}`, { figure: quorum.figure }),
+      by: quorum.by ?? 'heads',
+    });
+  const quorums = [];
+  if (conditions.some(isQuorum)) quorums.push(quorumWords(quorumIn(question)));
+  if (question.quorum) quorums.push(quorumWords(plainQuorumOf(question)));
+
+  const last = lastStepOf(question) ?? 'file';
+  const ties = [t(`ties.${hasCastingVote && last === 'fail' ? 'casting' : last}`)];
+  if (hasFurtherSteps(question)) {
+    if (last !== 'file') ties.push(t('ties.further'));
+  } else if (transfersVotes(method)) {
+    ties.push(t(settings['earlier-stages'] === 'ignore' ? 'ties.noStages' : 'ties.stages'));
+  }
+
+  return [
+    {
+      key: 'majority',
+      name: t('names.majority'),
+      sentence: takesMajority && hasMajority ? majority : undefined,
+      isOffered: takesMajority,
+      error: errorOf('majorityScores', 'majoritySeats', 'fraction'),
+      paths: ['majority', 'required_majority', 'thresholds.majority'],
+      fields: takesMajority && <MajorityFields {...fields} />,
+    },
+    {
+      key: 'threshold',
+      name: t('names.threshold'),
+      sentence: threshold && t('threshold', { bar: t(`bars.${comparison}`, { figure }) }),
+      isOffered: givesSeatsToLists(question),
+      paths: [pathOf(isThreshold)],
+      fields: <ThresholdFields {...controls} />,
+      removed: { rules: { ...rules, ...withCondition(rules, isThreshold, null) } },
+    },
+    {
+      key: 'quorum',
+      name: t('names.quorum'),
+      sentence: quorums.join(' ') || undefined,
+      isOffered: true,
+      error: errorOf('quorum'),
+      paths: ['quorum_percent', 'quorum_of', 'thresholds.quorum_percent', pathOf(isQuorum)],
+      fields: <QuorumFields {...fields} />,
+      removed: withoutQuorum(question),
+    },
+    {
+      key: 'ties',
+      name: t('names.ties'),
+      sentence: ties.join(' '),
+      paths: ['ties', 'tie_order', 'earlier_stages', 'rules.ties'],
+      fields: <TieFields {...fields} />,
+      removed: rules.ties?.length ? { rules: { ...rules, ties: undefined } } : undefined,
+    },
+  ];
+}

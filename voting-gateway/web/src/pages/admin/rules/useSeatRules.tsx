@@ -1,0 +1,86 @@
+/** The rules that say who gets a seat. */
+import { useTranslations } from 'use-intl';
+import { isPartyList } from 'voting-sdk/ballot/form';
+import type { Limit } from 'voting-sdk/bylaws/types';
+import type { RulesDraft } from '../model';
+import { withoutLimit } from './controls';
+import { hasPeople, isReservation, transfersVotes } from './document';
+import { LimitFields } from './LimitFields';
+import type { ControlProps } from './parts';
+import type { Rule } from './rule';
+import { SubstituteField } from './SeatFields';
+
+/** The ledger's limit. */
+const MAX_LIMITS = 16;
+
+export function useSeatRules(controls: ControlProps): Rule[] {
+  const t = useTranslations('admin.ruleList');
+  const { question } = controls;
+  const { kind, method, rules } = question;
+  const { limits = [], substitutes } = rules;
+  const electsPeople = kind !== 'formalMotion' && kind !== 'motion' && (!isPartyList(method) || hasPeople(question));
+  const changed = (changes: RulesDraft) => ({ rules: { ...rules, ...changes } });
+
+  const wordsOf = (limit: Limit, name: string): string => {
+    const label = limit.label.trim();
+    const value = limit.value?.trim();
+    const who = value ? t('limit.value', { label, value }) : t('limit.each', { label });
+    const words = [];
+    if (limit.at_least) words.push(t('limit.least', { count: limit.at_least, who }));
+    if (limit.at_most !== undefined) words.push(t('limit.most', { count: limit.at_most, who }));
+    if (label === '' || words.length === 0) return t('unfinished', { name });
+    if (transfersVotes(method) && rules.stv_limits) words.push(t(`limit.${rules.stv_limits}`));
+    return words.join(' ');
+  };
+  const lineOf = (limit: Limit, at: number): Rule => {
+    const name = t(isReservation(limit) ? 'reserved.numbered' : 'limit.numbered', { number: at + 1 });
+    return {
+      key: `limit-${at}`,
+      name,
+      sentence: wordsOf(limit, name),
+      paths: [`rules.limits[${at}]`, 'rules.stv_limits'],
+      fields: <LimitFields {...controls} limit={limit} at={at} />,
+      removed: withoutLimit(question, at),
+    };
+  };
+  const offerOf = (key: 'reserved' | 'limit', limit: Limit): Rule => ({
+    key,
+    name: t(`names.${key}`),
+    isOffered: electsPeople && limits.length < MAX_LIMITS,
+    added: changed({ limits: [...limits, limit] }),
+    becomes: `limit-${limits.length}`,
+  });
+
+  return [
+    ...limits.map(lineOf),
+    offerOf('reserved', { label: '', value: '', at_least: 1 }),
+    offerOf('limit', { label: '' }),
+    {
+      key: 'people',
+      name: t('names.people'),
+      sentence: hasPeople(question) ? t('people') : undefined,
+      isOffered: isPartyList(method),
+      paths: ['rules.lists'],
+      added: changed({ lists: {} }),
+      removed: changed({ lists: undefined }),
+    },
+    {
+      key: 'substitutes',
+      name: t('names.substitutes'),
+      sentence: substitutes ? t('substitutes', { count: substitutes }) : undefined,
+      isOffered: electsPeople,
+      paths: ['rules.substitutes'],
+      fields: <SubstituteField {...controls} />,
+      removed: changed({ substitutes: undefined }),
+    },
+    {
+      key: 'oneOffice',
+      name: t('names.oneOffice'),
+      sentence: rules.one_office ? t('oneOffice') : undefined,
+      isOffered: electsPeople,
+      paths: ['rules.one_office'],
+      added: changed({ one_office: true }),
+      removed: changed({ one_office: undefined }),
+    },
+  ];
+}
