@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openWindow, PEOPLE, startApp, startSession, voted } from './harness.mjs';
+import { castVote, openRule, openWindow, PEOPLE, startApp, startSession, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const BOARD = { method: 'approval', seats: 2, limits: [{ label: 'employer', at_most: 1 }] };
@@ -70,3 +70,28 @@ test(
     assert.deepEqual(faults, []);
   },
 );
+
+test('a ranking with a reserved seat and “Re-open nominations” fits in two screens', async ({ browser, defer }) => {
+  const app = await startApp();
+  defer(() => app.stop());
+  const office = await officeAt(app.url);
+  const id = await office.draft('Delegates', { secrecy: 'secret', candidates: ['Ada', 'Bob', 'Cyd', 'Dan'] }, []);
+  const { page } = await openWindow(browser, app.url, { viewport: { width: 1280, height: 800 } });
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}/edit?step=questions`);
+  await page.getByLabel('Kind of vote').selectOption('Several seats');
+  await page.getByLabel('What voters do').selectOption('Rank them');
+  await openRule(page, 'Reserved seat');
+  await page.getByLabel('Label', { exact: true }).fill('gender');
+  await page.getByLabel('Reserved for').fill('woman');
+  await page.getByLabel('If a winner breaks a limit').selectOption('move-up');
+  await page.getByLabel('Ada stands for the reserved seat').check();
+  await audit(page, 'a reserved seat');
+  await openRule(page, 'Re-open nominations');
+  await page.locator('.question [aria-busy=false]').waitFor({ state: 'attached' });
+  await page.evaluate(() => window.scrollTo(0, 0));
+  const first = await page.getByLabel('Candidate 1', { exact: true }).boundingBox();
+  const foot = await page.locator('.wizard-foot').boundingBox();
+  const card = await page.locator('.question').boundingBox();
+  assert.ok(first.y + first.height <= foot.y, `the first candidate starts at ${first.y}, and the buttons at ${foot.y}`);
+  assert.ok(card.height <= 1600, `the question is ${card.height} pixels high`);
+});

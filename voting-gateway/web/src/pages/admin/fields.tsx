@@ -7,6 +7,8 @@ interface LabelledProps {
   id?: string;
   label: string;
   hint?: ReactNode;
+  /** The id of a hint that several fields share. */
+  describedBy?: string;
   error?: string;
 }
 
@@ -19,10 +21,10 @@ interface TextAreaProps extends LabelledProps {
 }
 
 /** Returns an input's id, and the attributes that tie it to its hint and its error. */
-function useDescribed({ id: given, hint, error }: Omit<LabelledProps, 'label'>) {
+function useDescribed({ id: given, hint, describedBy: shared, error }: Omit<LabelledProps, 'label'>) {
   const own = useId();
   const id = given ?? own;
-  const describedBy = [hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(' ') || undefined;
+  const describedBy = [shared, hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(' ') || undefined;
   return { id, 'aria-describedby': describedBy, 'aria-invalid': error ? true : undefined };
 }
 

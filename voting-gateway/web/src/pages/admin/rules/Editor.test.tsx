@@ -209,7 +209,7 @@ it('edits one document with all its controls', async () => {
 
 it('names every slip at its field, in the organiser’s language', async () => {
   await show({ rules: { limits: [{ label: 'employer', at_most: 1, at_least: 2 }] } }, 'de');
-  await pressNamed('Ändern Begrenzung 1');
+  await pressNamed('Ändern Grenze 1');
   expect((await screen.findByLabelText('Mindestzahl an Sitzen')).getAttribute('aria-invalid')).toBe('true');
   await press('Regel hinzufügen');
   await press('Quorum');
@@ -387,7 +387,7 @@ it('asks who stands for a reserved seat, says that this is public, and forgets i
   await set('Reserved for', 'woman');
   fireEvent.click(await screen.findByLabelText('Ada stands for the reserved seat (woman)'));
   await sends({ limits: [{ label: 'gender', value: 'woman', at_least: 1 }], candidates: [{ name: 'Ada', gender: 'woman' }] });
-  screen.getByText(/is public\. Once saved, it stays in the draft’s history/);
+  screen.getByText(/are public\. Once saved, they stay in the draft’s history/);
   await pressNamed('Remove Reserved seat 1');
   await sends(undefined);
 });

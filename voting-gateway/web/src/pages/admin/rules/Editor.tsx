@@ -4,7 +4,6 @@ import { useTranslations } from 'use-intl';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
 import { FieldError } from '../../../ui/Field';
-import { hasRules } from '../draft';
 import { contestField, focusField } from '../fieldPath';
 import { Fold } from '../fields';
 import type { WantedField } from '../useOpenQuestion';
@@ -94,7 +93,7 @@ export default function Editor(props: EditorProps): ReactNode {
         ))}
         {hasFurther && <li>{t('further')}</li>}
       </ul>
-      {hasRules(question) && <Troubles question={question} isEditing={lines.some((rule) => rule.key === open && rule.fields)} />}
+      <Troubles question={question} isEditing={lines.some((rule) => rule.key === open && rule.fields)} />
       <div>
         <Button id={`${id}-add`} aria-expanded={isAdding} onClick={() => setIsAdding(!isAdding)}>
           {t('add')}
@@ -103,7 +102,7 @@ export default function Editor(props: EditorProps): ReactNode {
       {isAdding && (
         <fieldset className="row" aria-labelledby={`${id}-add`}>
           {offers.map((rule) => (
-            <Button key={rule.key} variant="quiet" onClick={rule.onGo ?? (() => add(rule))}>
+            <Button key={rule.key} onClick={rule.onGo ?? (() => add(rule))}>
               {rule.name}
             </Button>
           ))}
@@ -139,16 +138,18 @@ function RuleLine({ id, rule, isOpen, onOpen, onClose, onRemove }: RuleLineProps
     <li id={id} className="stack-tight">
       <div className="row rule-line">
         <p className="check-words">{isOpen ? <strong>{rule.name}</strong> : (rule.sentence ?? rule.name)}</p>
-        {(rule.fields || rule.onGo) && (
-          <Button variant="quiet" aria-expanded={rule.onGo ? undefined : isOpen} onClick={isOpen ? onClose : onOpen}>
-            {t(isOpen ? 'done' : 'change')} {name}
-          </Button>
-        )}
-        {rule.removed && (
-          <Button variant="quiet" onClick={onRemove}>
-            {t('remove')} {name}
-          </Button>
-        )}
+        <div>
+          {(rule.fields || rule.onGo) && (
+            <Button variant="quiet" aria-expanded={rule.onGo ? undefined : isOpen} onClick={isOpen ? onClose : onOpen}>
+              {t(isOpen ? 'done' : 'change')} {name}
+            </Button>
+          )}
+          {rule.removed && (
+            <Button variant="quiet" onClick={onRemove}>
+              {t('remove')} {name}
+            </Button>
+          )}
+        </div>
       </div>
       {isOpen && (
         <div id={`${id}.fields`} className="stack">

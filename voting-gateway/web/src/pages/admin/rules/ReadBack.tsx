@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { Notice } from '../../../ui/Notice';
 import { ProblemNotice } from '../../../ui/problems';
+import { hasRules } from '../draft';
 import type { QuestionDraft } from '../model';
 import { Objection } from '../Objection';
 import { fileOf } from './file';
@@ -15,8 +16,8 @@ import { useSlipText } from './useSlipText';
 /** The statuses with which the gateway refuses what it was sent. */
 const REFUSALS = [400, 422];
 
-export const useReadingOf = (question: QuestionDraft): LiveReading =>
-  useReading({ document: fileOf(question), contest: contestFor(question) });
+export const useReadingOf = (question: QuestionDraft, isNeeded = true): LiveReading =>
+  useReading({ document: fileOf(question), contest: contestFor(question) }, isNeeded);
 
 function Flaw({ reason }: { reason: string }): ReactNode {
   const t = useTranslations('ownRules');
@@ -94,8 +95,9 @@ function SentencesOrSlips({ question, ...live }: SentencesProps & { question: Qu
 
 /** Says what is wrong with the rules. While a rule is being changed, its fields name the slips. */
 export function Troubles({ question, isEditing }: { question: QuestionDraft; isEditing: boolean }): ReactNode {
-  const live = useReadingOf(question);
-  if (isEditing && slipsOf(question).length > 0) return null;
+  const isNeeded = hasRules(question);
+  const live = useReadingOf(question, isNeeded);
+  if (!isNeeded || (isEditing && slipsOf(question).length > 0)) return null;
   return <SentencesOrSlips question={question} {...live} only="troubles" />;
 }
 

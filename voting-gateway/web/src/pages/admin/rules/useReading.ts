@@ -27,12 +27,14 @@ export interface LiveReading {
 }
 
 /** Has the gateway read rules back whenever they stop changing. An answer is kept under its request, so a late one is never shown. */
-export function useReading(request: Omit<ReadingRequest, 'language'>): LiveReading {
-  const wanted = JSON.stringify({ ...request, language: useLocale() });
+export function useReading(request: Omit<ReadingRequest, 'language'>, isNeeded = true): LiveReading {
+  const language = useLocale();
+  const wanted = isNeeded ? JSON.stringify({ ...request, language }) : '';
   const asked = useDebounced(wanted);
   const { data, error, isPlaceholderData, isPending, refetch } = useQuery({
     queryKey: ['rules', 'reading', asked],
     queryFn: ({ signal }) => readRules(JSON.parse(asked), signal),
+    enabled: asked !== '',
     placeholderData: keepPreviousData,
     staleTime: Number.POSITIVE_INFINITY,
   });

@@ -90,9 +90,6 @@ export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, fi
   return (
     <fieldset id={id} className="stack-tight" aria-describedby={`${id}-hint${error ? ` ${id}-error` : ''}`} ref={root}>
       <legend className="field-legend">{words('title')}</legend>
-      <p id={`${id}-hint`} className="field-hint">
-        {t('namesHint')}
-      </p>
       <ol className="option-lines">
         {options.map((option, place) => (
           <OptionLine
@@ -111,7 +108,9 @@ export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, fi
           />
         ))}
       </ol>
-      {fieldsHint && <p className="field-hint">{fieldsHint}</p>}
+      <p id={`${id}-hint`} className="field-hint">
+        {t('namesHint')} {fieldsHint}
+      </p>
       {error && <FieldError id={`${id}-error`} text={error} />}
       <div className="row">
         <Button data-focus="add" onClick={() => addAfter(options.length - (options.at(-1)?.isReopen ? 2 : 1))}>

@@ -100,10 +100,7 @@ export function QuestionCard({
           autoComplete="off"
           onChange={(event) => onChange({ title: event.target.value })}
         />
-        <div className="pairs">
-          <KindField {...fields} />
-          <WayFields {...fields} />
-        </div>
+        <KindFields {...fields} />
       </div>
       {isMotion ? (
         !question.isNominated && <TextFields {...fields} onUpdate={onUpdate} />
@@ -135,8 +132,9 @@ export function QuestionCard({
 
 const COMMON_KINDS: readonly Kind[] = KINDS.filter((kind) => kind !== 'lists');
 
-/** Selects a common kind of vote or, after one more press, any preset or count method. */
-function KindField({ question, place, onChange }: QuestionFieldsProps) {
+/** Selects a common kind of vote or, after one more press, any preset or count method. One line holds it with its numbers. */
+function KindFields(fields: QuestionFieldsProps) {
+  const { question, place, onChange } = fields;
   const t = useTranslations('admin.questions');
   const titleOf = useMethodTitle(TITLES);
   const hintOf = useMethodHint();
@@ -151,6 +149,8 @@ function KindField({ question, place, onChange }: QuestionFieldsProps) {
     setHasAll(true);
     focusField(id, 'nearest');
   };
+  let hint = kind ? t(`kinds.${kind}.hint`) : hintOf(method);
+  if ((kind === 'post' || kind === 'seats') && method !== 'plurality') hint = t(`choosingHint.${kind}`);
   const methods = [...METHODS, ...FURTHER_METHODS].map((value) => ({ value, label: titleOf(value) }));
   const choose = (chosen: Kind | Method | Further): void => {
     const known = KINDS.find((one) => one === chosen);
@@ -158,20 +158,26 @@ function KindField({ question, place, onChange }: QuestionFieldsProps) {
   };
   return (
     <div>
-      <SelectField<Kind | Method | Further>
-        id={id}
-        label={t('kind')}
-        hint={kind ? t(`kinds.${kind}.hint`) : hintOf(method)}
-        value={kind ?? method}
-        options={(hasAll ? KINDS : COMMON_KINDS).map((value) => ({ value, label: t(`kinds.${value}.name`) }))}
-        more={hasAll ? { label: t('otherWays'), options: methods } : []}
-        onChange={choose}
-      />
-      {!hasAll && (
-        <button type="button" className="link-button small" onClick={offerAll}>
-          {t('moreKinds')}
-        </button>
-      )}
+      <div className="row">
+        <SelectField<Kind | Method | Further>
+          id={id}
+          label={t('kind')}
+          describedBy={`${id}-hint`}
+          value={kind ?? method}
+          options={(hasAll ? KINDS : COMMON_KINDS).map((value) => ({ value, label: t(`kinds.${value}.name`) }))}
+          more={hasAll ? { label: t('otherWays'), options: methods } : []}
+          onChange={choose}
+        />
+        <WayFields {...fields} describedBy={`${id}-hint`} />
+      </div>
+      <p className="field-hint">
+        <span id={`${id}-hint`}>{hint}</span>{' '}
+        {!hasAll && (
+          <button type="button" className="link-button" onClick={offerAll}>
+            {t('moreKinds')}
+          </button>
+        )}
+      </p>
     </div>
   );
 }

@@ -9,7 +9,7 @@ import { MAX_SEATS, supportedRules } from '../methods';
 import type { QuestionFieldsProps } from './questionFields';
 
 /** The seats, marking or ranking, and the highest score. */
-export function WayFields({ question, place, errorOf, onChange }: QuestionFieldsProps) {
+export function WayFields({ question, place, errorOf, describedBy, onChange }: QuestionFieldsProps & { describedBy: string }) {
   const t = useTranslations('admin.questions');
   const { kind, method } = question;
   const takes = supportedRules(method);
@@ -31,7 +31,7 @@ export function WayFields({ question, place, errorOf, onChange }: QuestionFields
       {isForPeople && (
         <SelectField
           label={t('choosing')}
-          hint={method === 'plurality' ? undefined : t(`choosingHint.${kind}`)}
+          describedBy={describedBy}
           value={method === 'plurality' ? 'mark' : 'rank'}
           options={[
             { value: 'mark', label: t(kind === 'post' ? 'choosingBy.markOne' : 'choosingBy.mark') },
