@@ -111,7 +111,9 @@ const press = (name: string, where = document.body): Promise<void> =>
 /** Presses a button whose name has a hidden part. */
 const pressNamed = (name: string): Promise<void> =>
   waitFor(() => {
-    fireEvent.click([...document.querySelectorAll('button')].find((button) => button.textContent === name) ?? expect.unreachable(name));
+    fireEvent.click(
+      [...document.querySelectorAll('button')].find((button) => button.textContent === name) ?? expect.unreachable(name),
+    );
   });
 async function add(rule: string): Promise<void> {
   await press('Add a rule');

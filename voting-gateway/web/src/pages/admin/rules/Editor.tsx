@@ -29,7 +29,9 @@ export default function Editor(props: EditorProps): ReactNode {
   const rules = [...useCountRules(props, controls), ...useSeatRules(controls), ...useBallotRules(props, controls)];
   const [open, setOpen] = useState<string>();
   const [isAdding, setIsAdding] = useState(false);
-  const lines = rules.filter((rule) => rule.sentence !== undefined || rule.error !== undefined || (rule.key === open && rule.fields));
+  const lines = rules.filter(
+    (rule) => rule.sentence !== undefined || rule.error !== undefined || (rule.key === open && rule.fields),
+  );
   const offers = rules.filter((rule) => rule.isOffered && !lines.includes(rule));
   const hasFurther = hasFurtherRules(question);
 

@@ -27,7 +27,13 @@ interface LabelsProps {
 
 export default function Labels({ option, name, labels, expected, reserved, isList, onChange }: LabelsProps): ReactNode {
   return isList ? (
-    <People list={name} people={option.people ?? []} labels={labels} reserved={reserved} onChange={(people) => onChange({ people })} />
+    <People
+      list={name}
+      people={option.people ?? []}
+      labels={labels}
+      reserved={reserved}
+      onChange={(people) => onChange({ people })}
+    />
   ) : (
     <Values
       name={name}

@@ -55,7 +55,9 @@ export function reservedSeats({ method, rules }: Ruled): { label: string; value:
   const seats = (rules.limits ?? []).filter((limit) => isReservation(limit) && limit.value?.trim());
   const others = rules.limits?.filter((limit) => !seats.includes(limit));
   const needed = labelNames({ method, rules: { ...rules, limits: others }, options: [] });
-  return seats.map(({ label, value = '' }) => ({ label: label.trim(), value: value.trim() })).filter(({ label }) => !needed.includes(label));
+  return seats
+    .map(({ label, value = '' }) => ({ label: label.trim(), value: value.trim() }))
+    .filter(({ label }) => !needed.includes(label));
 }
 
 /** Gives options other names, wherever the rules mention them. */

@@ -7,7 +7,17 @@ import { optionsOf, tiesOf } from '../draft';
 import { supportedRules } from '../methods';
 import type { QuestionDraft } from '../model';
 import { type Comparison, readBar } from './bars';
-import { barOf, firstSteps, isQuorum, isThreshold, LAST_STEPS, type LastStep, partsOf, withCondition, withLastStep } from './controls';
+import {
+  barOf,
+  firstSteps,
+  isQuorum,
+  isThreshold,
+  LAST_STEPS,
+  type LastStep,
+  partsOf,
+  withCondition,
+  withLastStep,
+} from './controls';
 import { documentOf, isMoreYesThanNo } from './document';
 import { withoutRules } from './file';
 

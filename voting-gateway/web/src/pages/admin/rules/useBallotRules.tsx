@@ -88,7 +88,13 @@ export function useBallotRules({ onAudience, ...fields }: EditorProps, controls:
       isOffered: takesUnranked,
       paths: ['unranked'],
       fields: takesUnranked && (
-        <SettingFields method={method} only="unranked" onPaper={false} settings={settings} onChange={(next) => onChange({ settings: next })} />
+        <SettingFields
+          method={method}
+          only="unranked"
+          onPaper={false}
+          settings={settings}
+          onChange={(next) => onChange({ settings: next })}
+        />
       ),
       removed: { settings: { ...settings, unranked: undefined } },
     },
