@@ -543,7 +543,7 @@ it('the checklist warns of a label that a nominee never saw', async () => {
   await api('POST', route(id, '/close'), { early: true });
   await signIn('admin');
   await visit(`/app/admin/${id}/edit?step=questions`);
-  await fill('gender of Alice Archer', 'woman');
+  await tick('Alice Archer stands for the reserved seat (woman)');
   await toStep('Checklist');
   await sees(/Alice Archer was not asked about the label “gender=woman”/);
 });
