@@ -904,6 +904,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/announcement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Check a draft before announcing it
+         * @description For those who run the election. Changes nothing. Makes the checks of publishing, and gives the first `refusal`, if any. Also
+         *     names the labels that only earlier versions of the draft have, and that its bundle would publish. Fails with `wrong_phase`
+         *     once the election is announced.
+         */
+        get: operations["checkAnnouncement"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/attendance": {
         parameters: {
             query?: never;
@@ -940,6 +962,28 @@ export interface paths {
          *     are those on its meeting's roll.
          */
         get: operations["listAudiences"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/ballot-file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the ballots as a file
+         * @description For those who may have the bundle, once the result is published. Returns the ballots that count in one question, and its rules,
+         *     for `voting count`. Of secret ballots, only mixed rankings can be had. A question with paper ballots is refused, unless the
+         *     tellers have entered them as rankings. So is one in which a ballot strikes out a whole list.
+         */
+        get: operations["getBallotFile"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2407,23 +2451,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/elections/{id}/announcement": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** Check a draft before announcing it */
-        get: operations["checkAnnouncement"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/elections/{id}/publish": {
         parameters: {
             query?: never;
@@ -2870,38 +2897,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/elections/{id}/vacancies": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: operations["listVacancies"];
-        put?: never;
-        post: operations["fillVacancy"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/elections/{id}/ballot-file": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: operations["getBallotFile"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/elections/{id}/template": {
         parameters: {
             query?: never;
@@ -3050,6 +3045,34 @@ export interface paths {
          */
         put: operations["setTrusteeMail"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/vacancies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the posts and their vacant seats
+         * @description For those who run the election or meeting. Lists who holds each post after all run-offs and casting votes, including posts
+         *     that needed no vote. It is empty until the result is published, or the meeting is over. Seats that go to lists, and posts that
+         *     await a further round, are left out. A run-off answers for its first round, and a vote for its meeting.
+         */
+        get: operations["listVacancies"];
+        put?: never;
+        /**
+         * Fill a vacancy
+         * @description For those who run the election or meeting. Creates the draft of an election for a post's vacant seats, and for those of the
+         *     winners who have `resigned`. It has no candidates yet, is opened by hand, and has the same team, voters and level of secrecy.
+         *     Those who stay count towards the limits, and the open seats keep their names. Only this response has the `differences`.
+         */
+        post: operations["fillVacancy"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5459,6 +5482,52 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/polls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Start a quick vote
+         * @description For organisers and administrators. Creates a secret election with one question, for members only, and fills its roll,
+         *     publishes it and opens it. It stays open until it is closed. The server's partner guards it, if there is one; a server with
+         *     trustees of its own refuses it. `GET /elections/{id}/links` has the links. A program token needs the scopes `drafts`,
+         *     `rolls` and `run`, and `mail` to invite.
+         *
+         *     If it fails before the election is published, the draft is deleted. A repetition with the same `Idempotency-Key` takes the
+         *     remaining steps.
+         */
+        post: operations["startPoll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/polls/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Preview the voters of a quick vote
+         * @description For organisers and administrators. Refuses a list with invalid lines, as starting would. Changes nothing.
+         */
+        post: operations["previewPoll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/practice": {
         parameters: {
             query?: never;
@@ -5810,19 +5879,6 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        AnnouncementRefusal: {
-            code: string;
-            detail: string;
-            field?: string;
-        };
-        AnnouncementCheck: {
-            refusal?: components["schemas"]["AnnouncementRefusal"];
-            earlier_labels: components["schemas"]["EarlierLabel"][];
-        };
-        EarlierLabel: {
-            label: string;
-            names: string[];
-        };
         /**
          * AccessCodeModel
          * @description The access code of a voting link.
@@ -6119,6 +6175,31 @@ export interface components {
             seats: number;
         };
         /**
+         * AnnouncementCheck
+         * @description What announcing a draft would do now.
+         */
+        AnnouncementCheck: {
+            /**
+             * @description The candidates' labels that only earlier versions of the draft have. Those versions are in the election's bundle, so announcing
+             *     it publishes these labels too. A copy of the draft has no earlier versions.
+             */
+            earlier_labels: components["schemas"]["EarlierLabel"][];
+            /** @description The first reason for which announcing would be refused. Omitted if there is none. */
+            refusal?: components["schemas"]["AnnouncementRefusal"];
+        };
+        /**
+         * AnnouncementRefusal
+         * @description The error that announcing a draft would give.
+         */
+        AnnouncementRefusal: {
+            /** @description The error's code, such as `empty_roll`. */
+            code: string;
+            /** @description An explanation for people. */
+            detail: string;
+            /** @description The part of the draft that is at fault, such as `contests[0].title`. Omitted if the error names none. */
+            field?: string;
+        };
+        /**
          * @description What a tie for exclusion is really about.
          * @enum {string}
          */
@@ -6331,6 +6412,20 @@ export interface components {
             replaced_by_paper?: boolean;
             /** @description Present if the ballot does not count, because its voter has been struck from the roll. */
             struck?: boolean;
+        };
+        /**
+         * BallotExport
+         * @description The ballots of one question and its rules, as files for `voting count`.
+         */
+        BallotExport: {
+            /** @description The text of the file of ballots. Names are those that the ballots had, without corrections. */
+            ballots: string;
+            /** @description Its format: `blt`, or `csv` where BLT cannot hold the ballots. */
+            format: string;
+            /** @description The text of the rules file, in TOML. */
+            rules: string;
+            /** @description Those who have withdrawn, if the file cannot mark them. A count must be told of them, or it may elect one. */
+            withdrawn: string[];
         };
         /**
          * @description What has become of a recorded ballot. Only `counts` is good news, so treat a word that you do not know like the others.
@@ -7805,6 +7900,16 @@ export interface components {
             rounds: components["schemas"]["RoundModel"][];
         };
         /**
+         * EarlierLabel
+         * @description A label that some candidates had in an earlier version of a draft, and have lost since, or now have with another value.
+         */
+        EarlierLabel: {
+            /** @description The label's name, such as `born`. */
+            label: string;
+            /** @description The candidates, as they were named then. */
+            names: string[];
+        };
+        /**
          * @description Whether earlier stages of a count break a tie.
          * @enum {string}
          */
@@ -7864,6 +7969,11 @@ export interface components {
              *     see this field, between count and publication.
              */
             discloses?: components["schemas"]["DisclosureModel"];
+            /**
+             * @description In the response to creating or replacing a draft: the request's labels that were left out because no rule needs them, such
+             *     as `born` or `gender=man`.
+             */
+            dropped_labels?: string[];
             /** @description Present if the caller does not run the election, but helps with this one duty. */
             duty?: components["schemas"]["HelperDuty"];
             /**
@@ -8038,7 +8148,6 @@ export interface components {
          * @description An election in a list.
          */
         ElectionListItem: {
-            erased?: boolean;
             /** @description Description. */
             description: string;
             /** @description Present if the caller does not run the election, but helps with this one duty. */
@@ -8050,6 +8159,8 @@ export interface components {
              * @description When voting closes.
              */
             end_date: string;
+            /** @description Present if the caller runs the election, and its personal data has been erased. Its roll cannot be copied then. */
+            erased?: boolean;
             /** @description Whether the caller has voted. */
             hasVoted: boolean;
             /** @description Id. */
@@ -8203,11 +8314,6 @@ export interface components {
          * ElectionTemplate
          * @description The texts and the questions that a copy of an election starts with. Its other settings are the election's own.
          */
-        Vacancies: { posts: components["schemas"]["PostHolders"][] };
-        PostHolders: { key: string; title: string; vacant: number; holders: string[]; substitutes: string[] };
-        NewVacancyElection: { post: string; resigned?: string[] };
-        VacancyElection: { id: string; differences: components["schemas"]["VoteDifference"][] };
-        BallotExport: { ballots: string; format: string; rules: string; withdrawn: string[] };
         ElectionTemplate: {
             /** @description Who is in the audiences and groups that the questions name. One is missing if the server no longer knows. */
             audiences: components["schemas"]["NewAudience"][];
@@ -11903,10 +12009,10 @@ export interface components {
             post?: number;
             /** @description For the office: the label of the member who proposed it on paper. It is empty if nobody did, as with a committee's candidate. */
             proposer?: string;
+            /** @description For somebody who proposes themselves: those of the post's `reserved_for` that they stand for, and agree to have published. */
+            stands_for?: string[];
             /** @description The motion's wording, or the statement of somebody who proposes themselves. */
             text?: string;
-            /** @description The reserved seats that they stand for. */
-            stands_for?: string[];
         };
         /**
          * NewPairing
@@ -11949,6 +12055,23 @@ export interface components {
             name?: string;
             /** @description The person's roles, at least one. */
             roles: components["schemas"]["Role"][];
+        };
+        /**
+         * NewPoll
+         * @description A quick vote to start.
+         */
+        NewPoll: {
+            /**
+             * @description The answers, of which each voter chooses one. A tie decides nothing. Answers such as Yes and No make a motion, which needs a
+             *     simple majority.
+             */
+            answers: string[];
+            /** @description Whether to mail the voters their links. Default: false. */
+            invite?: boolean;
+            /** @description The question, which is also the election's title. */
+            question: string;
+            /** @description Who votes. */
+            voters: components["schemas"]["PollVoters"];
         };
         /**
          * NewPractice
@@ -12137,6 +12260,19 @@ export interface components {
             name: string;
         };
         /**
+         * NewVacancyElection
+         * @description Asks for a new election for the vacant seats of a post.
+         */
+        NewVacancyElection: {
+            /** @description The post's `key`. */
+            post: string;
+            /**
+             * @description Those of its `holders` who have left. Their seats are filled too.
+             * @default []
+             */
+            resigned: string[];
+        };
+        /**
          * NewVisibility
          * @description A choice of who may see an election.
          */
@@ -12264,9 +12400,11 @@ export interface components {
             reason?: string;
             /**
              * Format: uint32
-             * @description It rises whenever the name, the text or the photo changes.
+             * @description It rises whenever the name, the text, the photo or `stands_for` changes.
              */
             revision: number;
+            /** @description The reserved seats that the nominee stands for. These labels go on the ballot with their name. */
+            stands_for?: string[];
             /** @description How far it has come. */
             status: components["schemas"]["NominationStatus"];
             /**
@@ -12278,8 +12416,6 @@ export interface components {
             supporters?: components["schemas"]["NominationParty"][];
             /** @description The candidate's statement, or the motion's wording. It may be empty. */
             text: string;
-            /** @description The reserved seats that the nominee stands for. */
-            stands_for?: string[];
         };
         /**
          * NominationCall
@@ -12460,12 +12596,16 @@ export interface components {
             at?: string;
             /** @description For the office: the address of a nominee who is no member. */
             email?: string;
+            /** @description For the office, in the list: their groups in the member list as it is now. Omitted if they are in none. */
+            groups?: components["schemas"]["MemberGroup"][];
             /** @description For the office: a member's label on the roll. */
             label?: string;
             /** @description Their name. It may be empty. */
             name: string;
             /** @description Whether the office recorded it for them. */
             on_paper: boolean;
+            /** @description For the office, in the list: the name of the group that votes on the post, if they are not in it. This is only a warning. */
+            outside?: string;
             /** @description Why a supporter does not count. */
             uncounted?: components["schemas"]["SupportObstacle"];
         };
@@ -12483,6 +12623,8 @@ export interface components {
             number: number;
             /** @description What closing did with it. The office also sees, until then, what closing now would do. */
             outcome?: components["schemas"]["PostOutcome"];
+            /** @description The labels for which it reserves seats, such as `gender=woman`. Ask each nominee whether they stand for those. */
+            reserved_for?: string[];
             /**
              * Format: uint16
              * @description The number of seats.
@@ -12492,8 +12634,6 @@ export interface components {
             title: string;
             /** @description In a meeting, the id of the vote. */
             vote?: string;
-            /** @description The labels for which it reserves seats. */
-            reserved_for?: string[];
         };
         /**
          * NominationRecord
@@ -12604,7 +12744,10 @@ export interface components {
             accepted: boolean;
             /** @description For the office: the answer came on paper. */
             on_paper?: boolean;
-            /** @description The reserved seats that they stand for. */
+            /**
+             * @description Those of the post's `reserved_for` that they stand for, and agree to have published. If omitted, their earlier choice stays.
+             *     They can change it by accepting again, until they are admitted.
+             */
             stands_for?: string[];
         };
         /**
@@ -13730,6 +13873,40 @@ export interface components {
          */
         PlainVerdict: "pending" | "carried" | "rejected" | "elected" | "answered" | "vacant" | "no-quorum" | "no-majority" | "tied" | "no-votes" | "withheld" | "nobody-qualified";
         /**
+         * PollPreview
+         * @description What to know about the voters of a quick vote before it starts.
+         */
+        PollPreview: {
+            /**
+             * Format: uint64
+             * @description How many of them an invitation would be mailed to. It is 0 if the server cannot send mail.
+             */
+            by_mail: number;
+            /** @description Whether they are so few that the result gives away their votes. */
+            is_too_small: boolean;
+            /** @description Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused. */
+            needs_trustees: boolean;
+            /** @description What was left out of the list or may be wrong with it, in English. */
+            notes: string[];
+            /** @description A list with one person on each line, as a table that an import reads. */
+            table?: string;
+            /**
+             * Format: uint64
+             * @description The number of voters.
+             */
+            voters: number;
+        };
+        /**
+         * PollVoters
+         * @description The voters of a quick vote. Give either `members` or `list`.
+         */
+        PollVoters: {
+            /** @description A file in Base64: text with one name or email address on each line, or any list that an import reads. */
+            list?: string;
+            /** @description Whether they are everybody on the member list. */
+            members?: boolean;
+        };
+        /**
          * PongFrame
          * @description The answer to `ping`.
          */
@@ -13739,6 +13916,25 @@ export interface components {
              * @enum {integer}
              */
             v: 1;
+        };
+        /**
+         * PostHolders
+         * @description Who holds a post after all its rounds.
+         */
+        PostHolders: {
+            /** @description The winners. The server does not record resignations. */
+            holders: string[];
+            /** @description Identifies the post in a request. */
+            key: string;
+            /** @description The substitutes, in order, if the post's rules name any. */
+            substitutes: string[];
+            /** @description The post. */
+            title: string;
+            /**
+             * Format: uint16
+             * @description The seats that nobody has won.
+             */
+            vacant: number;
         };
         /**
          * @description What closing nominations does with a post.
@@ -14025,6 +14221,8 @@ export interface components {
              * @description The seats that nobody holds.
              */
             open_seats: number;
+            /** @description Present if ballots decided a poll, whose outcome reads "Most votes: Pizza". */
+            poll?: boolean;
             /** @description How it came about, the oldest round first. */
             rounds: components["schemas"]["OutcomeRound"][];
             /**
@@ -14466,6 +14664,8 @@ export interface components {
             other_result?: components["schemas"]["OtherResultAccount"];
             /** @description The part of the figures that rests on the tellers' word. Omitted if there is none. */
             paper?: components["schemas"]["PaperShare"];
+            /** @description Present if the question is a poll, whose result reads "Most votes: Pizza". A tie between its answers decides nothing. */
+            poll?: boolean;
             /**
              * @description The turnout that the contest needs. Omitted if it needs none, and until the result is final. Other conditions are only in
              *     `findings`, and if one of those is missed, this is omitted too.
@@ -14869,12 +15069,12 @@ export interface components {
             problem?: components["schemas"]["RulesProblem"];
             /** @description The rules in sentences. */
             sentences: string[];
-            /** @description The same as a rules file, in TOML. */
-            text: string;
-            /** @description The columns that were left out. */
-            unused_columns?: string[];
             /** @description What else that table has that was not read, such as a second sheet, in English sentences. */
             table_notes?: string[];
+            /** @description The same as a rules file, in TOML. */
+            text: string;
+            /** @description The columns of the table of `labels` that were left out, because no rule uses them. */
+            unused_columns?: string[];
         };
         /**
          * RulesToRead
@@ -15565,6 +15765,24 @@ export interface components {
             can_instruct?: boolean;
             /** @description The id of the vote or election. */
             id: string;
+        };
+        /**
+         * StartedPoll
+         * @description A quick vote that has started.
+         */
+        StartedPoll: {
+            /** @description The id of its election. */
+            election_id: string;
+            /**
+             * Format: uint32
+             * @description The number of the mailing with the invitations, if any are sent.
+             */
+            mailing?: number;
+            /**
+             * Format: uint64
+             * @description The number of voters.
+             */
+            voters: number;
         };
         /**
          * @description A change of a member's attendance or proxy.
@@ -16284,6 +16502,24 @@ export interface components {
             placeholders: string[];
             /** @description The templates, one per language. */
             words: components["schemas"]["MailWords"][];
+        };
+        /**
+         * Vacancies
+         * @description The posts of a finished election or meeting.
+         */
+        Vacancies: {
+            /** @description Each post, even if all its seats are filled. */
+            posts: components["schemas"]["PostHolders"][];
+        };
+        /**
+         * VacancyElection
+         * @description The draft of an election for vacant seats.
+         */
+        VacancyElection: {
+            /** @description How it differs from the earlier vote, and what its organiser has to see to. */
+            differences: components["schemas"]["VoteDifference"][];
+            /** @description The id of the draft. */
+            id: string;
         };
         /**
          * ValueCount
@@ -18978,6 +19214,42 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    checkAnnouncement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["AnnouncementCheck"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     takeAttendanceStep: {
         parameters: {
             query?: never;
@@ -19036,6 +19308,45 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["AudienceList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getBallotFile: {
+        parameters: {
+            query?: {
+                /** @description The index of the question. Default: 0. */
+                contest?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["BallotExport"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -19900,6 +20211,8 @@ export interface operations {
                 reason?: string;
                 /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
+                /** @description Whether the approval also mails their invitations, if the others have had theirs. Default: false. */
+                invite?: boolean;
             };
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
@@ -22260,42 +22573,6 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
-    checkAnnouncement: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description Success. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json; charset=utf-8": components["schemas"]["AnnouncementCheck"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            405: components["responses"]["MethodNotAllowed"];
-            408: components["responses"]["RequestTimeout"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["PayloadTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableEntity"];
-            429: components["responses"]["TooManyRequests"];
-            500: components["responses"]["InternalServerError"];
-            503: components["responses"]["ServiceUnavailable"];
-        };
-    };
     publishElection: {
         parameters: {
             query?: never;
@@ -23307,114 +23584,6 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
-    listVacancies: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description Success. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json; charset=utf-8": components["schemas"]["Vacancies"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            405: components["responses"]["MethodNotAllowed"];
-            408: components["responses"]["RequestTimeout"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["PayloadTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableEntity"];
-            429: components["responses"]["TooManyRequests"];
-            500: components["responses"]["InternalServerError"];
-            503: components["responses"]["ServiceUnavailable"];
-        };
-    };
-    fillVacancy: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody: { content: { "application/json; charset=utf-8": components["schemas"]["NewVacancyElection"] } };
-        responses: {
-            /** @description Success. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json; charset=utf-8": components["schemas"]["VacancyElection"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            405: components["responses"]["MethodNotAllowed"];
-            408: components["responses"]["RequestTimeout"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["PayloadTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableEntity"];
-            429: components["responses"]["TooManyRequests"];
-            500: components["responses"]["InternalServerError"];
-            503: components["responses"]["ServiceUnavailable"];
-        };
-    };
-    getBallotFile: {
-        parameters: {
-            query?: { contest?: number };
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description Success. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json; charset=utf-8": components["schemas"]["BallotExport"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            405: components["responses"]["MethodNotAllowed"];
-            408: components["responses"]["RequestTimeout"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["PayloadTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableEntity"];
-            429: components["responses"]["TooManyRequests"];
-            500: components["responses"]["InternalServerError"];
-            503: components["responses"]["ServiceUnavailable"];
-        };
-    };
     getTemplate: {
         parameters: {
             query?: never;
@@ -23749,6 +23918,96 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["TrusteeMails"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listVacancies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Vacancies"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    fillVacancy: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat at any time: the same key from the same account returns what the first request created, in its current state. With a different body, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: string;
+                /** @description `respond-async` lets a slow request become a job. */
+                Prefer?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewVacancyElection"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["VacancyElection"];
+                };
+            };
+            /** @description The request goes on as a job. Only after `Prefer: respond-async`. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Job"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -29183,6 +29442,85 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    startPoll: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewPoll"];
+            };
+        };
+        responses: {
+            /** @description Voting is open. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["StartedPoll"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    previewPoll: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["PollVoters"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PollPreview"];
+                };
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
