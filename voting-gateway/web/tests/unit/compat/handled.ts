@@ -32,7 +32,7 @@ export const HANDLED: readonly Handled[] = [
   },
   { feature: /BarcodeDetector/, where: /^codeField-/, why: 'asked for first' },
   { feature: /ArrayBuffer\.resize/, where: /^qrReader-/, why: 'the library has a function of this name' },
-  { feature: /Intl\.supportedValuesOf/, where: /^decisions-/, why: 'asked for first' },
+  { feature: /Intl\.supportedValuesOf/, where: /^draft-/, why: 'asked for first' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
   { feature: /Navigator\.wakeLock/, where: /^useWakeLock-/, why: 'asked for first' },
   { feature: /Navigator\.share/, where: /^casting-/, why: 'asked for first' },

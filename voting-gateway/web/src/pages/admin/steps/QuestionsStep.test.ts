@@ -41,6 +41,8 @@ it.each(['en', 'de'] as const)('a method without translations can be chosen, and
   onTestFinished(() => act(() => root.unmount()));
   await act(async () => root.render(createElement(IntlProvider, { locale, messages, onError, timeZone: 'UTC', children: createElement(Wizard) })));
   await act(() => vi.dynamicImportSettled());
+  const more = [...box.querySelectorAll('button')].find((button) => button.textContent === messages.admin.questions.moreKinds);
+  await act(async () => more?.click());
 
   for (const [method, title, hint] of [
     ['novel', 'Novel count', 'A voter ranks options in a new way.'],
