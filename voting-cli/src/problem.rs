@@ -102,6 +102,10 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     ("not_present", NOT_PRESENT),
     ("not_a_candidate", "to drop the whole question, cancel the election or the vote, and hold it again"),
+    (
+        "poll_unfinished",
+        "running this again would start a second vote; `voting elections show ELECTION` says whether this one is open. Continue with `voting elections open`, then `voting voters invite` or `voting voters links`",
+    ),
     ("proxy_ballots", "the member can vote in person, or choose another holder"),
     ("proxy_cap", "choose another holder"),
     (

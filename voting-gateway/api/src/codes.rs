@@ -211,6 +211,7 @@ codes! {
         detail: "this has already been done, and was not done again; the first response is not available";
     MaybeDone = "maybe_done", 409, "the request with this `Idempotency-Key` was interrupted, and is not safe to run again",
         detail: "an earlier attempt was interrupted and may have worked: check that before you try again";
+    PollUnfinished = "poll_unfinished", 409, "a quick vote was published, but opening it or mailing its links failed; `election_id` names it";
     SecrecyUnsaid = "secrecy_unsaid", 422, "the ballots cannot be sealed, and the election does not choose `open`; `detail` says why";
     AuthoritiesOutdated = "authorities_outdated", 409, "the election needs a format that not all authorities understand; `detail` names them";
     TooManyElections = "too_many_elections", 422, "the ledger has reached its limit of elections";

@@ -37,6 +37,8 @@ struct Details {
     body: ProblemBody,
     /// The part of the request that is at fault.
     field: Option<Field>,
+    /// The election that the request has created, although it failed.
+    election: Option<ElectionId>,
     /// The explanation for each language of the server, if it has been translated.
     #[cfg_attr(not(feature = "openapi"), allow(dead_code))]
     translations: BTreeMap<String, String>,
@@ -108,6 +110,15 @@ impl Problem {
     /// Returns the problem for an election that is not in the replica.
     pub fn no_election(id: ElectionId) -> Self {
         Self::new(Code::UnknownElection, format!("there is no election {id}"))
+    }
+
+    /// A quick vote failed when its election could no longer be deleted. The cause's own code would invite a fresh attempt.
+    pub fn poll_unfinished(id: ElectionId, cause: &Self) -> Self {
+        let detail =
+            format!("the vote was set up as election {id}, but opening it or mailing its links failed: {}", cause.detail());
+        let mut problem = Self::new(Code::PollUnfinished, detail);
+        problem.0.election = Some(id);
+        problem
     }
 
     /// Returns the problem for a body of more than `max` bytes.
@@ -184,7 +195,7 @@ impl Problem {
             request_id: REQUEST_ID.try_with(Clone::clone).ok(),
             ..ProblemBody::default()
         };
-        Self(Box::new(Details { body, field: None, translations: BTreeMap::new(), retry_after_seconds: 1 }))
+        Self(Box::new(Details { body, field: None, election: None, translations: BTreeMap::new(), retry_after_seconds: 1 }))
     }
 }
 

@@ -74,8 +74,8 @@ impl PollsApi {
     /// trustees of its own refuses it. `GET /elections/{id}/links` has the links. A program token needs the scopes `drafts`,
     /// `rolls` and `run`, and `mail` to invite.
     ///
-    /// If it fails before the election is published, the draft is deleted. A repetition with the same `Idempotency-Key` takes the
-    /// remaining steps.
+    /// If it fails before the election is published, the draft is deleted. After that, the error is `poll_unfinished`, and its
+    /// `election_id` names the election. A repetition with the same `Idempotency-Key` takes the remaining steps.
     #[oai(path = "/polls", method = "post", operation_id = "startPoll")]
     async fn start(&self, headers: &HeaderMap, body: Json<NewPoll>) -> Result<PollResponse, Problem> {
         let poll = body.0;
@@ -89,19 +89,12 @@ impl PollsApi {
         note_about(&format!("{id}: {} voters", electorate.size()));
         if let Err(problem) = Box::pin(self.announce(headers, id, &electorate)).await {
             self.discard(id).await;
-            return Err(problem);
+            let is_published = self.0.ledgers.chains().election(id).is_some_and(|election| election.was_announced());
+            return Err(if is_published { Problem::poll_unfinished(id, &problem) } else { problem });
         }
-        let (_, election) = self.0.access.require_manager(headers, &id.to_string()).await?;
-        if election.phase() == Phase::Scheduled {
-            Box::pin(self.0.elections.open(&election)).await?;
-        }
-        let mut started = StartedPoll::default();
-        started.election_id = id.to_string();
-        started.voters = self.0.rolls.len(id).await?;
-        if invites && electorate.with_address() > 0 {
-            started.mailing = Some(self.invite(&caller, id).await?);
-            note_about(&format!("{id}: {} voters, invited by mail", started.voters));
-        }
+        let mails = invites && electorate.with_address() > 0;
+        let started =
+            Box::pin(self.open(headers, &caller, id, mails)).await.map_err(|cause| Problem::poll_unfinished(id, &cause))?;
         Ok(PollResponse::Started(Json(started)))
     }
 
@@ -241,6 +234,22 @@ impl PollsApi {
         self.0.elections.publish(&election, None).await?;
         await_backup(&self.0, id).await;
         Ok(())
+    }
+
+    /// Opens the election and mails its links, as far as no earlier attempt has.
+    async fn open(&self, headers: &HeaderMap, caller: &Caller, id: ElectionId, mails: bool) -> Result<StartedPoll, Problem> {
+        let (_, election) = self.0.access.require_manager(headers, &id.to_string()).await?;
+        if election.phase() == Phase::Scheduled {
+            Box::pin(self.0.elections.open(&election)).await?;
+        }
+        let mut started = StartedPoll::default();
+        started.election_id = id.to_string();
+        started.voters = self.0.rolls.len(id).await?;
+        if mails {
+            started.mailing = Some(self.invite(caller, id).await?);
+            note_about(&format!("{id}: {} voters, invited by mail", started.voters));
+        }
+        Ok(started)
     }
 
     /// Deletes the draft of a failed attempt. An election that was published after all stays, for a repetition to open.

@@ -111,6 +111,8 @@ pub fn describe_fields(schema: &mut Value) {
     let limit = "The most that `field` may have: bytes of UTF-8 for a text, items for a list, or else its value.";
     schema["properties"]["field"] = json!({"type": "string", "description": field});
     schema["properties"]["limit"] = json!({"type": "integer", "format": "uint64", "description": limit});
+    let election = "The election that was set up in spite of the error; with `poll_unfinished`.";
+    schema["properties"]["election_id"] = json!({"type": "string", "description": election});
     let translations = "The reason and the advice in whole sentences, for each language of the server, such as `en`; with a decision that the count contradicts.";
     schema["properties"]["translations"] =
         json!({"type": "object", "additionalProperties": {"type": "string"}, "description": translations});

@@ -31,12 +31,15 @@ impl Problem {
 
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
-        let Details { mut body, field, translations, retry_after_seconds } = *self.0;
+        let Details { mut body, field, election, translations, retry_after_seconds } = *self.0;
         // A problem that arose on a blocking thread could not know its request.
         body.request_id = body.request_id.or_else(|| super::REQUEST_ID.try_with(Clone::clone).ok());
         let mut json = body.to_json().unwrap_or_default();
         if let Some(field) = field {
             field.add_to(&mut json);
+        }
+        if let Some(id) = election {
+            json["election_id"] = serde_json::json!(id.to_string());
         }
         if !translations.is_empty() {
             json["translations"] = serde_json::json!(translations);
@@ -106,6 +109,18 @@ mod tests {
                 assert_eq!(response.headers().contains_key(RETRY_AFTER), matches!(status, "429" | "503"), "{name}");
             }
         }
+    }
+
+    #[tokio::test]
+    async fn an_unfinished_poll_names_its_election_and_the_cause() {
+        let id = "ab".repeat(16);
+        let cause = Problem::from(Code::TooManyMailings);
+        let response = Problem::poll_unfinished(id.parse().unwrap(), &cause).into_response();
+        let body: serde_json::Value = serde_json::from_str(&response.into_body().into_string().await.unwrap()).unwrap();
+        assert_eq!(body["code"], "poll_unfinished");
+        assert_eq!(body["election_id"], id.as_str());
+        let detail = body["detail"].as_str().unwrap();
+        assert!(detail.contains(&id) && detail.contains(cause.detail()), "{detail}");
     }
 
     #[tokio::test]

@@ -9,6 +9,7 @@ import {
   field,
   fill,
   find,
+  intercept,
   press,
   sees,
   signIn,
@@ -45,6 +46,20 @@ it('says who gets an email, and then shows only the other links', async () => {
   expect((await find('link', 'Pass on the links yourself')).getAttribute('href')).toMatch(/\/links$/);
   await visit(`${location.pathname}/voters`);
   expect((await find('link', 'Links')).getAttribute('href')).toMatch(/\/links$/);
+});
+
+it('leads to a vote that was set up before a step failed, and starts no other', async () => {
+  await ask('Tea or coffee?', ['Tea', 'Coffee'], 'Ann\nBen\nCem');
+  await sees(/^3 voters/);
+  let id = '';
+  intercept('POST', '/polls', async (request, send) => {
+    id = (await (await send(request)).json()).election_id;
+    return Response.json({ code: 'poll_unfinished', detail: 'mailing failed', election_id: id }, { status: 409 });
+  });
+  await press('Start');
+  const link = await find('link', 'Go to the vote');
+  expect(link.getAttribute('href')).toBe(`/app/admin/${id}`);
+  expect(allByRole('button', 'Start')).toEqual([]);
 });
 
 it('takes the question, the answers and the voters to the editor', async () => {

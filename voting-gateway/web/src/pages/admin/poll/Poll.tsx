@@ -5,9 +5,10 @@ import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';
 import '../../../styles/vote.css';
 import { memberSummaryQuery } from '../../../services/members';
-import { Button } from '../../../ui/Button';
+import { Button, ButtonLink } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { LoadedPage } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { AdminProblem } from '../AdminProblem';
 import { ChoiceField, TextArea } from '../fields';
@@ -45,9 +46,9 @@ function Form({ members }: { members: number }): ReactNode {
 
   const start = useMutation({
     mutationFn: (invite: boolean) => startPoll(question.trim(), answers, voters, invite),
-    onSuccess: ({ election_id: id }) => {
+    onSuccess: ({ id, failure }) => {
       void queries.invalidateQueries({ queryKey: ['elections'] });
-      navigate(`/app/admin/${id}/links`);
+      if (failure === undefined) navigate(`/app/admin/${id}/links`);
     },
   });
 
@@ -89,6 +90,20 @@ function Form({ members }: { members: number }): ReactNode {
     const read = voters !== null && hasVoters ? await queries.fetchQuery(previewQuery(voters)).catch(() => undefined) : undefined;
     navigate('/app/admin/new', carrying({ question, answers, voters: read?.table ?? voters }));
   };
+
+  if (start.data?.failure !== undefined) {
+    return (
+      <Page title={t('title')}>
+        <Notice tone="warning" title={t('unfinished')} urgent>
+          <p>{t('unfinishedBody')}</p>
+          <p lang="en">{start.data.failure}</p>
+          <ButtonLink to={`/app/admin/${start.data.id}`} variant="primary">
+            {t('toVote')}
+          </ButtonLink>
+        </Notice>
+      </Page>
+    );
+  }
 
   return (
     <Page title={t('title')} lead={t('lead')}>

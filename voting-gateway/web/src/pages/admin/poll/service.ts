@@ -22,7 +22,20 @@ export const previewQuery = (voters: Voters) =>
     gcTime: 0,
   });
 
+export interface Started {
+  id: string;
+  /** Why the election, which exists, was not opened or not mailed. */
+  failure?: string;
+}
+
 /** Pressing again after a lost answer starts no second vote. */
-export const startPoll = repeatable(async (headers, question: string, answers: string[], voters: Voters, invite: boolean) =>
-  responseBody(api.POST('/polls', { headers, body: { question, answers, voters: await votersOf(voters), invite } })),
+export const startPoll = repeatable(
+  async (headers, question: string, answers: string[], voters: Voters, invite: boolean): Promise<Started> => {
+    const call = api.POST('/polls', { headers, body: { question, answers, voters: await votersOf(voters), invite } });
+    // `responseBody` reports a request that got no answer.
+    const answer = await call.catch(() => undefined);
+    const problem = answer?.error as { election_id?: string; detail?: string } | undefined;
+    if (problem?.election_id !== undefined) return { id: problem.election_id, failure: problem.detail ?? '' };
+    return { id: (await responseBody(call)).election_id };
+  },
 );
