@@ -63,6 +63,7 @@ async fn a_refusal_leaves_no_election() {
     let heavy = "Email,Weight\na@example.org,900000000\nb@example.org,900000000";
     for (request, code) in [
         (poll(&["Pizza"], "Ann"), "invalid_request"),
+        (poll(&["Yes", "No", "Abstain"], "Ann"), "invalid_request"),
         (poll(&["Pizza", "Pizza"], "Ann"), "invalid_definition"),
         (poll(&["Pizza", "Sushi"], "Ann\nBen\nAnn"), "invalid_voters"),
         (poll(&["Pizza", "Sushi"], "Ann, Ben, Cem"), "invalid_voters"),

@@ -7,6 +7,7 @@ use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{NewContest, NewElection};
 use voting_core::count::Ties;
+use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{CountMethodId, Phase};
 use voting_core::ids::ElectionId;
 
@@ -284,6 +285,12 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
     let title = poll.question.trim().to_owned();
     let answers = poll.answers.iter().map(|answer| answer.trim().to_owned()).collect();
     let usual = default_contest(title.clone(), CountMethodId::Plurality, answers);
+    // The editor only cautions against it, but a quick vote has no draft to correct.
+    if Bylaws::none().cautions(&usual).iter().any(|caution| caution.id() == "caution-abstention") {
+        let detail = "remove the answer for abstaining: it would count like any other, and could win or defeat a majority. \
+                      Voters can always leave their ballot blank";
+        return Err(Problem::new(Code::InvalidRequest, detail));
+    }
     // By default, only answers such as Yes and No fail on a tie.
     let contest = if matches!(usual.thresholds.ties(), Ties::Fail) {
         let mut motion = NewContest::new(title.clone(), CountMethodId::Plurality, &usual.options);
