@@ -1,5 +1,7 @@
 //! Routes for a quick vote: an ordinary election, taken through its steps by one request.
 
+use std::collections::HashSet;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use poem::http::HeaderMap;
@@ -164,7 +166,9 @@ impl PollsApi {
         let (people, notes, table) = match plain {
             Some(PlainList { people, heading, table }) => {
                 let note = heading.map(|(line, text)| format!("line {line}, `{text}`, is taken for a heading"));
-                (people, Vec::from_iter(note), Some(table))
+                let mut notes = Vec::from_iter(note);
+                notes.extend(repeated_names(&people.list));
+                (people, notes, Some(table))
             }
             None => {
                 let (people, _) = read_list(&self.0, VoterList::File(Binary(bytes)), headers, None).await?;
@@ -303,6 +307,18 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
     new.title = title;
     new.contests = Some(vec![contest]);
     Ok(new)
+}
+
+/// Says who may have been typed twice: in other capitals, or with and without an address.
+fn repeated_names(list: &List) -> Vec<String> {
+    let mut seen = HashSet::new();
+    let mut notes = Vec::new();
+    for name in list.voters.iter().filter_map(|voter| voter.name.as_deref()) {
+        if !name.is_empty() && !seen.insert(name.to_lowercase()) && notes.len() < MAX_NOTED_ROWS {
+            notes.push(format!("`{name}` is listed more than once, and each line gets a vote of its own"));
+        }
+    }
+    notes
 }
 
 /// Says which rows of a table are not read as voters, and what may be wrong with the others.
