@@ -713,6 +713,7 @@ async fn the_winner_of_a_run_off_keeps_their_seat_and_counts_towards_a_limit() {
     synod.close(&election).await;
     let second = post(&synod, &format!("{path}/run-off"), json!({"contest": 0, "keep": "all"})).await;
     assert_eq!(names(&second["contests"][0]), ["Cyd", "Dee"]);
+    assert!(posts_of(&synod, &path).await.is_empty(), "the draft of the run-off is for the open seat");
     let run_off = synod.office.election(second["id"].as_str().unwrap().parse().unwrap());
     run_off.open().await.unwrap();
     synod.voter(&run_off, 4).await.cast([Choice::several(["Dee"])]).await.unwrap();

@@ -90,7 +90,9 @@ fn choose<'a>(posts: &'a [PostHolders], args: &Args, election: &Election) -> Res
 
 fn describe(posts: &[PostHolders], election: &Election) -> String {
     if posts.is_empty() {
-        return "There is no post to fill. A vacancy can only follow a published result, or a meeting that is over.".to_owned();
+        return "There is no post to fill. A vacancy can only follow a published result, or a meeting that is over. \
+                If a run-off is set up, finish it or delete its draft first."
+            .to_owned();
     }
     let mut lines = Vec::new();
     for (number, post) in (1_u32..).zip(posts) {

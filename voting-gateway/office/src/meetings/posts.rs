@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use voting_api::OutcomeWait;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -41,9 +42,17 @@ impl Meetings {
             let state = self.ledgers.chains().of(earlier.id()).replica.state();
             return Outline::of(&state, earlier).settled_votes();
         }
-        let contests = (0..=u16::MAX).take(earlier.definition().contests.len());
-        let outcomes: Option<Vec<Settled>> = contests.map(|contest| self.elections.run_offs().settled(earlier, contest)).collect();
-        outcomes.map(|outcomes| (earlier.id(), outcomes)).into_iter().collect()
+        let run_offs = self.elections.run_offs();
+        let mut outcomes = Vec::new();
+        for contest in (0..=u16::MAX).take(earlier.definition().contests.len()) {
+            let Some(mut settled) = run_offs.settled(earlier, contest) else { return Vec::new() };
+            // The public outcome ignores a draft, but a second election would fill the same seats.
+            if run_offs.has_draft(earlier, contest) {
+                settled.outcome.awaits = Some(OutcomeWait::Vote);
+            }
+            outcomes.push(settled);
+        }
+        vec![(earlier.id(), outcomes)]
     }
 }
 

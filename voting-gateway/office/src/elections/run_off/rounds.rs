@@ -169,6 +169,15 @@ impl<'a> RunOffs<'a> {
         settle(&self.ledgers.chains().of(election).replica.state(), &self.up_to(election, contest))
     }
 
+    /// Whether the last round of a question has a run-off that is still a draft.
+    pub(crate) fn has_draft(&self, first: &ElectionState, contest: u16) -> bool {
+        let run_off = match self.after(first, contest).pop() {
+            Some((last, at)) => self.of(last.id(), at),
+            None => self.of(first.id(), contest),
+        };
+        run_off.is_some_and(|run_off| !run_off.was_announced())
+    }
+
     /// Returns what stands on a question of a first round, after all its run-offs.
     pub(crate) fn settled(&self, first: &Arc<ElectionState>, contest: u16) -> Option<Settled> {
         let mut rounds = vec![(Arc::clone(first), contest)];
