@@ -763,6 +763,7 @@ async fn downloaded_ballots_and_rules_elect_the_certified_winners() {
         let export = get(&synod, &format!("/elections/{}/ballot-file", election.id())).await;
         assert_eq!(json!([export["format"], export["withdrawn"]]), json!([format, unmarked]));
         assert_eq!(export["rules"].as_str().unwrap().contains("--withdrawn Cyd"), format == "csv", "{export}");
+        assert!(export["rules"].as_str().unwrap().contains(" --seed "), "a recount must draw the election's lots: {export}");
         assert_eq!(recounted(&export), certified, "{export}");
     }
     synod.gateway.stop().await;

@@ -10,7 +10,7 @@ use tokio::sync::Semaphore;
 use voting_api::counted_ballots;
 use voting_api::full::BallotExport;
 use voting_ballot_files::report::command_as_counted;
-use voting_core::count::Edition;
+use voting_core::count::{Edition, Lot};
 use voting_core::election::Phase;
 use voting_core::formats::ballots::BallotFile;
 use voting_core::formats::rules::RulesFile;
@@ -90,19 +90,19 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
     // A rules file has no other place for the majority and the quorum.
     let mut rules = bylaws.clone();
     rules.conditions.extend(contest.thresholds.conditions(election.terms().question(at).is_by_head));
-    export.rules = comment_on(&unmarked) + RulesFile::of(contest, &rules).to_toml().as_str();
+    export.rules = comment_on(election, at, &unmarked) + RulesFile::of(contest, &rules).to_toml().as_str();
     export.withdrawn = unmarked.into_iter().map(str::to_owned).collect();
     Ok(export)
 }
 
 /// Returns the first lines of a rules file, for a reader who was handed the files and has never seen the page.
-fn comment_on(withdrawn: &[&str]) -> String {
-    if withdrawn.is_empty() {
-        return String::new();
-    }
-    let command = command_as_counted("voting count BALLOTS --rules RULES", withdrawn, None, Edition::LATEST);
+fn comment_on(election: &ElectionState, at: usize, withdrawn: &[&str]) -> String {
+    let lot = election.lot_seed().map(|seed| Lot { seed, contest: at as u16 }); // an election has far fewer contests
+    let matters = Edition::matters_for(&election.rules().contests[at], election.terms().bylaws(at));
+    let edition = if matters { election.edition() } else { Edition::LATEST };
+    let command = command_as_counted("voting count BALLOTS --rules RULES", withdrawn, lot, edition);
     let command = command.replace(char::is_control, " ");
-    format!("# The file of ballots does not show who has withdrawn, so name them when you count:\n# {command}\n")
+    format!("# Count with this command. Without its options, a tie or a withdrawal may give another result:\n# {command}\n")
 }
 
 fn refused(reason: &str) -> Problem {
