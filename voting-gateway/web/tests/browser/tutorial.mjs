@@ -90,6 +90,7 @@ export async function followTutorial(browser, url, picture = async () => undefin
   const headers = { authorization: `Bearer ${await tokenOf(url, PEOPLE.admin)}` };
   while ((await (await fetch(mailings, { headers })).json()).mailings[0].state !== 'done') await page.waitForTimeout(200);
 
+  await you.follow('Messages');
   await you.follow('Outbox');
   for (const [name, choice] of Object.entries(CHOICES)) {
     const phone = await openWindow(browser, url, PHONE);
