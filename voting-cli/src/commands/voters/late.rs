@@ -74,7 +74,7 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
             _ => format!("On the roll now: {}.\n", names(&request.voters, is_weighted)),
         })?;
         if request.state != "declined" {
-            context.out.next(&[format!("send them their links: voting voters invite {}", election.id())]);
+            context.out.next(&[format!("invite whoever has no link yet: voting voters invite {}", election.id())]);
         }
         return Ok(());
     }
