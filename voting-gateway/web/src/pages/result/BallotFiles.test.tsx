@@ -22,4 +22,6 @@ it('offers a secret election’s rankings, and none of its other ballots', async
   await waitFor(() => expect(saveFile).toHaveBeenCalledWith(expect.any(Blob), 'ballots-abcdef01-2.blt'));
   expect(GET.mock.calls[0]?.[1].params.query).toEqual({ contest: 1 });
   await screen.findByText(/does not show who has withdrawn: Ada/);
+  // The page that counts a file takes no rules file.
+  await screen.findByText(/--rules RULES\. “Count a file” reads only the ballots/);
 });
