@@ -43,6 +43,21 @@ it('words a refusal, leads to its step, and lists it among the tasks', async () 
   await sees(words);
 });
 
+it('is not ready with a quorum of more voters than there are', async () => {
+  const rules = { conditions: [{ measure: 'turnout', needs: 'at least 40' }] };
+  const contests = [{ title: 'Chair', method: 'plurality', options: [{ name: 'Ada' }, { name: 'Bob' }], rules }];
+  const id = await draft('Too few', { timing: 'officer', contests }, [{ email: 'guest@few.example' }]);
+  let isChecked = false;
+  intercept('GET', `/elections/${id}/announcement`, async () => {
+    isChecked = true;
+    return Response.json({ earlier_labels: [] });
+  });
+  await visit(`/app/admin/${id}/edit?step=check`);
+  await vi.waitFor(() => expect(isChecked).toBe(true), { timeout: 20_000 });
+  await sees(/The quorum takes 40 voters, but the roll has only 1,/);
+  expect(shownText()).not.toContain('Everything is ready');
+});
+
 it('claims nothing if the gateway is too old to check', async () => {
   await openChecklist(async () => Response.json({ code: 'no_such_route' }, { status: 404 }));
   await sees('The server could not check this draft.');

@@ -46,6 +46,7 @@ import { EarlierLabels } from './EarlierLabels';
 import { GroupWords } from './GroupWords';
 import { Phone } from './Preview';
 import { PublishAndInvite, useInvitable } from './PublishAndInvite';
+import { quorumsOutOfReach } from './quorumsOutOfReach';
 import { Translations } from './Translations';
 
 interface CheckStepProps {
@@ -74,7 +75,8 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   const onRoll = roll.data?.total ?? 0;
   const { draft, saved, partner = '' } = state;
   const audiences = useAudiences(state);
-  const ownIssues = publishIssues(draft, Date.now(), { ...useRollFacts(id), onRoll, waiting, audiences });
+  const rollFacts = { ...useRollFacts(id), onRoll };
+  const ownIssues = publishIssues(draft, Date.now(), { ...rollFacts, waiting, audiences });
   // The gateway's refusal does not lock the button: it may be out of date, and announcing asks again.
   const isComplete = ownIssues.length === 0;
   const check = useAnnouncementCheck(roll.isLoading ? null : saved, onRoll);
@@ -86,7 +88,9 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   const [objections, countObjections] = useReducer((count: number, change: number) => count + change, 0);
   const earlierLabels = check.data?.earlier_labels ?? [];
   const hasDoubtfulAddresses = useAddressFindings(id) !== undefined;
-  const hasDoubts = hasDoubtfulAddresses || earlierLabels.length > 0 || objections > 0 || state.problem !== null;
+  const outOfReach = quorumsOutOfReach(draft.questions, rollFacts);
+  const hasDoubts =
+    hasDoubtfulAddresses || outOfReach.length > 0 || earlierLabels.length > 0 || objections > 0 || state.problem !== null;
   const isReady = isComplete && answer !== undefined && answer.refusal === undefined && !hasDoubts;
   const isNominating = issues.some(({ code }) => code === 'nominations');
   const { data: called } = useNominations(isNominating ? saved : null);
@@ -151,6 +155,11 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
           onFix={(step, field) => (step === 'check' && field !== undefined ? onShow(field) : onGo(step, field))}
         />
       )}
+      {outOfReach.map(({ number, needed }) => (
+        <Notice key={number} tone="warning">
+          <p>{t('questionIs', { number, issue: t('quorumOutOfReach', { needed, onRoll }) })}</p>
+        </Notice>
+      ))}
       {saved && <EarlierLabels id={saved.id} labels={earlierLabels} />}
       {id !== null && <AddressWarnings id={id} />}
       {saved && <RemedyNotices election={saved} />}
