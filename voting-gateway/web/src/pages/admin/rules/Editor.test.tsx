@@ -220,7 +220,7 @@ it('names every slip at its field, in the organiser’s language', async () => {
   expect(screen.getByLabelText('Quorum').getAttribute('aria-invalid')).toBe('true');
   await set('Quorum', 'ein Drittel');
   await pressNamed('Fertig Quorum');
-  await screen.findByText('Quorum: Verwenden Sie Ziffern, etwa 1/3, 25% oder 40.');
+  await screen.findByText('Quorum: Schreiben Sie einen Bruch, eine Prozentangabe oder eine ganze Zahl, etwa 1/3, 25% oder 40.');
 });
 
 it('warns of a candidate who escapes a cap for want of a label', async () => {
@@ -241,6 +241,13 @@ it.each([
   await set('Quorum', typed);
   await waitFor(() => expect(requestOf(current).quorum_percent).toBe(percent));
   await sends(needs ? { conditions: [{ measure: 'turnout', needs }] } : undefined);
+});
+
+it('counts voters, not weights, in a quorum that is added to a quick vote', async () => {
+  await show({ quorumOf: 'weight', isPoll: true });
+  await add('Quorum');
+  await set('Quorum', '50%');
+  await waitFor(() => expect(requestOf(current)).toMatchObject({ quorum_percent: 50, quorum_of: 'voters' }));
 });
 
 it('shows a quorum in both forms as one rule, and keeps both until one is removed', async () => {

@@ -36,7 +36,8 @@ export function plainQuorumOf({ quorum, quorumOf }: QuestionDraft): Quorum {
     comparison: 'at least',
     figure: quorum ? `${quorum}%` : '',
     measure: 'turnout',
-    by: quorumOf === 'weight' ? 'weight' : undefined,
+    // Without a quorum, the base only marks a poll.
+    by: quorum && quorumOf === 'weight' ? 'weight' : undefined,
   };
 }
 
