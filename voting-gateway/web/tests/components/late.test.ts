@@ -87,6 +87,7 @@ it('takes what the member list says, and asks for the rest', async () => {
   await choose('Faculty', 'Science');
   await press('Request approval');
   await sees('Di Ng · No. 4');
+  expect(document.activeElement?.textContent).toBe('Add a forgotten voter');
   const groups = [{ groups: ['Faculty: Science'] }];
   expect(await requests()).toMatchObject([
     { voters: [{ label: '3' }], groups },

@@ -554,11 +554,16 @@ it('warns the office of a nominee outside the group that votes, and shows their 
   const known = { groups: [{ column: 'Faculty', value: 'Arts' }], outside: 'Science' };
   alter<List>(route(id), (list) => ({
     ...list,
-    nominations: list.nominations.map((one) => ({ ...one, nominee: one.nominee && { ...one.nominee, ...known } })),
+    nominations: list.nominations.map((one) => ({
+      ...one,
+      stands_for: [WOMAN],
+      nominee: one.nominee && { ...one.nominee, ...known },
+    })),
   }));
   await signIn('admin');
   await visit(`/app/admin/${id}/nominations`);
   await sees('Not in the group that votes on this post (Science).');
   await press(/^Details: Alice/);
   await sees('Faculty: Arts');
+  await sees('gender: woman');
 });

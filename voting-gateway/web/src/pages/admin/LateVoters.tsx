@@ -17,7 +17,7 @@ import { uploadOf } from './list/upload';
 import { useListPreview } from './list/useListPreview';
 import { Risks } from './Risks';
 import { RollChanges } from './RollChanges';
-import { answerLateRequest, previewVoters, requestLateVoters, lateRequestsQuery } from './service';
+import { answerLateRequest, lateRequestsQuery, previewVoters, requestLateVoters } from './service';
 import { hasContent, NO_LIST } from './voterList';
 
 /** The requests that wait for an answer. */
@@ -31,12 +31,19 @@ export function LateRequests({ id }: { id: string }) {
 export function LateVoters({ id }: { id: string }) {
   const t = useTranslations('admin.late');
   const [form, setForm] = useState<'one' | 'list'>();
-  const leave = (): void => setForm(undefined);
+  const [wasLeft, setLeft] = useState(false);
+  const leave = (): void => {
+    setForm(undefined);
+    setLeft(true);
+  };
   if (form === 'one') return <ForgottenVoter id={id} onList={() => setForm('list')} onLeave={leave} />;
   if (form === 'list') return <ListForm id={id} onLeave={leave} />;
   return (
     <div>
-      <Button onClick={() => setForm('one')}>{t('ask')}</Button>
+      {/* The form that had the focus is gone. */}
+      <Button autoFocus={wasLeft} onClick={() => setForm('one')}>
+        {t('ask')}
+      </Button>
     </div>
   );
 }
@@ -96,7 +103,12 @@ function ListForm({ id, onLeave }: { id: string; onLeave: () => void }) {
   const queries = useQueryClient();
   const [list, setList] = useState(NO_LIST);
   const [reason, setReason] = useState('');
-  const previewState = useListPreview({ queryKey: ['voters', id], list, onList: setList, preview: (upload) => previewVoters(id, upload) });
+  const previewState = useListPreview({
+    queryKey: ['voters', id],
+    list,
+    onList: setList,
+    preview: (upload) => previewVoters(id, upload),
+  });
   const asking = useMutation({
     mutationFn: async () => requestLateVoters(id, await uploadOf(list), reason.trim()),
     onSuccess: () => {
@@ -105,7 +117,8 @@ function ListForm({ id, onLeave }: { id: string; onLeave: () => void }) {
     },
     onSettled: () => void queries.invalidateQueries({ queryKey: ['voters', id] }),
   });
-  const canAsk = previewState.isGood && previewState.preview !== undefined && previewState.preview.added > 0 && reason.trim() !== '';
+  const canAsk =
+    previewState.isGood && previewState.preview !== undefined && previewState.preview.added > 0 && reason.trim() !== '';
   return (
     <div className="card stack">
       <p>{t('late.hint')}</p>
@@ -120,7 +133,13 @@ function ListForm({ id, onLeave }: { id: string; onLeave: () => void }) {
         error={asking.error}
         onRetry={() => asking.mutate()}
       />
-      <Field label={t('late.reason')} hint={t('late.reasonHint')} value={reason} maxLength={300} onChange={(event) => setReason(event.target.value)} />
+      <Field
+        label={t('late.reason')}
+        hint={t('late.reasonHint')}
+        value={reason}
+        maxLength={300}
+        onChange={(event) => setReason(event.target.value)}
+      />
       <div className="row">
         <Button variant="primary" busy={asking.isPending} aria-disabled={!canAsk} onClick={() => asking.mutate()}>
           {t('late.send')}

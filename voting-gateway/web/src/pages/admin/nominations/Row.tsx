@@ -168,7 +168,7 @@ function Facts({ list, nomination }: RowProps): ReactNode {
           </>
         )}
         {nomination.stands_for && <dt>{t('reserved')}</dt>}
-        {nomination.stands_for && <dd>{nomination.stands_for.join(', ')}</dd>}
+        {nomination.stands_for && <dd>{nomination.stands_for.map((seat) => seat.replace('=', ': ')).join(', ')}</dd>}
         <dt>{t('proposer')}</dt>
         <dd>{proposer ? words(proposer) : t('byOffice')}</dd>
         {supporters.length > 0 && <dt>{t('supporters')}</dt>}
