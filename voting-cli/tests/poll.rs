@@ -23,6 +23,15 @@ fn a_poll_prints_links_that_vote() {
     secretary.run(&["elections", "publish-result", "Where do we eat?"]).exits(0);
     secretary.run(&["elections", "results", "Where do we eat?"]).exits(0).says("Most votes: Pizza");
 
+    let printed = secretary.run(&["poll", "When?", "Noon", "Evening", "--voters", &friends]).exits(0).stdout;
+    for (voter, answer) in [("  Ann", "Noon"), ("  Ben", "Evening")] {
+        let link = printed.lines().find_map(|line| line.strip_suffix(voter)).unwrap();
+        Person::at(&server.url).run(&["vote", link, "--choice", answer]).exits(0);
+    }
+    secretary.run(&["elections", "close", "When?"]).exits(0);
+    secretary.run(&["elections", "publish-result", "When?"]).exits(0);
+    secretary.run(&["elections", "results", "When?"]).exits(0).says("a run-off can settle what is still undecided");
+
     let pair = secretary.write("pair.txt", "Ann\nBen\n");
     secretary.run(&["poll", "Tea?", "Yes", "No", "--voters", &pair]).exits(0).says("gives away how they voted");
     server.stop();

@@ -64,7 +64,8 @@ async fn a_refusal_leaves_no_election() {
     for (request, code) in [
         (poll(&["Pizza"], "Ann"), "invalid_request"),
         (poll(&["Yes", "No", "Abstain"], "Ann"), "invalid_request"),
-        (poll(&["Pizza", "Pizza"], "Ann"), "invalid_definition"),
+        (poll(&["Pizza", "Pizza"], "Ann"), "invalid_request"),
+        (poll(&["Pizza", "Sushi", "pizza"], "Ann"), "invalid_request"),
         (poll(&["Pizza", "Sushi"], "Ann\nBen\nAnn"), "invalid_voters"),
         (poll(&["Pizza", "Sushi"], "Ann, Ben, Cem"), "invalid_voters"),
         (poll(&["Pizza", "Sushi"], "\n"), "empty_roll"),

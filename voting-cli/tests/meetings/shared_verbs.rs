@@ -14,6 +14,10 @@ fn meetings_take_the_verbs_of_elections_and_elections_those_of_meetings() {
     admin.line("meetings delete Roof").exits(2).says("no meeting `Roof`");
     let copy = admin.json(&["elections", "copy", "Roof", "--title", "Cellar"]);
     assert_eq!(copy["title"], "Cellar");
+    let id = copy["id"].as_str().unwrap();
+    for verb in ["delete", "cancel --reason Storm", "visibility", "helpers", "hold --reason Disputed", "erase", "results"] {
+        admin.line(&format!("meetings {verb} {id}")).says("not a meeting");
+    }
     admin.line("elections show Cellar").exits(0).says("Ada").says("Bob");
     admin.line("elections visibility Cellar").exits(0).says("members only");
     admin.line("elections show Roof").exits(0);

@@ -286,6 +286,15 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
     if poll.answers.len() < 2 {
         return Err(Problem::new(Code::InvalidRequest, "a quick vote needs at least two answers"));
     }
+    let mut seen = HashSet::new();
+    for answer in &poll.answers {
+        let words: Vec<&str> = answer.split_whitespace().collect();
+        // Upper case also unifies `ß` with `ss`. An empty answer is refused later, for being empty.
+        if !words.is_empty() && !seen.insert(words.join(" ").to_uppercase()) {
+            let detail = format!("the answer `{}` is there twice, which would split its votes: remove one", answer.trim());
+            return Err(Problem::new(Code::InvalidRequest, detail));
+        }
+    }
     let title = poll.question.trim().to_owned();
     let answers = poll.answers.iter().map(|answer| answer.trim().to_owned()).collect();
     let usual = default_contest(title.clone(), CountMethodId::Plurality, answers);

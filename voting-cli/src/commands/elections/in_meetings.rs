@@ -185,8 +185,12 @@ pub(crate) async fn run(verb: Verb, context: &Context) -> Result<()> {
     Box::pin(super::run(Args { command }, context)).await
 }
 
+/// Returns the id of a meeting, and refuses that of anything else.
 async fn meeting_id(client: &Client, typed: &str) -> Result<String> {
-    Ok(resolve_meeting(client, typed).await?.to_string())
+    let id = resolve_meeting(client, typed).await?;
+    // A whole id is taken as typed, and the election's command would act on whatever has it.
+    client.meeting_full(id).await?;
+    Ok(id.to_string())
 }
 
 /// Returns the id of a meeting's vote. Without a name, it is the vote that was called last.

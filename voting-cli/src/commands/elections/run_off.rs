@@ -93,7 +93,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
 pub(super) async fn mention(election: &Election, context: &Context) {
     // Only a hint: the result stands without it, and an older gateway has no such route.
     if election.run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
-        context.out.note(format!("a run-off can fill the remaining seats: voting elections run-off {}", election.id()));
+        context.out.note(format!("a run-off can settle what is still undecided: voting elections run-off {}", election.id()));
     }
 }
 
