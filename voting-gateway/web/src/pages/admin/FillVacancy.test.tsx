@@ -15,6 +15,7 @@ it('offers an election for a vacant seat and a resignation, and shows the differ
   await show(<FillVacancy id="old" />, ['desk', 'admin']);
   await screen.findByRole('heading', { name: 'Board: 1 seat is vacant' });
   screen.getByText(/substitutes: Cyd/);
+  screen.getByText(/in case a draft exists already/);
   screen.getByText('Has a winner resigned?');
   expect(screen.queryByLabelText('Dee')).toBeNull();
 

@@ -76,6 +76,7 @@ function Vacancy({ id, post }: { id: string; post: Post }): ReactNode {
             </fieldset>
           )}
           {substitutes.length > 0 && <p>{t('substitutes', { names: formatList(substitutes, region) })}</p>}
+          {seats > 0 && <p className="muted">{t('maybeDrafted')}</p>}
           {filling.error && <AdminProblem error={filling.error} />}
           {seats > 0 && (
             <div>

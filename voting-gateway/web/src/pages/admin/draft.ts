@@ -108,7 +108,7 @@ export function asMethod(question: QuestionDraft, chosen: Method | Further): Que
 /** Applies a preset. A motion gets `answers` as its options, unless the user has typed others. */
 export function asKind(question: QuestionDraft, kind: Kind, answers: readonly string[]): QuestionDraft {
   const plain = isForPeopleOnLists(question.rules) ? asMethod(question, 'plurality') : question;
-  const preset = { ...asMethod(plain, RULES[kind].method), ...RULES[kind], kind };
+  const preset = { ...asMethod(plain, RULES[kind].method), ...RULES[kind], kind, isPoll: undefined };
   preset.isNominated &&= isForPeople(preset);
   const named = (names: readonly string[]): OptionDraft[] => names.map((name) => ({ ...newOption(), name }));
   if (kind === 'formalMotion') return { ...preset, answers: named(answers) };

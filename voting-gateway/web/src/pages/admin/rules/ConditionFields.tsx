@@ -23,15 +23,18 @@ export function QuorumFields({ question, place, onChange }: QuestionFieldsProps)
   const [quorum, setQuorum] = useState(() => quorumIn(question));
   // A file or another client may have set a quorum in each form. Both hold until the organiser removes one.
   const [hasBoth, setHasBoth] = useState(Boolean(question.quorum && question.rules.conditions?.some(isQuorum)));
+  // Each change starts from these. Otherwise a further quorum would move up, and be overwritten by the next one.
+  const [conditions] = useState(question.rules.conditions);
+  const base = { ...question, rules: { ...question.rules, conditions } };
   const id = contestField(place, 'quorum_percent');
   const set = (changes: Partial<Quorum>): void => {
     const next = { ...quorum, ...changes };
     setQuorum(next);
-    onChange(hasBoth ? withWrittenQuorum(question, next) : withQuorum(question, next, isInMeeting));
+    onChange(hasBoth ? withWrittenQuorum(base, next) : withQuorum(base, next, isInMeeting));
   };
   const dropSecond = (): void => {
     setHasBoth(false);
-    onChange(withQuorum(question, quorum, isInMeeting));
+    onChange(withQuorum(base, quorum, isInMeeting));
     focusField(id);
   };
   return (
@@ -62,12 +65,15 @@ export function QuorumFields({ question, place, onChange }: QuestionFieldsProps)
 }
 
 export function ThresholdFields({ id, question: { rules }, onRules }: ControlProps): ReactNode {
-  const condition = rules.conditions?.find(isThreshold);
-  const [comparison, figure] = partsOf(condition?.needs);
+  // Each change starts from these, so that emptying the field on the way loses neither exceptions nor a further threshold.
+  const [conditions] = useState(rules.conditions);
+  const condition = conditions?.find(isThreshold);
+  const [[comparison, figure], setParts] = useState(partsOf(condition?.needs));
   const set = (words: Comparison, typed: string): void => {
+    setParts([words, typed]);
     // The base is the usual one, and a fixed number must not state any.
     const next = { ...condition, measure: 'votes', of: undefined, needs: barOf(words, typed) } as const;
-    onRules(withCondition(rules, isThreshold, typed.trim() === '' ? null : next));
+    onRules(withCondition({ conditions }, isThreshold, typed.trim() === '' ? null : next));
   };
   return <BarFields id={`${id}.threshold`} name="threshold" comparison={comparison} figure={figure} onChange={set} />;
 }

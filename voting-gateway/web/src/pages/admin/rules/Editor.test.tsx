@@ -12,7 +12,7 @@ import type { QuestionDraft } from '../model';
 import { QuestionsStep } from '../steps/QuestionsStep';
 import { type OpenQuestion, useOpenQuestion } from '../useOpenQuestion';
 import { Vacancies } from '../Vacancies';
-import { withTies } from './forms';
+import { allWritten, withTies } from './forms';
 import { deleteRules, type Reading, type ReadingRequest, readRules, type SavedRules, saveRules } from './service';
 
 const saved = vi.hoisted((): SavedRules[] => []);
@@ -248,6 +248,66 @@ it('counts voters, not weights, in a quorum that is added to a quick vote', asyn
   await add('Quorum');
   await set('Quorum', '50%');
   await waitFor(() => expect(requestOf(current)).toMatchObject({ quorum_percent: 50, quorum_of: 'voters' }));
+});
+
+it('keeps the mark of a quick vote until another kind is chosen', async () => {
+  await show({ kind: 'post', seats: null, ties: 'fail', quorumOf: 'weight', isPoll: true, quorum: 50 });
+  await pressNamed('Remove Quorum');
+  const marked = { quorum_percent: 0, quorum_of: 'weight', ties: 'fail', rules: undefined };
+  await waitFor(() => expect(requestOf(current)).toMatchObject(marked));
+  expect(requestOf(allWritten(current))).toMatchObject(marked);
+  expect(requestOf(asKind(current, 'seats', [])).quorum_of).toBe('voters');
+});
+
+it('says that a plain quorum counts voters in a count by head, and writes one by weight into the document', async () => {
+  await show({ isByHead: true, quorum: 50, quorumOf: 'weight' });
+  expect(sentences()).toContain('For a quorum, at least 50% of the voters must take part.');
+  expect(allWritten(current).rules.conditions).toEqual([{ measure: 'turnout', needs: 'at least 50%' }]);
+  await pressNamed('Change Quorum');
+  await set('The quorum counts', 'weight');
+  await sends({ conditions: [{ measure: 'turnout', needs: 'at least 50%', by: 'weight' }] });
+  expect(requestOf(current).quorum_percent).toBe(0);
+});
+
+it('keeps a further quorum while the first is retyped', async () => {
+  const byWeight = { measure: 'turnout', needs: 'at least 1/2', by: 'weight' } as const;
+  await show({ rules: { conditions: [{ measure: 'turnout', needs: 'at least 1/3' }, byWeight] } });
+  await pressNamed('Change Quorum');
+  await set('Quorum', '');
+  await sends({ conditions: [byWeight] });
+  await set('Quorum', '40');
+  await sends({ conditions: [{ measure: 'turnout', needs: 'at least 40' }, byWeight] });
+});
+
+it('gives a person the last word after the usual steps of another method', async () => {
+  await show({ rules: { ties: ['person'] } });
+  await set('What voters do', 'rank');
+  await sends({ ties: ['earlier-stages', 'person'] });
+  expect(screen.queryByText(/from a file apply/)).toBeNull();
+});
+
+it('forgets the ticks of a removed seat, although another seat has the same label', async () => {
+  const limits = ['youth', 'senior'].map((value) => ({ label: 'age', value, at_least: 1 }));
+  const options = limits.map(({ value }) => ({ ...newOption(), name: `A ${value}`, labels: { age: value } }));
+  await show({ options, rules: { limits } });
+  await pressNamed('Remove Reserved seat 1');
+  await sends({ limits: limits.slice(1), candidates: [{ name: 'A senior', age: 'senior' }] });
+});
+
+it('holds back warnings of a reserved seat until somebody is ticked or its fields are closed', async () => {
+  vi.mocked(readRules).mockImplementation(async (request) => ({ ...answer(request), cautions: ['Nobody stands.'] }));
+  await show({ rules: { limits: [{ label: 'gender', value: 'woman', at_least: 1 }] } });
+  await screen.findByText('Nobody stands.');
+  await pressNamed('Change Reserved seat 1');
+  await waitFor(() => expect(screen.queryByText('Nobody stands.')).toBeNull());
+  await pressNamed('Done Reserved seat 1');
+  await screen.findByText('Nobody stands.');
+});
+
+it('focuses the sentence of a new rule that has no fields', async () => {
+  await show();
+  await add('Re-open nominations');
+  await waitFor(() => expect(document.activeElement?.textContent).toBe('Voters can choose to re-open nominations.'));
 });
 
 it('shows a quorum in both forms as one rule, and keeps both until one is removed', async () => {

@@ -33,6 +33,7 @@ export default function Editor(props: EditorProps): ReactNode {
     (rule) => rule.sentence !== undefined || rule.error !== undefined || (rule.key === open && rule.fields),
   );
   const offers = rules.filter((rule) => rule.isOffered && !lines.includes(rule));
+  const edited = lines.find((rule) => rule.key === open && rule.fields);
   const hasFurther = hasFurtherRules(question);
 
   const prefix = contestField(place, '');
@@ -53,7 +54,8 @@ export default function Editor(props: EditorProps): ReactNode {
 
   const toFocus = useRef<string>(null);
   useLayoutEffect(() => {
-    if (toFocus.current !== null) focusField(toFocus.current, 'nearest');
+    if (toFocus.current?.endsWith('-words')) document.getElementById(toFocus.current)?.focus();
+    else if (toFocus.current !== null) focusField(toFocus.current, 'nearest');
     toFocus.current = null;
   });
   const change = (key: string): void => {
@@ -64,6 +66,8 @@ export default function Editor(props: EditorProps): ReactNode {
   const add = (rule: Rule): void => {
     if (rule.added) onChange(rule.added);
     change(rule.becomes ?? rule.key);
+    // Its only control is "Remove", where a second press would undo the first.
+    if (!rule.fields && !rule.becomes) toFocus.current = `${id}-${rule.key}-words`;
   };
   const close = (rule: Rule): void => {
     toFocus.current = rule.sentence === undefined ? `${id}-add` : `${id}-${rule.key}`;
@@ -95,7 +99,7 @@ export default function Editor(props: EditorProps): ReactNode {
         ))}
         {hasFurther && <li>{t('further')}</li>}
       </ul>
-      <Troubles question={question} isEditing={lines.some((rule) => rule.key === open && rule.fields)} />
+      {!edited?.isWaiting && <Troubles question={question} isEditing={edited !== undefined} />}
       <div>
         <Button id={`${id}-add`} aria-expanded={isAdding} onClick={() => setIsAdding(!isAdding)}>
           {t('add')}
@@ -139,7 +143,9 @@ function RuleLine({ id, rule, isOpen, onOpen, onClose, onRemove }: RuleLineProps
   return (
     <li id={id} className="stack-tight">
       <div className="row rule-line">
-        <p className="check-words">{isOpen ? <strong>{rule.name}</strong> : (rule.sentence ?? rule.name)}</p>
+        <p id={`${id}-words`} className="check-words" tabIndex={-1}>
+          {isOpen ? <strong>{rule.name}</strong> : (rule.sentence ?? rule.name)}
+        </p>
         <div>
           {(rule.fields || rule.onGo) && (
             <Button variant="quiet" aria-expanded={rule.onGo ? undefined : isOpen} onClick={isOpen ? onClose : onOpen}>

@@ -4,7 +4,7 @@ import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { Bar, Condition, TieStep } from 'voting-sdk/bylaws/types';
 import type { Labels, QuestionDraft, RulesDraft } from '../model';
 import { COMPARISONS, type Comparison, readBar } from './bars';
-import { labelNames, transfersVotes } from './document';
+import { labelNames, reservedSeats, transfersVotes } from './document';
 
 type Ruled = Pick<QuestionDraft, 'method' | 'rules'>;
 
@@ -37,12 +37,16 @@ export function withCondition({ conditions = [] }: RulesDraft, kind: ConditionKi
   };
 }
 
-/** Removes a limit, and everybody's label for it unless another rule needs that. */
+/** Removes a limit, and everybody's label for it unless another rule needs that. Other reserved seats need only their own ticks. */
 export function withoutLimit({ method, rules: before, options }: QuestionDraft, at: number): Partial<QuestionDraft> {
   const label = before.limits?.[at]?.label.trim() ?? '';
   const rules = { ...before, limits: before.limits?.filter((_, place) => place !== at) };
-  if (labelNames({ method, rules, options: [] }).includes(label)) return { rules };
-  const others = (labels: Labels = {}): Labels => Object.fromEntries(Object.entries(labels).filter(([name]) => name !== label));
+  const isNeeded = labelNames({ method, rules, options: [] }).includes(label);
+  const seats = reservedSeats({ method, rules }).filter((seat) => seat.label === label);
+  if (isNeeded && seats.length === 0) return { rules };
+  const isTick = (given: string): boolean => seats.some(({ value }) => value.toLowerCase() === given.trim().toLowerCase());
+  const others = (labels: Labels = {}): Labels =>
+    Object.fromEntries(Object.entries(labels).filter(([name, given]) => name !== label || isTick(given)));
   return {
     rules,
     options: options.map((option) => ({
@@ -64,6 +68,16 @@ export function firstSteps(question: Ruled & Pick<QuestionDraft, 'settings'>): T
   if (givesSeatsToLists(question)) return ['more-votes'];
   if (!transfersVotes(method) || settings['earlier-stages'] === 'ignore') return [];
   return [rules.method === 'ers97' ? 'first-stages' : 'earlier-stages'];
+}
+
+/** Adds to the changes of a question. If they choose another method, its usual steps for ties replace those of the earlier one. */
+export function withUsualSteps(question: QuestionDraft, changes: Partial<QuestionDraft>): Partial<QuestionDraft> {
+  const next = { ...question, ...changes };
+  const { ties = [] } = next.rules;
+  const isSameMethod = next.method === question.method && next.rules.method === question.rules.method;
+  if (isSameMethod || ties.length === 0 || JSON.stringify(ties.slice(0, -1)) !== JSON.stringify(firstSteps(question)))
+    return changes;
+  return { ...changes, rules: { ...next.rules, ties: [...firstSteps(next), ...ties.slice(-1)] } };
 }
 
 /** Sets the step that settles a tie at last, or returns to the question's usual rule for null. */

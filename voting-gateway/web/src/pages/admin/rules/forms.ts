@@ -31,13 +31,13 @@ export interface Quorum {
   by: Condition['by'];
 }
 
-export function plainQuorumOf({ quorum, quorumOf }: QuestionDraft): Quorum {
+export function plainQuorumOf({ quorum, quorumOf, isByHead }: QuestionDraft): Quorum {
   return {
     comparison: 'at least',
     figure: quorum ? `${quorum}%` : '',
     measure: 'turnout',
-    // Without a quorum, the base only marks a poll.
-    by: quorum && quorumOf === 'weight' ? 'weight' : undefined,
+    // Without a quorum, the base only marks a poll. In a count by head, every weight is one.
+    by: quorum && quorumOf === 'weight' && !isByHead ? 'weight' : undefined,
   };
 }
 
@@ -65,15 +65,19 @@ export function withWrittenQuorum({ rules }: QuestionDraft, quorum: Quorum): Cha
   return { rules: { ...rules, ...withCondition(rules, isQuorum, condition) } };
 }
 
-export const withoutQuorum = ({ rules }: QuestionDraft): Changes => ({
-  quorum: null,
-  quorumOf: 'voters',
-  rules: { ...rules, ...withCondition(rules, isQuorum, null) },
+/** Without a quorum, the base only marks a poll, which stays one. */
+const withoutPlainQuorum = ({ isPoll }: QuestionDraft): Changes => ({ quorum: null, quorumOf: isPoll ? 'weight' : 'voters' });
+
+export const withoutQuorum = (question: QuestionDraft): Changes => ({
+  ...withoutPlainQuorum(question),
+  rules: { ...question.rules, ...withCondition(question.rules, isQuorum, null) },
 });
 
 /** Sets the only quorum. The ledger takes no plain one for a meeting's vote. */
 export function withQuorum(question: QuestionDraft, quorum: Quorum, isInMeeting: boolean): Changes {
-  const percent = isInMeeting ? undefined : percentOf(quorum);
+  // In a count by head, only the document can ask for the roll's weights.
+  const needsDocument = isInMeeting || (question.isByHead && quorum.by === 'weight');
+  const percent = needsDocument ? undefined : percentOf(quorum);
   if (percent === undefined) return { ...withoutQuorum(question), ...withWrittenQuorum(question, quorum) };
   return { ...withoutQuorum(question), quorum: percent, quorumOf: quorum.by === 'weight' ? 'weight' : 'voters' };
 }
@@ -114,15 +118,15 @@ export function allWritten(question: QuestionDraft): QuestionDraft {
   if (question.quorum) rules.conditions = [...(rules.conditions ?? []), conditionOf(plainQuorumOf(question))];
   const last = lastStepOf(question);
   const isMotion = question.kind === 'motion' || question.kind === 'formalMotion';
-  if (!isMotion && !rules.ties?.length && last !== 'lot' && last === question.ties) rules.ties = withLastStep(question, last).ties;
-  return { ...question, quorum: null, quorumOf: 'voters', rules };
+  // Nobody chose that rule for a poll, and with a document it would be none.
+  const isPreset = isMotion || (question.isPoll && last === 'fail');
+  const written = { ...question, ...withoutPlainQuorum(question), rules };
+  if (isPreset || rules.ties?.length || last === 'lot' || last !== question.ties) return written;
+  return { ...written, ties: null, rules: { ...rules, ...withLastStep(question, last) } };
 }
 
 /** Removes all that `allWritten` would put into a file. */
-export function withoutWritten(question: QuestionDraft): QuestionDraft {
-  const written = allWritten(question);
-  return { ...withoutRules(written), ties: written.rules.ties === question.rules.ties ? question.ties : null };
-}
+export const withoutWritten = (question: QuestionDraft): QuestionDraft => withoutRules(allWritten(question));
 
 /** Whether the document says something that the list of rules has no sentence for. */
 export function hasFurtherRules(question: QuestionDraft): boolean {

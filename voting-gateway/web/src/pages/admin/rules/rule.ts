@@ -14,6 +14,8 @@ export interface Rule {
   paths?: string[];
   /** Absent if there is nothing to say but yes or no. */
   fields?: ReactNode;
+  /** Whether it waits for the first tick, so that it is too early for warnings while its fields are open. */
+  isWaiting?: boolean;
   /** For a rule that is set elsewhere, it leads there. */
   onGo?: () => void;
   /** What adding it changes at once. */

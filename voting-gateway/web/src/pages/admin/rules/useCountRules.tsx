@@ -6,7 +6,7 @@ import { MajorityFields, useMeaning } from '../steps/MajorityFields';
 import { HasCastingVote, type QuestionFieldsProps } from '../steps/questionFields';
 import { QuorumFields, ThresholdFields } from './ConditionFields';
 import { type ConditionKind, givesSeatsToLists, isQuorum, isThreshold, partsOf, withCondition } from './controls';
-import { transfersVotes } from './document';
+import { documentOf, transfersVotes } from './document';
 import { hasFurtherSteps, lastStepOf, plainQuorumOf, type Quorum, quorumIn, withoutQuorum } from './forms';
 import type { ControlProps } from './parts';
 import type { Rule } from './rule';
@@ -25,7 +25,8 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
   let majority = meaning?.rule ?? t('unfinished', { name: t('names.majority') });
   if (question.majority === 'most-votes') majority = t('mostVotes');
   // "The most votes win" would contradict a condition on the votes.
-  const hasMajority = question.majority !== 'most-votes' || !conditions.some(({ measure }) => measure === 'votes');
+  const inForce = documentOf(question, [])?.conditions ?? [];
+  const hasMajority = question.majority !== 'most-votes' || !inForce.some(({ measure }) => measure === 'votes');
 
   const threshold = conditions.find(isThreshold);
   const [comparison, figure] = partsOf(threshold?.needs);
@@ -42,7 +43,8 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
   const last = lastStepOf(question) ?? 'file';
   const ties = [t(`ties.${hasCastingVote && last === 'fail' ? 'casting' : last}`)];
   if (hasFurtherSteps(question)) {
-    if (last !== 'file') ties.push(t('ties.further'));
+    if (last !== 'file' && rules.ties?.length !== 1) ties.push(t('ties.further'));
+    else if (last !== 'file' && transfersVotes(method)) ties.push(t('ties.noStages'));
   } else if (transfersVotes(method)) {
     ties.push(t(settings['earlier-stages'] === 'ignore' ? 'ties.noStages' : 'ties.stages'));
   }
@@ -60,7 +62,9 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
     {
       key: 'threshold',
       name: t('names.threshold'),
-      sentence: threshold && t('threshold', { bar: t(`bars.${comparison}`, { figure }) }),
+      sentence:
+        threshold &&
+        t(question.kind === 'formalMotion' ? 'motionThreshold' : 'threshold', { bar: t(`bars.${comparison}`, { figure }) }),
       isOffered: givesSeatsToLists(question),
       paths: [pathOf(isThreshold)],
       fields: <ThresholdFields {...controls} />,

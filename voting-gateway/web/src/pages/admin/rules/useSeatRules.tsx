@@ -32,6 +32,9 @@ export function useSeatRules(controls: ControlProps): Rule[] {
     if (transfersVotes(method) && rules.stv_limits) words.push(t(`limit.${rules.stv_limits}`));
     return words.join(' ');
   };
+  const holders = hasPeople(question) ? question.options.flatMap(({ people = [] }) => people) : question.options;
+  const isHeld = ({ label }: Limit): boolean =>
+    holders.some(({ labels = {} }) => Object.entries(labels).some(([name, value]) => name === label.trim() && value.trim()));
   const lineOf = (limit: Limit, at: number): Rule => {
     const name = t(isReservation(limit) ? 'reserved.numbered' : 'limit.numbered', { number: at + 1 });
     return {
@@ -40,6 +43,7 @@ export function useSeatRules(controls: ControlProps): Rule[] {
       sentence: wordsOf(limit, name),
       paths: [`rules.limits[${at}]`, 'rules.stv_limits'],
       fields: <LimitFields {...controls} limit={limit} at={at} />,
+      isWaiting: isReservation(limit) && !isHeld(limit),
       removed: withoutLimit(question, at),
     };
   };

@@ -16,6 +16,7 @@ import { MoveButtons } from '../MoveButtons';
 import { KINDS, type Kind, type QuestionDraft } from '../model';
 import { nounOf } from '../nouns';
 import { labelFields, RuleList } from '../rules';
+import { withUsualSteps } from '../rules/controls';
 import { countedBy, FURTHER_METHODS, type Further } from '../rules/counting';
 import { labelNames } from '../rules/document';
 import { useAsKind } from '../useAsKind';
@@ -62,7 +63,7 @@ export function QuestionCard({
   const id = useId();
   const number = place + 1;
   const errorOf = useErrorOf(issues, number);
-  const onChange = (changes: Partial<QuestionDraft>): void => onUpdate(() => changes);
+  const onChange = (changes: Partial<QuestionDraft>): void => onUpdate((now) => withUsualSteps(now, changes));
   const fields = { question, place, errorOf, onChange };
   const isMotion = question.kind === 'formalMotion';
   const noun = nounOf(contestOf(question), question.kind);
