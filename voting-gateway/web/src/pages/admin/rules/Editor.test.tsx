@@ -269,6 +269,15 @@ it('says that a plain quorum counts voters in a count by head, and writes one by
   expect(requestOf(current).quorum_percent).toBe(0);
 });
 
+it.each([
+  ['instant-runoff', 'Earlier stages are ignored.', ['listed']],
+  ['scottish-stv', 'Earlier stages of the count are compared first.', ['earlier-stages', 'listed']],
+] as const)('says and saves what %s does before it follows the ballot’s order', async (method, words, steps) => {
+  await show({ method, ties: 'listed' });
+  expect(sentences()).toContain(`A tie goes to whoever is listed first. ${words}`);
+  expect(allWritten(current).rules.ties).toEqual(steps);
+});
+
 it('keeps a further quorum while the first is retyped', async () => {
   const byWeight = { measure: 'turnout', needs: 'at least 1/2', by: 'weight' } as const;
   await show({ rules: { conditions: [{ measure: 'turnout', needs: 'at least 1/3' }, byWeight] } });

@@ -6,6 +6,7 @@ import type { Condition, Measure, TieStep } from 'voting-sdk/bylaws/types';
 import { optionsOf, tiesOf } from '../draft';
 import { supportedRules } from '../methods';
 import type { QuestionDraft } from '../model';
+import { settingsOf } from '../settings';
 import { type Comparison, readBar } from './bars';
 import {
   barOf,
@@ -97,6 +98,14 @@ export function lastStepOf(question: QuestionDraft): LastStep | undefined {
   return isPlainTie(question, plain) ? plain : 'lot';
 }
 
+/** Returns whether earlier stages break a tie, if the method has that setting. The gateway's default depends on the plain rule. */
+export function earlierStagesOf(question: QuestionDraft): string | undefined {
+  const { method, rules, settings } = question;
+  if (!settingsOf(method, false).some(([name]) => name === 'earlier-stages')) return undefined;
+  const hasTieOrder = !rules.ties?.length && lastStepOf(question) === 'listed';
+  return settings['earlier-stages'] || (hasTieOrder && method !== 'scottish-stv' ? 'ignore' : 'decide');
+}
+
 /** Whether other steps than the method's usual ones come before the last. */
 export function hasFurtherSteps(question: QuestionDraft): boolean {
   const steps = stepsOf(question);
@@ -122,7 +131,8 @@ export function allWritten(question: QuestionDraft): QuestionDraft {
   const isPreset = isMotion || (question.isPoll && last === 'fail');
   const written = { ...question, ...withoutPlainQuorum(question), rules };
   if (isPreset || rules.ties?.length || last === 'lot' || last !== question.ties) return written;
-  return { ...written, ties: null, rules: { ...rules, ...withLastStep(question, last) } };
+  const settings = { 'earlier-stages': earlierStagesOf(question) };
+  return { ...written, ties: null, rules: { ...rules, ...withLastStep({ ...question, settings }, last) } };
 }
 
 /** Removes all that `allWritten` would put into a file. */

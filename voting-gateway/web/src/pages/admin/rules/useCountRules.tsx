@@ -7,7 +7,7 @@ import { HasCastingVote, type QuestionFieldsProps } from '../steps/questionField
 import { QuorumFields, ThresholdFields } from './ConditionFields';
 import { type ConditionKind, givesSeatsToLists, isQuorum, isThreshold, partsOf, withCondition } from './controls';
 import { documentOf, transfersVotes } from './document';
-import { hasFurtherSteps, lastStepOf, plainQuorumOf, type Quorum, quorumIn, withoutQuorum } from './forms';
+import { earlierStagesOf, hasFurtherSteps, lastStepOf, plainQuorumOf, type Quorum, quorumIn, withoutQuorum } from './forms';
 import type { ControlProps } from './parts';
 import type { Rule } from './rule';
 import { TieFields } from './TieFields';
@@ -16,7 +16,7 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
   const t = useTranslations('admin.ruleList');
   const hasCastingVote = useContext(HasCastingVote);
   const { question, errorOf } = fields;
-  const { method, rules, settings } = question;
+  const { method, rules } = question;
   const { conditions = [] } = rules;
   const meaning = useMeaning(question);
   const pathOf = (kind: ConditionKind): string => `rules.conditions[${conditions.findIndex(kind)}]`;
@@ -41,12 +41,13 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
   if (question.quorum) quorums.push(quorumWords(plainQuorumOf(question)));
 
   const last = lastStepOf(question) ?? 'file';
+  const earlierStages = earlierStagesOf(question);
   const ties = [t(`ties.${hasCastingVote && last === 'fail' ? 'casting' : last}`)];
   if (hasFurtherSteps(question)) {
     if (last !== 'file' && rules.ties?.length !== 1) ties.push(t('ties.further'));
     else if (last !== 'file' && transfersVotes(method)) ties.push(t('ties.noStages'));
-  } else if (transfersVotes(method)) {
-    ties.push(t(settings['earlier-stages'] === 'ignore' ? 'ties.noStages' : 'ties.stages'));
+  } else if (earlierStages) {
+    ties.push(t(earlierStages === 'ignore' ? 'ties.noStages' : 'ties.stages'));
   }
 
   return [
