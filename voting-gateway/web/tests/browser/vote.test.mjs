@@ -370,7 +370,7 @@ test.describe('lost connections', () => {
     await voted(page);
     await castButton(other).click();
     await other.getByText('This ballot was not recorded').waitFor();
-    await other.getByText('You have already voted').waitFor();
+    await other.getByText(/^A vote was cast in your name on .*, and that one counts/).waitFor();
     await context.close();
   });
 
