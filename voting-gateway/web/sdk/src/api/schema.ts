@@ -5498,8 +5498,8 @@ export interface paths {
          *     trustees of its own refuses it. `GET /elections/{id}/links` has the links. A program token needs the scopes `drafts`,
          *     `rolls` and `run`, and `mail` to invite.
          *
-         *     If it fails before the election is published, the draft is deleted. A repetition with the same `Idempotency-Key` takes the
-         *     remaining steps.
+         *     If it fails before the election is published, the draft is deleted. After that, the error is `poll_unfinished`, and its
+         *     `election_id` names the election. A repetition with the same `Idempotency-Key` takes the remaining steps.
          */
         post: operations["startPoll"];
         delete?: never;
@@ -14047,6 +14047,8 @@ export interface components {
             code: string;
             /** @description An explanation for people. */
             detail: string;
+            /** @description The election that was set up in spite of the error; with `poll_unfinished`. */
+            election_id?: string;
             /** @description The errors in individual lines of an uploaded list. */
             errors?: components["schemas"]["LineError"][];
             /** @description The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member`, `invalid_organisation` and `invalid_rules`. */
