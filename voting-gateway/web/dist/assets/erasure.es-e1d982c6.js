@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-e1d982c6.js"

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-e1d982c6.js"

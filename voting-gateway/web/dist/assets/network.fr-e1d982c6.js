@@ -1,0 +1,1 @@
+export{default}from"./network.en-e1d982c6.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-e1d982c6.js"
