@@ -26,6 +26,7 @@ pub(crate) struct Account {
     listed: HashSet<String>,
 }
 
+#[cfg_attr(not(feature = "reports"), allow(dead_code, reason = "only the counter demands columns"))]
 impl Account {
     pub(crate) fn new<'a>(headings: impl Iterator<Item = &'a str>) -> Self {
         let unread: Vec<(usize, String)> = headings.map(str::to_owned).enumerate().collect();
