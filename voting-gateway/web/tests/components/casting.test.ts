@@ -25,6 +25,7 @@ import {
   gone,
   heading,
   intercept,
+  isShown,
   openBallot,
   openElection,
   options,
@@ -521,7 +522,8 @@ it('shows a member who comes back to the tablet their unsent ballot, and offers 
   await user.keyboard('{Enter}');
   await find('region', 'Boat');
   await sees(UNSENT);
-  expect(allByRole('button', 'Cast my vote')).toEqual([]);
+  // The form stays mounted, and is hidden while the ballot is under way.
+  await expect.poll(() => allByRole('button', 'Cast my vote').map(isShown), { timeout: 10_000 }).toEqual([false]);
   reconnect();
   await sees('You have voted');
   await press('Finish');
