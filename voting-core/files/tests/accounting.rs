@@ -623,3 +623,14 @@ fn one_employer_does_not_become_two_in_silence() {
         assert!(notes.iter().any(|note| note.to_string().contains("line 3: a ditto mark")), "{ditto}: {notes:?}");
     }
 }
+
+#[test]
+fn somebody_who_ties_with_the_row_above_is_not_dropped_as_its_total() {
+    refused("", "candidate,votes\nAda,50\nWähler,50\nBob,30\n", "as many votes as the row above");
+    assert_eq!(with_candidates("", "candidate,votes\nAda,50\nValid,50\n", &["Ada"]), "Ada");
+}
+
+#[test]
+fn a_first_row_with_a_number_is_not_skipped_as_a_row_of_units() {
+    refused("", "id,candidate,votes\n17,Ada,proxy\n18,Bob,3\n19,Cy,1\n", "proxy");
+}

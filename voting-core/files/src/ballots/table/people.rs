@@ -147,7 +147,7 @@ impl<'a> Columns<'a> {
     /// Whether a row continues the headings, with a unit such as `Anzahl` in place of a number of votes.
     fn has_units(&self, row: Row<'_>) -> bool {
         let mut below_votes = self.head.cells().zip(row.cells()).filter(|(heading, _)| names_votes(heading));
-        !row.cells().any(|cell| totals::votes(cell).is_some()) && below_votes.any(|(_, cell)| totals::is_unit(cell))
+        below_votes.any(|(_, cell)| totals::is_row_of_units(cell, row.cells()))
     }
 
     fn votes_column(&self, rows: &[Row<'a>], wanted: Option<&str>, account: &mut Account) -> Result<usize, ReadError> {

@@ -37,7 +37,7 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         if row.line <= plan.head_line || plan.is_repeated_in(row) {
             return Ok(true);
         }
-        if row.line == plan.head_line + 1 && totals::is_unit(row.cell(weight)) {
+        if row.line == plan.head_line + 1 && totals::is_row_of_units(row.cell(weight), row.cells()) {
             account.skip_row(row.line);
             return Ok(true);
         }

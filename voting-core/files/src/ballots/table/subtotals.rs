@@ -103,6 +103,7 @@ pub(super) struct Subtotals {
     /// Their votes with blank and spoilt ballots, and the votes of those since the last other row.
     all: u64,
     block: u64,
+    block_rows: u64,
     suspects: Vec<Suspect>,
     /// The line and votes of the first two rows that say only `Total` or the like. If there are several, they are subtotals.
     grand_totals: Vec<(u64, u64)>,
@@ -151,6 +152,8 @@ struct Suspect {
     votes: u64,
     /// The votes of the ordinary rows directly above it.
     block: u64,
+    /// The number of rows in that block.
+    block_rows: u64,
 }
 
 impl List {
@@ -217,6 +220,7 @@ impl Subtotals {
             }
             account.skip_row(entry.line);
             self.block = 0;
+            self.block_rows = 0;
             return Ok(());
         }
         if self.names.len() <= MAX_OPTIONS && !entry.name.is_empty() && (non_vote(entry.name).is_none() || !entry.list.is_empty()) {
@@ -227,6 +231,7 @@ impl Subtotals {
                 return Err(ReadError::new(Reason::TooLarge, "too many rows look like totals", "delete them").at(entry.line));
             }
             let block = std::mem::take(&mut self.block);
+            let block_rows = std::mem::take(&mut self.block_rows);
             let beside = [entry.name, entry.list, entry.other].map(folded);
             let is_name = label == entry.name;
             self.suspects.push(Suspect {
@@ -237,6 +242,7 @@ impl Subtotals {
                 beside,
                 votes: entry.votes,
                 block,
+                block_rows,
             });
             return Ok(());
         }
@@ -262,6 +268,7 @@ impl Subtotals {
         }
         self.all = self.all.saturating_add(entry.votes);
         self.block = self.block.saturating_add(entry.votes);
+        self.block_rows += 1;
         for label in labels.iter().map(|label| folded(label)) {
             if self.by_label.len() < MAX_LABELS || self.by_label.contains_key(&label) {
                 let sum = self.by_label.entry(label).or_default();
@@ -285,14 +292,16 @@ impl Subtotals {
         let are_decided = has_listed && !self.counts_lists;
         self.settle_unnamed(account)?;
         let mut doubts = Vec::new();
-        for Suspect { line, label, is_name, subject, beside, votes, block } in &self.suspects {
+        for Suspect { line, label, is_name, subject, beside, votes, block, block_rows } in &self.suspects {
             let is_a_sum = *votes > 0 && [*block, self.all, self.whole.votes].contains(votes);
             let is_decided = are_decided && *is_name;
             let adds_up = |label: &String| {
                 let alone = self.by_list.get(label).map_or(0, |list| list.unnamed_votes);
                 self.by_label.get(label).is_some_and(|sum| sum == votes || sum.saturating_add(alone) == *votes)
             };
+            let may_be_tie = *is_name && !is_decided && *block_rows == 1 && block == votes;
             let what = match subject.as_ref().map(|subject| self.by_label.get(subject)) {
+                None if may_be_tie => format!("`{label}` could be a total, or somebody with as many votes as the row above"),
                 None if is_a_sum || is_decided || beside.iter().any(adds_up) => {
                     account.skip_row(*line);
                     continue;

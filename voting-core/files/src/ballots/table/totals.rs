@@ -64,10 +64,15 @@ pub(super) fn names_votes(heading: &str) -> bool {
 }
 
 /// Whether a cell below such a heading says what its numbers are.
-pub(super) fn is_unit(cell: &str) -> bool {
+fn is_unit(cell: &str) -> bool {
     let is_known = matches!(folded(cell).as_str(), "n" | "no" | "number" | "integer" | "abs" | "absolute" | "absolut" | "zahl");
     // `12 votes` is somebody's total.
     is_known || cell == "#" || (names_votes(cell) && !cell.contains(char::is_numeric))
+}
+
+/// Whether a row continues the headings: it has a unit below the votes, and no number anywhere.
+pub(super) fn is_row_of_units<'a>(below_votes: &str, mut cells: impl Iterator<Item = &'a str>) -> bool {
+    is_unit(below_votes) && !cells.any(|cell| votes(cell).is_some())
 }
 
 /// Parses a number of votes.
