@@ -1,1 +1,0 @@
-import{a as e}from"./settings-rbwV9xb7.js";import{dt as t}from"./ballot-DP7BjZEH.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
