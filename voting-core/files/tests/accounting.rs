@@ -363,6 +363,53 @@ fn no_sheet_with_votes_is_passed_over() {
 }
 
 #[test]
+fn no_refusal_hands_the_count_to_another_sheet() {
+    let read = |rules: &str, sheets: &[&str]| {
+        let bytes = workbook(sheets);
+        let source = counter(rules).read("votes.xlsx", bytes.as_slice(), &ReadOptions::default(), &Meanings::default());
+        source.map(|source| source.file.candidates.join("; ")).unwrap_or_else(|error| error.to_string())
+    };
+    let last_year = "candidate,votes\nEve,7\nFay,3";
+    for refused in [
+        "Candidate,Votes,Incumbent\nAda,50,x\nBob,40,\nCyd,3,",
+        "candidate,North,South\nAda,50,7\nBob,40,30",
+        "Favourite,Runner-up\nAda,Bob\nAda,Cyd\nBob,Ada",
+        "Rank 1,Rank 3\nAda,Bob",
+        "Voter,Who should chair?\nv1,2\nv2,3\nv3,2",
+    ] {
+        assert!(read("", &[refused, last_year]).contains("2 sheets have ballots"), "{refused}");
+    }
+    let answers = "Ada,Bob\nyes,no\nyes,yes";
+    assert!(read(YES_NO, &["Candidate,Yes,No\nAda,30,10\nBob,12,28", answers]).contains("2 sheets have ballots"));
+    for notes in ["Counted on Monday", "Election,Board\nSeats,2\nPapers issued,120\nTellers,3", "Teller,Room\nKim,Hall\nLou,Attic"]
+    {
+        assert_eq!(read("", &[notes, last_year]), "Eve; Fay", "{notes}");
+    }
+}
+
+#[test]
+fn a_list_is_told_what_it_loses_with_people_who_are_left_out() {
+    let mut table = "list,candidate,station,votes\nRed,Ada,North,50\nBlue,Dan,North,45\n".to_owned();
+    for station in 0..30 {
+        table.push_str(&format!("Red,Bob,Ward {station},2\n"));
+    }
+    let options = ReadOptions { candidates: vec!["Ada".to_owned(), "Dan".to_owned()], ..ReadOptions::default() };
+    let (_, notes) = count_with(counter(PEOPLE), &table, &options);
+    assert_eq!(notes.matches("is not on the list of candidates").count(), 1, "{notes}");
+    assert!(notes.contains("line 4: `Bob` is not on the list of candidates, and counts for nobody (60)"), "{notes}");
+    assert!(notes.contains("do not count for their lists either: `Red` loses 60"), "{notes}");
+}
+
+#[test]
+fn doubts_about_totals_are_few_and_their_number_is_bounded() {
+    let rows = |count: u32| (0..count).map(|at| format!("Total Eclipse {at},{}\n", at + 2)).collect::<String>();
+    let (_, notes) = count_with(counter(""), &format!("candidate,votes\nAda,500\nBob,100\n{}", rows(8)), &ReadOptions::default());
+    assert_eq!(notes.matches("is counted as a name").count(), 5, "{notes}");
+    assert!(notes.contains("more rows that are counted may be totals: 3"), "{notes}");
+    refused("", &format!("candidate,votes\nAda,500\n{}", rows(50_001)), "too many rows look like totals");
+}
+
+#[test]
 fn seats_are_not_votes() {
     check(PEOPLE, "list,candidate,votes,total seats\nRed,Ada,60,1\nBlue,Dan,40,1\n", "Ada; Dan", "not read: total seats");
 }

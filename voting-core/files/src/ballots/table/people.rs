@@ -1,6 +1,7 @@
 //! Tables with a row for each person on a list, and their total of votes: `list;candidate;votes`.
 
 mod headings;
+mod left_out;
 mod roster;
 
 use std::collections::HashSet;
@@ -12,6 +13,7 @@ use voting_count::ranking::{Ranking, RankingWriter};
 pub(crate) use self::headings::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
 pub(super) use self::headings::{are_parts_of_a_name, describes_a_person, names_a_list, names_a_station};
 use self::headings::{counts_people, identity_column, position_column};
+use self::left_out::LeftOut;
 use self::roster::{Person, Roster};
 use super::super::names::Names;
 use super::super::words::{NonVote, non_vote};
@@ -23,7 +25,7 @@ use super::totals::{self, VoteColumns, names_votes};
 use super::vocabulary::{folded, may_be_a_name};
 #[cfg(feature = "reports")]
 pub(crate) use super::workbook::choose_sheet;
-use crate::ballots::{BallotFile, Ballots, Finding, Format, Note, ReadError, ReadOptions, Reason, Setting};
+use crate::ballots::{BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
@@ -88,6 +90,7 @@ impl<'a> Columns<'a> {
         let mut ballots = Vec::new();
         let mut named = Vec::new();
         let mut words = HashSet::new();
+        let mut left_out = LeftOut::default();
         for row in &rows {
             account.use_row(|column| row.cell(column).is_empty());
             let count = self.votes(*row, votes)?;
@@ -102,12 +105,12 @@ impl<'a> Columns<'a> {
             } else if list.is_empty() || name.is_empty() {
                 return Err(ReadError::wrong(row.line(), "this row needs both a list and a candidate"));
             } else if has_listed && !account.is_listed(&name) {
-                let name = format!("line {}: `{}`", row.line(), clip(&name));
-                notes.push(Note::from(Finding::Unlisted { name: &name, ballots: Some(count) }));
+                left_out.add(row.line(), &name, list, count);
             } else {
                 named.push((*row, count));
             }
         }
+        notes.extend(left_out.notes());
         let persons = self.persons(&named, votes, &mut account, &mut notes)?;
         let first_rows: Vec<Row<'a>> = persons.iter().filter_map(|person| Some(person.rows.first()?.0)).collect();
         let order = by_position(self.head, &first_rows, Some(self.list))?;
