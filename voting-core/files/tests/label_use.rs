@@ -171,15 +171,23 @@ fn a_misspelt_heading_of_a_table_is_suggested() {
 }
 
 #[test]
-fn a_misspelt_label_of_a_limit_is_suggested_and_a_reserved_seat_still_counts() {
+fn a_misspelt_label_of_a_limit_or_a_reserved_seat_is_refused_with_a_suggestion() {
     let rules =
         |limit: &str| format!("limits = [{{ label = 'gender', {limit} }}]\ncandidates = [{{ name = 'Ada', gendre = 'woman' }}]");
     let error = elected(&rules("at_most = 1"), Edition::LATEST).unwrap_err();
     assert!(error.contains("did you mean `gendre`?"), "{error}");
     let reserved = rules("value = 'woman', at_least = 1");
-    assert!(elected(&reserved, Edition::LATEST).is_ok());
+    let error = elected(&reserved, Edition::LATEST).unwrap_err();
+    assert!(error.contains("did you mean `gendre`?"), "{error}");
     let note = read(&reserved).note_on_unused_labels(&[]).unwrap();
     assert!(note.ends_with("The rules ask for `gender`, which nobody has; did you mean `gendre`?"), "{note}");
+}
+
+#[test]
+fn a_reserved_seat_for_which_nobody_stands_is_not_taken_for_a_misspelling_of_another_rules_label() {
+    let rules = "limits = [{ label = 'region', value = 'North', at_least = 1 }, { label = 'religion', at_most = 1 }]\n\
+                 candidates = [{ name = 'Ada', religion = 'none' }]";
+    assert!(elected(rules, Edition::LATEST).is_ok());
 }
 
 #[test]

@@ -30,11 +30,14 @@ pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
         }
     }
     for (at, limit) in bylaws.limits.iter().enumerate() {
-        if limit.reserves_seats() {
-            continue;
-        }
         let field = format!("limits[{at}]");
-        check_spelling(bylaws, &limit.label).map_err(|reason| Flaw::new(field.as_str(), reason))?;
+        let mut alike = given_labels(bylaws);
+        if limit.reserves_seats() {
+            // Nobody need stand for it, and a `religion` that another rule uses is then no misspelling of `region`.
+            let used = used_labels(bylaws);
+            alike.retain(|label| *label == limit.label || !used.iter().any(|used| used == label));
+        }
+        check_spelling(&limit.label, &alike).map_err(|reason| Flaw::new(field.as_str(), reason))?;
         if let Some(value) = value_of_nobody(bylaws, limit) {
             let advice = advice(value, values_of(bylaws, &limit.label), "its values are");
             let reason =
@@ -44,7 +47,7 @@ pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
     }
     for (at, step) in bylaws.ties.iter().enumerate() {
         if let TieStep::Lowest(label) = step {
-            let checked = check_spelling(bylaws, label).and_then(|()| check_comparable(bylaws, label));
+            let checked = check_spelling(label, &given_labels(bylaws)).and_then(|()| check_comparable(bylaws, label));
             checked.map_err(|reason| Flaw::new(format!("ties[{at}]"), reason))?;
         }
     }
@@ -150,6 +153,10 @@ fn value_of_nobody<'a>(bylaws: &Bylaws, limit: &'a Limit) -> Option<&'a str> {
     (!limit.reserves_seats() && !values.is_empty() && !values.contains(value)).then_some(value)
 }
 
+fn given_labels(bylaws: &Bylaws) -> BTreeSet<&str> {
+    bylaws.candidates.iter().flat_map(|candidate| candidate.labels.keys()).map(String::as_str).collect()
+}
+
 fn values_of<'a>(bylaws: &'a Bylaws, label: &str) -> BTreeSet<&'a str> {
     bylaws.candidates.iter().filter_map(|candidate| candidate.get(label)).collect()
 }
@@ -179,8 +186,7 @@ fn why_nobody(bylaws: &Bylaws, field: &str, item: &str) -> String {
         let advice = advice(value, values, "its values are");
         return format!("no candidate has `{}`, so {effect}; {advice}", cut(item));
     }
-    let labels: BTreeSet<&str> =
-        bylaws.candidates.iter().flat_map(|candidate| candidate.labels.keys()).map(String::as_str).collect();
+    let labels = given_labels(bylaws);
     let advice = if labels.is_empty() {
         "give the label to those whom it is meant for (in a table, the heading must be exactly that), or remove the rule".to_owned()
     } else {
@@ -199,10 +205,8 @@ fn advice(typed: &str, known: BTreeSet<&str>, introduction: &str) -> String {
 }
 
 /// [`Bylaws::check`] refuses any label that nobody has, but cannot suggest another.
-fn check_spelling(bylaws: &Bylaws, label: &str) -> Result<(), String> {
-    let given: BTreeSet<&str> =
-        bylaws.candidates.iter().flat_map(|candidate| candidate.labels.keys()).map(String::as_str).collect();
-    let given: Vec<&str> = given.into_iter().collect();
+fn check_spelling(label: &str, given: &BTreeSet<&str>) -> Result<(), String> {
+    let given: Vec<&str> = given.iter().copied().collect();
     match nearest(label, &given) {
         Some(near) if !given.contains(&label) => Err(format!(
             "no candidate has the label `{}`, so this rule would do nothing; did you mean `{}`?",
