@@ -32,9 +32,11 @@ pub fn drop_unneeded(bylaws: &mut Bylaws, options: &[String]) -> BTreeMap<String
             }
         }
     }
-    // Files and the editor leave out bare names, and would see a change in them. A name that is no option stays, and is refused.
-    if !dropped.is_empty() && bylaws.lists.is_none() {
-        bylaws.candidates.retain(|row| !row.labels.is_empty() || !options.contains(&row.name));
+    // Files and the editor leave out bare names, and would see a change in them. A name that was given bare stays, because it says that
+    // a nominee has no label. So does one that is no option, which is then refused.
+    if bylaws.lists.is_none() {
+        let had_labels = |name: &str| given.labels_of(name).is_some_and(|row| !row.labels.is_empty());
+        bylaws.candidates.retain(|row| !(row.labels.is_empty() && had_labels(&row.name) && options.contains(&row.name)));
     }
     dropped
 }
@@ -136,6 +138,14 @@ mod tests {
         assert_eq!(format!("{dropped:?}"), r#"{"born": ["Ada"], "gender=man": ["Bob"]}"#);
         assert_eq!(bylaws.candidates, [Labelled::new("Ada").with("gender", "woman")]);
         assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
+    }
+
+    #[test]
+    fn a_name_that_was_given_without_labels_stays_when_another_loses_theirs() {
+        let mut bylaws = with_reserved_seat();
+        bylaws.candidates.push(Labelled::new("Cyd"));
+        drop_unneeded(&mut bylaws, &["Ada", "Bob", "Cyd"].map(str::to_owned));
+        assert_eq!(bylaws.candidates, [Labelled::new("Ada").with("gender", "woman"), Labelled::new("Cyd")]);
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use voting_api::awaits_nominations;
 use voting_core::count::Role;
-use voting_core::count::bylaws::{Bylaws, Flaw};
+use voting_core::count::bylaws::{Bylaws, Flaw, TieStep};
 use voting_core::election::{Charter, DefinitionError, ElectionDefinition, Timing};
 use voting_core::state::ElectionState;
 use voting_core::text::join_with_and;
@@ -82,13 +82,24 @@ pub(crate) fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
             let lacking = standing.filter(|(_, option)| !is_given(bylaws, label) || is_overlooked(bylaws, &option.name, &needed));
             let names: Vec<_> = lacking.map(|(_, option)| format!("`{}`", option.name)).collect();
             if !names.is_empty() {
-                let (title, names) = (&contest.title, join_with_and(&names));
-                let reason = format!("the rules of `{title}` need the label `{label}`: edit the question, and add it for {names}");
+                let title = &contest.title;
+                let names = join_with_and(&names);
+                let mut reason =
+                    format!("the rules of `{title}` need the label `{label}`: edit the question, and add it for {names}");
+                if is_only_capped(bylaws, label) {
+                    reason.push_str(". If a nominee has none, enter a value that nobody else has, such as their own name");
+                }
                 return Err(DefinitionError::Bylaws { contest: at, flaw: Flaw::new("candidates", reason) });
             }
         }
     }
     charter.check()
+}
+
+/// Whether a label serves only maximums, so that a value of one's own has the same effect as none.
+fn is_only_capped(bylaws: &Bylaws, label: &str) -> bool {
+    let breaks_ties = bylaws.ties.iter().any(|step| matches!(step, TieStep::Lowest(own) if own == label));
+    !breaks_ties && bylaws.limits.iter().all(|limit| limit.label != label || limit.at_least == 0 || limit.value.is_some())
 }
 
 /// Admission gives a nominee the label of their reserved seat, so that alone does not show that the organiser has seen to them.
@@ -139,5 +150,8 @@ mod tests {
         bylaws.candidates.push(Labelled::new("Cyd"));
         let needed = BTreeSet::from(["employer"]);
         assert_eq!(["Ada", "Bea", "Cyd", "Dee"].map(|name| is_overlooked(&bylaws, name, &needed)), [true, false, false, true]);
+        assert!(is_only_capped(&bylaws, "employer"));
+        bylaws.limits.push(Limit::at_least("employer", 1));
+        assert!(!is_only_capped(&bylaws, "employer"), "a value of one's own would then reserve a seat");
     }
 }

@@ -359,7 +359,10 @@ fn a_question_keeps_its_rules_and_seats_and_is_announced_only_with_labels() {
     assert_eq!((closed.definition.contests[0].seats, closed.terms.audiences()), (2, draft.terms.audiences()));
     assert_eq!(check_draft(&closed), Ok(()));
     let refusal = check_labelled(&closed).unwrap_err().to_string();
-    assert!(refusal.contains("need the label `employer`") && refusal.ends_with("add it for `Ada`"), "{refusal}");
+    assert!(
+        refusal.contains("need the label `employer`") && refusal.contains("add it for `Ada`. If a nominee has none"),
+        "{refusal}"
+    );
 }
 
 #[test]
