@@ -6,7 +6,7 @@ import { HOME } from '../basePath';
 type Job = Schemas['Job'];
 type Send = (request: Request) => Promise<Response>;
 
-const LONG_PATHS = /\/(copy|files|members|voters|late-voters|roll\/fill|roll\/remove)(\/preview)?$/;
+const LONG_PATHS = /\/(copy|files|members|polls|(late-)?voters|roll\/(fill|remove))(\/preview)?$/;
 /** The time between two looks at a job is its age divided by this, so that noticing its end adds little to a short wait. */
 const POLL_DIVISOR = 20;
 const POLL_MS_MIN = 50;

@@ -12,7 +12,6 @@ import {
   fill,
   follow,
   gone,
-  openTab,
   options,
   press,
   sees,
@@ -47,7 +46,6 @@ async function open(rules: object, weight = 1): Promise<void> {
 async function openForm(rules: object = { contests: [SCIENCE] }, weight = 1): Promise<void> {
   await open(rules, weight);
   await visit(`/app/admin/${id}`);
-  await openTab('Voters');
   await press('Add a forgotten voter');
 }
 

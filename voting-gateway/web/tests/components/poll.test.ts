@@ -62,6 +62,24 @@ it('leads to a vote that was set up before a step failed, and starts no other', 
   expect(allByRole('button', 'Start')).toEqual([]);
 });
 
+it('warns of revealing weights before the vote starts', async () => {
+  await ask('Sell the boat?', ['Yes', 'No'], 'Email,Weight\na@example.org,10\nb@example.org,1\nc@example.org,1');
+  await sees(/^These weights may reveal how people vote/);
+});
+
+it('repeats the request with the same key if its job is lost', async () => {
+  await ask('Red or white?', ['Red', 'White'], 'Ann\nBen\nCem');
+  await sees(/^3 voters/);
+  const keys: (string | null)[] = [];
+  intercept('POST', '/polls', async (request, send) => {
+    keys.push(request.headers.get('idempotency-key'));
+    return keys.length > 1 ? send(request) : Response.json({ id: '0'.repeat(32), done: 0, of: 0 }, { status: 202 });
+  });
+  await press('Start');
+  await arrivesAt(/\/links$/);
+  expect(keys).toEqual([expect.any(String), keys[0]]);
+});
+
 it('takes the question, the answers and the voters to the editor', async () => {
   await ask('Shall we buy a boat?', ['Yes', 'No'], 'Ann\nBen\ncem@example.org');
   await press('More settings');

@@ -7,6 +7,16 @@ import { Dialog } from '../../ui/Dialog';
 /** Asks for confirmation before navigating, closing or reloading discards changes. */
 export function LeaveGuard({ active }: { active: boolean }) {
   const t = useTranslations('admin.wizard');
+  return <LeaveDialog active={active} words={{ title: t('leaveTitle'), body: t('leaveBody'), stay: t('stay'), leave: t('leave') }} />;
+}
+
+interface LeaveDialogProps {
+  active: boolean;
+  words: { title: string; body: string; stay: string; leave: string };
+}
+
+/** The same question in other words. */
+export function LeaveDialog({ active, words }: LeaveDialogProps) {
   const [wanted, setWanted] = useState<{ go: () => void } | null>(null);
 
   useEffect(() => {
@@ -17,6 +27,7 @@ export function LeaveGuard({ active }: { active: boolean }) {
     return () => {
       settle();
       removeEventListener('beforeunload', warn);
+      setWanted(null);
     };
   }, [active]);
 
@@ -28,18 +39,18 @@ export function LeaveGuard({ active }: { active: boolean }) {
   return (
     <Dialog
       open={wanted !== null}
-      title={t('leaveTitle')}
+      title={words.title}
       onDismiss={stay}
       actions={
         <>
           <Button variant="primary" onClick={stay}>
-            {t('stay')}
+            {words.stay}
           </Button>
-          <Button onClick={leave}>{t('leave')}</Button>
+          <Button onClick={leave}>{words.leave}</Button>
         </>
       }
     >
-      <p>{t('leaveBody')}</p>
+      <p>{words.body}</p>
     </Dialog>
   );
 }

@@ -13,7 +13,7 @@ import type { Task, TaskAction } from './tasks';
 const EDITED = ['questions', 'dates', 'voters'];
 
 /** Returns the path of a task's page, if it has one. */
-export function pathOf({ name, state, issues }: Task, election: Pick<Election, 'id' | 'phase'>): string | null {
+export function pathOf({ name, state, issues, actions }: Task, election: Pick<Election, 'id' | 'phase'>): string | null {
   const base = `/app/admin/${election.id}`;
   if (EDITED.includes(name) && isChangeable(election)) return `${base}/edit?step=${issues[0]?.step ?? name}`;
   if (name === 'questions') return `${base}/ballot`;
@@ -21,6 +21,7 @@ export function pathOf({ name, state, issues }: Task, election: Pick<Election, '
   if (state === 'later') return null;
   if (name === 'finalRoll') return `${base}/voters`;
   if (name === 'invite' || name === 'tell') return `${base}/mail`;
+  if (actions[0] === 'links') return `${base}/links`;
   if (name === 'letters' || name === 'paper') return `${base}/${name}`;
   return name === 'result' ? `${base}/result` : null;
 }

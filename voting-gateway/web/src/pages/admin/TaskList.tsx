@@ -70,7 +70,8 @@ function Item({ task, isNext, hasMain, election, voted, roll, onChanged }: ItemP
   const to = pathOf(task, election);
   const { sealing, phase } = election;
   const others = actions.slice(hasMain ? 1 : 0);
-  const title = t(`names.${name === 'open' && phase === 'open' ? 'voting' : name}`);
+  let title = t(`names.${name === 'open' && phase === 'open' ? 'voting' : name}`);
+  if (actions[0] === 'links') title = t('names.links');
   return (
     <li aria-current={isNext ? 'step' : undefined}>
       <div className="stack-tight">

@@ -5,9 +5,12 @@ import { weighedQuery } from './service';
 
 /** Warns if the weights on an unpublished roll may reveal sealed votes. */
 export function WeightsWarning({ id }: { id: string }) {
-  const t = useTranslations('admin.voters');
   const { data } = useQuery(weighedQuery(id));
-  if (!data?.weights_may_reveal) return null;
+  return data?.weights_may_reveal ? <RevealingWeights /> : null;
+}
+
+export function RevealingWeights() {
+  const t = useTranslations('admin.voters');
   return (
     <Notice tone="warning" title={t('weightsTitle')}>
       <p>{t('weightsBody')}</p>

@@ -142,6 +142,7 @@ describe('tasks', () => {
     expect(letters('scheduled', 2, 0)).toBe('todo letters letters lettersOut');
     expect(letters('open', 2, 2)).toBe('done lettersOut lettersBack');
     expect(letters('open', 3, 2)).toBe('todo lettersMore letters links lettersOut');
+    expect(letters('open', 3, 0, silent)).toBe('todo links links letters lettersOut');
     expect(letters('published', 3, 2)).toBe('done lettersOut');
     expect(letters('published', 3, 0)).toBeUndefined();
     const draft = { reach: { by_mail: 8, by_letter: 2, letters_out: 0, own_key: 0 } };

@@ -23,10 +23,13 @@ export const cardPath = (label: string, election?: string): string =>
 
 const isLeaving = ({ state, at }: CardEvent): boolean => state === 'waiting' && Date.now() - Date.parse(at) < FRESH_MS;
 
+export const getCard = (label: string, election?: string): Promise<Card> =>
+  responseBody(api.GET('/members/{label}/card', { params: { path: { label }, query: { election } } }));
+
 export const cardQuery = (label: string, election?: string) =>
   queryOptions({
     queryKey: ['members', 'card', label, election],
-    queryFn: () => responseBody(api.GET('/members/{label}/card', { params: { path: { label }, query: { election } } })),
+    queryFn: () => getCard(label, election),
     // Whoever opens it wants to know what is true now.
     gcTime: 0,
     refetchInterval: ({ state }) => state.data?.elections.some(({ voter }) => voter?.history.some(isLeaving)) === true && POLL_MS,

@@ -1,10 +1,9 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
-import { askBeforeLeaving } from '../../app/leavePrompt';
 import { Button } from '../../ui/Button';
-import { Dialog } from '../../ui/Dialog';
 import { Notice } from '../../ui/Notice';
+import { LeaveDialog } from '../admin/LeaveGuard';
 import { useRefusalText } from './NominationProblem';
 import { isInDoubt, useSending } from './sending';
 
@@ -51,34 +50,5 @@ export function LeaveQuestion(): ReactNode {
   const t = useTranslations('nominate.sending.leave');
   const { state } = useSending();
   const isUnanswered = state.at === 'sending' || isInDoubt(state);
-  const [wanted, setWanted] = useState<{ go: () => void } | null>(null);
-  useEffect(() => {
-    if (!isUnanswered) return;
-    const warn = (event: BeforeUnloadEvent): void => event.preventDefault();
-    const stopAsking = askBeforeLeaving((go) => setWanted({ go }));
-    addEventListener('beforeunload', warn);
-    return () => {
-      stopAsking();
-      removeEventListener('beforeunload', warn);
-      setWanted(null);
-    };
-  }, [isUnanswered]);
-  const stay = (): void => setWanted(null);
-  return (
-    <Dialog
-      open={wanted !== null}
-      title={t('ask')}
-      onDismiss={stay}
-      actions={
-        <>
-          <Button variant="primary" onClick={stay}>
-            {t('stay')}
-          </Button>
-          <Button onClick={() => wanted?.go()}>{t('go')}</Button>
-        </>
-      }
-    >
-      <p>{t('body')}</p>
-    </Dialog>
-  );
+  return <LeaveDialog active={isUnanswered} words={{ title: t('ask'), body: t('body'), stay: t('stay'), leave: t('go') }} />;
 }

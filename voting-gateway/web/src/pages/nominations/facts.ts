@@ -49,6 +49,12 @@ export function partsOfLabel(seat: string): { label: string; value: string } {
   return { label, value: rest.join('=') };
 }
 
+/** Spells `gender=woman` as the ballot does. */
+export function wordsOfLabel(seat: string): string {
+  const { label, value } = partsOfLabel(seat);
+  return `${label}: ${value}`;
+}
+
 /** Adds a reserved seat to a choice, or takes it out. A candidate has only one value of each label. */
 export function withSeat(chosen: string[], seat: string, isChosen: boolean): string[] {
   const others = chosen.filter((other) => partsOfLabel(other).label !== partsOfLabel(seat).label);

@@ -33,7 +33,8 @@ import { PartnerNote } from '../partner';
 import { Restores } from '../restore/Restores';
 import { ResultNote, SealingCard } from '../sealed';
 import { isHidden, pollInterval } from '../sealed/sealing';
-import { type Account, withCorrectedTitles, withTextsOf } from './account';
+import { corrected as withCorrections } from '../vote/corrected';
+import { type Account, withTextsOf } from './account';
 import { BallotFiles } from './BallotFiles';
 import { ContestView } from './ContestView';
 import { Level } from './Level';
@@ -53,10 +54,10 @@ const ANNOUNCE_MS = 30_000;
 export default function Result() {
   const { id = '' } = useParams();
   const t = useTranslations('result');
-  const election = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
+  const election = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data), select: withCorrections });
   return (
     <LoadedPage query={election} title={t('title')}>
-      {(found) => <Stage election={withCorrectedTitles(found)} />}
+      {(found) => <Stage election={found} />}
     </LoadedPage>
   );
 }

@@ -1,7 +1,6 @@
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { show } from '../ruled/testing';
-import { withCorrectedTitles } from './account';
 import { ContestView } from './ContestView';
 import { CountsView } from './CountsView';
 import { Level } from './Level';
@@ -104,16 +103,4 @@ it('marks nobody as elected in a round that was repeated', () => {
   const won = accountOf([{ name: 'Ada', mark: 'won', seats: 1 }, { name: 'Bob' }, { name: 'Cyd', mark: 'withdrawn' }]);
   const marks = withMarksOf(partOf([outcome], 'e', 0), won).options.map(({ mark }) => mark);
   expect(marks).toEqual([undefined, undefined, 'withdrawn']);
-});
-
-it('heads a result with the corrected words', () => {
-  const corrections = [
-    { place: 'title', corrected: 'Board' },
-    { place: 'question', question: 1, corrected: 'Treasurer' },
-  ];
-  const contests = [{ title: 'Chair' }, { title: 'Tresurer' }];
-  expect(withCorrectedTitles({ title: 'Borad', contests, corrections } as never)).toMatchObject({
-    title: 'Board',
-    contests: [{ title: 'Chair' }, { title: 'Treasurer' }],
-  });
 });

@@ -35,16 +35,3 @@ export function correctedName(corrections: Election['corrections'], question: nu
   return corrections?.filter((one) => one.place === 'option' && one.question === question && one.option === option).at(-1)
     ?.corrected;
 }
-
-/** Returns an election with its title and its questions as they were corrected. The corrections are listed beside a result. */
-export function withCorrectedTitles(election: Election): Election {
-  const { corrections = [], title, contests } = election;
-  if (corrections.length === 0) return election;
-  const newest = (place: 'title' | 'question', question?: number): string | undefined =>
-    corrections.filter((one) => one.place === place && one.question === question).at(-1)?.corrected;
-  return {
-    ...election,
-    title: newest('title') ?? title,
-    contests: contests.map((contest, place) => ({ ...contest, title: newest('question', place) ?? contest.title })),
-  };
-}

@@ -25,7 +25,7 @@ import { SealingCard } from '../../sealed';
 import { hasTrustees } from '../../sealed/sealing';
 import { TrusteeMail } from '../../trusteeMail';
 import { StrikeRequests } from '../decisions';
-import { LateRequests } from '../LateVoters';
+import { LateRequests, LateVoters } from '../LateVoters';
 import { LinksDue } from '../late/LinksDue';
 import { ProxyLimits } from '../ProxyLimits';
 import { ResultReaders } from '../ResultReaders';
@@ -88,6 +88,7 @@ function Overview({ election }: { election: Election }): ReactNode {
           <StrikeRequests election={election} />
           {!isErased && <RunOffs election={election} />}
           {!isCancelled(phase) && !isErased && <TaskList election={election} />}
+          {isRunning && election.frozen_roll === undefined && <LateVoters id={id} />}
           {isAwaited && !election.awaits && hasTrustees(election) && <SealingCard election={election} />}
           {!isErased && <TrusteeMail election={election} />}
         </div>

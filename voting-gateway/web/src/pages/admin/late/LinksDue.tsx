@@ -1,14 +1,17 @@
 /** Reminds every organiser of the late voters who have not been sent or shown their link. */
-import { useQuery } from '@tanstack/react-query';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { ButtonLink } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
-import { type CardVoter, cardPath, cardQuery } from '../../members/service';
+import { type CardVoter, cardPath, getCard } from '../../members/service';
 import { lateRequestsQuery } from '../service';
 
 /** Each voter costs a request and a notice. A longer list is invited like a roll. */
 const MAX_FOLLOWED = 10;
+
+/** The pause between two looks at a mail that may still be refused. */
+const WAITING_POLL_MS = 10_000;
 
 const WITH_LINK = ['invitation', 'reminder', 'link-sent', 'link-requested', 'code-shown', 'letter-printed', 'short-link-made'];
 
@@ -25,11 +28,22 @@ function isDue(voter: CardVoter): boolean {
   return !voter.history.some(({ kind, state }) => WITH_LINK.includes(kind) && state !== 'refused');
 }
 
+const isWaiting = (voter?: CardVoter | null): boolean => voter?.history.some(({ state }) => state === 'waiting') ?? false;
+
+/** Whoever has their link is not asked about again on every tab, or whenever the window gets the focus. */
+const voterQuery = (id: string, label: string) =>
+  queryOptions({
+    queryKey: ['members', 'late', label, id],
+    queryFn: async () => (await getCard(label, id)).elections[0]?.voter ?? null,
+    staleTime: ({ state: { data } }) => (data && !isDue(data) && !isWaiting(data) ? Number.POSITIVE_INFINITY : 0),
+    refetchInterval: ({ state }) => isWaiting(state.data) && WAITING_POLL_MS,
+  });
+
 function LinkDue({ id, label }: { id: string; label: string }): ReactNode {
   const t = useTranslations('admin.late');
-  const { data } = useQuery(cardQuery(label, id));
-  const voter = data?.elections[0]?.voter;
-  if (!voter || !isDue(voter)) return null;
+  const { data: voter, isFetchedAfterMount } = useQuery(voterQuery(id, label));
+  // The link may have been shown since the last visit.
+  if (!isFetchedAfterMount || !voter || !isDue(voter)) return null;
   return (
     <Notice tone="warning" title={t('linkDue', { name: voter.name || label })}>
       <div>

@@ -6,7 +6,7 @@ import { api } from '../../../api/client';
 import { responseBody } from '../../../api/http';
 import { getElectionDetails } from '../../../services/elections';
 import type { MemberGroup } from '../../../services/members';
-import type { Card } from '../../members/service';
+import { type Card, getCard } from '../../members/service';
 import { byColumn } from '../audience';
 import { uploadOf } from '../list/upload';
 import { requestLateVoters, withAudiences } from '../service';
@@ -72,7 +72,7 @@ export const lookupQuery = (id: string, label: string) =>
     queryKey: ['members', 'lookup', label, id],
     queryFn: async (): Promise<Card | null> => {
       try {
-        return await responseBody(api.GET('/members/{label}/card', { params: { path: { label }, query: { election: id } } }));
+        return await getCard(label, id);
       } catch (error) {
         if (problemFrom(error).code === 'unknown_member') return null;
         throw error;

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Field, FieldError } from '../../../ui/Field';
 import { Notice } from '../../../ui/Notice';
-import { isMotion, kindOf, needsOf, partsOf, reservedFor, withSeat } from '../../nominations/facts';
+import { isMotion, kindOf, needsOf, partsOf, reservedFor, withSeat, wordsOfLabel } from '../../nominations/facts';
 import { NomineePhotoInput } from '../../nominations/NomineePhoto';
 import { type Access, consent, type Nomination, type NominationList, propose, reword, support } from '../../nominations/service';
 import { useWords, WordsFields } from '../../nominations/Words';
@@ -36,7 +36,7 @@ export function PaperSeats({ list, post, chosen, onChange }: PaperSeatsProps): R
   return reservedFor(list, post).map((seat) => (
     <CheckField
       key={seat}
-      label={t('reserved', { label: seat })}
+      label={t('reserved', { label: wordsOfLabel(seat) })}
       checked={chosen.includes(seat)}
       onChange={(isChosen) => onChange(withSeat(chosen, seat, isChosen))}
     />

@@ -12,6 +12,7 @@ import { Loaded } from '../../../ui/Loaded';
 import { getLinks, needsLetter } from '../../letters/service';
 import { mailingsQuery } from '../../mail/service';
 import { ActButton } from '../ActButton';
+import { BackupWarning } from '../BackupWarning';
 import { ElectionFrame } from '../frame/ElectionFrame';
 import { VoterPages } from '../frame/VoterPages';
 
@@ -39,6 +40,7 @@ function Started({ election }: { election: Election }): ReactNode {
           <div className="stack">
             <VoterPages election={election} page="links" />
             <h2>{t('started')}</h2>
+            <BackupWarning election={election} />
             {isMailed && (
               <p>
                 {t('mailed')} <Link href={`/app/admin/${id}/mail`}>{t('toMail')}</Link>

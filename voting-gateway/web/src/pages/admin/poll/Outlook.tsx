@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { Notice } from '../../../ui/Notice';
 import { AdminProblem } from '../AdminProblem';
+import { RevealingWeights } from '../WeightsWarning';
 import type { Preview } from './service';
 
 /** The most invalid lines that are listed. */
@@ -27,6 +28,7 @@ export function Outlook({ preview }: { preview: Preview }): ReactNode {
           <p>{t('fewBody', { voters })}</p>
         </Notice>
       )}
+      {preview.weights_may_reveal && <RevealingWeights />}
       {notes.length > 0 && (
         <Notice title={t('notes')}>
           <Lines lines={notes} />
@@ -43,7 +45,11 @@ export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () 
   return (
     <Notice tone="danger" title={t('invalid')}>
       <p>{t('invalidBody')}</p>
-      <Lines lines={lines.slice(0, LISTED_MAX).map(({ line, message }) => `Line ${line}: ${message}`)} />
+      {lines.slice(0, LISTED_MAX).map(({ line, message }) => (
+        <p key={`${line} ${message}`}>
+          {t('line', { line })} <span lang="en">{message}</span>
+        </p>
+      ))}
     </Notice>
   );
 }

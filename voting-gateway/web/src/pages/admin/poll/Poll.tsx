@@ -42,7 +42,8 @@ function Form({ members }: { members: number }): ReactNode {
   const hasVoters = voters === null || voters.trim() !== '';
   const settled = useDebounced(list);
   const isSettled = voters === null || settled === list;
-  const preview = useQuery({ ...previewQuery(voters), enabled: hasVoters && isSettled });
+  const asked = previewQuery(voters, Math.max(answers.length, 2));
+  const preview = useQuery({ ...asked, enabled: hasVoters && isSettled });
 
   const start = useMutation({
     mutationFn: (invite: boolean) => startPoll(question.trim(), answers, voters, invite),
@@ -87,7 +88,7 @@ function Form({ members }: { members: number }): ReactNode {
 
   const toEditor = async (): Promise<void> => {
     // The editor reads tables. It gets a list with faults as it was typed, and points them out.
-    const read = voters !== null && hasVoters ? await queries.fetchQuery(previewQuery(voters)).catch(() => undefined) : undefined;
+    const read = voters !== null && hasVoters ? await queries.fetchQuery(asked).catch(() => undefined) : undefined;
     navigate('/app/admin/new', carrying({ question, answers, voters: read?.table ?? voters }));
   };
 

@@ -1,5 +1,6 @@
 /** API calls for a quick vote. */
 import { queryOptions } from '@tanstack/react-query';
+import { problemFrom } from 'voting-sdk/api/problem';
 import { repeatable } from 'voting-sdk/api/repeatable';
 import type { Schemas } from 'voting-sdk/api/types';
 import { api } from '../../../api/client';
@@ -14,10 +15,12 @@ export type Voters = string | null;
 const votersOf = async (voters: Voters): Promise<Schemas['PollVoters']> =>
   voters === null ? { members: true } : { list: await base64(new Blob([voters])) };
 
-export const previewQuery = (voters: Voters) =>
+/** Whether weights may reveal votes also depends on the number of answers. */
+export const previewQuery = (voters: Voters, answers: number) =>
   queryOptions({
-    queryKey: ['poll-preview', voters],
-    queryFn: async () => responseBody(api.POST('/polls/preview', { body: await votersOf(voters) })),
+    queryKey: ['poll-preview', voters, answers],
+    queryFn: async () =>
+      responseBody(api.POST('/polls/preview', { params: { query: { answers } }, body: await votersOf(voters) })),
     // The member list and the mail server may have changed since the last visit.
     gcTime: 0,
   });
@@ -28,10 +31,19 @@ export interface Started {
   failure?: string;
 }
 
+const isJobLost = (call: Promise<unknown>): Promise<boolean> =>
+  call.then(
+    () => false,
+    (error: unknown) => problemFrom(error).code === 'unknown_job',
+  );
+
 /** Pressing again after a lost answer starts no second vote. */
 export const startPoll = repeatable(
   async (headers, question: string, answers: string[], voters: Voters, invite: boolean): Promise<Started> => {
-    const call = api.POST('/polls', { headers, body: { question, answers, voters: await votersOf(voters), invite } });
+    const body = { question, answers, voters: await votersOf(voters), invite };
+    let call = api.POST('/polls', { headers, body });
+    // A job that was lost with its gateway may have started the vote, so only the same key may go on.
+    while (await isJobLost(call)) call = api.POST('/polls', { headers, body });
     // `responseBody` reports a request that got no answer.
     const answer = await call.catch(() => undefined);
     const problem = answer?.error as { election_id?: string; detail?: string } | undefined;

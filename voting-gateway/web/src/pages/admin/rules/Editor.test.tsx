@@ -10,6 +10,7 @@ import type { Locale } from '../../../preferences';
 import { asKind, newDraft, newOption, newQuestion, requestOf } from '../draft';
 import type { QuestionDraft } from '../model';
 import { QuestionsStep } from '../steps/QuestionsStep';
+import { InMeeting } from '../steps/questionFields';
 import { type OpenQuestion, useOpenQuestion } from '../useOpenQuestion';
 import { Vacancies } from '../Vacancies';
 import { allWritten, withTies } from './forms';
@@ -72,7 +73,7 @@ function Form({ first }: { first: QuestionDraft }): ReactNode {
   );
 }
 
-async function show(changes: Partial<QuestionDraft> = {}, locale: Locale = 'en'): Promise<void> {
+async function show(changes: Partial<QuestionDraft> = {}, locale: Locale = 'en', isInMeeting = false): Promise<void> {
   const options = ['Ada', 'Bob', 'Cyd'].map((name) => ({ ...newOption(), name }));
   const messages = { ...(await catalogueOf(locale)), admin: await sectionOf('admin', locale) };
   const box = document.body.appendChild(document.createElement('div'));
@@ -84,7 +85,9 @@ async function show(changes: Partial<QuestionDraft> = {}, locale: Locale = 'en')
   root.render(
     <IntlProvider locale={locale} messages={messages} timeZone="UTC">
       <QueryClientProvider client={new QueryClient({ defaultOptions: { queries: { retry: false } } })}>
-        <Form first={{ ...asKind(newQuestion(), 'seats', []), options, ...changes }} />
+        <InMeeting value={isInMeeting}>
+          <Form first={{ ...asKind(newQuestion(), 'seats', []), options, ...changes }} />
+        </InMeeting>
       </QueryClientProvider>
     </IntlProvider>,
   );
@@ -468,6 +471,50 @@ it('asks who stands for a reserved seat, says that this is public, and forgets i
   screen.getByText(/are public\. Once saved, they stay in the draft’s history/);
   await pressNamed('Remove Reserved seat 1');
   await sends(undefined);
+});
+
+it('lets the ticks follow a reserved seat’s label, past an empty name and that of another label', async () => {
+  const options = [{ ...newOption(), name: 'Ada', labels: { gender: 'woman', sector: 'Arts' } }];
+  const cap = { label: 'sector', at_most: 1 };
+  await show({ options, rules: { limits: [{ label: 'gender', value: 'woman', at_least: 1 }, cap] } });
+  await pressNamed('Change Reserved seat 1');
+  for (const label of ['gende', '', 'sector', 'sex']) {
+    await set('Label', label);
+    await waitFor(() => expect(current.rules.limits?.[0]?.label).toBe(label));
+  }
+  await sends({
+    limits: [{ label: 'sex', value: 'woman', at_least: 1 }, cap],
+    candidates: [{ name: 'Ada', sex: 'woman', sector: 'Arts' }],
+  });
+});
+
+it.each<[Partial<QuestionDraft>, string]>([
+  [{ method: 'dhondt', rules: { lists: {} } }, 'On each list that wins a seat, everyone who is not elected becomes a substitute.'],
+  [
+    { method: 'dhondt', rules: { lists: {}, substitutes: 2 } },
+    'On each list that wins a seat, the next 2 people become substitutes.',
+  ],
+  [{ method: 'dhondt' }, 'A tie is decided by lot. Before that, the list with more votes wins.'],
+  [{ method: 'score' }, 'The most points win.'],
+  [{ method: 'approval', max: 2, rules: { ballot: 'yes-no' } }, 'Each voter may say yes to up to 2.'],
+  [{ min: 2, allowBlank: true }, 'Each voter must choose at least 2, or leave the question blank.'],
+  [
+    { rules: { limits: [{ label: 'age', value: 'young', at_least: 1, if_too_few: 'vacant' }] } },
+    'At least one seat is reserved for “age: young”. Seats that cannot be filled that way stay vacant.',
+  ],
+])('says the whole rule for %j', async (changes, sentence) => {
+  await show({ kind: null, ...changes });
+  expect(sentences()).toContain(sentence);
+});
+
+it('does not say that the most votes win where the share of yes decides', async () => {
+  await show({ kind: null, method: 'approval', rules: { ballot: 'yes-no-by-share' } });
+  expect(sentences()).not.toContain('The most votes win.');
+});
+
+it('says that one office each covers a meeting’s earlier votes', async () => {
+  await show({ rules: { one_office: true } }, 'en', true);
+  expect(sentences()).toContain('Anyone who is elected in an earlier vote of this meeting is left out of this question.');
 });
 
 it('keeps a label in sight that is not that of the reserved seat', async () => {

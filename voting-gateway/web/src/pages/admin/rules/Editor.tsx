@@ -26,7 +26,7 @@ export default function Editor(props: EditorProps): ReactNode {
     onRules: (changes) => onUpdate((now) => ({ rules: { ...now.rules, ...changes } })),
     onChange,
   };
-  const rules = [...useCountRules(props, controls), ...useSeatRules(controls), ...useBallotRules(props, controls)];
+  const rules = [...useCountRules(props, controls), ...useSeatRules(controls, place), ...useBallotRules(props, controls)];
   const [open, setOpen] = useState<string>();
   const [isAdding, setIsAdding] = useState(false);
   const lines = rules.filter(

@@ -4,7 +4,6 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { moved } from '../draft';
-import { CheckField } from '../fields';
 import { newKey } from '../keys';
 import { MoveButtons } from '../MoveButtons';
 import type { Labels as LabelValues, OptionDraft, PersonDraft } from '../model';
@@ -67,12 +66,15 @@ function Values({ name, labels, expected = [], reserved, values = {}, onChange }
     const isTicked = choices.length > 0 && (given === '' || choices.some((value) => value.toLowerCase() === given));
     if (isTicked) {
       return choices.map((value) => (
-        <CheckField
-          key={`${label}=${value}`}
-          label={seats('stands', { name, value })}
-          checked={value.toLowerCase() === given}
-          onChange={(isOn) => onChange({ ...values, [label]: isOn ? value : '' })}
-        />
+        <label key={`${label}=${value}`} className="check">
+          <input
+            type="checkbox"
+            aria-label={seats('stands', { name, value })}
+            checked={value.toLowerCase() === given}
+            onChange={({ target }) => onChange({ ...values, [label]: target.checked ? value : '' })}
+          />
+          {value}
+        </label>
       ));
     }
     return (

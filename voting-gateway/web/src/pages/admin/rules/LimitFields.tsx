@@ -1,16 +1,20 @@
 /** The most and the fewest seats for candidates who share a label. */
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Limit } from 'voting-sdk/bylaws/types';
 import { Field } from '../../../ui/Field';
 import { NumberField, SelectField } from '../fields';
 import { MAX_SEATS } from '../methods';
+import type { OptionDraft, QuestionDraft } from '../model';
+import { relabelled } from './controls';
 import { isReservation, transfersVotes } from './document';
 import type { ControlProps } from './parts';
 import { limitSlips } from './slips';
 import { useSlipText } from './useSlipText';
 
-export function LimitFields({ id, question, limit, at, onRules }: ControlProps & { limit: Limit; at: number }): ReactNode {
+type LimitProps = ControlProps & { limit: Limit; at: number };
+
+export function LimitFields({ id, question, limit, at, onRules, onChange }: LimitProps): ReactNode {
   const t = useTranslations('ownRules.limits');
   const reserved = useTranslations('admin.ruleList.reserved');
   const textOf = useSlipText();
@@ -21,6 +25,16 @@ export function LimitFields({ id, question, limit, at, onRules }: ControlProps &
   const path = `${id}.limits[${at}]`;
   const change = (changes: Partial<Limit>): void =>
     onRules({ limits: limits.map((one, place) => (place === at ? { ...one, ...changes } : one)) });
+  // Each key starts from the question as it was before the first. On its way, the name may be empty, or that of another label.
+  const renaming = useRef<{ from: QuestionDraft; options: OptionDraft[] }>(null);
+  const rename = (label: string): void => {
+    change({ label });
+    if (!isReserved) return;
+    const from = renaming.current?.options === question.options ? renaming.current.from : question;
+    const options = relabelled(from, at, label);
+    renaming.current = { from, options };
+    onChange({ options });
+  };
   return (
     <>
       <div id={path} className="pairs">
@@ -30,7 +44,7 @@ export function LimitFields({ id, question, limit, at, onRules }: ControlProps &
           error={isReserved && !limit.value ? undefined : textOf(slips.label)}
           value={limit.label}
           autoComplete="off"
-          onChange={({ target }) => change({ label: target.value })}
+          onChange={({ target }) => rename(target.value)}
         />
         <Field
           label={isReserved ? reserved('value') : t('value')}

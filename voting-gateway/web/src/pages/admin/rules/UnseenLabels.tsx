@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Notice } from '../../../ui/Notice';
+import { wordsOfLabel } from '../../nominations/facts';
 import { nominationsQuery } from '../../nominations/service';
 import type { QuestionDraft } from '../model';
 import { Objection } from '../Objection';
@@ -11,7 +12,8 @@ import { labelMismatches } from './nominees';
 export default function UnseenLabels({ question, id }: { question: QuestionDraft; id: string }): ReactNode {
   const t = useTranslations('ownRules.labels');
   const { data: list } = useQuery(nominationsQuery({ id }));
-  const lines = list ? labelMismatches(question, list).map(({ kind, ...values }) => t(kind, values)) : [];
+  const mismatches = list ? labelMismatches(question, list) : [];
+  const lines = mismatches.map(({ kind, name, label }) => t(kind, { name, label: wordsOfLabel(label) }));
   if (lines.length === 0) return null;
   return (
     <Notice tone="warning">

@@ -2,7 +2,7 @@
 import { isPartyList } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { Bar, Condition, TieStep } from 'voting-sdk/bylaws/types';
-import type { Labels, QuestionDraft, RulesDraft } from '../model';
+import type { Labels, OptionDraft, QuestionDraft, RulesDraft } from '../model';
 import { COMPARISONS, type Comparison, readBar } from './bars';
 import { labelNames, reservedSeats, transfersVotes } from './document';
 
@@ -57,6 +57,36 @@ export function withoutLimit({ method, rules: before, options }: QuestionDraft, 
   };
 }
 
+/** Gives those who stand for a reserved seat its new label. They keep the old one only where another rule needs it. */
+export function relabelled(question: QuestionDraft, at: number, label: string): OptionDraft[] {
+  const limit = question.rules.limits?.[at];
+  const from = limit?.label.trim() ?? '';
+  const to = label.trim();
+  if (from === '' || to === '' || from === to) return question.options;
+  const seat = limit?.value?.trim().toLowerCase();
+  const others = { ...question.rules, limits: question.rules.limits?.filter((_, place) => place !== at) };
+  const isNeeded = labelNames({ method: question.method, rules: others, options: [] }).includes(from);
+  const seats = reservedSeats({ method: question.method, rules: others }).filter((other) => other.label === from);
+  const follow = (labels: Labels = {}): Labels => {
+    // A label may be called "constructor".
+    const own = new Map(Object.entries(labels));
+    const given = own.get(from) ?? '';
+    const value = given.trim().toLowerCase();
+    const isMoved = value !== '' && (value === seat || !isNeeded);
+    // Another value is never overwritten. Both then stay in sight.
+    if (isMoved && own.get(to)?.trim() && own.get(to)?.trim().toLowerCase() !== value) return labels;
+    if (isMoved) own.set(to, given);
+    const isKept = seats.length > 0 ? !isMoved || seats.some((other) => other.value.toLowerCase() === value) : isNeeded;
+    if (!isKept) own.delete(from);
+    return Object.fromEntries(own);
+  };
+  return question.options.map((option) => ({
+    ...option,
+    labels: follow(option.labels),
+    people: option.people?.map((person) => ({ ...person, labels: follow(person.labels) })),
+  }));
+}
+
 export const givesSeatsToLists = ({ method, rules }: Ruled): boolean => isPartyList(method) || isForPeopleOnLists(rules);
 
 export const LAST_STEPS = ['lot', 'fail', 'listed', 'person'] as const satisfies readonly TieStep[];
@@ -80,10 +110,8 @@ export function withUsualSteps(question: QuestionDraft, changes: Partial<Questio
   return { ...changes, rules: { ...next.rules, ties: [...firstSteps(next), ...ties.slice(-1)] } };
 }
 
-/** Sets the step that settles a tie at last, or returns to the question's usual rule for null. */
-export function withLastStep(question: Ruled & Pick<QuestionDraft, 'settings'>, last: LastStep | null): RulesDraft {
+/** Sets the step that settles a tie at last. */
+export function withLastStep(question: Ruled & Pick<QuestionDraft, 'settings'>, last: LastStep): RulesDraft {
   const { ties } = question.rules;
-  return {
-    ties: last === null ? undefined : [...(ties?.length ? ties.slice(0, -1) : firstSteps(question)), last],
-  };
+  return { ties: [...(ties?.length ? ties.slice(0, -1) : firstSteps(question)), last] };
 }

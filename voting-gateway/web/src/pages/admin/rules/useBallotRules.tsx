@@ -28,13 +28,15 @@ export function useBallotRules({ onAudience, ...fields }: EditorProps, controls:
   const isMotion = kind === 'formalMotion' || kind === 'motion';
   const hasReopen = kind !== 'formalMotion' && options.some(({ isReopen }) => isReopen);
 
+  const saysYesOrNo = isYesNo(rules) && method === 'approval';
+
   const counts = [];
-  if (takes.limits && min !== null) counts.push(t('fewest', { form, count: min }));
-  if (takes.limits && max !== null) counts.push(t('most', { form, count: max }));
+  if (takes.limits && min !== null) counts.push(t('fewest', { form, count: min, blank: String(question.allowBlank) }));
+  if (takes.limits && max !== null) counts.push(t('most', { form: saysYesOrNo ? 'yesNo' : form, count: max }));
 
   const ballot = [];
   if (usesScores(method) && rules.total_points !== undefined) ballot.push(t('points', { count: rules.total_points }));
-  if (isYesNo(rules) && method === 'approval') {
+  if (saysYesOrNo) {
     ballot.push(t(rules.ballot === 'yes-no' ? 'yesNo' : 'yesNoByShare'));
     if (rules.conditions?.some(isMoreYesThanNo)) ballot.push(t('moreYes'));
   }

@@ -1,6 +1,7 @@
 /** The rules that say when a question is decided: the majority, the threshold, the quorum and ties. */
 import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
+import { formOf, usesScores } from 'voting-sdk/ballot/form';
 import { supportedRules } from '../methods';
 import { MajorityFields, useMeaning } from '../steps/MajorityFields';
 import { HasCastingVote, type QuestionFieldsProps } from '../steps/questionFields';
@@ -23,13 +24,19 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
 
   const takesMajority = supportedRules(method, rules).thresholds;
   let majority = meaning?.rule ?? t('unfinished', { name: t('names.majority') });
-  if (question.majority === 'most-votes') majority = t('mostVotes');
-  // "The most votes win" would contradict a condition on the votes.
-  const inForce = documentOf(question, [])?.conditions ?? [];
-  const hasMajority = question.majority !== 'most-votes' || !inForce.some(({ measure }) => measure === 'votes');
+  if (question.majority === 'most-votes') majority = t(usesScores(method) ? 'mostPoints' : 'mostVotes');
+  // "The most votes win" would contradict a condition on the votes, and a ballot that goes by the share of yes.
+  const inForce = documentOf(question, []);
+  const isOverruled = inForce?.ballot === 'yes-no-by-share' || inForce?.conditions?.some(({ measure }) => measure === 'votes');
+  const hasMajority = question.majority !== 'most-votes' || !isOverruled;
 
   const threshold = conditions.find(isThreshold);
   const [comparison, figure] = partsOf(threshold?.needs);
+  const bar = t(`bars.${comparison}`, { figure });
+  const isMotion = question.kind === 'formalMotion' || question.kind === 'motion';
+  let thresholdWords = t('threshold', { bar, who: givesSeatsToLists(question) ? 'list' : 'candidate', form: formOf(method) });
+  if (isMotion) thresholdWords = t('motionThreshold', { bar });
+  if (question.kind === 'formalMotion' && question.majority === 'most-votes') thresholdWords += ` ${t('moreFor')}`;
 
   const quorumWords = (quorum: Quorum): string =>
     t(`quorum.${quorum.measure === 'attendance' ? 'attendance' : 'turnout'}`, {
@@ -42,10 +49,13 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
 
   const last = lastStepOf(question) ?? 'file';
   const earlierStages = earlierStagesOf(question);
-  const ties = [t(`ties.${hasCastingVote && last === 'fail' ? 'casting' : last}`)];
+  const failed = isMotion ? 'motion' : 'fail';
+  const ties = [last === 'fail' ? t(`ties.${hasCastingVote ? 'casting' : failed}`) : t(`ties.${last}`)];
   if (hasFurtherSteps(question)) {
     if (last !== 'file' && rules.ties?.length !== 1) ties.push(t('ties.further'));
     else if (last !== 'file' && transfersVotes(method)) ties.push(t('ties.noStages'));
+  } else if (givesSeatsToLists(question)) {
+    ties.push(t('ties.moreVotes'));
   } else if (earlierStages) {
     ties.push(t(earlierStages === 'ignore' ? 'ties.noStages' : 'ties.stages'));
   }
@@ -63,9 +73,7 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
     {
       key: 'threshold',
       name: t('names.threshold'),
-      sentence:
-        threshold &&
-        t(question.kind === 'formalMotion' ? 'motionThreshold' : 'threshold', { bar: t(`bars.${comparison}`, { figure }) }),
+      sentence: threshold && thresholdWords,
       isOffered: givesSeatsToLists(question),
       paths: [pathOf(isThreshold)],
       fields: <ThresholdFields {...controls} />,

@@ -1,8 +1,11 @@
 /** The rules that say who gets a seat. */
+import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
 import { isPartyList } from 'voting-sdk/ballot/form';
+import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { Limit } from 'voting-sdk/bylaws/types';
 import type { RulesDraft } from '../model';
+import { InMeeting } from '../steps/questionFields';
 import { withoutLimit } from './controls';
 import { hasPeople, isReservation, transfersVotes } from './document';
 import { LimitFields } from './LimitFields';
@@ -13,8 +16,9 @@ import { SubstituteField } from './SeatFields';
 /** The ledger's limit. */
 const MAX_LIMITS = 16;
 
-export function useSeatRules(controls: ControlProps): Rule[] {
+export function useSeatRules(controls: ControlProps, place: number): Rule[] {
   const t = useTranslations('admin.ruleList');
+  const isInMeeting = useContext(InMeeting);
   const { question } = controls;
   const { kind, method, rules } = question;
   const { limits = [], substitutes } = rules;
@@ -30,6 +34,7 @@ export function useSeatRules(controls: ControlProps): Rule[] {
     if (limit.at_most !== undefined) words.push(t('limit.most', { count: limit.at_most, who }));
     if (label === '' || words.length === 0) return t('unfinished', { name });
     if (transfersVotes(method) && rules.stv_limits) words.push(t(`limit.${rules.stv_limits}`));
+    if (limit.at_least) words.push(t(`limit.${limit.if_too_few ?? 'lapse'}`));
     return words.join(' ');
   };
   const holders = hasPeople(question) ? question.options.flatMap(({ people = [] }) => people) : question.options;
@@ -55,6 +60,13 @@ export function useSeatRules(controls: ControlProps): Rule[] {
     becomes: `limit-${limits.length}`,
   });
 
+  let substituteWords = substitutes ? t('substitutes', { count: substitutes }) : undefined;
+  // Lists have substitutes even without this rule, which only caps their number.
+  if (hasPeople(question) || isForPeopleOnLists(rules)) substituteWords = t('listSubstitutes', { count: substitutes ?? 0 });
+
+  let officeWords = t('oneOffice');
+  if (isInMeeting) officeWords = place === 0 ? t('oneOfficeFirst') : `${officeWords} ${t('oneOfficeLater')}`;
+
   return [
     ...limits.map(lineOf),
     offerOf('reserved', { label: '', value: '', at_least: 1 }),
@@ -71,16 +83,16 @@ export function useSeatRules(controls: ControlProps): Rule[] {
     {
       key: 'substitutes',
       name: t('names.substitutes'),
-      sentence: substitutes ? t('substitutes', { count: substitutes }) : undefined,
+      sentence: substituteWords,
       isOffered: electsPeople,
       paths: ['rules.substitutes'],
       fields: <SubstituteField {...controls} />,
-      removed: changed({ substitutes: undefined }),
+      removed: substitutes ? changed({ substitutes: undefined }) : undefined,
     },
     {
       key: 'oneOffice',
       name: t('names.oneOffice'),
-      sentence: rules.one_office ? t('oneOffice') : undefined,
+      sentence: rules.one_office ? officeWords : undefined,
       isOffered: electsPeople,
       paths: ['rules.one_office'],
       added: changed({ one_office: true }),

@@ -22,6 +22,8 @@ interface OptionsEditorProps {
   onUpdate: QuestionUpdate;
   /** Further fields of each option. */
   fieldsOf?: OptionFields;
+  /** Whether they are so small that they fit beside the name. */
+  areFieldsBeside?: boolean;
   /** What to say of those fields, once. */
   fieldsHint?: string;
   /** Further ways to fill the list, beside the button that adds a line. */
@@ -41,7 +43,7 @@ export const optionsIn = (text: string): Pick<OptionDraft, 'name' | 'description
     .filter(({ name }) => name !== '');
 
 /** Edits, reorders and removes the options of a question. */
-export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, fieldsHint, children }: OptionsEditorProps) {
+export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, areFieldsBeside, fieldsHint, children }: OptionsEditorProps) {
   const t = useTranslations('admin.questions');
   const words = useNoun(noun);
   const root = useRef<HTMLFieldSetElement>(null);
@@ -100,6 +102,7 @@ export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, fi
             place={place}
             count={options.length}
             fieldsOf={fieldsOf}
+            areFieldsBeside={areFieldsBeside}
             onChange={(changes) => update(option.key, changes)}
             onEnter={() => goOn(place)}
             onLines={(text) => split(place, text)}
@@ -129,6 +132,7 @@ interface OptionLineProps {
   place: number;
   count: number;
   fieldsOf?: OptionFields;
+  areFieldsBeside?: boolean;
   onChange: (changes: Partial<OptionDraft>) => void;
   onEnter: () => void;
   /** Called with the field's new content when several lines are pasted. */
@@ -137,7 +141,7 @@ interface OptionLineProps {
   onRemove: () => void;
 }
 
-function OptionLine({ id, noun, option, place, count, fieldsOf, onChange, onEnter, onLines, onMove, onRemove }: OptionLineProps) {
+function OptionLine({ id, noun, option, place, count, fieldsOf, areFieldsBeside, onChange, onEnter, onLines, onMove, onRemove }: OptionLineProps) {
   const t = useTranslations('admin.questions');
   const all = useTranslations();
   const words = useNoun(noun);
@@ -149,6 +153,7 @@ function OptionLine({ id, noun, option, place, count, fieldsOf, onChange, onEnte
   const number = place + 1;
   const item = words('inline', { number });
   const name = option.name.trim() || item;
+  const fields = !option.isReopen && fieldsOf?.(option, name, onChange);
   return (
     <li id={id} className="option-line">
       <span className="option-place" aria-hidden="true">
@@ -180,6 +185,7 @@ function OptionLine({ id, noun, option, place, count, fieldsOf, onChange, onEnte
               }
             }}
           />
+          {areFieldsBeside && fields}
           <div className="option-buttons">
             <Button
               variant="quiet"
@@ -212,7 +218,7 @@ function OptionLine({ id, noun, option, place, count, fieldsOf, onChange, onEnte
             onChange={(event) => onChange({ description: event.target.value })}
           />
         )}
-        {!option.isReopen && fieldsOf?.(option, name, onChange)}
+        {!areFieldsBeside && fields}
         {isOpen && !option.isReopen && (
           <div className="row">
             <PhotoInput value={option.photo} name={name} onChange={(photo) => onChange({ photo })} />

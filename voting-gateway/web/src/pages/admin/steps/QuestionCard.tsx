@@ -18,7 +18,7 @@ import { nounOf } from '../nouns';
 import { labelFields, RuleList } from '../rules';
 import { withUsualSteps } from '../rules/controls';
 import { countedBy, FURTHER_METHODS, type Further } from '../rules/counting';
-import { labelNames } from '../rules/document';
+import { hasPeople, labelNames, reservedSeats } from '../rules/document';
 import { useAsKind } from '../useAsKind';
 import { useMethodHint } from '../useMethodHint';
 import type { WantedField } from '../useOpenQuestion';
@@ -67,6 +67,11 @@ export function QuestionCard({
   const fields = { question, place, errorOf, onChange };
   const isMotion = question.kind === 'formalMotion';
   const noun = nounOf(contestOf(question), question.kind);
+  const labels = labelNames(question);
+  const seats = reservedSeats(question);
+  const hints = [];
+  if (seats.some(({ label }) => label !== '')) hints.push(t('ruleList.reserved.hint'));
+  if (labels.length > 0) hints.push(t('ruleList.labelsPublic'));
   return (
     <section id={`contests[${place}]`} className="card question" aria-labelledby={id}>
       <div className="spread spread-centred">
@@ -113,7 +118,8 @@ export function QuestionCard({
           error={errorOf('longName', 'longNote', 'sameOption', 'optionName', 'manyOptions')}
           onUpdate={onUpdate}
           fieldsOf={labelFields(question)}
-          fieldsHint={labelNames(question).length > 0 ? t('ruleList.labelsPublic') : undefined}
+          areFieldsBeside={labels.length === 1 && seats.length === 1 && !hasPeople(question)}
+          fieldsHint={hints.join(' ')}
         >
           {noun !== 'answer' && noun !== 'date' && !(question.isNominated && question.options.length === 0) && (
             <Suspense>
