@@ -100,4 +100,6 @@ fn reopened_nominations_lead_to_a_new_election() {
     let created = admin.json(&["elections", "fill-vacancy", &first, "--question", "Chair"]);
     let second = admin.json(&["elections", "show", created["id"].as_str().unwrap()]);
     assert_eq!(names(&second), ["Re-open nominations"]);
+    let id = created["id"].as_str().unwrap();
+    admin.run(&["elections", "fill-vacancy", &first]).exits(0).says(&format!("New election: {id}"));
 }

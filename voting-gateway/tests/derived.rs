@@ -634,6 +634,7 @@ async fn a_resigned_womans_seat_stays_reserved_and_keeps_its_name() {
     assert_eq!(contest["rules"]["named_seats"], json!([{"name": "Long term", "seats": 1}]));
     assert_eq!(draft["roll_size"], get(&synod, &path).await["roll_size"]);
     assert!(messages(&differences).iter().any(|one| one.starts_with("Still in office: Bob.")), "{differences}");
+    synod.ok(Method::DELETE, &path_of(&draft), Value::Null).await;
     let (draft, _) = fill(&synod, &path, &held, &["Bob"]).await;
     assert_eq!(draft["contests"][0]["rules"]["limits"], Value::Null, "Ada still fills the reserved seat");
 
@@ -687,9 +688,8 @@ async fn a_meetings_vacancy_follows_its_run_off_and_is_an_election_of_its_own() 
     let contest = &draft["contests"][0];
     assert_eq!(json!([contest["title"], contest["seats"], contest["options"]]), json!(["Chair", 1, []]));
     assert_eq!(draft["roll_size"], 9, "the absent members vote too");
-    for words in ["outside the meeting", "Any other election for a vacancy"] {
-        assert!(differences.to_string().contains(words), "{differences}");
-    }
+    assert!(differences.to_string().contains("outside the meeting"), "{differences}");
+    assert!(draft["differences"].to_string().contains("Nobody who still holds a seat"), "{draft}");
     synod.gateway.stop().await;
 }
 
@@ -727,7 +727,73 @@ async fn the_winner_of_a_run_off_keeps_their_seat_and_counts_towards_a_limit() {
         assert_eq!(contest["seats"], 1);
         assert_eq!(contest["rules"]["limits"], json!([{"label": "employer", "at_most": 1, "held": sitting}]));
         assert_eq!(contest["rules"]["named_seats"], json!([{"name": seat, "seats": 1}]));
+        synod.ok(Method::DELETE, &path_of(&draft), Value::Null).await;
     }
+
+    let (first, _) = fill(&synod, &path, &held, &["Ada"]).await;
+    let again = json!({"post": held["key"], "resigned": ["Ada"]});
+    check_refused_for(&synod, &format!("{path}/vacancies"), again, &first).await;
+    assert_eq!(posts_of(&synod, &path).await[0]["replaced"], 1);
+    let (further, _) = fill(&synod, &path, &held, &["Ada", "Dee"]).await;
+    assert_eq!(further["contests"][0]["rules"]["named_seats"], json!([{"name": "Short term", "seats": 1}]));
+    synod.gateway.stop().await;
+}
+
+/// Checks that a request is refused, and names the election that is in its way.
+async fn check_refused_for(synod: &Synod, path: &str, request: Value, other: &Value) {
+    let (status, refusal) = synod.gateway.post(path, Some(&synod.admin), request).await;
+    assert_eq!(status, 409, "{refusal}");
+    assert!(refusal["detail"].as_str().unwrap().contains(other["id"].as_str().unwrap()), "{refusal}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacant_seat_has_one_election_at_a_time() {
+    let synod = Synod::start().await;
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair")]))).await;
+    let path = format!("/elections/{}", election.id());
+    let held = posts_of(&synod, &path).await.remove(0);
+    let (draft, _) = fill(&synod, &path, &held, &[]).await;
+    check_refused_for(&synod, &format!("{path}/vacancies"), json!({"post": held["key"]}), &draft).await;
+    check_refused_for(&synod, &format!("{path}/run-off"), json!({"contest": 0, "keep": "all"}), &draft).await;
+    assert_eq!(get(&synod, &format!("{path}/run-off")).await["contests"], json!([]));
+    let shown = posts_of(&synod, &path).await.remove(0);
+    assert_eq!(json!([shown["vacant"], shown["elections"]]), json!([0, [draft["id"]]]));
+
+    synod.ok(Method::DELETE, &path_of(&draft), Value::Null).await;
+    run_off(&synod, &election, 0).await;
+    assert!(posts_of(&synod, &path).await.is_empty());
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancys_group_has_the_members_of_today() {
+    let synod = Synod::start().await;
+    let election = synod.open(open_ballots(&json!([for_bishops(needing_majority("Chair"))]))).await;
+    add_kim(&synod, &someone(&synod.gateway, "olga", Role::Admin).await, &election).await;
+    synod.vote(&election, (0..3).map(|option| vec![marks(&[option])])).await;
+    synod.close(&election).await;
+    let path = format!("/elections/{}", election.id());
+    let (draft, differences) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &[]).await;
+    let later = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    assert_eq!(later.audiences().await.unwrap()[0].voters, 3, "the member list does not have Kim");
+    assert!(differences.to_string().contains("The groups follow"), "{differences}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_with_a_minimum_for_each_value_needs_every_nominees_label() {
+    let synod = Synod::start().await;
+    let people = [("Ada", "North"), ("Bob", "South")].map(|(name, region)| json!({"name": name, "region": region}));
+    let rules = json!({"limits": [{"label": "region", "at_least": 1}], "candidates": people});
+    let board = json!({"title": "Board", "method": "approval", "seats": 2, "options": options(&["Ada", "Bob"]), "rules": rules});
+    let election = synod.open(open_ballots(&json!([board]))).await;
+    synod.vote(&election, [vec![marks(&[0, 1])]]).await;
+    synod.close(&election).await;
+    let path = format!("/elections/{}", election.id());
+    let (draft, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Bob"]).await;
+    nominate(&synod, &synod.office.election(draft["id"].as_str().unwrap().parse().unwrap()), &[1, 1]).await;
+    let (_, refusal) = synod.ask(Method::POST, &format!("{}/publish", path_of(&draft)), json!({})).await;
+    assert!(refusal.to_string().contains("need the label `region`"), "{refusal}");
     synod.gateway.stop().await;
 }
 
@@ -740,6 +806,32 @@ fn recounted(export: &Value) -> Vec<String> {
     let name = format!("ballots.{}", text("format"));
     let source = counter.read(&name, text("ballots").as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
     counter.count(source).unwrap().elected().into_iter().map(str::to_owned).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_download_has_the_roll_and_says_what_a_recount_cannot_know() {
+    let synod = Synod::start().await;
+    let people = options(&["Ada", "Bob"]);
+    let contests = json!([
+        {"title": "Chair", "options": people, "by_head": true, "majority": "absolute"},
+        {"title": "Treasurer", "options": people, "by_head": true, "rules": {"one_office": true}},
+        crate::own_rules::by_houses(&["Laity"]),
+    ]);
+    let election = synod.open(open_ballots(&contests)).await;
+    synod.vote(&election, vec![vec![marks(&[0]); 3]; 9]).await;
+    synod.close(&election).await;
+    let path = format!("/elections/{}/ballot-file", election.id());
+
+    let chair = get(&synod, &path).await;
+    assert!(chair["rules"].as_str().unwrap().contains(" --roll 9"), "{chair}");
+    assert!(chair["caveat"].is_null(), "{chair}");
+    let treasurer = get(&synod, &format!("{path}?contest=1")).await;
+    assert!(treasurer["rules"].as_str().unwrap().contains(" --withdrawn Ada"), "{treasurer}");
+    assert!(treasurer["caveat"].as_str().unwrap().starts_with("Ada was left out for having won “Chair”"), "{treasurer}");
+    let canon = get(&synod, &format!("{path}?contest=2")).await;
+    assert!(!canon["rules"].as_str().unwrap().contains("voting count"), "{canon}");
+    assert!(canon["caveat"].as_str().unwrap().contains("who is in which group"), "{canon}");
+    synod.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -762,7 +854,7 @@ async fn downloaded_ballots_and_rules_elect_the_certified_winners() {
 
         let export = get(&synod, &format!("/elections/{}/ballot-file", election.id())).await;
         assert_eq!(json!([export["format"], export["withdrawn"]]), json!([format, unmarked]));
-        assert_eq!(export["rules"].as_str().unwrap().contains("--withdrawn Cyd"), format == "csv", "{export}");
+        assert!(export["rules"].as_str().unwrap().contains("--withdrawn Cyd"), "{export}");
         assert!(export["rules"].as_str().unwrap().contains(" --seed "), "a recount must draw the election's lots: {export}");
         assert_eq!(recounted(&export), certified, "{export}");
     }

@@ -28,13 +28,24 @@ impl Access {
         chain: PartitionId,
         check: impl FnOnce(ElectionId) -> Result<(), Problem>,
     ) -> Result<ElectionId, Problem> {
+        let own = marked(&self.secret, chain, self.seed(caller, key));
+        self.first_id_for_key(caller, key, body, move || check(own).map(|()| own)).await
+    }
+
+    /// Like [`Self::id_for_key`], for an id that does not follow from the key. Only the first request is asked to `choose` it.
+    pub(crate) async fn first_id_for_key(
+        &self,
+        caller: &Caller,
+        key: &Key,
+        body: &(impl Serialize + Sync),
+        choose: impl FnOnce() -> Result<ElectionId, Problem>,
+    ) -> Result<ElectionId, Problem> {
         let seed = self.seed(caller, key);
         let request = Digest::of_parts("voting/new-election/v1", &[&serde_json::to_vec(body).map_err(Problem::internal)?]);
         let record = ElectionId::on_chain(PartitionId::MAIN, seed);
         let mut first = self.team(record).await?.creation;
         if first.is_none() {
-            let own = Creation { election: marked(&self.secret, chain, seed), request };
-            check(own.election)?;
+            let own = Creation { election: choose()?, request };
             let keep_first = |team: &mut Team| {
                 team.creation.get_or_insert(own);
                 true

@@ -60,7 +60,9 @@ impl DerivedApi {
     ///
     /// For those who run the election or meeting. Creates the draft of an election for a post's vacant seats, and for those of the
     /// winners who have `resigned`. It has no candidates yet, is opened by hand, and has the same team, voters and level of secrecy.
-    /// Those who stay count towards the limits, and the open seats keep their names. Only this response has the `differences`.
+    /// Those who stay count towards the limits, and the open seats keep their names. Only this response has all `differences`.
+    /// The seats of the post's other `elections` are left out, so `resigned` must name everybody who has resigned so far. If no seat
+    /// is left, the request is refused with `wrong_phase`.
     #[oai(path = "/elections/:id/vacancies", method = "post", operation_id = "fillVacancy")]
     async fn fill_vacancy(
         &self,
@@ -74,13 +76,12 @@ impl DerivedApi {
         let post = self.0.meetings.post_with_key(&earlier, &request.post).await?;
         let derive =
             |id: ElectionId| self.0.elections.vacancy_charter(&post, &request.resigned, id, self.0.config.trustees.as_ref());
-        let chain = self.0.monitor.least_busy_chain();
         let id = match Key::of(headers)? {
             Some(key) => {
-                let check = |id: ElectionId| derive(id).map(drop);
-                self.0.access.id_for_key(&caller, &key, &(earlier.id(), request.clone()), chain, check).await?
+                let choose = || -> Result<ElectionId, Problem> { Ok(derive(post.next_id()?)?.charter.definition.id) };
+                self.0.access.first_id_for_key(&caller, &key, &(earlier.id(), request.clone()), choose).await?
             }
-            None => self.0.rolls.keyring().new_id(chain)?,
+            None => post.next_id()?,
         };
         let mut derived = derive(id)?;
         if self.0.ledgers.chains().election(id).is_none() {

@@ -29,7 +29,7 @@ impl RunOffApi {
     /// it is for the seats that a casting vote has left, and is listed only until it is over. Under a contest's own rules, a missed
     /// condition on votes counts like a missed majority. Those whom a maximum or another office bars do not stand again, and lists
     /// and rankings against a default option have no run-off. Every choice follows the order of the count, and keeps those whom a
-    /// limit needs for a seat.
+    /// limit needs for a seat. Seats that have gone to an election for a vacancy have no run-off.
     #[oai(path = "/elections/:id/run-off", method = "get", operation_id = "listRunOffs")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<RunOffOffers>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;

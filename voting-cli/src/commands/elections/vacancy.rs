@@ -28,7 +28,7 @@ pub(super) struct Args {
     /// The post, by its title or its number in the list
     #[arg(long, value_name = "QUESTION")]
     question: Option<String>,
-    /// A winner who has left; repeat for several
+    /// A winner who has left; repeat for each one, including those who have been replaced already
     #[arg(long, value_name = "NAME")]
     resigned: Vec<String>,
 }
@@ -102,6 +102,15 @@ fn describe(posts: &[PostHolders], election: &Election) -> String {
         }
         if !post.substitutes.is_empty() {
             lines.push(format!("   Substitutes: {}", post.substitutes.join(", ")));
+        }
+        for id in &post.elections {
+            lines.push(format!("   New election: {id}"));
+        }
+        if post.replaced > 0 {
+            lines.push(format!(
+                "   {} resigned: name them again with --resigned",
+                pluralize(post.replaced, "winner has", "winners have")
+            ));
         }
         if post.vacant > 0 {
             lines.push(format!("   {} vacant", pluralize(post.vacant, "seat is", "seats are")));

@@ -1,4 +1,4 @@
-//! Tells the organiser of a replacement or a run-off how its draft differs from the earlier election, as both stand now.
+//! Tells the organiser of a replacement, a run-off or a by-election how its draft differs from the earlier election, as both stand now.
 
 use voting_api::VoteDifference;
 use voting_core::election::Phase;
@@ -21,8 +21,23 @@ impl Elections {
         if let Some(earlier) = self.rolls.lineage().predecessor(draft.id()) {
             return self.of_replacement(&earlier, draft, may_see_roll).await;
         }
+        if let Some((first, _)) = self.run_offs().post_filled_by(draft) {
+            return self.of_by_election(&self.ledgers.meeting_of(&first), draft, may_see_roll).await;
+        }
         let Some((earlier, contest)) = self.run_offs().earlier_round(draft) else { return Vec::new() };
         self.of_run_off(&earlier, contest, draft).await
+    }
+
+    /// Nothing records who has resigned, so it cannot name those who are still in office.
+    async fn of_by_election(&self, earlier: &ElectionState, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
+        let mut sentences = vec![difference("result-change-by-election", &[])];
+        if !draft.terms().audiences().is_empty() {
+            match self.changed_groups(earlier, draft, may_see_roll).await {
+                Ok(more) => sentences.extend(more),
+                Err(problem) => sentences.push(not_compared(&problem)),
+            }
+        }
+        sentences
     }
 
     async fn of_run_off(&self, earlier: &ElectionState, contest: u16, draft: &ElectionState) -> Vec<VoteDifference> {

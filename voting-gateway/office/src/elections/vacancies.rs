@@ -1,6 +1,7 @@
 //! Finds who holds each post after a vote, and sets up a new election for seats that are vacant.
 //!
 //! A resignation is not recorded: a published result stays as it is. The new election is an ordinary draft.
+//! Its seats belong to it until it is deleted or cancelled, so a vacancy that it leaves is filled from its own result.
 
 use std::sync::Arc;
 
@@ -10,13 +11,15 @@ use voting_core::election::{Charter, Phase, Trustees};
 use voting_core::entry::Wording;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_core::text::{join_with_and, pluralize};
 
-use super::derive::{CalledPost, Derived, Holder, Start, Vacancy, derive, difference};
+use super::derive::{CalledPost, Derived, HandedOver, Holder, Start, Vacancy, derive, difference};
 use super::outcome::Settled;
 use super::preconditions::check_draft;
+use super::run_off::ByElection;
 use super::service::Elections;
+use crate::codes::Code;
 use crate::problem::Problem;
-use crate::roll::Unlisted;
 
 /// A post as it stands after all its rounds.
 pub struct Post {
@@ -27,6 +30,9 @@ pub struct Post {
     seats: u16,
     holders: Vec<Holder>,
     substitutes: Vec<String>,
+    /// The oldest first.
+    by_elections: Vec<(ByElection, HandedOver)>,
+    next_id: Option<ElectionId>,
 }
 
 impl Post {
@@ -34,17 +40,27 @@ impl Post {
         let mut model = PostHolders::default();
         model.key.clone_from(&self.key);
         model.title.clone_from(&self.called.contest().title);
-        model.vacant = self.seats_beside(self.holders.len());
+        let unwon = self.seats_beside(self.holders.len());
+        let handed_over = seats_of(&self.by_elections);
+        model.vacant = unwon.saturating_sub(handed_over);
+        model.replaced = handed_over.saturating_sub(unwon);
+        model.elections = self.by_elections.iter().map(|(one, _)| one.current.id().to_string()).collect();
         model.holders = self.holders.iter().map(|holder| holder.name.clone()).collect();
         model.substitutes.clone_from(&self.substitutes);
         model
+    }
+
+    /// Returns the id for its next by-election. Two organisers who ask at the same time get the same, and so only one draft.
+    pub fn next_id(&self) -> Result<ElectionId, Problem> {
+        self.next_id.ok_or_else(|| Problem::invalid_field("post", "this post has had too many elections"))
     }
 
     fn seats_beside(&self, holders: usize) -> u16 {
         self.seats.saturating_sub(u16::try_from(holders).unwrap_or(u16::MAX))
     }
 
-    fn vacancy(&self, resigned: &[String]) -> Result<Vacancy<'_>, Problem> {
+    /// Returns the seats for the election with this `id`. If that exists, the request is a repeated one.
+    fn vacancy(&self, resigned: &[String], id: ElectionId) -> Result<Vacancy<'_>, Problem> {
         let title = &self.called.contest().title;
         if let Some(stranger) = resigned.iter().find(|name| self.holders.iter().all(|holder| holder.name != **name)) {
             return Err(Problem::invalid_field("resigned", format!("`{stranger}` has no seat in `{title}`")));
@@ -54,8 +70,26 @@ impl Post {
         if seats == 0 {
             return Err(Problem::invalid_field("resigned", format!("every seat of `{title}` is filled: say who has resigned")));
         }
-        Ok(Vacancy { post: &self.called, seats, sitting })
+        let own = self.by_elections.iter().position(|(one, _)| one.id == id);
+        let earlier = &self.by_elections[..own.unwrap_or(self.by_elections.len())];
+        let taken = seats_of(earlier);
+        if seats <= taken {
+            let names: Vec<String> = earlier.iter().map(|(one, _)| one.name()).collect();
+            let detail = format!(
+                "a new election has already been set up for {} of `{title}`: {}. Go on from there, or delete or cancel it. If \
+                 somebody else has resigned since, name everybody who has resigned so far",
+                pluralize(taken, "seat", "seats"),
+                join_with_and(&names)
+            );
+            return Err(Problem::new(Code::WrongPhase, detail));
+        }
+        let handed_over = earlier.iter().map(|(_, seats)| seats).collect();
+        Ok(Vacancy { post: &self.called, seats: seats - taken, sitting, handed_over })
     }
+}
+
+fn seats_of(by_elections: &[(ByElection, HandedOver)]) -> u16 {
+    by_elections.iter().map(|(_, seats)| seats.post.contest().seats).fold(0, u16::saturating_add)
 }
 
 impl Elections {
@@ -68,7 +102,8 @@ impl Elections {
     ) -> Result<Vec<Post>, Problem> {
         let history = self.history(vote).await?;
         let mut posts = Vec::new();
-        for (at, called) in CalledPost::all_in(vote, &history).into_iter().enumerate() {
+        for (number, called) in (0_u16..).zip(CalledPost::all_in(vote, &history)) {
+            let at = usize::from(number);
             if called.is_for_lists() {
                 continue;
             }
@@ -80,9 +115,34 @@ impl Elections {
                 Some(_) => continue,
             };
             let seats = called.contest().seats.max(outcomes.get(at).map_or(0, |settled| settled.outcome.seats));
-            posts.push(Post { vote: Arc::clone(vote), key: format!("{}-{at}", vote.id()), called, seats, holders, substitutes });
+            let (found, next_id) = self.run_offs().by_elections(vote.id(), number);
+            let mut by_elections = Vec::new();
+            for one in found {
+                let handed_over = self.handed_over(&one.current, &called.contest().title).await?;
+                by_elections.push((one, handed_over));
+            }
+            let key = format!("{}-{at}", vote.id());
+            posts.push(Post { vote: Arc::clone(vote), key, called, seats, holders, substitutes, by_elections, next_id });
         }
         Ok(posts)
+    }
+
+    /// Returns the seats for which a by-election was called, and who has won them so far.
+    async fn handed_over(&self, by_election: &Arc<ElectionState>, title: &str) -> Result<HandedOver, Problem> {
+        let history = self.history(by_election).await?;
+        let all = CalledPost::all_in(by_election, &history);
+        // Its organiser may have added questions, or renamed this one.
+        let at = all.iter().position(|post| post.contest().title == title).unwrap_or(0);
+        let (number, post) = (0_u16..).zip(all).nth(at).ok_or_else(|| Problem::internal("an election has no question"))?;
+        if by_election.phase() != Phase::Published {
+            return Ok(HandedOver { post, winners: Vec::new() });
+        }
+        let winners = if at < by_election.definition().contests.len() {
+            self.run_offs().settled(by_election, number).map(|settled| holders_of(&settled)).unwrap_or_default()
+        } else {
+            post.unopposed()
+        };
+        Ok(HandedOver { post, winners })
     }
 
     /// Returns the substitutes of the rounds that stand, those of the last round first.
@@ -113,7 +173,7 @@ impl Elections {
         id: ElectionId,
         standing: Option<&Trustees>,
     ) -> Result<Derived, Problem> {
-        let vacancy = post.vacancy(resigned)?;
+        let vacancy = post.vacancy(resigned, id)?;
         let derived = derive(&post.vote, Start::Vacancy(&vacancy), |Charter { mut definition, terms }| {
             definition.id = id;
             definition.registrar = self.ledgers.registrar();
@@ -122,7 +182,7 @@ impl Elections {
         })?;
         check_draft(&derived.charter)?;
         if !derived.charter.terms.audiences().is_empty() {
-            // Who was in a group has gone with the roll.
+            // Whom a group leaves out has gone with the roll.
             self.ledgers.check_not_erased(post.vote.meeting_id().unwrap_or_else(|| post.vote.id()))?;
         }
         Ok(derived)
@@ -133,13 +193,10 @@ impl Elections {
         let id = derived.charter.definition.id;
         if self.ledgers.chains().election(id).is_none() {
             let mut charter = derived.charter.clone();
-            let mut audiences = Vec::new();
-            for name in charter.terms.audiences() {
-                let audience = self.rolls.inherited_audience(earlier, name).await?;
-                audiences.push(audience.ok_or_else(|| Problem::internal("a question names a group that its roll lacks"))?);
-            }
             self.inherit_partner(&mut charter.definition).await?;
-            self.rolls.draft_audiences(id, &audiences, None).await?;
+            // Unlike a run-off, it is held among those who are in a group today.
+            let is_needed = |name: &str| derived.charter.terms.audiences().iter().any(|needed| needed == name);
+            self.rolls.copy_audiences(earlier, id, &is_needed).await?;
             let terms = earlier.terms();
             self.create_with_ceremony(charter, terms.has_short_ceremony() || terms.key_record().is_some()).await?;
         }
@@ -147,14 +204,11 @@ impl Elections {
             derived.differences.setting.push(difference("result-change-no-voters", &[]));
             return Ok(());
         }
-        let (list, _) = self.rolls.as_list(earlier.id()).await?;
-        // A roll that has voters may have been edited since.
-        let is_empty =
-            self.ledgers.chains().election(id).is_some_and(|draft| draft.phase() == Phase::Draft && draft.roll_size() == 0);
-        if is_empty && !list.voters.is_empty() {
-            self.rolls.fill(id, &list, Unlisted::Kept).await?;
-        }
+        self.copy_roll_once(earlier.id(), id).await?;
         derived.differences.setting.push(difference("result-change-same-voters", &[]));
+        if !derived.charter.terms.audiences().is_empty() {
+            derived.differences.setting.push(difference("result-change-groups-follow-list", &[]));
+        }
         Ok(())
     }
 }

@@ -69,12 +69,16 @@ pub struct PostHolders {
     pub key: String,
     /// The post.
     pub title: String,
-    /// The seats that nobody has won.
+    /// The seats that nobody has won, and that have not gone to one of the `elections`.
     pub vacant: u16,
     /// The winners. The server does not record resignations.
     pub holders: Vec<String>,
     /// The substitutes, in order, if the post's rules name any.
     pub substitutes: Vec<String>,
+    /// The ids of the elections that were set up for its vacancies, unless they were deleted or cancelled.
+    pub elections: Vec<String>,
+    /// How many of the `holders` have resigned, and had their seats go to those elections.
+    pub replaced: u16,
 }
 
 /// Asks for a new election for the vacant seats of a post.
@@ -84,7 +88,7 @@ pub struct PostHolders {
 pub struct NewVacancyElection {
     /// The post's `key`.
     pub post: String,
-    /// Those of its `holders` who have left. Their seats are filled too.
+    /// Those of its `holders` who have left so far. Their seats are filled too, unless they have gone to another election.
     #[cfg_attr(feature = "openapi", oai(default))]
     #[serde(default)]
     pub resigned: Vec<String>,

@@ -29,7 +29,7 @@ pub use self::differences::Differences;
 pub(crate) use self::history::History;
 pub(crate) use self::posts::CalledPost;
 use self::sheet::{Sheet, with_sheets};
-pub(crate) use self::vacancy::{Holder, Vacancy};
+pub(crate) use self::vacancy::{HandedOver, Holder, Vacancy};
 pub(crate) use self::words::{difference, in_every_language, listed, number_of};
 use super::labels::with_needed_labels;
 pub use crate::current_charter::standing;

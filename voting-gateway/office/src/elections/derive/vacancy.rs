@@ -2,7 +2,7 @@
 
 use voting_api::{NO_END, NO_START, VoteDifference, is_kept_place, takes_all};
 use voting_core::count::MajorityBase;
-use voting_core::count::bylaws::{Base, Bylaws, Labelled, Measure};
+use voting_core::count::bylaws::{Base, Bylaws, IfTooFew, Labelled, Limit, Measure};
 use voting_core::election::{Charter, Contest, Terms, Timing};
 use voting_core::state::ElectionState;
 
@@ -25,12 +25,21 @@ pub(crate) struct Holder {
     pub(crate) seat: Option<String>,
 }
 
+/// Seats that have gone to an earlier by-election.
+pub(crate) struct HandedOver {
+    /// Its question.
+    pub(crate) post: CalledPost,
+    /// Empty until its result is published.
+    pub(crate) winners: Vec<Holder>,
+}
+
 /// The seats of a post that are to be filled.
 pub(crate) struct Vacancy<'a> {
     pub(crate) post: &'a CalledPost,
     pub(crate) seats: u16,
     /// Those who keep their seats.
     pub(crate) sitting: Vec<&'a Holder>,
+    pub(crate) handed_over: Vec<&'a HandedOver>,
 }
 
 impl CalledPost {
@@ -63,6 +72,10 @@ impl CalledPost {
     /// Returns a charter with only this question.
     pub(super) fn alone_in(&self, charter: Charter) -> Charter {
         with_only(charter, &self.sheet)
+    }
+
+    fn labels_of(&self, holder: &Holder) -> Option<&Labelled> {
+        self.sheet.bylaws.labels_of(self.name_of(holder)?)
     }
 
     /// Returns the name under which a winner stood in the first round. Later rounds may have renamed or added somebody.
@@ -112,8 +125,24 @@ impl Vacancy<'_> {
     /// Counts the sitting members towards the limits, and takes their seats off the named ones.
     fn count_sitting(&self, bylaws: &mut Bylaws) {
         let earlier = &self.post.sheet.bylaws;
-        let sitting: Vec<&Labelled> = self.sitting.iter().filter_map(|one| earlier.labels_of(self.post.name_of(one)?)).collect();
-        bylaws.limits = earlier.limits.iter().flat_map(|limit| after_round(limit, earlier, &sitting, self.seats)).collect();
+        let mut sitting: Vec<&Labelled> = self.sitting.iter().filter_map(|one| self.post.labels_of(one)).collect();
+        for other in &self.handed_over {
+            sitting.extend(other.winners.iter().filter_map(|one| other.post.labels_of(one)));
+            for taken in &other.post.sheet.bylaws.named_seats {
+                if let Some(named) = bylaws.named_seats.iter_mut().find(|named| named.name == taken.name) {
+                    named.seats = named.seats.saturating_sub(taken.seats);
+                }
+            }
+        }
+        bylaws.limits.clear();
+        for limit in &earlier.limits {
+            let left = after_round(limit, earlier, &sitting, self.seats);
+            let is_for_each_value = |one: &Limit| one.label == limit.label && one.value.is_none();
+            if limit.value.is_none() && !left.is_empty() && !left.iter().chain(&bylaws.limits).any(is_for_each_value) {
+                bylaws.limits.push(self.asking_everybody(limit));
+            }
+            bylaws.limits.extend(left);
+        }
         if bylaws.limits.is_empty() {
             bylaws.stv_limits = None;
         }
@@ -125,10 +154,24 @@ impl Vacancy<'_> {
         name_seats(bylaws, 0, self.seats);
     }
 
+    /// Returns a maximum that nobody can exceed. What is left of a minimum for each value looks like reserved seats, so without it a
+    /// nominee who lacks the label would go unnoticed.
+    fn asking_everybody(&self, minimum: &Limit) -> Limit {
+        let mut maximum = minimum.clone();
+        maximum.at_least = 0;
+        maximum.at_most = Some(self.post.sheet.contest.seats.max(self.seats));
+        maximum.if_too_few = IfTooFew::Lapse;
+        maximum.held.clear();
+        maximum
+    }
+
     /// Says what no rule of the new election can express, and the organiser has to see to.
     pub(super) fn notes(&self, source: &ElectionState) -> Vec<VoteDifference> {
         let mut notes = Vec::new();
-        let names: Vec<&str> = self.sitting.iter().map(|holder| holder.name.as_str()).collect();
+        let mut names: Vec<&str> = self.sitting.iter().map(|holder| holder.name.as_str()).collect();
+        for other in &self.handed_over {
+            names.extend(other.winners.iter().map(|winner| winner.name.as_str()));
+        }
         if !names.is_empty() {
             notes
                 .push(in_every_language(|language| language.say("result-change-sitting", &[("names", &listed(&names, language))])));
@@ -138,8 +181,9 @@ impl Vacancy<'_> {
                 notes.push(difference("result-change-sitting-unknown", &[("name", &holder.name)]));
             }
         }
-        // Nothing links such an election to the earlier vote, so there is no telling whether there was one.
-        notes.push(difference("result-change-other-vacancies", &[]));
+        if !self.handed_over.is_empty() {
+            notes.push(difference("result-change-other-vacancies", &[]));
+        }
         if self.post.sheet.bylaws.one_office {
             notes.push(difference("result-change-other-offices", &[]));
         }

@@ -7,6 +7,7 @@
 //!  published result ─▶ Offer ─ keep ─▶ RunOff ─▶ define the draft ─▶ copy the roll
 //! ```
 
+mod by_elections;
 mod mended;
 mod offer;
 mod outdated;
@@ -24,6 +25,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
+pub(super) use self::by_elections::ByElection;
 pub use self::offer::Offer;
 pub(crate) use self::offer::Since;
 pub(super) use self::offer::choices_for;
@@ -57,7 +59,12 @@ impl Elections {
 
     /// Returns the offer for a contest outside a meeting, or the reason why it has none.
     pub(crate) fn offer(&self, election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
-        Offer::after(election, contest, &self.run_offs().since(election, contest))
+        let offer = Offer::after(election, contest, &self.run_offs().since(election, contest))?;
+        // A by-election that came after the run-off is for other seats.
+        if self.run_off_of(election.id(), contest).is_none() {
+            self.run_offs().check_no_by_election(election.id(), contest)?;
+        }
+        Ok(offer)
     }
 
     /// Chooses among the run-offs on offer. Once a contest has one, no other can be chosen until that is deleted or cancelled.
@@ -140,10 +147,9 @@ impl Elections {
 
     /// Sets up a run-off as a draft, as far as an earlier attempt has not.
     pub async fn create_run_off(&self, earlier: &ElectionState, run_off: &RunOff, title: String) -> Result<(), Problem> {
-        let current = || self.ledgers.chains().election(run_off.id);
         let cancelled = self.cancelled_with_roll(earlier.id(), run_off.contest).await?;
         let with_roll = cancelled.as_deref().unwrap_or(earlier);
-        if current().is_none() {
+        if self.ledgers.chains().election(run_off.id).is_none() {
             let mended = self.run_offs().mended(earlier, run_off.contest);
             let Derived { charter, .. } =
                 derive(earlier, Start::Corrected, |whole| self.run_off_charter(earlier, mended.applied_to(whole), run_off, title))?;
@@ -155,11 +161,15 @@ impl Elections {
             }
             self.create_like(charter, &audiences, earlier).await?;
         }
-        // A roll that has voters may have been edited since.
-        if current().is_some_and(|draft| draft.phase() == Phase::Draft && draft.roll_size() == 0) {
-            let (list, _) = self.rolls.as_list(with_roll.id()).await?;
+        self.copy_roll_once(with_roll.id(), run_off.id).await
+    }
+
+    /// Gives a draft the voters of an earlier election, unless it has some. Those may have been edited since.
+    pub(super) async fn copy_roll_once(&self, earlier: ElectionId, id: ElectionId) -> Result<(), Problem> {
+        if self.ledgers.chains().election(id).is_some_and(|draft| draft.phase() == Phase::Draft && draft.roll_size() == 0) {
+            let (list, _) = self.rolls.as_list(earlier).await?;
             if !list.voters.is_empty() {
-                self.rolls.fill(run_off.id, &list, Unlisted::Kept).await?;
+                self.rolls.fill(id, &list, Unlisted::Kept).await?;
             }
         }
         Ok(())

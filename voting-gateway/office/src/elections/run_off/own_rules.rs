@@ -127,7 +127,12 @@ pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again
     if Seating::new(again, &next, &everyone).open() == 0 {
         return Err(refused("the rules keep the open seats for a minimum that none of these candidates can meet"));
     }
-    next.check(again).map_err(|flaw| refused(format!("the rules do not fit a run-off: {flaw}")))?;
+    // For example, two minimums have lapsed and only one seat is open. The rules do not say which of them gets it.
+    if let Err(flaw) = next.check(again) {
+        return Err(refused(format!(
+            "the rules do not fit a run-off: {flaw}. Fill the open seats as a vacancy or in a new vote, and settle this in its rules"
+        )));
+    }
     Ok(next)
 }
 
@@ -240,6 +245,13 @@ mod tests {
         let rules = json!({"limits": [{"label": "region", "value": "South", "at_most": 1}]});
         assert_eq!(after_ada(rules.clone(), &["Bob", "Cyd"]).unwrap()["limits"][0]["value"], "South");
         assert_eq!(after_ada(rules, &["Bob", "Dee"]).unwrap()["limits"][0], Value::Null);
+    }
+
+    #[test]
+    fn more_minimums_than_open_seats_are_refused_with_a_way_out() {
+        let limits = ["South", "East"].map(|value| json!({"label": "region", "value": value, "at_least": 1}));
+        let refusal = after_ada(json!({"limits": limits}), &["Bob", "Cyd"]).unwrap_err();
+        assert!(refusal.detail().contains("add up to 2 seats") && refusal.detail().contains("as a vacancy"), "{refusal:?}");
     }
 
     #[test]

@@ -29,9 +29,9 @@ pub(super) type Round = (Arc<ElectionState>, u16);
 /// The run-offs of all elections.
 #[derive(Clone, Copy)]
 pub struct RunOffs<'a> {
-    ledgers: &'a Ledgers,
-    lineage: &'a Lineage,
-    secret: &'a [u8; 32],
+    pub(super) ledgers: &'a Ledgers,
+    pub(super) lineage: &'a Lineage,
+    pub(super) secret: &'a [u8; 32],
 }
 
 impl<'a> RunOffs<'a> {
@@ -191,7 +191,7 @@ impl<'a> RunOffs<'a> {
     }
 
     /// Returns the rounds from the first to this one.
-    fn up_to(&self, election: ElectionId, contest: u16) -> Vec<Round> {
+    pub(super) fn up_to(&self, election: ElectionId, contest: u16) -> Vec<Round> {
         let own = self.ledgers.chains().election(election).map(|election| (election, contest));
         // A run-off's question is its first, whatever was added to the draft.
         let before = |(later, contest): &Round| if *contest == 0 { self.earlier_round(later) } else { None };
@@ -201,7 +201,7 @@ impl<'a> RunOffs<'a> {
     }
 
     /// Returns the announced rounds that follow a contest.
-    fn after(&self, election: &ElectionState, contest: u16) -> Vec<Round> {
+    pub(super) fn after(&self, election: &ElectionState, contest: u16) -> Vec<Round> {
         let next = |earlier: &ElectionState, contest: u16| {
             let run_off = if has_open_seats(earlier, contest) { self.of(earlier.id(), contest) } else { None };
             run_off.filter(|run_off| run_off.was_announced()).map(|run_off| (run_off, 0))

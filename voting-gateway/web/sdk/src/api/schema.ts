@@ -6420,6 +6420,7 @@ export interface components {
         BallotExport: {
             /** @description The text of the file of ballots. Names are those that the ballots had, without corrections. */
             ballots: string;
+            caveat?: string;
             /** @description Its format: `blt`, or `csv` where BLT cannot hold the ballots. */
             format: string;
             /** @description The text of the rules file, in TOML. */
@@ -13886,6 +13887,7 @@ export interface components {
             is_too_small: boolean;
             /** @description Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused. */
             needs_trustees: boolean;
+            weights_may_reveal: boolean;
             /** @description What was left out of the list or may be wrong with it, in English. */
             notes: string[];
             /** @description A list with one person on each line, as a table that an import reads. */
@@ -13928,6 +13930,8 @@ export interface components {
             key: string;
             /** @description The substitutes, in order, if the post's rules name any. */
             substitutes: string[];
+            elections: string[];
+            replaced: number;
             /** @description The post. */
             title: string;
             /**
@@ -29504,7 +29508,7 @@ export interface operations {
     };
     previewPoll: {
         parameters: {
-            query?: never;
+            query?: { answers?: number };
             header?: never;
             path?: never;
             cookie?: never;

@@ -8,14 +8,13 @@ vi.mock('./vacancyService', () => server);
 
 it('offers an election for a vacant seat and a resignation, and shows the differences before the draft', async () => {
   server.getPosts.mockResolvedValue([
-    { key: 'board', title: 'Board', vacant: 1, holders: ['Ada', 'Bob'], substitutes: ['Cyd'] },
-    { key: 'chair', title: 'Chair', vacant: 0, holders: ['Dee'], substitutes: [] },
+    { key: 'board', title: 'Board', vacant: 1, holders: ['Ada', 'Bob'], substitutes: ['Cyd'], elections: [], replaced: 0 },
+    { key: 'chair', title: 'Chair', vacant: 0, holders: ['Dee'], substitutes: [], elections: [], replaced: 0 },
   ]);
   server.fillVacancy.mockResolvedValue({ id: 'new', differences: [{ message: 'Still in office: Bob.', translations: {} }] });
   await show(<FillVacancy id="old" />, ['desk', 'admin']);
   await screen.findByRole('heading', { name: 'Board: 1 seat is vacant' });
   screen.getByText(/substitutes: Cyd/);
-  screen.getByText(/in case a draft exists already/);
   screen.getByText('Has a winner resigned?');
   expect(screen.queryByLabelText('Dee')).toBeNull();
 
@@ -24,4 +23,17 @@ it('offers an election for a vacant seat and a resignation, and shows the differ
   await screen.findByText('Still in office: Bob.');
   expect(server.fillVacancy).toHaveBeenCalledWith('old', 'board', ['Ada']);
   expect(screen.getByRole('link', { name: 'Go to the draft' }).getAttribute('href')).toBe('/app/admin/new');
+});
+
+it('leads to the election that a seat has gone to, and offers only a further seat', async () => {
+  server.getPosts.mockResolvedValue([
+    { key: 'board', title: 'Board', vacant: 0, holders: ['Ada', 'Bob'], substitutes: [], elections: ['first'], replaced: 1 },
+  ]);
+  await show(<FillVacancy id="older" />, ['desk', 'admin']);
+  expect((await screen.findByRole('link', { name: 'Go to that election' })).getAttribute('href')).toBe('/app/admin/first');
+  fireEvent.click(screen.getByLabelText('Ada'));
+  await vi.waitFor(() => expect(screen.getByLabelText<HTMLInputElement>('Ada').checked).toBe(true));
+  expect(screen.queryByRole('button', { name: /Set up an election/ })).toBeNull();
+  fireEvent.click(screen.getByLabelText('Bob'));
+  await screen.findByRole('button', { name: 'Set up an election for this seat' });
 });

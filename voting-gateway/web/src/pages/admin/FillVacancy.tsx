@@ -1,5 +1,5 @@
 /** Offers a new election for each post that has a vacant seat, and for those whose winners have resigned. */
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, ButtonLink } from '../../ui/Button';
@@ -13,13 +13,24 @@ import { fillVacancy, getPosts, type Post } from './vacancyService';
 /** `id` is that of a published election, or of a meeting that is over. */
 export function FillVacancy({ id }: { id: string }): ReactNode {
   const t = useTranslations('desk.vacancy');
-  const { data: posts = [], error } = useQuery({ queryKey: ['vacancies', id], queryFn: () => getPosts(id), staleTime: 0 });
-  const card = (post: Post) => <Vacancy key={post.key} id={id} post={post} />;
-  const filled = posts.filter(({ vacant }) => vacant === 0);
+  const {
+    data: posts = [],
+    error,
+    refetch,
+  } = useQuery({
+    queryKey: ['vacancies', id],
+    queryFn: () => getPosts(id),
+    staleTime: 0,
+    // A card that moved out of the fold would lose the differences, which are shown only once.
+    refetchOnWindowFocus: false,
+  });
+  const card = (post: Post) => <Vacancy key={post.key} id={id} post={post} onRefused={() => void refetch()} />;
+  const hasVacancy = ({ vacant, elections }: Post) => vacant > 0 || elections.length > 0;
+  const filled = posts.filter((post) => !hasVacancy(post));
   return (
     <>
       {error && <AdminProblem error={error} />}
-      {posts.filter(({ vacant }) => vacant > 0).map(card)}
+      {posts.filter(hasVacancy).map(card)}
       {filled.length > 0 && (
         <Fold title={t('resignation')} isUsed={false}>
           {filled.map(card)}
@@ -29,20 +40,26 @@ export function FillVacancy({ id }: { id: string }): ReactNode {
   );
 }
 
-function Vacancy({ id, post }: { id: string; post: Post }): ReactNode {
-  const { key, title, vacant, holders, substitutes } = post;
+function Vacancy({ id, post, onRefused }: { id: string; post: Post; onRefused: () => void }): ReactNode {
+  const { key, title, vacant, holders, substitutes, elections, replaced } = post;
   const t = useTranslations('desk.vacancy');
   const region = useRegion();
   const heading = useId();
   const done = useRef<HTMLParagraphElement>(null);
   const [resigned, setResigned] = useState<string[]>([]);
-  const filling = useMutation({ mutationFn: () => fillVacancy(id, key, resigned) });
+  const queries = useQueryClient();
+  const filling = useMutation({
+    mutationFn: () => fillVacancy(id, key, resigned),
+    // These seats no longer have a run-off.
+    onSuccess: () => void queries.invalidateQueries({ queryKey: ['run-offs', id] }),
+    onError: onRefused,
+  });
   const draft = filling.data;
   // The button that had the focus is gone.
   useEffect(() => {
     if (draft) done.current?.focus();
   }, [draft]);
-  const seats = vacant + resigned.length;
+  const seats = vacant + resigned.length - replaced;
   return (
     <section className="card stack" aria-labelledby={heading}>
       <h2 id={heading} className="h3 check-words">
@@ -62,9 +79,16 @@ function Vacancy({ id, post }: { id: string; post: Post }): ReactNode {
         </>
       ) : (
         <>
+          {elections.length > 0 && <p>{t('taken')}</p>}
+          {elections.map((election, place) => (
+            <div key={election}>
+              <ButtonLink to={`/app/admin/${election}`}>{t('election', { count: elections.length, number: place + 1 })}</ButtonLink>
+            </div>
+          ))}
           {holders.length > 0 && (
             <fieldset className="stack-tight">
               <legend>{t(vacant > 0 ? 'whoElse' : 'who')}</legend>
+              {replaced > 0 && <p className="muted">{t('replaced', { replaced })}</p>}
               {holders.map((name) => (
                 <CheckField
                   key={name}
@@ -76,7 +100,6 @@ function Vacancy({ id, post }: { id: string; post: Post }): ReactNode {
             </fieldset>
           )}
           {substitutes.length > 0 && <p>{t('substitutes', { names: formatList(substitutes, region) })}</p>}
-          {seats > 0 && <p className="muted">{t('maybeDrafted')}</p>}
           {filling.error && <AdminProblem error={filling.error} />}
           {seats > 0 && (
             <div>
