@@ -1,5 +1,8 @@
 //! Collects the ballots that count in one question, each with its weight. The command line and the gateway write them to files.
 
+#[cfg(feature = "recounts")]
+mod recount;
+
 use std::io::Read;
 use std::iter::repeat_n;
 
@@ -9,6 +12,9 @@ use voting_core::count::Roll;
 use voting_core::count::bylaws::BallotKind;
 use voting_core::election::BallotForm;
 use voting_core::state::{ElectionState, PaperContest};
+
+#[cfg(feature = "recounts")]
+pub use self::recount::{command, not_in_file, plain_command, roll, why_it_differs, withdrawn_from_lists};
 
 /// Whether a question's secret rankings are mixed, and then decrypted one by one.
 #[must_use]
@@ -68,14 +74,6 @@ pub fn bare_lists(election: &ElectionState, contest: usize, chosen: &[(Selection
         return 0;
     }
     chosen.iter().filter(|(selection, _)| matches!(selection, Selection::Marks(cells) if cells.len() == 1)).count()
-}
-
-/// Returns the names of those who have withdrawn from closed lists. No format can mark them.
-#[must_use]
-pub fn withdrawn_from_lists(election: &ElectionState, contest: usize) -> Vec<&str> {
-    let people = &election.terms().bylaws(contest).candidates;
-    let withdrawn = election.determinations().withdrawn_in(contest as u16); // an election has far fewer contests
-    withdrawn.filter_map(|person| people.get(usize::from(person))).map(|person| person.name.as_str()).collect()
 }
 
 fn is_ranked(election: &ElectionState, contest: usize) -> bool {

@@ -2,15 +2,15 @@
 
 use std::io::{self, Cursor, Read};
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
 use tokio::runtime::Handle;
-use tokio::sync::Semaphore;
+use tokio::sync::{Semaphore, SemaphorePermit};
+use tokio::time::timeout;
 use voting_api::counted_ballots;
 use voting_api::full::BallotExport;
-use voting_ballot_files::report::command_as_counted;
-use voting_core::count::{Edition, Lot};
 use voting_core::election::Phase;
 use voting_core::formats::ballots::BallotFile;
 use voting_core::formats::rules::RulesFile;
@@ -23,6 +23,8 @@ use crate::state::GatewayState;
 
 /// An export has all ballots of its question in memory, and anybody may ask for one.
 static ONE_AT_A_TIME: Semaphore = Semaphore::const_new(1);
+/// How long a request waits for its turn. The export itself must still fit into the request's timeout.
+const MAX_WAIT: Duration = Duration::from_secs(5);
 
 /// The caller has checked that its reader may have the bundle.
 pub(super) async fn export(state: &GatewayState, election: Arc<ElectionState>, at: usize) -> Result<BallotExport, Problem> {
@@ -36,7 +38,11 @@ pub(super) async fn export(state: &GatewayState, election: Arc<ElectionState>, a
     if (election.sealed().is_some() && !is_mixed) || election.has_unopened_ballots(at) || election.is_withheld(at) {
         return Err(refused("the ballots of this question are secret, and have never been decrypted one by one"));
     }
-    let turn = ONE_AT_A_TIME.acquire().await.map_err(Problem::internal)?;
+    // Weighted, the paper ballots are not listed one by one, so this costs little.
+    if !is_mixed && counted_ballots::paper(&election, at, true).is_err() {
+        return Err(only_totals());
+    }
+    let turn = take_turn(&ONE_AT_A_TIME, MAX_WAIT).await?;
     let rest = if is_mixed {
         stream::empty().boxed()
     } else {
@@ -53,6 +59,13 @@ pub(super) async fn export(state: &GatewayState, election: Arc<ElectionState>, a
     tokio::task::spawn_blocking(work).await.map_err(Problem::internal)?
 }
 
+async fn take_turn(lock: &Semaphore, patience: Duration) -> Result<SemaphorePermit<'_>, Problem> {
+    match timeout(patience, lock.acquire()).await {
+        Ok(turn) => turn.map_err(Problem::internal),
+        Err(_) => Err(Problem::too_many("the server is busy with other downloads of ballots: try again shortly", MAX_WAIT)),
+    }
+}
+
 fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotExport, Problem> {
     let contest = &election.rules().contests[at];
     let bylaws = election.terms().bylaws(at);
@@ -67,10 +80,9 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
             "a file cannot show the ballots that strike out a whole list, so counting it might give another result",
         ));
     }
-    let is_weighted = counted_ballots::is_weighted(election.roll_of(at), &chosen);
+    let is_weighted = counted_ballots::is_weighted(counted_ballots::roll(election, at), &chosen);
     if !is_mixed {
-        let only_totals = |_| refused("the tellers have entered only totals for the paper ballots, so a file would be incomplete");
-        chosen.extend(counted_ballots::paper(election, at, is_weighted).map_err(only_totals)?);
+        chosen.extend(counted_ballots::paper(election, at, is_weighted).map_err(|_| only_totals())?);
     }
     let cast = chosen.iter().map(|(selection, weight)| (selection, *weight));
     let file = BallotFile::of_contest_under(contest, bylaws, cast, is_weighted).map_err(|error| refused(&error.to_string()))?;
@@ -87,22 +99,42 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
     let mut export = BallotExport::default();
     export.ballots = ballots;
     format.clone_into(&mut export.format);
-    // A rules file has no other place for the majority and the quorum.
-    let mut rules = bylaws.clone();
-    rules.conditions.extend(contest.thresholds.conditions(election.terms().question(at).is_by_head));
-    export.rules = comment_on(election, at, &unmarked) + RulesFile::of(contest, &rules).to_toml().as_str();
     export.withdrawn = unmarked.into_iter().map(str::to_owned).collect();
+    // The comment is for a reader who was handed the files and has never seen the page.
+    let mut comment = Vec::new();
+    if let Some(reason) = counted_ballots::not_in_file(election, at, is_weighted) {
+        let caveat = format!("There is no command to recount these ballots: {reason}.");
+        comment.push(caveat.clone());
+        export.caveat = Some(caveat);
+    } else {
+        comment.push("Count with this command. Without its options, the result may differ:".to_owned());
+        comment.push(counted_ballots::command(election, at, ("BALLOTS", "RULES"), is_weighted));
+        export.caveat = doubt(election, at);
+        if let Some(caveat) = &export.caveat {
+            comment.push(format!("Even so, it may differ from the certified result. {caveat}"));
+        }
+    }
+    for line in comment {
+        export.rules.extend(["# ", line.replace(char::is_control, " ").as_str(), "\n"]);
+    }
+    export.rules.push_str(&RulesFile::of(contest, bylaws).to_toml());
     Ok(export)
 }
 
-/// Returns the first lines of a rules file, for a reader who was handed the files and has never seen the page.
-fn comment_on(election: &ElectionState, at: usize, withdrawn: &[&str]) -> String {
-    let lot = election.lot_seed().map(|seed| Lot { seed, contest: at as u16 }); // an election has far fewer contests
-    let matters = Edition::matters_for(&election.rules().contests[at], election.terms().bylaws(at));
-    let edition = if matters { election.edition() } else { Edition::LATEST };
-    let command = command_as_counted("voting count BALLOTS --rules RULES", withdrawn, lot, edition);
-    let command = command.replace(char::is_control, " ");
-    format!("# Count with this command. Without its options, a tie or a withdrawal may give another result:\n# {command}\n")
+/// Says why the command may miss the certified result. Unlike the command line, the gateway does not try it out.
+fn doubt(election: &ElectionState, at: usize) -> Option<String> {
+    if let Some(why) = election.findings(at).and_then(counted_ballots::why_it_differs) {
+        return Some(format!("{why}."));
+    }
+    let invalid = election.tally().and_then(|tally| tally.0.get(at)).map_or(0, |tally| tally.overvotes);
+    if counted_ballots::is_mixed(election, at) && invalid > 0 {
+        return Some("The file leaves out the invalid ballots, so its turnout is lower than the election's.".to_owned());
+    }
+    None
+}
+
+fn only_totals() -> Problem {
+    refused("the tellers have entered only totals for the paper ballots, so a file would be incomplete")
 }
 
 fn refused(reason: &str) -> Problem {
@@ -126,5 +158,20 @@ impl Read for Pieces {
             let Some(piece) = self.runtime.block_on(self.rest.next()) else { return Ok(0) };
             self.current = Cursor::new(piece?);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_request_does_not_wait_for_ever_for_its_turn() {
+        let lock = Semaphore::new(1);
+        let first = take_turn(&lock, Duration::ZERO).await;
+        assert!(first.is_ok());
+        assert!(take_turn(&lock, Duration::ZERO).await.is_err_and(|problem| problem.is(Code::TooManyRequests)));
+        drop(first);
+        assert!(take_turn(&lock, Duration::ZERO).await.is_ok());
     }
 }

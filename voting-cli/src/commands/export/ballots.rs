@@ -53,7 +53,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let is_mixed = counted_ballots::is_mixed(&election, at);
     let mut chosen = if is_mixed { mixed_ballots(&election, at, context)? } else { cast_ballots(&bundle, &election, at)? };
     let wrong = |error: BallotFileError| CliError::usage(&error, &error.next);
-    let is_weighted = counted_ballots::is_weighted(recount::roll(&election, at), &chosen);
+    let is_weighted = counted_ballots::is_weighted(counted_ballots::roll(&election, at), &chosen);
     if !is_mixed {
         chosen.extend(paper_ballots(&election, at, is_weighted, context));
     }
@@ -79,7 +79,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let (file, rules_file) = (args.out.display().to_string(), rules_file.map(|path| path.display().to_string()));
     let counting = match &rules_file {
         Some(rules) => recount::command(&election, at, (file.as_str(), rules.as_str()), is_weighted),
-        None => Ok(recount::plain_command(&election, at, &file, is_weighted)),
+        None => Ok(counted_ballots::plain_command(&election, at, &file, is_weighted)),
     };
     let mut answer = json!({
         "election": id, "file": args.out, "question": contest.title, "ballots": chosen.len(), "command": counting.as_ref().ok(),

@@ -237,8 +237,12 @@ pub struct BallotExport {
     pub ballots: String,
     /// Its format: `blt`, or `csv` where BLT cannot hold the ballots.
     pub format: String,
-    /// The text of the rules file, in TOML.
+    /// The text of the rules file, in TOML. It begins with a comment that has the command to count with, or says why there is none.
     pub rules: String,
     /// Those who have withdrawn, if the file cannot mark them. A count must be told of them, or it may elect one.
     pub withdrawn: Vec<String>,
+    /// Why a count of these files may not give the certified result, even with that command. In English.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    pub caveat: Option<String>,
 }

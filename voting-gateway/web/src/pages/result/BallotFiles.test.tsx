@@ -8,7 +8,7 @@ vi.mock('../../ui/saveFile', () => ({ saveFile }));
 vi.mock('../../api/client', () => ({ api: { GET } }));
 vi.mock('../../api/http', async (original) => ({
   ...(await original<object>()),
-  responseBody: async () => ({ ballots: '2 1', format: 'blt', rules: 'seats = 1', withdrawn: ['Ada'] }),
+  responseBody: async () => ({ ballots: '2 1', format: 'blt', rules: 'seats = 1', withdrawn: ['Ada'], caveat: 'Groups count.' }),
 }));
 
 it('offers a secret election’s rankings, and none of its other ballots', async () => {
@@ -22,6 +22,8 @@ it('offers a secret election’s rankings, and none of its other ballots', async
   await waitFor(() => expect(saveFile).toHaveBeenCalledWith(expect.any(Blob), 'ballots-abcdef01-2.blt'));
   expect(GET.mock.calls[0]?.[1].params.query).toEqual({ contest: 1 });
   await screen.findByText(/does not show who has withdrawn: Ada/);
+  await screen.findByText('These files alone may not give the certified result');
+  await screen.findByText('Groups count.');
   // The page that counts a file takes no rules file.
-  await screen.findByText(/--rules RULES\. “Count a file” reads only the ballots/);
+  await screen.findByText(/top of the rules file\. “Count a file” ignores rules/);
 });

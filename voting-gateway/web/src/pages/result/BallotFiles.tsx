@@ -26,10 +26,11 @@ export function BallotFiles({ election }: { election: Election }): ReactNode {
         new Blob([found[file]], { type: 'text/plain;charset=utf-8' }),
         `ballots-${id.slice(0, 8)}-${contest + 1}.${extension}`,
       );
-      return found.withdrawn;
+      return { withdrawn: found.withdrawn, caveat: found.caveat };
     },
   });
-  const withdrawn = saving.data ?? [];
+  const withdrawn = saving.data?.withdrawn ?? [];
+  const caveat = saving.data?.caveat;
   const readable = [...contests.entries()].filter(([, one]) => !sealing || isMixed({ sealing, contests: [one] }));
   if (election.phase !== 'published' || readable.length === 0) return null;
   return (
@@ -45,6 +46,11 @@ export function BallotFiles({ election }: { election: Election }): ReactNode {
             ))}
           </p>
         ))}
+        {caveat !== undefined && (
+          <Notice tone="warning" title={t('differs')} urgent>
+            <p lang="en">{caveat}</p>
+          </Notice>
+        )}
         {withdrawn.length > 0 && (
           <Notice tone="warning" urgent>
             <p>{t('withdrawn', { names: formatList(withdrawn, region) })}</p>

@@ -1,0 +1,95 @@
+//! Finds the command that counts a file of ballots as its election did, and says what such a count cannot know.
+
+use voting_core::count::bylaws::{Base, Condition, Measure};
+use voting_core::count::findings::{Findings, Reason};
+use voting_core::count::{Edition, Lot, Roll};
+use voting_core::report::{command_as_counted, command_for, command_under};
+use voting_core::state::ElectionState;
+
+/// Returns the roll that a question's conditions refer to. In a meeting, that is either all members or those present.
+#[must_use]
+pub fn roll(election: &ElectionState, at: usize) -> Roll {
+    let is_of_all = !election.terms().bylaws(at).is_empty() && refers_to(election, at, &[Base::Entitled, Base::RootOfEntitled]);
+    if is_of_all { election.members_in(at) } else { election.roll_of(at) }
+}
+
+/// Returns the command for a file of ballots and a file of rules. It names the latter only if the question has rules of its own.
+#[must_use]
+pub fn command(election: &ElectionState, at: usize, files: (&str, &str), is_weighted: bool) -> String {
+    let bylaws = election.terms().bylaws(at);
+    if bylaws.is_empty() {
+        return plain_command(election, at, files.0, is_weighted);
+    }
+    let withdrawn: Vec<u16> = election.determinations().withdrawn_in(at as u16).collect(); // an election has far fewer contests
+    let bylaws = bylaws.without_people(&withdrawn);
+    let contest = &election.rules().contests[at];
+    let command = command_under(files, (contest, bylaws.as_ref()), election.findings(at), roll(election, at), is_weighted);
+    as_counted(&command, election, at)
+}
+
+/// Returns the command for a question without rules of its own.
+#[must_use]
+pub fn plain_command(election: &ElectionState, at: usize, file: &str, is_weighted: bool) -> String {
+    as_counted(&command_for(file, &election.rules().contests[at], roll(election, at), is_weighted), election, at)
+}
+
+/// Says what the conditions need, if neither a file of ballots nor an option of its count can give it.
+#[must_use]
+pub fn not_in_file(election: &ElectionState, at: usize, is_weighted: bool) -> Option<String> {
+    let bylaws = election.terms().bylaws(at);
+    let is_by_head = election.terms().question(at).is_by_head;
+    let has_weights = election.roll_weight().is_some_and(|weight| weight != election.roll_size());
+    let in_other_unit = |condition: &Condition| match condition.counts_heads(is_by_head) {
+        true => is_weighted && condition.measure.needs_ballots(),
+        false => is_by_head && has_weights,
+    };
+    let needs_attendees = refers_to(election, at, &[Base::Present]) && roll(election, at).voters != election.entitled_in(at).voters;
+    let what = if !bylaws.groups().is_empty() {
+        "who is in which group"
+    } else if needs_attendees || bylaws.conditions.iter().any(|condition| condition.measure == Measure::Attendance) {
+        "who attended"
+    } else if bylaws.conditions.iter().any(in_other_unit) {
+        "both the heads and the weights"
+    } else {
+        return None;
+    };
+    Some(format!("the rules depend on {what}, which a file of ballots does not show"))
+}
+
+/// Says why a count of the file may differ from the certified one, if somebody was left out for having won another question.
+/// A file can leave them out only as withdrawn, which takes their votes out of a majority or threshold too.
+#[must_use]
+pub fn why_it_differs(certified: &Findings) -> Option<String> {
+    for passed in &certified.passed_over {
+        if let Reason::OtherOffice { question } = &passed.reason {
+            let name = &passed.who.name;
+            return Some(format!(
+                "{name} was left out for having won “{question}”, but a count of a file can only treat them as withdrawn"
+            ));
+        }
+    }
+    None
+}
+
+/// Returns the names of those who have withdrawn from closed lists. No format can mark them.
+#[must_use]
+pub fn withdrawn_from_lists(election: &ElectionState, contest: usize) -> Vec<&str> {
+    let people = &election.terms().bylaws(contest).candidates;
+    let withdrawn = election.determinations().withdrawn_in(contest as u16); // an election has far fewer contests
+    withdrawn.filter_map(|person| people.get(usize::from(person))).map(|person| person.name.as_str()).collect()
+}
+
+/// Adds who left a closed list, the election's lot, and its edition where that matters.
+fn as_counted(command: &str, election: &ElectionState, at: usize) -> String {
+    let bylaws = election.terms().bylaws(at);
+    let names = withdrawn_from_lists(election, at);
+    let lot = election.lot_seed().map(|seed| Lot { seed, contest: at as u16 }); // an election has far fewer contests
+    let matters = Edition::matters_for(&election.rules().contests[at], bylaws);
+    command_as_counted(command, &names, lot, if matters { election.edition() } else { Edition::LATEST })
+}
+
+fn refers_to(election: &ElectionState, at: usize, bases: &[Base]) -> bool {
+    let terms = election.terms();
+    let own = election.rules().contests[at].thresholds.conditions(terms.question(at).is_by_head);
+    own.iter().chain(&terms.bylaws(at).conditions).filter_map(Condition::base).any(|base| bases.contains(&base))
+}
