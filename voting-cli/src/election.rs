@@ -1,15 +1,11 @@
 //! Explains how secret an election is, and whether and how the caller can vote in it.
 
+pub(crate) use voting_client::api::REVEALING_ROLL;
 use voting_client::api::{CannotVoteReason, ParsedElection, PartnerName};
 use voting_core::count::bylaws::{BallotKind, Bylaws};
 use voting_core::election::{BallotForm, Contest, ElectionDefinition, SecrecyLevel};
 
 use crate::output::sanitize;
-
-/// The warning for the organiser of a sealed election whose weights may reveal votes.
-pub(crate) const REVEALING_ROLL: &str = "the weights on this roll may reveal how people vote, although the ballots are sealed. \
-Every ballot's weight is public, and the totals may add up in only one way. Voters will be told before they cast, and a result \
-that reveals a vote will wait for you to publish it. To avoid this, use a few weights that many voters share";
 
 /// The warning for the organiser of an announced election or meeting that is in no backup of its network.
 pub(crate) const NO_BACKUP: &str = "no backup has its keys and roll yet. If Redis lost its data now, nobody could vote, and secret \

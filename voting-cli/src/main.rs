@@ -72,6 +72,7 @@ mod state;
 mod units;
 mod version;
 mod vote_numbers;
+mod voting_links;
 
 use std::process::ExitCode;
 

@@ -34,5 +34,10 @@ fn a_poll_prints_links_that_vote() {
 
     let pair = secretary.write("pair.txt", "Ann\nBen\n");
     secretary.run(&["poll", "Tea?", "Yes", "No", "--voters", &pair]).exits(0).says("gives away how they voted");
+
+    let shares = secretary.write("shares.csv", "Email,Weight\na@example.org,10\nb@example.org,1\nc@example.org,1\n");
+    let said = secretary.run(&["poll", "Sell?", "Yes", "No", "--voters", &shares]).exits(0).stderr;
+    assert_eq!(said.matches("may reveal").count(), 1, "{said}");
+    assert!(said.find("may reveal") < said.find("is open"), "{said}");
     server.stop();
 }

@@ -1,10 +1,17 @@
 //! A quick vote is an ordinary election that one request sets up and opens, or refuses without a trace.
 
-use serde_json::{Value, json};
-use voting_gateway::api::PollVoters;
+use std::sync::Arc;
 
-use crate::support::Gateway;
-use crate::support::site::{Site, text};
+use async_trait::async_trait;
+use serde_json::{Value, json};
+use voting_core::election::{Trustee, Trustees};
+use voting_gateway::Config;
+use voting_gateway::api::PollVoters;
+use voting_gateway::mail::{Letter, Post, PostError, Postman};
+
+use crate::support::faulty::{Fault, FaultyStore};
+use crate::support::site::{ORIGIN, Site, text};
+use crate::support::{Gateway, key_of, roomy};
 
 fn poll(answers: &[&str], voters: &str) -> Value {
     json!({"question": "Where do we eat?", "answers": answers, "voters": PollVoters::listed(voters.as_bytes())})
@@ -111,4 +118,84 @@ async fn a_token_needs_the_scope_of_every_step() {
         }
     }
     site.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_preview_and_the_start_warn_of_the_weights_that_the_election_warns_of() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    for (weights, may_reveal) in [([10, 1, 1], true), ([2, 2, 2], false)] {
+        let [a, b, c] = weights;
+        let request = poll(&["Yes", "No"], &format!("Email,Weight\na@example.org,{a}\nb@example.org,{b}\nc@example.org,{c}"));
+        let (_, preview) = gateway.post("/polls/preview?answers=2", Some(&admin), request["voters"].clone()).await;
+        assert_eq!(preview["weights_may_reveal"], may_reveal, "{preview}");
+        let (_, started) = gateway.post("/polls", Some(&admin), request).await;
+        let notes = started["notes"].to_string();
+        assert!(notes.contains("the voters have weights"), "{started}");
+        assert_eq!(notes.contains("may reveal how people vote"), may_reveal, "{started}");
+        let (_, election) = gateway.get(&format!("/elections/{}", text(&started["election_id"])), Some(&admin)).await;
+        assert_eq!(election["weights_may_reveal"].as_bool().unwrap_or_default(), may_reveal, "{election}");
+    }
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_slow_start_becomes_a_job() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "slow").json(&lunch());
+    let first = request.try_clone().unwrap().header("prefer", "respond-async, wait=0").send().await.unwrap();
+    assert_eq!(first.status().as_u16(), 202);
+    // A repetition waits for the job, and gets its answer.
+    assert_eq!(request.send().await.unwrap().status().as_u16(), 201);
+    assert_eq!(elections(&gateway, &admin).await, 1);
+    gateway.stop().await;
+}
+
+struct Bin;
+
+#[async_trait]
+impl Postman for Bin {
+    async fn send(&self, _: &Letter) -> Result<(), PostError> {
+        Ok(())
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_failed_mailing_names_the_election_and_a_repetition_finishes_it() {
+    let post = Post::new(Some(ORIGIN.to_owned()), Some(Arc::new(Bin)), 60_000);
+    let mut store = None;
+    let gateway = Gateway::with_post(roomy(), post, |backend| {
+        backend.store = store.insert(FaultyStore::new(Arc::clone(&backend.store))).clone();
+    })
+    .await;
+    let store = store.unwrap();
+    let admin = gateway.login("admin").await;
+    let mut body = lunch();
+    body["invite"] = true.into();
+    let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "lunch").json(&body);
+
+    store.plan(Fault::Cut, "mail:", 0);
+    let problem: Value = request.try_clone().unwrap().send().await.unwrap().json().await.unwrap();
+    assert_eq!(problem["code"], "poll_unfinished", "{problem}");
+    store.plan(Fault::Cut, "nothing", 0);
+    let started: Value = request.send().await.unwrap().json().await.unwrap();
+    assert!(started["mailing"].is_number(), "{started}");
+    assert_eq!(started["election_id"], problem["election_id"]);
+    assert_eq!(elections(&gateway, &admin).await, 1);
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_server_with_trustees_refuses_before_it_creates_anything() {
+    let trustees = (1..=3).map(|number| Trustee { name: format!("Trustee {number}"), key: key_of(700 + number).public() });
+    let trustees = Trustees { threshold: 2, min_ballots: 3, trustees: trustees.collect() };
+    let gateway = Gateway::with(Config { trustees: Some(trustees), ..roomy() }, |_| {}).await;
+    let admin = gateway.login("admin").await;
+    let (_, preview) = gateway.post("/polls/preview", Some(&admin), lunch()["voters"].clone()).await;
+    assert_eq!(preview["needs_trustees"], true);
+    let (_, problem) = gateway.post("/polls", Some(&admin), lunch()).await;
+    assert!(text(&problem["detail"]).contains("trustees guard this server's elections"), "{problem}");
+    assert_eq!(gateway.network.replica().state().elections().count(), 0);
+    gateway.stop().await;
 }

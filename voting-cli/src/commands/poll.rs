@@ -7,12 +7,14 @@ use voting_client::office::{Election, Invitation};
 use voting_core::ElectionId;
 use voting_gateway::api::{NewPoll, PollVoters};
 
-use super::voters::links::describe;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::election::NO_BACKUP;
 use crate::exit::{CliError, Result};
+use crate::link_advice::warn_of_addresses;
 use crate::lists::read_file;
 use crate::output::{pluralize, sanitize};
+use crate::voting_links;
 
 /// Start a secret vote on one question, and print or email the voters' links (organisers).
 ///
@@ -47,15 +49,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         (Some(file), false) => PollVoters::listed(&read_file(file)?),
         _ => PollVoters::members(),
     };
-    let office = context.client()?.office();
-    let preview = office.preview_poll(&voters).await?;
-    for note in &preview.notes {
+    let client = context.client()?;
+    let office = client.office();
+    let preview = office.preview_poll(&voters, args.answers.len()).await?;
+    let notes = preview.all_notes();
+    for note in &notes {
         context.out.warn(sanitize(note));
     }
     let who = pluralize(preview.voters, "voter", "voters");
-    if preview.is_too_small {
-        context.out.warn(format!("with only {who}, the result gives away how they voted"));
-    }
     let mails = if args.invite { format!(", and email {} of them", preview.by_mail) } else { String::new() };
     args.consent.confirm(&context.out, &format!("Open the vote for {who}{mails}?"), "nothing was started")?;
 
@@ -64,6 +65,15 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let started = office.start_poll(&poll).await?;
     let id = started.election_id.parse::<ElectionId>().map_err(|error| CliError::failure(error, "see `voting elections list`"))?;
     context.out.note(format!("{} ({id}) is open, with {who}", sanitize(&poll.question)));
+    // The rest can only be known of an election that exists.
+    for note in started.notes.iter().filter(|note| !notes.contains(note)) {
+        context.out.warn(sanitize(note));
+    }
+    if started.lacks_backup {
+        context.out.warn(NO_BACKUP);
+    }
+    warn_of_addresses(&office.election(id), &context.out).await;
+    client.warn_of_counting_rules(id, &context.out).await;
     if started.mailing.is_some() {
         context.out.note(format!("the server is sending {}", pluralize(preview.by_mail, "invitation", "invitations")));
     } else if args.invite {
@@ -83,19 +93,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let listed: Vec<Value> =
         links.iter().map(|to| json!({ "label": to.label, "name": to.name, "email": to.email, "link": to.link })).collect();
     let result = json!({ "id": started.election_id, "voters": started.voters, "mailing": started.mailing, "links": listed });
-    context.out.result(&result, || links.iter().map(describe).collect::<Vec<_>>().join("\n"))?;
+    context.out.result(&result, || links.iter().map(voting_links::describe).collect::<Vec<_>>().join("\n"))?;
     context.out.next(&[format!("when everybody has voted, close it: voting elections close {id}")]);
     Ok(())
 }
 
 /// Returns the links that no email carries.
 async fn links_to_hand_out(election: &Election, is_mailed: bool) -> Result<Vec<Invitation>> {
-    let mut links = election.invitations().await?;
+    let mut links = voting_links::of(election).await?;
     links.retain(|to| !is_mailed || to.email.is_none());
-    links.sort_by(|one, other| one.name.cmp(&other.name).then_with(|| one.label.cmp(&other.label)));
-    // A gateway without a public URL gives only the path.
-    for to in links.iter_mut().filter(|to| to.link.starts_with('/')) {
-        to.link.insert_str(0, election.client().address());
-    }
     Ok(links)
 }

@@ -7,7 +7,7 @@ mod election_flag;
 mod fill;
 mod late;
 mod letters;
-pub(super) mod links;
+mod links;
 mod list;
 mod mail;
 mod outcome;

@@ -134,6 +134,13 @@ impl Client {
         self.url.as_str().trim_end_matches('/')
     }
 
+    /// Puts the gateway's address before a link that is only a path. A gateway without a public URL gives such links.
+    pub fn complete_link(&self, link: &mut String) {
+        if link.starts_with('/') {
+            link.insert_str(0, self.address());
+        }
+    }
+
     /// What the wallet holds for this gateway.
     #[must_use]
     pub const fn wallet(&self) -> &ServerWallet {

@@ -1,16 +1,17 @@
 //! Routes for a quick vote: an ordinary election, taken through its steps by one request.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use poem::http::HeaderMap;
+use poem_openapi::param::Query;
 use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{NewContest, NewElection};
 use voting_core::count::Ties;
 use voting_core::count::bylaws::Bylaws;
-use voting_core::election::{CountMethodId, Phase};
+use voting_core::election::{CountMethodId, MAX_WEIGHT, Phase, Trustees};
 use voting_core::ids::ElectionId;
 
 use super::elections::ElectionsApi;
@@ -23,7 +24,7 @@ use crate::accounts::Role;
 use crate::audit::note_about;
 use crate::auth::caller::Caller;
 use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope};
-use crate::backup::announced::await_backup;
+use crate::backup::announced::{await_backup, lacks_backup};
 use crate::codes::Code;
 use crate::demo;
 use crate::elections::preconditions::check_voters;
@@ -32,11 +33,13 @@ use crate::mail::queue::Mailing;
 use crate::mail::template::Kind;
 use crate::problem::Problem;
 use crate::roll::columns::{ParsedList, PlainList, read_lines};
-use crate::roll::{List, Unlisted};
+use crate::roll::{List, Unlisted, are_weights_telling};
 use crate::state::GatewayState;
 
-/// With fewer voters, each can tell from the result how the other voted.
-const MIN_SECRET_VOTERS: u64 = 3;
+/// With fewer voters, each can tell from the result how the other voted. A partner counts no fewer either.
+const MIN_SECRET_VOTERS: u64 = Trustees::DEFAULT_MIN_BALLOTS;
+/// Fewer answers leave no choice.
+const MIN_ANSWERS: usize = 2;
 /// Maximum number of rows that the notes name as left out.
 const MAX_NOTED_ROWS: usize = 20;
 
@@ -66,6 +69,23 @@ impl Electorate {
     fn with_address(&self) -> u64 {
         self.list.voters.iter().filter(|voter| voter.email.is_some() || voter.label.contains('@')).count() as u64
     }
+
+    fn is_weighted(&self) -> bool {
+        self.list.voters.iter().any(|voter| voter.weight.is_some_and(|weight| weight.to_string() != "1"))
+    }
+
+    /// Counts the voters of each weight, as their roll will have it. Nobody is in a group.
+    fn entitlements(&self) -> BTreeMap<(u64, u32), u64> {
+        let decimals = self.list.decimals;
+        let one = 10_u64.saturating_pow(u32::from(decimals));
+        let mut voters = BTreeMap::new();
+        for voter in &self.list.voters {
+            // Filling the roll refuses a larger weight.
+            let weight = voter.weight.map_or(one, |weight| weight.in_parts(decimals)).min(MAX_WEIGHT);
+            *voters.entry((weight, 0)).or_default() += 1;
+        }
+        voters
+    }
 }
 
 #[OpenApi]
@@ -73,9 +93,12 @@ impl PollsApi {
     /// Start a quick vote
     ///
     /// For organisers and administrators. Creates a secret election with one question, for members only, and fills its roll,
-    /// publishes it and opens it. It stays open until it is closed. The server's partner guards it, if there is one; a server with
-    /// trustees of its own refuses it. `GET /elections/{id}/links` has the links. A program token needs the scopes `drafts`,
-    /// `rolls` and `run`, and `mail` to invite.
+    /// publishes it and opens it. It stays open until it is closed. `GET /elections/{id}/links` has the links. Ask for the preview
+    /// first: `notes` repeats its warnings, but voting is open by then. A program token needs the scopes `drafts`, `rolls` and `run`,
+    /// and `mail` to invite.
+    ///
+    /// A server with trustees of its own refuses it. Otherwise the server's partner guards it, if there is one. The partner must then
+    /// be responding, and the vote needs at least three voters.
     ///
     /// If it fails before the election is published, the draft is deleted. After that, the error is `poll_unfinished`, and its
     /// `election_id` names the election. A repetition with the same `Idempotency-Key` takes the remaining steps.
@@ -85,6 +108,11 @@ impl PollsApi {
         let invites = poll.invite == Some(true);
         let caller = self.authorise(headers, invites).await?;
         let electorate = self.electorate(headers, &poll.voters).await?;
+        let preview = Box::pin(self.outlook(&electorate, poll.answers.len())).await?;
+        if preview.needs_trustees {
+            let detail = "trustees guard this server's elections, and must make a key before voting opens: set it up step by step";
+            return Err(Problem::new(Code::InvalidRequest, detail));
+        }
         if invites {
             self.0.mail.current().await?.check_can_send()?;
         }
@@ -96,30 +124,27 @@ impl PollsApi {
             return Err(if is_published { Problem::poll_unfinished(id, &problem) } else { problem });
         }
         let mails = invites && electorate.with_address() > 0;
-        let started =
-            Box::pin(self.open(headers, &caller, id, mails)).await.map_err(|cause| Problem::poll_unfinished(id, &cause))?;
+        let opened = Box::pin(self.open(headers, &caller, id, mails, preview.all_notes())).await;
+        let started = opened.map_err(|cause| Problem::poll_unfinished(id, &cause))?;
         Ok(PollResponse::Started(Json(started)))
     }
 
     /// Preview the voters of a quick vote
     ///
-    /// For organisers and administrators. Refuses a list with invalid lines, as starting would. Changes nothing.
+    /// For organisers and administrators. Refuses a list with invalid lines, or too short for the server's partner, as starting would.
+    /// Changes nothing.
     #[oai(path = "/polls/preview", method = "post", operation_id = "previewPoll")]
-    async fn preview(&self, headers: &HeaderMap, body: Json<PollVoters>) -> Result<Json<PollPreview>, Problem> {
+    async fn preview(
+        &self,
+        headers: &HeaderMap,
+        /// The number of answers, on which it depends whether weights may reveal votes. Default: 2.
+        answers: Query<Option<u16>>,
+        body: Json<PollVoters>,
+    ) -> Result<Json<PollPreview>, Problem> {
         self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let electorate = self.electorate(headers, &body.0).await?;
-        let mut preview = PollPreview::default();
-        preview.voters = electorate.size();
-        if self.0.mail.can_send().await? {
-            preview.by_mail = electorate.with_address();
-        }
-        preview.is_too_small = electorate.size() < MIN_SECRET_VOTERS;
-        preview.needs_trustees = self.has_trustees() && !self.has_partner().await?;
-        preview.notes = electorate.notes;
+        let mut preview = Box::pin(self.outlook(&electorate, answers.0.map_or(MIN_ANSWERS, usize::from))).await?;
         preview.table = electorate.table;
-        if electorate.list.voters.iter().any(|voter| voter.weight.is_some_and(|weight| weight.to_string() != "1")) {
-            preview.notes.push("the voters have weights, and their votes count accordingly".to_owned());
-        }
         Ok(Json(preview))
     }
 }
@@ -139,6 +164,40 @@ impl PollsApi {
             }
         }
         Ok(caller)
+    }
+
+    /// Returns what both the preview and the start say about the voters.
+    async fn outlook(&self, electorate: &Electorate, answers: usize) -> Result<PollPreview, Problem> {
+        let mut preview = PollPreview::default();
+        preview.voters = electorate.size();
+        if self.0.mail.can_send().await? {
+            preview.by_mail = electorate.with_address();
+        }
+        preview.is_too_small = electorate.size() < MIN_SECRET_VOTERS;
+        preview.needs_trustees = self.has_trustees();
+        if preview.is_too_small && !preview.needs_trustees && self.has_partner().await? {
+            let detail = format!(
+                "this server's partner guards every quick vote, and counts no fewer than {MIN_SECRET_VOTERS} ballots: add voters, \
+                 or set the vote up step by step without the partner"
+            );
+            return Err(Problem::new(Code::RollBelowMinBallots, detail));
+        }
+        preview.notes.clone_from(&electorate.notes);
+        if electorate.is_weighted() {
+            preview.notes.push("the voters have weights, and their votes count accordingly".to_owned());
+            preview.weights_may_reveal = self.weights_may_reveal(electorate, answers).await?;
+        }
+        Ok(preview)
+    }
+
+    /// Asks what a draft's warning about its weights asks. Of the question, only the number of answers matters.
+    async fn weights_may_reveal(&self, electorate: &Electorate, answers: usize) -> Result<bool, Problem> {
+        let answers = (1..=answers.max(MIN_ANSWERS)).map(|number| format!("Answer {number}"));
+        let new = election_of(&NewPoll::new("Question", answers, PollVoters::members()))?;
+        let id = self.0.rolls.keyring().new_id(self.0.monitor.least_busy_chain())?;
+        let (charter, _) = ElectionsApi(self.0.clone()).charter(id, new, None, &[])?;
+        let voters = electorate.entitlements();
+        blocking(move || are_weights_telling(&voters, &charter)).await
     }
 
     async fn has_partner(&self) -> Result<bool, Problem> {
@@ -191,10 +250,6 @@ impl PollsApi {
     /// Checks the election and creates its draft, unless an earlier attempt has.
     async fn create(&self, headers: &HeaderMap, caller: &Caller, poll: &NewPoll, voters: u64) -> Result<ElectionId, Problem> {
         let has_partner = self.has_partner().await?;
-        if self.has_trustees() && !has_partner {
-            let detail = "trustees guard this server's elections, and must make a key before voting opens: set it up step by step";
-            return Err(Problem::new(Code::InvalidRequest, detail));
-        }
         let mut new = election_of(poll)?;
         name_partner(&self.0, Some(has_partner), &mut new.secrecy, &mut new.sealing).await?;
         let elections = ElectionsApi(self.0.clone());
@@ -216,6 +271,7 @@ impl PollsApi {
         };
         if self.0.ledgers.chains().election(id).is_none() {
             let (charter, audiences) = checked(id)?;
+            self.0.partners.check_present().await?;
             self.0.access.set_organiser(id, caller).await?;
             self.0.access.hide_new(id).await?;
             self.0.elections.create(charter, &audiences).await?;
@@ -242,7 +298,14 @@ impl PollsApi {
     }
 
     /// Opens the election and mails its links, as far as no earlier attempt has.
-    async fn open(&self, headers: &HeaderMap, caller: &Caller, id: ElectionId, mails: bool) -> Result<StartedPoll, Problem> {
+    async fn open(
+        &self,
+        headers: &HeaderMap,
+        caller: &Caller,
+        id: ElectionId,
+        mails: bool,
+        notes: Vec<String>,
+    ) -> Result<StartedPoll, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id.to_string()).await?;
         if election.phase() == Phase::Scheduled {
             Box::pin(self.0.elections.open(&election)).await?;
@@ -250,6 +313,12 @@ impl PollsApi {
         let mut started = StartedPoll::default();
         started.election_id = id.to_string();
         started.voters = self.0.rolls.len(id).await?;
+        started.notes = notes;
+        for contest in &election.rules().contests {
+            started.notes.extend(Bylaws::none().cautions(contest).iter().map(ToString::to_string));
+        }
+        // In doubt it warns, because voting is open whatever the store says.
+        started.lacks_backup = lacks_backup(&self.0, &election).await.unwrap_or(true);
         if mails {
             started.mailing = Some(self.invite(caller, id).await?);
             note_about(&format!("{id}: {} voters, invited by mail", started.voters));
@@ -283,7 +352,7 @@ impl PollsApi {
 
 /// Returns the request for the election. All that it leaves out has the API's default.
 fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
-    if poll.answers.len() < 2 {
+    if poll.answers.len() < MIN_ANSWERS {
         return Err(Problem::new(Code::InvalidRequest, "a quick vote needs at least two answers"));
     }
     let mut seen = HashSet::new();

@@ -7,6 +7,7 @@ mod held;
 mod notices;
 mod pair;
 mod pairing;
+mod polls;
 mod proxies;
 mod refusals;
 mod restores;

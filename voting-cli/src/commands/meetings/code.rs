@@ -38,10 +38,7 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
 
 impl Access {
     pub(super) fn print(mut self, client: &Client, out: &Output) -> Result<()> {
-        // A gateway without a public URL gives only the path.
-        if self.link.starts_with('/') {
-            self.link.insert_str(0, client.address());
-        }
+        client.complete_link(&mut self.link);
         out.note("Give this to nobody else: anyone who has it can vote in this person's place.");
         out.result(&self, || {
             let who = format!("{} {}", self.label, self.name).trim_end().to_owned();

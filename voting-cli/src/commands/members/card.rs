@@ -130,8 +130,8 @@ pub(super) async fn code(args: CodeArgs, context: &Context) -> Result<()> {
     let (election, voter) = args.who.find(context).await?;
     let to =
         if args.new_link { replace_link(&election, &voter, context).await? } else { election.hand_out_link(&voter.label).await? };
-    // A gateway without a public URL gives only the path.
-    let link = if to.link.starts_with('/') { format!("{}{}", election.client().address(), to.link) } else { to.link.clone() };
+    let mut link = to.link.clone();
+    election.client().complete_link(&mut link);
     context.out.note("Give this to nobody else: anyone who has it can vote in this person's place.");
     context.out.result(&json!({ "label": to.label, "name": to.name, "code": to.code, "link": link }), || {
         fields(&[("for", who(&to.label, &to.name)), ("code", to.code.clone()), ("link", link.clone())])

@@ -12,7 +12,7 @@ use crate::context::Context;
 use crate::exit::Result;
 use crate::naming::managed;
 use crate::output::pluralize;
-use crate::state;
+use crate::{state, voting_links};
 
 /// Print each voter's voting link, or save the links for a mail merge (organisers).
 ///
@@ -40,16 +40,11 @@ pub(super) struct LinksArgs {
 
 pub(super) async fn run(args: LinksArgs, context: &Context) -> Result<()> {
     let election = managed(&context.client()?, &args.election).await?;
-    let mut invitations = election.invitations().await?;
+    let mut invitations = voting_links::of(&election).await?;
     let has_links = !invitations.is_empty();
     if args.not_invited {
         let labels = not_invited(&election).await?;
         invitations.retain(|invitation| labels.contains(&invitation.label));
-    }
-    invitations.sort_by(|one, other| one.name.cmp(&other.name).then_with(|| one.label.cmp(&other.label)));
-    // A gateway without a public URL gives only the path.
-    for invitation in invitations.iter_mut().filter(|invitation| invitation.link.starts_with('/')) {
-        invitation.link.insert_str(0, election.client().address());
     }
     if !has_links {
         context.out.warn("nobody has a link: the roll is empty, or all its keys were generated offline");
@@ -95,11 +90,6 @@ fn print(invitations: &[Invitation], context: &Context) -> Result<()> {
     let object = |to: &Invitation| json!({ "label": to.label, "name": to.name, "email": to.email, "postal": to.postal, "code": to.code, "link": to.link });
     let links: Vec<Value> = invitations.iter().map(object).collect();
     // Not a table, which would break long links at the terminal's edge.
-    let lines = || invitations.iter().map(describe).collect::<Vec<_>>().join("\n");
+    let lines = || invitations.iter().map(voting_links::describe).collect::<Vec<_>>().join("\n");
     context.out.result(&json!({ "links": links }), lines)
-}
-
-pub(crate) fn describe(to: &Invitation) -> String {
-    let who = if to.name.is_empty() || to.name == to.label { to.label.clone() } else { format!("{} ({})", to.name, to.label) };
-    format!("{}  {who}", to.link)
 }

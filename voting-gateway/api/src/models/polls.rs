@@ -3,6 +3,12 @@
 use data_encoding::BASE64;
 use serde::{Deserialize, Serialize};
 
+/// The warning for the organiser of a sealed election whose weights may reveal votes.
+#[doc(hidden)]
+pub const REVEALING_ROLL: &str = "the weights on this roll may reveal how people vote, although the ballots are sealed. \
+Every ballot's weight is public, and the totals may add up in only one way. Voters will be told before they cast, and a result \
+that reveals a vote will wait for you to publish it. To avoid this, use a few weights that many voters share";
+
 /// A quick vote to start.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
@@ -68,6 +74,8 @@ pub struct PollPreview {
     pub by_mail: u64,
     /// Whether they are so few that the result gives away their votes.
     pub is_too_small: bool,
+    /// Whether their weights are likely to let the result reveal votes.
+    pub weights_may_reveal: bool,
     /// Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused.
     pub needs_trustees: bool,
     /// What was left out of the list or may be wrong with it, in English.
@@ -75,6 +83,22 @@ pub struct PollPreview {
     /// A list with one person on each line, as a table that an import reads.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub table: Option<String>,
+}
+
+impl PollPreview {
+    /// Returns the notes, followed by the warnings that the flags stand for, in English.
+    #[must_use]
+    pub fn all_notes(&self) -> Vec<String> {
+        let mut notes = self.notes.clone();
+        if self.is_too_small {
+            let who = if self.voters == 1 { "voter" } else { "voters" };
+            notes.push(format!("with only {} {who}, the result gives away how they voted", self.voters));
+        }
+        if self.weights_may_reveal {
+            notes.push(REVEALING_ROLL.to_owned());
+        }
+        notes
+    }
 }
 
 /// A quick vote that has started.
@@ -89,4 +113,8 @@ pub struct StartedPoll {
     /// The number of the mailing with the invitations, if any are sent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailing: Option<u32>,
+    /// The notes and warnings of its preview, and any caution about its answers, in English.
+    pub notes: Vec<String>,
+    /// Whether it is in no backup of its network yet.
+    pub lacks_backup: bool,
 }

@@ -33,4 +33,6 @@ pub const LONG_OPERATIONS: &[&str] = &[
     "importMembers",
     "previewMembers",
     "uploadFile",
+    "startPoll",
+    "previewPoll",
 ];

@@ -17,9 +17,7 @@ impl Election {
         let mut new = NewShortLink::default();
         new.return_to = return_to.map(str::to_owned);
         let mut made: ShortLink = self.client().post(&self.voter_path(label, "/short-link"), &new).await?;
-        if made.link.starts_with('/') {
-            made.link.insert_str(0, self.client().address());
-        }
+        self.client().complete_link(&mut made.link);
         Ok(made)
     }
 }

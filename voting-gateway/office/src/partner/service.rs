@@ -199,6 +199,12 @@ impl Partners {
         Ok(offer)
     }
 
+    /// Refuses if this server has a partner that is not responding.
+    pub async fn check_present(&self) -> Result<(), Problem> {
+        let Some(pairing) = self.active().await? else { return Ok(()) };
+        self.require_present(&pairing).await
+    }
+
     /// Describes the partner of an election, of a meeting, or of a vote's meeting.
     pub async fn of_election(&self, election: &Arc<ElectionState>) -> Result<Option<ElectionPartner>, Problem> {
         let root = self.ledgers.meeting_of(election);

@@ -19,8 +19,7 @@ const votersOf = async (voters: Voters): Promise<Schemas['PollVoters']> =>
 export const previewQuery = (voters: Voters, answers: number) =>
   queryOptions({
     queryKey: ['poll-preview', voters, answers],
-    queryFn: async () =>
-      responseBody(api.POST('/polls/preview', { params: { query: { answers } }, body: await votersOf(voters) })),
+    queryFn: async () => responseBody(api.POST('/polls/preview', { params: { query: { answers } }, body: await votersOf(voters) })),
     // The member list and the mail server may have changed since the last visit.
     gcTime: 0,
   });
