@@ -91,7 +91,7 @@ test('a ranking with a reserved seat and “Re-open nominations” fits in two s
   await page.evaluate(() => window.scrollTo(0, 0));
   const first = await page.getByLabel('Candidate 1', { exact: true }).boundingBox();
   const foot = await page.locator('.wizard-foot').boundingBox();
-  const card = await page.locator('.question').boundingBox();
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
   assert.ok(first.y + first.height <= foot.y, `the first candidate starts at ${first.y}, and the buttons at ${foot.y}`);
-  assert.ok(card.height <= 1600, `the question is ${card.height} pixels high`);
+  assert.ok(height <= 1600, `the page is ${height} pixels high`);
 });

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Redirect, useLocation, useParams, useSearch } from 'wouter';
+import { Link, Redirect, useLocation, useParams, useSearch } from 'wouter';
 import '../../styles/vote.css';
 import '../../styles/admin.css';
 import { networkQuery } from '../../services/network';
@@ -157,56 +157,61 @@ function Editor({ election, template, office, partner }: EditorProps) {
   const lead = step in LEADS ? t(LEADS[step as keyof typeof LEADS]) : undefined;
   const name = draft.title.trim() || t('wizard.untitled');
   return (
-    <Page
-      key={step}
-      title={t(`wizard.steps.${step}`)}
-      lead={lead}
-      back={election ? { to: `/app/admin/${election.id}`, label: t('wizard.toOverview') } : { to: '/app/admin/elections', label: t('wizard.toList') }}
-      over={
-        <div className="stack-tight">
-          <div className="spread">
-            <div className="row">
-              <p className="wizard-title">{election ? t('wizard.titleEdit', { title: name }) : t('wizard.titleNew')}</p>
-              <p className="small">
-                <GuideLink reader="organiser" />
-              </p>
+    <div className="wizard">
+      <Page
+        key={step}
+        title={t(`wizard.steps.${step}`)}
+        lead={lead}
+        over={
+          <div className="stack-tight">
+            <div className="spread spread-centred">
+              <div className="row">
+                <Link className="back" href={`/app/admin/${election?.id ?? 'elections'}`}>
+                  <Icon name="back" />
+                  {t(election ? 'wizard.toOverview' : 'wizard.toList')}
+                </Link>
+                <p className="wizard-title">{election ? t('wizard.titleEdit', { title: name }) : t('wizard.titleNew')}</p>
+                <p className="small">
+                  <GuideLink reader="organiser" />
+                </p>
+              </div>
+              <SaveStatus state={state} />
             </div>
-            <SaveStatus state={state} />
+            <WizardSteps current={step} issues={issues} seen={seen} onGo={(to) => void go(to)} />
           </div>
-          <WizardSteps current={step} issues={issues} seen={seen} onGo={(to) => void go(to)} />
-        </div>
-      }
-    >
-      <LeaveGuard active={state.isDirty || waiting || isUploading} />
-      <ConflictDialog state={state} />
-      {problem !== null && <AdminProblem error={problem} current={step} onFix={goToFix} />}
-      {missing.length > 0 && step !== 'check' && <IssueList title={t('wizard.missing')} issues={missing} current={step} onFix={goToFix} />}
-      {template && <LostAudiences template={template} />}
-      {step === 'basics' && !!template?.differences?.length && (
-        <Notice title={t('wizard.differences')}>
-          <Differences differences={template.differences} />
-        </Notice>
-      )}
-      {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}
-      {step === 'questions' && (
-        <ElectorateContext value={{ id: election?.id ?? null, hasRoll: (state.saved?.roll_size ?? 0) > 0, named: [], isFixed: false }}>
-          <QuestionsStep state={state} opened={opened} isSeen={seen.has('questions')} onGo={(to, field) => void go(to, field)} />
-        </ElectorateContext>
-      )}
-      {step === 'dates' && <DatesStep state={state} />}
-      {step === 'voters' && <VotersStep id={election?.id ?? null} state={state} list={list} onList={setList} onGo={(to) => void go(to)} />}
-      {step === 'rules' && <RulesStep state={state} />}
-      {after ? (
-        <div className="wizard-foot">
-          {back}
-          <Button variant="primary" large busy={state.busy || members.isPending} onClick={() => void go(after)}>
-            {t(state.busy ? 'wizard.saving' : issues.length > 0 ? 'wizard.goOn' : 'wizard.next')}
-          </Button>
-        </div>
-      ) : (
-        <CheckStep id={election?.id ?? null} state={state} waiting={waiting} back={back} onGo={(to, field) => void go(to, field)} onShow={opened.show} />
-      )}
-    </Page>
+        }
+      >
+        <LeaveGuard active={state.isDirty || waiting || isUploading} />
+        <ConflictDialog state={state} />
+        {problem !== null && <AdminProblem error={problem} current={step} onFix={goToFix} />}
+        {missing.length > 0 && step !== 'check' && <IssueList title={t('wizard.missing')} issues={missing} current={step} onFix={goToFix} />}
+        {template && <LostAudiences template={template} />}
+        {step === 'basics' && !!template?.differences?.length && (
+          <Notice title={t('wizard.differences')}>
+            <Differences differences={template.differences} />
+          </Notice>
+        )}
+        {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}
+        {step === 'questions' && (
+          <ElectorateContext value={{ id: election?.id ?? null, hasRoll: (state.saved?.roll_size ?? 0) > 0, named: [], isFixed: false }}>
+            <QuestionsStep state={state} opened={opened} isSeen={seen.has('questions')} onGo={(to, field) => void go(to, field)} />
+          </ElectorateContext>
+        )}
+        {step === 'dates' && <DatesStep state={state} />}
+        {step === 'voters' && <VotersStep id={election?.id ?? null} state={state} list={list} onList={setList} onGo={(to) => void go(to)} />}
+        {step === 'rules' && <RulesStep state={state} />}
+        {after ? (
+          <div className="wizard-foot">
+            {back}
+            <Button variant="primary" large busy={state.busy || members.isPending} onClick={() => void go(after)}>
+              {t(state.busy ? 'wizard.saving' : issues.length > 0 ? 'wizard.goOn' : 'wizard.next')}
+            </Button>
+          </div>
+        ) : (
+          <CheckStep id={election?.id ?? null} state={state} waiting={waiting} back={back} onGo={(to, field) => void go(to, field)} onShow={opened.show} />
+        )}
+      </Page>
+    </div>
   );
 }
 
@@ -225,7 +230,7 @@ function SaveStatus({ state: { issues, isDirty, saved, busy } }: { state: DraftS
   const isKept = isSaved && !isDirty;
   return (
     <div className="wizard-status">
-      <p>
+      <p className="row">
         {isKept && !busy && <Icon name="check" />}
         {t(busy ? 'saving' : isKept ? 'saved' : isSaved ? 'unsaved' : 'local')}
       </p>

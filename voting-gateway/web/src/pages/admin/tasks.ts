@@ -193,12 +193,12 @@ function inviteTask(inputs: TaskInputs): Task | null {
   return task('invite', 'todo', { ...note, textKey: refused >= rest ? 'inviteRefused' : 'inviteMissed' }, ['write']);
 }
 
-function lettersTask({ election: { phase }, mails, reach: { by_letter: all, letters_out: out } }: TaskInputs): Task | null {
+function lettersTask({ election: { phase }, mails, reach: { by_mail: mailed, by_letter: all, letters_out: out } }: TaskInputs): Task | null {
   if (all === 0 || (hasReached(phase, 'closed') && out === 0)) return null;
   if (!hasReached(phase, 'scheduled')) return task('letters', 'later', { textKey: 'lettersLater', count: all });
   if (out === all || !needsLinks(phase)) return task('letters', 'done', { textKey: 'lettersOut', count: out }, needsLinks(phase) ? ['lettersBack'] : []);
   // Without mail, few print letters. Whoever has begun to do so goes on.
-  if (phase === 'open' && !mails.can_send && out === 0) return task('letters', 'todo', { textKey: 'links' }, ['links', 'letters', 'lettersOut']);
+  if (phase === 'open' && (!mails.can_send || mailed === 0) && out === 0) return task('letters', 'todo', { textKey: 'links' }, ['links', 'letters', 'lettersOut']);
   const actions: TaskAction[] = phase === 'open' ? ['letters', 'links', 'lettersOut'] : ['letters', 'lettersOut'];
   return task('letters', 'todo', { textKey: out === 0 ? 'letters' : 'lettersMore', count: all, rest: all - out }, actions);
 }

@@ -109,6 +109,7 @@ function Form({ id, election, columns, onList, onLeave }: FormProps): ReactNode 
   ];
   return (
     <form className="card stack" onSubmit={submit}>
+      <h2 className="h3">{t('ask')}</h2>
       <p>{t('hint')}</p>
       <Field
         label={t('label')}

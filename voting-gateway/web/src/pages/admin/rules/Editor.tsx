@@ -82,7 +82,7 @@ export default function Editor(props: EditorProps): ReactNode {
 
   return (
     <section id={controls.id} className="stack-tight" aria-labelledby={id}>
-      <h3 id={id} className="field-legend">
+      <h3 id={id} className="check-step">
         {t('title')}
       </h3>
       <ul className="rule-lines">
@@ -97,33 +97,33 @@ export default function Editor(props: EditorProps): ReactNode {
             onRemove={() => remove(rule)}
           />
         ))}
-        {hasFurther && <li>{t('further')}</li>}
+        {hasFurther && <li className="small">{t('further')}</li>}
       </ul>
       {!edited?.isWaiting && <Troubles question={question} isEditing={edited !== undefined} />}
-      <div>
+      <div className="row">
         <Button id={`${id}-add`} aria-expanded={isAdding} onClick={() => setIsAdding(!isAdding)}>
           {t('add')}
         </Button>
+        {isAdding && (
+          <fieldset className="row whole-row" aria-labelledby={`${id}-add`}>
+            {offers.map((rule) => (
+              <Button key={rule.key} onClick={rule.onGo ?? (() => add(rule))}>
+                {rule.name}
+              </Button>
+            ))}
+          </fieldset>
+        )}
+        <Fold title={t('files')} isUsed={hasFurther || (path.startsWith('rules.') && !holder)}>
+          <Files
+            question={question}
+            onUpdate={(changes) => {
+              // Open fields may hold what was typed for the rules that are now replaced.
+              setOpen(undefined);
+              onUpdate(changes);
+            }}
+          />
+        </Fold>
       </div>
-      {isAdding && (
-        <fieldset className="row" aria-labelledby={`${id}-add`}>
-          {offers.map((rule) => (
-            <Button key={rule.key} onClick={rule.onGo ?? (() => add(rule))}>
-              {rule.name}
-            </Button>
-          ))}
-        </fieldset>
-      )}
-      <Fold title={t('files')} isUsed={hasFurther || (path.startsWith('rules.') && !holder)}>
-        <Files
-          question={question}
-          onUpdate={(changes) => {
-            // Open fields may hold what was typed for the rules that are now replaced.
-            setOpen(undefined);
-            onUpdate(changes);
-          }}
-        />
-      </Fold>
     </section>
   );
 }
@@ -143,7 +143,7 @@ function RuleLine({ id, rule, isOpen, onOpen, onClose, onRemove }: RuleLineProps
   return (
     <li id={id} className="stack-tight">
       <div className="row rule-line">
-        <p id={`${id}-words`} className="check-words" tabIndex={-1}>
+        <p id={`${id}-words`} className="check-words small" tabIndex={-1}>
           {isOpen ? <strong>{rule.name}</strong> : (rule.sentence ?? rule.name)}
         </p>
         <div>

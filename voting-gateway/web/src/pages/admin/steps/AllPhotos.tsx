@@ -101,7 +101,7 @@ export default function AllPhotos({ options, onUpdate }: AllPhotosProps): ReactN
           target.value = '';
         }}
       />
-      <p id={`${id}-hint`} className="field-hint whole-row" role="status">
+      <p id={`${id}-hint`} className="field-hint photos-hint" role="status">
         {batch?.outcome || t('hint')}
       </p>
       {batch && (

@@ -112,7 +112,7 @@ export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, ar
         ))}
       </ol>
       <p id={`${id}-hint`} className="field-hint">
-        {t('namesHint')} {fieldsHint}
+        {(!fieldsHint || named.length < 2) && t('namesHint')} {fieldsHint}
       </p>
       {error && <FieldError id={`${id}-error`} text={error} />}
       <div className="row">

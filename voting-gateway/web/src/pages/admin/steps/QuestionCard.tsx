@@ -74,7 +74,8 @@ export function QuestionCard({
   if (labels.length > 0) hints.push(t('ruleList.labelsPublic'));
   return (
     <section id={`contests[${place}]`} className="card question" aria-labelledby={id}>
-      <div className="spread spread-centred">
+      {/* A sole question needs no number. */}
+      <div className={count > 1 || preview ? 'spread spread-centred' : 'visually-hidden'}>
         <h2 id={id} className="h3">
           {t('questions.question', { number })}
         </h2>
