@@ -734,8 +734,104 @@ async fn the_winner_of_a_run_off_keeps_their_seat_and_counts_towards_a_limit() {
     let again = json!({"post": held["key"], "resigned": ["Ada"]});
     check_refused_for(&synod, &format!("{path}/vacancies"), again, &first).await;
     assert_eq!(posts_of(&synod, &path).await[0]["replaced"], 1);
-    let (further, _) = fill(&synod, &path, &held, &["Ada", "Dee"]).await;
+    // The limit depends on who wins the first.
+    check_refused_for(&synod, &format!("{path}/vacancies"), json!({"post": held["key"], "resigned": ["Ada", "Dee"]}), &first).await;
+    synod.gateway.stop().await;
+}
+
+/// Elects Ada for the long term and Bob for the short one. Returns the election's path and the post.
+async fn board_of_two(synod: &Synod) -> (String, Value) {
+    let rules = json!({"named_seats": [{"name": "Long term", "seats": 1}, {"name": "Short term", "seats": 1}]});
+    let board =
+        json!({"title": "Board", "method": "approval", "seats": 2, "options": options(&["Ada", "Bob", "Cyd"]), "rules": rules});
+    let election = synod.open(open_ballots(&json!([board]))).await;
+    synod.vote(&election, [vec![marks(&[0, 1])], vec![marks(&[0])]]).await;
+    synod.close(&election).await;
+    let path = format!("/elections/{}", election.id());
+    let held = posts_of(synod, &path).await.remove(0);
+    (path, held)
+}
+
+/// Gives a vacancy's draft this question, and opens it.
+async fn open_with(synod: &Synod, draft: &Value, mut contest: Value) -> Election {
+    contest["rules"] = json!({});
+    synod.ok(Method::PUT, &path_of(draft), open_ballots(&json!([contest]))).await;
+    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    election.open().await.unwrap();
+    election
+}
+
+fn eve_or_fay() -> Value {
+    json!({"title": "Board", "method": "plurality", "options": options(&["Eve", "Fay"])})
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_is_not_filled_without_a_vote() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
+    let call = json!({"deadline": "2098-01-01T00:00:00Z", "rules": {"too_few": "elect"}});
+    let office = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap()).nominations();
+    let refusal = office.call(&serde_json::from_value(call).unwrap()).await.unwrap_err();
+    assert!(format!("{refusal:?}").contains("needs a published result"), "{refusal:?}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_is_open_again_if_its_motion_is_rejected() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    for (answer, replaced) in [(1, 0), (0, 1)] {
+        let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
+        let motion = open_with(&synod, &draft, json!({"title": "Elect Eve", "motion": true})).await;
+        synod.vote(&motion, [vec![marks(&[answer])]]).await;
+        synod.close(&motion).await;
+        assert_eq!(posts_of(&synod, &path).await[0]["replaced"], replaced);
+    }
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancys_election_can_be_replaced_beside_a_later_one() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let (first, _) = fill(&synod, &path, &held, &["Ada"]).await;
+    let (further, _) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
     assert_eq!(further["contests"][0]["rules"]["named_seats"], json!([{"name": "Short term", "seats": 1}]));
+    open_with(&synod, &first, eve_or_fay()).await;
+    let replacement = post(&synod, &format!("{}/replacement", path_of(&first)), json!({"reason": "A wrong date"})).await;
+    post(&synod, &format!("{}/publish", path_of(&replacement)), json!({})).await;
+    assert_eq!(posts_of(&synod, &path).await[0]["elections"], json!([replacement["id"], further["id"]]));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn two_requests_for_different_vacancies_do_not_share_a_draft() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let path = format!("{path}/vacancies");
+    let ask =
+        async |name: &str| synod.gateway.post(&path, Some(&synod.admin), json!({"post": held["key"], "resigned": [name]})).await;
+    let (ada, bob) = tokio::join!(ask("Ada"), ask("Bob"));
+    assert_ne!(ada.0 == 200, bob.0 == 200, "{ada:?} {bob:?}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_names_neither_the_title_nor_the_winner_of_another() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
+    let first = open_with(&synod, &draft, eve_or_fay()).await;
+    synod.vote(&first, [vec![marks(&[0])]]).await;
+    synod.close(&first).await;
+    let title = get(&synod, &path_of(&draft)).await["title"].take();
+    let again = json!({"post": held["key"], "resigned": ["Ada"]});
+    let (status, refusal) = synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), again).await;
+    assert_eq!(status, 409, "{refusal}");
+    assert!(!refusal["detail"].as_str().unwrap().contains(title.as_str().unwrap()), "{refusal}");
+    let (_, differences) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
+    assert!(!differences.to_string().contains("Eve"), "{differences}");
     synod.gateway.stop().await;
 }
 
@@ -824,6 +920,7 @@ async fn a_download_has_the_roll_and_says_what_a_recount_cannot_know() {
 
     let chair = get(&synod, &path).await;
     assert!(chair["rules"].as_str().unwrap().contains(" --roll 9"), "{chair}");
+    assert!(chair["rules"].as_str().unwrap().contains(" --majority absolute"), "{chair}");
     assert!(chair["caveat"].is_null(), "{chair}");
     let treasurer = get(&synod, &format!("{path}?contest=1")).await;
     assert!(treasurer["rules"].as_str().unwrap().contains(" --withdrawn Ada"), "{treasurer}");

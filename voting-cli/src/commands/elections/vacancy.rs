@@ -106,11 +106,8 @@ fn describe(posts: &[PostHolders], election: &Election) -> String {
         for id in &post.elections {
             lines.push(format!("   New election: {id}"));
         }
-        if post.replaced > 0 {
-            lines.push(format!(
-                "   {} resigned: name them again with --resigned",
-                pluralize(post.replaced, "winner has", "winners have")
-            ));
+        if !post.elections.is_empty() && !post.holders.is_empty() {
+            lines.push("   With --resigned, name everybody who has resigned so far".to_owned());
         }
         if post.vacant > 0 {
             lines.push(format!("   {} vacant", pluralize(post.vacant, "seat is", "seats are")));

@@ -74,12 +74,22 @@ impl Post {
         let earlier = &self.by_elections[..own.unwrap_or(self.by_elections.len())];
         let taken = seats_of(earlier);
         if seats <= taken {
-            let names: Vec<String> = earlier.iter().map(|(one, _)| one.name()).collect();
+            let ids: Vec<String> = earlier.iter().map(|(one, _)| one.current.id().to_string()).collect();
             let detail = format!(
                 "a new election has already been set up for {} of `{title}`: {}. Go on from there, or delete or cancel it. If \
                  somebody else has resigned since, name everybody who has resigned so far",
                 pluralize(taken, "seat", "seats"),
-                join_with_and(&names)
+                join_with_and(&ids)
+            );
+            return Err(Problem::new(Code::WrongPhase, detail));
+        }
+        if self.called.has_limits()
+            && let Some((pending, _)) = earlier.iter().find(|(one, _)| one.current.phase() != Phase::Published)
+        {
+            let detail = format!(
+                "the limits of `{title}` depend on who wins the election {}: publish its result first, or delete or cancel it and \
+                 fill all the seats in one election",
+                pending.current.id()
             );
             return Err(Problem::new(Code::WrongPhase, detail));
         }
@@ -200,6 +210,7 @@ impl Elections {
             let terms = earlier.terms();
             self.create_with_ceremony(charter, terms.has_short_ceremony() || terms.key_record().is_some()).await?;
         }
+        self.check_same_seats(&derived.charter).await?;
         if self.ledgers.erased_at(earlier.id()).is_some() {
             derived.differences.setting.push(difference("result-change-no-voters", &[]));
             return Ok(());
@@ -211,6 +222,29 @@ impl Elections {
         }
         Ok(())
     }
+
+    /// Refuses a request whose id has gone to a draft for other seats. Requests get the same id until its draft exists.
+    async fn check_same_seats(&self, wanted: &Charter) -> Result<(), Problem> {
+        let id = wanted.definition.id;
+        let Some(draft) = self.ledgers.chains().election(id) else { return Ok(()) };
+        let versions = self.saved_versions(&draft).await?;
+        if versions.first().is_none_or(|first| has_same_seats(first, wanted)) {
+            return Ok(());
+        }
+        let detail = format!(
+            "the election {id} has been set up for other seats of this post: make a new request that names everybody who has \
+             resigned so far"
+        );
+        Err(Problem::new(Code::WrongPhase, detail))
+    }
+}
+
+/// Compares all that depends on who has resigned.
+fn has_same_seats(one: &Charter, other: &Charter) -> bool {
+    let seats = |charter: &Charter| charter.definition.contests.first().map(|contest| contest.seats);
+    let rules = one.terms.bylaws(0);
+    let other_rules = other.terms.bylaws(0);
+    seats(one) == seats(other) && rules.limits == other_rules.limits && rules.named_seats == other_rules.named_seats
 }
 
 /// Whether people stood in a question that was put, and no further round is under way.

@@ -4,7 +4,9 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use voting_api::motions::is_proposal;
-use voting_api::{CalledPost, NominationCall, NominationLetter, NominationLetters, NominationRules, awaits_nominations};
+use voting_api::{
+    CalledPost, NominationCall, NominationLetter, NominationLetters, NominationRules, TooFewCandidates, awaits_nominations,
+};
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::Condition;
@@ -40,6 +42,13 @@ impl Nominations {
             let earlier = earlier.map(|(book, _)| book);
             scope.takes_motions |= asked.motions.is_none() && earlier.as_ref().is_some_and(|book| book.call.takes_motions);
             let call = call::read(asked, &scope, earlier.as_ref(), &self.moment()?)?;
+            // Its draft would never be announced, so the post would not learn who holds the seat.
+            if call.rules.too_few == Some(TooFewCandidates::Elect) && self.elections.run_offs().post_filled_by(election).is_some() {
+                return Err(invalid(
+                    "rules.too_few",
+                    "a vacant seat needs a published result: let members vote even if too few stand",
+                ));
+            }
             let (nominations, departed) = earlier.map(|book| (book.nominations, book.departed)).unwrap_or_default();
             let book = Book { election: id, call, nominations, is_over: false, departed };
             self.check_ledger_takes(&book, language, None)?;

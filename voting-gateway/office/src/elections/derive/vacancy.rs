@@ -57,6 +57,10 @@ impl CalledPost {
         self.sheet.bylaws.apportions(&self.sheet.contest)
     }
 
+    pub(crate) const fn has_limits(&self) -> bool {
+        !self.sheet.bylaws.limits.is_empty()
+    }
+
     /// Returns its candidates as the winners, for a post that needed no vote.
     pub(crate) fn unopposed(&self) -> Vec<Holder> {
         let mut seats = seat_names(&self.sheet.bylaws).into_iter();
@@ -168,16 +172,14 @@ impl Vacancy<'_> {
     /// Says what no rule of the new election can express, and the organiser has to see to.
     pub(super) fn notes(&self, source: &ElectionState) -> Vec<VoteDifference> {
         let mut notes = Vec::new();
-        let mut names: Vec<&str> = self.sitting.iter().map(|holder| holder.name.as_str()).collect();
-        for other in &self.handed_over {
-            names.extend(other.winners.iter().map(|winner| winner.name.as_str()));
-        }
+        // The winners of other by-elections are not named, because the caller may have no right to see those results.
+        let names: Vec<&str> = self.sitting.iter().map(|holder| holder.name.as_str()).collect();
         if !names.is_empty() {
             notes
                 .push(in_every_language(|language| language.say("result-change-sitting", &[("names", &listed(&names, language))])));
         }
         for holder in &self.sitting {
-            if !self.post.sheet.bylaws.limits.is_empty() && self.post.name_of(holder).is_none() {
+            if self.post.has_limits() && self.post.name_of(holder).is_none() {
                 notes.push(difference("result-change-sitting-unknown", &[("name", &holder.name)]));
             }
         }

@@ -1,13 +1,14 @@
 //! Finds the elections that were set up for a post's vacant seats, so that no seat is filled twice.
 //!
 //! Like a run-off's, their ids follow from the first round and the post. An id cannot say who has resigned, so seats are only counted.
+//! Another team may have taken one over, so a refusal gives its id, and never its title.
 
 use std::sync::{Arc, LazyLock};
 
+use voting_api::{OutcomeVerdict, QuestionKind};
 use voting_core::election::Phase;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
-use voting_core::state::{ElectionState, LedgerState};
-use voting_core::time::Timestamp;
+use voting_core::state::{ElectionState, LedgerState, Position};
 
 use super::rounds::RunOffs;
 use crate::codes::Code;
@@ -27,15 +28,8 @@ pub(in crate::elections) struct ByElection {
     pub(in crate::elections) current: Arc<ElectionState>,
 }
 
-impl ByElection {
-    /// Returns its title and its id, for a refusal.
-    pub(in crate::elections) fn name(&self) -> String {
-        name_of(&self.current)
-    }
-}
-
 impl RunOffs<'_> {
-    /// Returns a post's by-elections that were neither deleted nor cancelled, the oldest first, and the id for the next one.
+    /// Returns a post's by-elections that were not deleted, cancelled or rejected, the oldest first, and the id for the next one.
     pub(in crate::elections) fn by_elections(&self, first: ElectionId, post: u16) -> (Vec<ByElection>, Option<ElectionId>) {
         let mut found = Vec::new();
         for attempt in 0..=u16::MAX {
@@ -43,15 +37,27 @@ impl RunOffs<'_> {
             let Some(original) = self.ledgers.chains().election(id) else { return (found, Some(id)) };
             let last = self.lineage.successors(&original).pop().unwrap_or(original);
             let current = if last.phase() == Phase::Cancelled { self.lineage.replacement(&last) } else { Some(last) };
-            if let Some(current) = current {
+            if let Some(current) = current.filter(|current| !self.is_rejected(current)) {
                 found.push(ByElection { id, current });
             }
         }
         (found, None)
     }
 
+    /// Whether a by-election had only motions, such as one on a sole candidate, and none was carried. Its result has no post to go
+    /// on from, so the seats go back.
+    fn is_rejected(&self, by_election: &Arc<ElectionState>) -> bool {
+        if by_election.phase() != Phase::Published {
+            return false;
+        }
+        (0..=u16::MAX).take(by_election.definition().contests.len()).all(|contest| {
+            let outcome = self.settled(by_election, contest).map(|settled| settled.outcome);
+            outcome.is_some_and(|outcome| outcome.kind == QuestionKind::Motion && outcome.verdict != OutcomeVerdict::Carried)
+        })
+    }
+
     /// Returns the first round and the post whose vacant seats an election is for.
-    pub(in crate::elections) fn post_filled_by(&self, later: &ElectionState) -> Option<(Arc<ElectionState>, u16)> {
+    pub(crate) fn post_filled_by(&self, later: &ElectionState) -> Option<(Arc<ElectionState>, u16)> {
         let original = self.lineage.predecessors(later.id()).last().map_or(later.id(), |replaced| replaced.id());
         let state = self.ledgers.chains().of(original).replica.state();
         let key = Digest::of_parts("vacant post", &[self.secret, &original.0]);
@@ -71,7 +77,7 @@ impl RunOffs<'_> {
         None
     }
 
-    /// Refuses a run-off after this round if its open seats have gone to a by-election.
+    /// Refuses a run-off after this round if its open seats may have gone to a by-election.
     pub(super) fn check_no_by_election(&self, earlier: ElectionId, contest: u16) -> Result<(), Problem> {
         let Some((first, post)) = self.up_to(earlier, contest).into_iter().next() else { return Ok(()) };
         let (others, _) = self.by_elections(first.id(), post);
@@ -81,7 +87,7 @@ impl RunOffs<'_> {
         } else {
             "to hold a run-off instead, delete or cancel that one first"
         };
-        Err(Problem::new(Code::NoRunOff, format!("the open seats have gone to the election {}: {advice}", other.name())))
+        Err(Problem::new(Code::NoRunOff, format!("the open seats may have gone to the election {}: {advice}", other.current.id())))
     }
 
     /// Refuses the replacement of a by-election if another election may have taken its seats while it was cancelled.
@@ -89,17 +95,20 @@ impl RunOffs<'_> {
         if election.was_announced() {
             return Ok(());
         }
-        let Some(original) = self.lineage.predecessors(election.id()).pop() else { return Ok(()) };
+        // Until it is cancelled, the election that is to be replaced holds the seats.
+        let replaced = self.lineage.predecessor(election.id());
+        let Some(cancelled) = replaced.and_then(|replaced| entered(&replaced, Phase::Cancelled)) else { return Ok(()) };
         let Some((first, post)) = self.post_filled_by(election) else { return Ok(()) };
+        let is_newer = |id: ElectionId| {
+            self.ledgers.chains().election(id).is_some_and(|other| entered(&other, Phase::Draft) > Some(cancelled))
+        };
         let (all, _) = self.by_elections(first.id(), post);
-        let newer = all.into_iter().skip_while(|one| one.id != original.id()).nth(1).map(|one| one.current);
-        let last_run_off = self.after(&first, post).pop().map(|(run_off, _)| run_off);
-        let newer_run_off = last_run_off.filter(|run_off| announced_at(run_off) > announced_at(&original));
+        let newer = all.iter().find(|one| is_newer(one.id)).map(|one| one.current.id());
+        let newer_run_off = self.after(&first, post).pop().map(|(run_off, _)| run_off.id()).filter(|id| is_newer(*id));
         let Some(other) = newer.or(newer_run_off) else { return Ok(()) };
         let detail = format!(
-            "the election {} was set up for the same post later, and may be for the same seats: delete this draft, and fill any seat \
-             that is left as a new vacancy",
-            name_of(&other)
+            "the election {other} was set up for the same post after the cancellation, and may be for the same seats: delete this \
+             draft, and fill any seat that is left as a new vacancy"
         );
         Err(Problem::new(Code::WrongPhase, detail))
     }
@@ -112,10 +121,7 @@ impl RunOffs<'_> {
     }
 }
 
-fn name_of(election: &ElectionState) -> String {
-    format!("`{}` ({})", election.definition().title, election.id())
-}
-
-fn announced_at(election: &ElectionState) -> Option<Timestamp> {
-    election.acts().iter().find(|act| act.phase == Phase::Scheduled).map(|act| act.timestamp)
+/// Returns where in its chain an election entered a phase. All elections for a post share a chain.
+fn entered(election: &ElectionState, phase: Phase) -> Option<Position> {
+    election.acts().iter().find(|act| act.phase == phase).map(|act| act.position)
 }

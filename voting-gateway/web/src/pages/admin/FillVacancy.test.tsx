@@ -37,3 +37,11 @@ it('leads to the election that a seat has gone to, and offers only a further sea
   fireEvent.click(screen.getByLabelText('Bob'));
   await screen.findByRole('button', { name: 'Set up an election for this seat' });
 });
+
+it('asks for earlier resignations even if the count of seats shows none', async () => {
+  server.getPosts.mockResolvedValue([
+    { key: 'board', title: 'Board', vacant: 0, holders: ['Ada'], substitutes: [], elections: ['second'], replaced: 0 },
+  ]);
+  await show(<FillVacancy id="oldest" />, ['desk', 'admin']);
+  await screen.findByText(/Tick everybody who has resigned so far/);
+});

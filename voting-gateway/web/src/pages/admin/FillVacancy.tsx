@@ -88,7 +88,7 @@ function Vacancy({ id, post, onRefused }: { id: string; post: Post; onRefused: (
           {holders.length > 0 && (
             <fieldset className="stack-tight">
               <legend>{t(vacant > 0 ? 'whoElse' : 'who')}</legend>
-              {replaced > 0 && <p className="muted">{t('replaced', { replaced })}</p>}
+              {elections.length > 0 && <p className="muted">{t('replaced')}</p>}
               {holders.map((name) => (
                 <CheckField
                   key={name}
