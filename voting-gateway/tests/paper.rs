@@ -75,6 +75,13 @@ impl Desk {
         verified.state().tally().unwrap().0[contest].options.clone()
     }
 
+    /// Returns the warning beside the download of a question's ballots.
+    async fn caveat(&self, contest: usize) -> String {
+        let path = format!("/elections/{}/ballot-file?contest={contest}", self.ann.id());
+        let export = self.ann.client().request(Method::GET, &path).fetch::<serde_json::Value>().await.unwrap();
+        export["caveat"].as_str().unwrap_or_default().to_owned()
+    }
+
     async fn stop(self) {
         drop((self.ann, self.ben));
         self.gateway.stop().await;
@@ -429,6 +436,21 @@ async fn shares_with_decimals_count_in_full_on_paper() {
     desk.agree(1, &read("200.00: Ada > Bob\n100,00: Bob\n").await.unwrap()).await;
     desk.reaches(Phase::Published).await;
     assert_eq!((desk.votes(0).await, desk.votes(1).await), (vec![42_025, 18_750], vec![20_000, 40_775]));
+    assert!(desk.caveat(1).await.contains("not how many people cast them"));
+    desk.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_download_warns_of_the_paper_ballots_that_it_lacks() {
+    let ranked = Question::new("Chair", CountMethodId::InstantRunoff, ["Ada", "Bob"]);
+    let desk = Desk::open(Draft::new("Board").question(ranked).open_ballots().paper(Precedence::PaperWins), 4).await;
+    desk.vote(0, vec![Choice::ranked(["Bob"])]).await.unwrap();
+    desk.mark(1..4).await;
+    desk.ann.close().await.unwrap();
+    desk.ann.settle_paper(None).await.unwrap();
+    desk.agree(0, &desk.ann.read_ballot_file(0, b"2: Ada > Bob\n").await.unwrap().figures).await;
+    desk.reaches(Phase::Published).await;
+    assert!(desk.caveat(0).await.contains("may leave out invalid ballots"));
     desk.stop().await;
 }
 

@@ -109,10 +109,13 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
     } else {
         comment.push("Count with this command. Without its options, the result may differ:".to_owned());
         comment.push(counted_ballots::command(election, at, ("BALLOTS", "RULES"), is_weighted));
-        export.caveat = doubt(election, at);
+        export.caveat = doubt(election, at, is_weighted);
         if let Some(caveat) = &export.caveat {
             comment.push(format!("Even so, it may differ from the certified result. {caveat}"));
         }
+    }
+    if let Some(names) = counted_ballots::corrected_names(election, at) {
+        comment.push(format!("{names}."));
     }
     for line in comment {
         export.rules.extend(["# ", line.replace(char::is_control, " ").as_str(), "\n"]);
@@ -122,13 +125,17 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
 }
 
 /// Says why the command may miss the certified result. Unlike the command line, the gateway does not try it out.
-fn doubt(election: &ElectionState, at: usize) -> Option<String> {
+fn doubt(election: &ElectionState, at: usize, is_weighted: bool) -> Option<String> {
     if let Some(why) = election.findings(at).and_then(counted_ballots::why_it_differs) {
         return Some(format!("{why}."));
     }
     let invalid = election.tally().and_then(|tally| tally.0.get(at)).map_or(0, |tally| tally.overvotes);
-    if counted_ballots::is_mixed(election, at) && invalid > 0 {
-        return Some("The file leaves out the invalid ballots, so its turnout is lower than the election's.".to_owned());
+    let has_paper = election.paper().is_some_and(|paper| paper.marked() > 0);
+    if (counted_ballots::is_mixed(election, at) || has_paper) && invalid > 0 {
+        return Some("The file may leave out invalid ballots, so its turnout may be lower than the election's.".to_owned());
+    }
+    if has_paper && is_weighted {
+        return Some("The file has the weight of the paper ballots, but not how many people cast them.".to_owned());
     }
     None
 }

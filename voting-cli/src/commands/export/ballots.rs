@@ -10,7 +10,6 @@ use voting_client::api::counted_ballots;
 use voting_client::audit::{Extent, Replay};
 use voting_core::ElectionId;
 use voting_core::ballot::Selection;
-use voting_core::entry::Wording;
 use voting_core::formats::ballots::{BallotFile, BallotFileError};
 use voting_core::state::ElectionState;
 use voting_core::verify::Options;
@@ -72,7 +71,9 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     }
     files::write(&args.out, &text, args.force)?;
     warn_of_bare_lists(counted_ballots::bare_lists(&election, at, &chosen), context);
-    note_corrected_names(&election, at, context);
+    if let Some(names) = counted_ballots::corrected_names(&election, at) {
+        context.out.warn(names);
+    }
     if scale.one() > 1 {
         context.out.note(format!("ballot files have whole numbers, so one vote is {} in this file and in its count", scale.one()));
     }
@@ -101,24 +102,6 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
         };
         format!("{}{next}\n", fields(&rows))
     })
-}
-
-/// Says which names have been corrected, because a count of the file shows only the original ones.
-fn note_corrected_names(election: &ElectionState, at: usize, context: &Context) {
-    let question = at as u16; // an election has far fewer contests
-    let options = (0_u16..).take(election.rules().contests[at].options.len()).map(|option| Wording::Option { question, option });
-    let people = (0_u16..).take(election.terms().bylaws(at).candidates.len()).map(|person| Wording::Person { question, person });
-    let mut changes = Vec::new();
-    for place in options.chain(people) {
-        let names = election.original_wording(&place).zip(election.wording(&place));
-        if let Some((original, corrected)) = names.filter(|(original, corrected)| original != corrected) {
-            changes.push(format!("`{original}` was corrected to `{corrected}`"));
-        }
-    }
-    if !changes.is_empty() {
-        let changes = changes.join(", and ");
-        context.out.warn(format!("{changes}; the export has the names as the ballots did, and so will its count"));
-    }
 }
 
 /// Warns of ballots that choose a list and strike out everyone on it.

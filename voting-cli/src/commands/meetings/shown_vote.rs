@@ -136,7 +136,9 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
     })?;
     // Only a hint: the result stands without it.
     if !is_held && handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
-        context.out.note(format!("a run-off can settle what is still open: voting meetings repeat {} --keep top-two", meeting.id()));
+        context
+            .out
+            .note(format!("a run-off can settle what is still open: voting meetings repeat {} --keep top-two", meeting.id()));
     }
     Ok(())
 }

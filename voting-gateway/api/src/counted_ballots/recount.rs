@@ -3,6 +3,7 @@
 use voting_core::count::bylaws::{Base, Condition, Measure};
 use voting_core::count::findings::{Findings, Reason};
 use voting_core::count::{Edition, Lot, Roll};
+use voting_core::entry::Wording;
 use voting_core::report::{command_as_counted, command_for, command_under};
 use voting_core::state::ElectionState;
 
@@ -69,6 +70,25 @@ pub fn why_it_differs(certified: &Findings) -> Option<String> {
         }
     }
     None
+}
+
+/// Says which names have been corrected, if any, because a count of the file shows only the original ones.
+#[must_use]
+pub fn corrected_names(election: &ElectionState, at: usize) -> Option<String> {
+    let question = at as u16; // an election has far fewer contests
+    let options = (0_u16..).take(election.rules().contests[at].options.len()).map(|option| Wording::Option { question, option });
+    let people = (0_u16..).take(election.terms().bylaws(at).candidates.len()).map(|person| Wording::Person { question, person });
+    let mut changes = Vec::new();
+    for place in options.chain(people) {
+        let names = election.original_wording(&place).zip(election.wording(&place));
+        if let Some((original, corrected)) = names.filter(|(original, corrected)| original != corrected) {
+            changes.push(format!("`{original}` was corrected to `{corrected}`"));
+        }
+    }
+    if changes.is_empty() {
+        return None;
+    }
+    Some(format!("{}; the export has the names as the ballots did, and so will its count", changes.join(", and ")))
 }
 
 /// Returns the names of those who have withdrawn from closed lists. No format can mark them.

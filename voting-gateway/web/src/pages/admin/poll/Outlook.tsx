@@ -40,7 +40,8 @@ export function Outlook({ preview }: { preview: Preview }): ReactNode {
 
 export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () => void }): ReactNode {
   const t = useTranslations('desk.poll');
-  const { lines } = problemFrom(error);
+  const { code, lines } = problemFrom(error);
+  if (code === 'roll_below_min_ballots') return <Notice tone="danger" title={t('tooFewForPartner')} />;
   if (lines.length === 0) return <AdminProblem error={error} onRetry={onRetry} />;
   return (
     <Notice tone="danger" title={t('invalid')}>
