@@ -1,4 +1,4 @@
-/** Words a meeting's notice for its page and its letter. The mail says the same: see voting-gateway/mail/src/template/notice.rs. */
+/** Words a meeting's notice for its page and its letter. The mail says the same: see voting-gateway/internal/mail/src/template/notice.rs. */
 import type { MessageKeys, NestedKeyOf } from 'use-intl';
 import type { Schemas } from 'voting-sdk/api/types';
 import { inLanguage } from '../../../i18n/inLanguage';
