@@ -5,7 +5,6 @@
 //! Passwords are hashed with Argon2id on blocking threads, a few at a time. An unknown account takes the same time and gets the
 //! same response as a wrong password.
 
-pub(crate) use voting_gateway_accounts::accounts::*;
 pub use voting_gateway_accounts::accounts::{
     Account, AccountError, Accounts, MAX_EMAIL_BYTES, MIN_PASSWORD_CHARS, PasswordRule, Role, normalize_email,
 };

@@ -8,7 +8,7 @@ use voting_gateway_settings::defaults;
 
 use crate::server::proxies::Proxies;
 
-pub use crate::limits::Limits;
+pub use voting_gateway_base::limits::Limits;
 
 /// Configuration of a gateway.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -26,11 +26,11 @@ use voting_core::election::{
 use voting_core::entry::Act;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::sealed::ceremony::CeremonyPhase;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::Voter;
 
 use crate::accounts::{PasswordRule, Role};
-use crate::problem::Problem;
 use crate::released_problem;
-use crate::roll::Voter;
 use crate::state::GatewayState;
 
 pub use self::partner::partnered_id;

@@ -98,47 +98,34 @@ mod state;
 #[cfg(feature = "testing")]
 pub mod testing;
 
-use voting_api::codes;
-use voting_gateway_accounts::auth;
-#[cfg(feature = "https")]
-use voting_gateway_backup::durable;
-use voting_gateway_base::{jobs, kept_responses, limits, log_text, problem, secrets, store, troubles};
-use voting_gateway_ledger::{boards, files, keyring, ledger, network};
-#[cfg(feature = "minutes")]
-use voting_gateway_office::minutes;
-use voting_gateway_office::{
-    agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, nominations, organisation, outdated, paper,
-    partner, proposals, roll, rulebook, striking, today,
-};
-
 pub use accounts::welcome::welcome_link;
 pub use accounts::{Account, AccountError, Accounts, PasswordRule, Role};
-#[doc(hidden)] // for the command line
-pub use agenda::ballot_fate;
-pub use agenda::successor_id;
 pub use assembly::{LocalOffice, LocalOfficeError, Notice, Server, ServerBuilder, StartError, StopError, WebSettings, local_url};
-pub use auth::policy::SignInError;
-pub use auth::{office, proofs};
-pub use codes::CODES;
 pub use config::Config;
-pub use limits::Limits;
 pub use live::hello_frame;
-pub use log_text::without_addresses;
-#[doc(hidden)] // for the command line
-pub use partner::{Remedy, Stop, Stopped, guards_others};
-pub use problem::{LineError, ProblemBody};
 pub use released_problem::Problem;
 pub use router::build;
 pub use server::listener::serve;
 pub use server::proxies::{ParseProxyError, Proxies};
 pub use sign_in::SignIn;
 pub use state::{Backend, Check, GatewayState};
+pub use voting_api::codes::CODES;
+pub use voting_gateway_accounts::auth::policy::SignInError;
+pub use voting_gateway_accounts::auth::{office, proofs};
+pub use voting_gateway_base::limits::Limits;
+pub use voting_gateway_base::log_text::without_addresses;
+pub use voting_gateway_base::problem::{LineError, ProblemBody};
+#[doc(hidden)] // for the command line
+pub use voting_gateway_elections::agenda::ballot_fate;
+pub use voting_gateway_elections::agenda::successor_id;
+#[doc(hidden)] // for the command line
+pub use voting_gateway_elections::partner::{Remedy, Stop, Stopped, guards_others};
 
 pub use voting_cluster::Replica;
 #[doc(inline)]
 pub use voting_gateway_credentials as credentials;
 #[doc(hidden)]
-pub use voting_gateway_office::rulebook::tie_without_election;
+pub use voting_gateway_elections::rulebook::tie_without_election;
 pub use voting_gateway_settings as settings;
 
 #[allow(deprecated)]

@@ -11,11 +11,10 @@
 
 #[allow(deprecated)]
 pub use crate::deprecated::OwnWords;
-pub(crate) use voting_gateway_office::mail::*;
-pub use voting_gateway_office::mail::{
+pub use voting_gateway_mailings::mail::{
     CalendarEntry, CustomTemplate, Enclosures, InlineLogo, Invitation, Letter, Outbox, PER_MINUTE, PersonMail, Post, PostError,
     Postman, Recipient,
 };
 #[cfg(feature = "smtp")]
-pub use voting_gateway_office::mail::{SmtpPostman, SmtpSettingsError};
+pub use voting_gateway_mailings::mail::{SmtpPostman, SmtpSettingsError};
 pub use voting_gateway_settings::{ImapSettings, MailAccountSettings, OAuthSettings, Security, SmtpSettings};

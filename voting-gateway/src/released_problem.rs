@@ -5,13 +5,12 @@
 use poem_openapi::ApiResponse;
 use poem_openapi::payload::Json;
 use voting_api::ProblemBody;
+use voting_api::codes::Code;
 use voting_core::election::DefinitionError;
 use voting_core::entry::EntryError;
 use voting_core::seams::{QueueError, StoreError};
 use voting_core::state::Refusal;
-
-use crate::codes::Code;
-use crate::problem;
+use voting_gateway_base::problem;
 
 /// An error response of the API, with one variant per HTTP status.
 #[derive(Debug, Clone, ApiResponse)]
@@ -98,9 +97,9 @@ convert!(Code, DefinitionError, EntryError, QueueError, Refusal, StoreError);
 #[cfg(test)]
 mod tests {
     use poem::{IntoResponse as _, Response};
+    use voting_api::codes::CODES;
 
     use super::*;
-    use crate::codes::CODES;
 
     #[tokio::test]
     async fn the_public_form_gives_the_same_response() {

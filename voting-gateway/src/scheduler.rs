@@ -18,20 +18,20 @@ use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
 use tokio::sync::watch;
 use tracing::{info, warn};
+use voting_api::codes::Code;
 use voting_cluster::{Chain, shutdown};
 use voting_core::election::{Phase, SecrecyLevel, Timing};
 use voting_core::entry::{Act, Determination};
 use voting_core::ids::ElectionId;
 use voting_core::state::{Determined, ElectionState, LedgerState};
 use voting_core::time::Timestamp;
-use voting_gateway_office::panics::{caught, keep_running};
+use voting_gateway_base::panics::{caught, keep_running};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::disclosure::Disclosure;
+use voting_gateway_elections::elections::partnered::is_decrypted_by_servers;
+use voting_gateway_elections::elections::preconditions;
 
-use crate::codes::Code;
-use crate::elections::disclosure::Disclosure;
-use crate::elections::partnered::is_decrypted_by_servers;
-use crate::elections::preconditions;
 use crate::mail;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// How often to check for due steps.

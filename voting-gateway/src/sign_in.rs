@@ -3,10 +3,9 @@
 use std::path::Path;
 
 use voting_cluster::deploy::Overrides;
+use voting_gateway_accounts::auth::policy::{Policy, SignInError};
 use voting_gateway_backup::StartError;
 use voting_gateway_settings::SignInSettings;
-
-use crate::auth::policy::{Policy, SignInError};
 
 /// The validated settings for signing in. The default has no providers, and requires no second factor.
 #[derive(Debug, Default)]

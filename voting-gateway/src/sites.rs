@@ -1,9 +1,8 @@
 //! Checks the addresses of other web sites: those whose pages may call the API, and those to which short links may lead back.
 
 use url::Url;
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 /// A short link and its session carry the address. The session's token must fit into one WebSocket frame.
 const MAX_RETURN_BYTES: usize = 512;

@@ -7,55 +7,57 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock, Weak};
 
 use metrics_exporter_prometheus::PrometheusHandle;
+use voting_api::codes::Code;
 use voting_cluster::Chain;
 use voting_core::seams::{Clock, Store};
+use voting_gateway_accounts::accounts::People;
+use voting_gateway_accounts::accounts::welcome::Welcome;
+use voting_gateway_accounts::auth::mail::AccountMail as _;
+use voting_gateway_accounts::auth::{Auth, Site};
+use voting_gateway_backup::copy::setup::CopyControl;
+use voting_gateway_base::audit::AuditLog;
+use voting_gateway_base::jobs::Jobs;
+use voting_gateway_base::store::revisions::Revisions;
+use voting_gateway_base::troubles::Troubles;
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_elections::partner::Partners;
+use voting_gateway_elections::rulebook::Rulebook;
 pub use voting_gateway_ledger::backend::{Backend, Check};
+use voting_gateway_ledger::boards::Boards;
+use voting_gateway_ledger::files::Files;
+use voting_gateway_ledger::keyring::Keyring;
+use voting_gateway_ledger::ledger::privacy::Privacy;
+use voting_gateway_ledger::ledger::{Ledgers, Signers, Waits};
+use voting_gateway_ledger::network::Monitor;
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_meetings::meetings::Meetings;
+use voting_gateway_meetings::minutes_text::MinutesTexts;
+use voting_gateway_nominations::nominations::Nominations;
+use voting_gateway_office::attendance::Door;
+use voting_gateway_office::erasure::Erasures;
+use voting_gateway_office::helpdesk::Helpdesk;
+use voting_gateway_office::paper::Paper;
+use voting_gateway_office::striking::Strikes;
 use voting_gateway_partner::guard::{Guard, GuardParts};
 use voting_gateway_partner::home::{Home, HomeParts};
+use voting_gateway_rolls::members::Members;
+use voting_gateway_rolls::organisation::Organisation;
+use voting_gateway_rolls::proposals::Proposals;
+use voting_gateway_rolls::roll::Rolls;
 use voting_gateway_webhooks::Webhooks;
 
 use crate::access::Access;
-use crate::accounts::welcome::Welcome;
-use crate::accounts::{AccountError, PasswordRule, People, Role};
-use crate::attendance::Door;
-use crate::audit::AuditLog;
-use crate::auth::mail::AccountMail as _;
-use crate::auth::{Auth, Site};
+use crate::accounts::{AccountError, PasswordRule, Role};
 use crate::backup::copy::CopyMonitor;
-use crate::backup::copy::setup::CopyControl;
-use crate::boards::Boards;
-use crate::codes::Code;
 use crate::config::Config;
-use crate::elections::Elections;
-use crate::erasure::Erasures;
-use crate::files::Files;
-use crate::helpdesk::Helpdesk;
 use crate::idempotency::Repetitions;
-use crate::jobs::Jobs;
-use crate::keyring::Keyring;
-use crate::ledger::privacy::Privacy;
-use crate::ledger::{Ledgers, Signers, Waits};
 use crate::live::Live;
-use crate::mail::{Mail, PersonMail, Post};
-use crate::meetings::Meetings;
-use crate::members::Members;
+use crate::mail::{PersonMail, Post};
 use crate::meter::metrics_handle;
-use crate::minutes_text::MinutesTexts;
-use crate::network::Monitor;
-use crate::nominations::Nominations;
-use crate::organisation::Organisation;
-use crate::paper::Paper;
-use crate::partner::Partners;
 use crate::practice::{Practice, Practices};
-use crate::proposals::Proposals;
 use crate::released_problem::Problem;
-use crate::roll::Rolls;
-use crate::rulebook::Rulebook;
 use crate::sign_in::SignIn;
 use crate::sites::Sites;
-use crate::store::revisions::Revisions;
-use crate::striking::Strikes;
-use crate::troubles::Troubles;
 
 /// The state of a gateway. All requests share it, and it is cheap to clone.
 #[derive(Clone)]
@@ -369,7 +371,7 @@ impl GatewayState {
     }
 
     /// Only a single server can have a partner or be one, because both keep their contact in one process's memory.
-    pub(crate) fn check_can_pair(&self) -> Result<(), crate::problem::Problem> {
+    pub(crate) fn check_can_pair(&self) -> Result<(), voting_gateway_base::problem::Problem> {
         let detail = if self.practice.is_some() {
             "a practice cannot have a partner or be one"
         } else if self.is_in_network.load(Ordering::Relaxed) {
@@ -377,7 +379,7 @@ impl GatewayState {
         } else {
             return Ok(());
         };
-        Err(crate::problem::Problem::new(Code::CannotPair, detail))
+        Err(voting_gateway_base::problem::Problem::new(Code::CannotPair, detail))
     }
 
     /// Returns the number of other servers' elections that this one holds in memory as their partner.

@@ -6,7 +6,7 @@ pub mod smtp;
 /// Returns the API's names for the fields that a column of a voter list can hold.
 #[must_use]
 pub fn voter_list_fields() -> Vec<&'static str> {
-    crate::roll::columns::Field::names()
+    voting_gateway_lists::columns::Field::names()
 }
 
 /// Returns what a gateway serves as `/openapi.json`, without a request that its metrics and limits would count.

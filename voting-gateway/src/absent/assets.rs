@@ -1,9 +1,9 @@
 //! Stands in for the web application in a build without the feature `web`.
 
 use poem::handler;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 #[derive(Clone)]

@@ -2,20 +2,20 @@
 
 use poem::http::HeaderMap;
 use poem::http::header::AUTHORIZATION;
+use voting_api::codes::Code;
 use voting_api::proofs::KeyProof;
+use voting_gateway_accounts::auth::caller::{Caller, Credential, Owner};
+use voting_gateway_accounts::auth::office;
+use voting_gateway_accounts::auth::scopes::as_reader;
+use voting_gateway_accounts::auth::sessions::{ACCESS_TTL, REFRESH_TTL};
+use voting_gateway_accounts::auth::tokens;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::ShortCode;
 
 use super::links;
 use super::service::Access;
 use crate::accounts::{Account, Role};
 use crate::audit;
-use crate::auth::caller::{Caller, Credential, Owner};
-use crate::auth::office;
-use crate::auth::scopes::as_reader;
-use crate::auth::sessions::{ACCESS_TTL, REFRESH_TTL};
-use crate::auth::tokens;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::ShortCode;
 
 /// Returns the bearer token of a request.
 pub(crate) fn bearer_token(headers: &HeaderMap) -> Option<&str> {

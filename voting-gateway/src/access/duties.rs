@@ -6,15 +6,15 @@
 use std::sync::Arc;
 
 use voting_api::HelperDuty;
+use voting_api::codes::Code;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::roll_id;
 
 use super::service::Access;
 use super::teams;
 use crate::accounts::{Account, Role};
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::ledger::members::roll_id;
-use crate::problem::Problem;
 
 /// Returns the duty that includes the operation with this id.
 pub(crate) fn duty_of(operation: &str) -> Option<HelperDuty> {

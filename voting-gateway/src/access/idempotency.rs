@@ -5,16 +5,16 @@
 //! is part of the team of the id that the key has on the main chain. It is thus shared by all gateways, backed up, and never expires.
 
 use serde::Serialize;
+use voting_api::codes::Code;
 use voting_core::ids::{Digest, ElectionId, ItemId, PartitionId};
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::random_bytes;
+use voting_gateway_ledger::keyring::ids::marked;
 
 use super::service::Access;
 use super::teams::{Creation, Team};
-use crate::auth::caller::Caller;
-use crate::codes::Code;
 use crate::idempotency::Key;
-use crate::keyring::ids::marked;
-use crate::problem::Problem;
-use crate::secrets::random_bytes;
 
 impl Access {
     /// Returns the id of the election that the caller creates with this key and body. The first attempt chooses one on `chain`.

@@ -6,16 +6,16 @@
 
 use std::cmp::Reverse;
 
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_rolls::roll::Voter;
 
 use super::service::Access;
 use crate::accounts::Account;
-use crate::codes::Code;
-use crate::ledger::members::roll_id;
-use crate::problem::Problem;
-use crate::roll::Voter;
 
 impl Access {
     /// Looks for a person on a roll, so that [`Account::label_in`] and [`Account::pseudonym_in`] know the answer.

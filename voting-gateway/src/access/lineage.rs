@@ -5,12 +5,12 @@ use std::sync::Arc;
 use voting_api::ReplacedElection;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::replacement::replaced_election;
 
 use super::service::Access;
 use super::teams::{ReplacementOrder, Team};
-use crate::auth::caller::Caller;
-use crate::elections::replacement::replaced_election;
-use crate::problem::Problem;
 
 impl Access {
     /// Stores an organiser's wishes with the team of a replacement. A repeated request cannot let the old links back in.

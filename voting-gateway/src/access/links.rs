@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use voting_api::codes::Code;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_accounts::auth::device::Device;
+use voting_gateway_accounts::auth::sessions::REFRESH_TTL;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_ledger::ledger::visibility::{is_visible, unknown_election};
+use voting_gateway_rolls::roll::{AccessCode, CodeOwner};
 
 use super::service::Access;
 use crate::accounts::Account;
-use crate::auth::caller::Caller;
-use crate::auth::device::Device;
-use crate::auth::sessions::REFRESH_TTL;
-use crate::codes::Code;
-use crate::ledger::members::roll_id;
-use crate::ledger::visibility::{is_visible, unknown_election};
-use crate::problem::Problem;
-use crate::roll::{AccessCode, CodeOwner};
 
 /// Maximum number of elections to search for a typed code, starting with the unfinished ones that end last.
 const MAX_SEARCHED: usize = 500;

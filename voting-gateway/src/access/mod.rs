@@ -1,6 +1,6 @@
 //! Who is calling, and what they may see and do.
 //!
-//! [`authenticate`] accepts six kinds of bearer token: sessions and program tokens of [accounts](crate::auth), voting [`links`], the
+//! [`authenticate`] accepts six kinds of bearer token: sessions and program tokens of [accounts](voting_gateway_accounts::auth), voting [`links`], the
 //! sessions of [`short_links`], key proofs and office tokens. [`permissions`] decides who may manage an election, [`duties`] what
 //! a helper with one duty may do, and [`viewer`] who may see it, its ballots and its result.
 
@@ -20,4 +20,4 @@ pub(crate) mod viewer;
 pub(crate) use authenticate::bearer_token;
 pub(crate) use permissions::NewHelpers;
 pub(crate) use service::{Access, pseudonym_in};
-pub(crate) use voting_gateway_office::teams;
+pub(crate) use voting_gateway_rolls::teams;

@@ -5,17 +5,17 @@ use std::sync::Arc;
 
 use poem::http::HeaderMap;
 use voting_api::NOMINEE_PREFIX;
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::visibility::{is_visible, unknown_election};
+use voting_gateway_nominations::nominations::{Visitor, nominee_with, storage};
 
 use super::authenticate::bearer_token;
 use super::links::is_callable_draft;
 use super::service::Access;
-use crate::codes::Code;
-use crate::ledger::visibility::{is_visible, unknown_election};
-use crate::nominations::{Visitor, nominee_with, storage};
-use crate::problem::Problem;
 
 impl Access {
     /// Returns the drafts whose access codes work already, because they have a call: all of them, or `only` this one.

@@ -5,19 +5,19 @@ use std::sync::Arc;
 
 use poem::http::HeaderMap;
 use voting_api::HelperDuty;
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, Record};
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_ledger::ledger::privacy::Setting;
+use voting_gateway_ledger::ledger::visibility::{is_visible, unknown_election};
 
 use super::duties::outside_duty;
 use super::service::Access;
 use super::teams::{self, Team};
 use crate::accounts::Role;
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::ledger::members::roll_id;
-use crate::ledger::privacy::Setting;
-use crate::ledger::visibility::{is_visible, unknown_election};
-use crate::problem::Problem;
 
 /// The helpers that a request gives an election.
 #[derive(Default)]

@@ -6,15 +6,16 @@ use std::sync::Arc;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Clock, Store, StoreError};
 use voting_core::state::Record;
+use voting_gateway_accounts::accounts::People;
+use voting_gateway_accounts::auth::Auth;
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_ledger::keyring::KnownSecrets;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_rolls::roll::Rolls;
 
 use super::settings::Settings;
 use super::teams::Teams;
-use crate::accounts::{Account, People, Role};
-use crate::auth::Auth;
-use crate::elections::Elections;
-use crate::keyring::KnownSecrets;
-use crate::ledger::Ledgers;
-use crate::roll::Rolls;
+use crate::accounts::{Account, Role};
 
 /// Identifies callers, and knows their part in each election.
 pub(crate) struct Access {

@@ -8,10 +8,10 @@ use std::sync::Arc;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 use voting_core::state::ElectionState;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_ledger::ledger::privacy::{Privacy, Setting};
 
 use super::teams::{self, Team};
-use crate::ledger::members::roll_id;
-use crate::ledger::privacy::{Privacy, Setting};
 
 /// Says which elections are for members only.
 #[derive(Clone)]

@@ -1,15 +1,15 @@
 //! Admits voters by short links, and by the sessions that these start.
 
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_accounts::auth::device::Device;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_rolls::roll::{ShortCode, Visit};
 
 use super::service::Access;
 use crate::accounts::Account;
-use crate::auth::caller::Caller;
-use crate::auth::device::Device;
-use crate::codes::Code;
-use crate::ledger::members::roll_id;
-use crate::problem::Problem;
-use crate::roll::{ShortCode, Visit};
 
 impl Access {
     /// Opens a short link, or returns to its session. Returns the voter, and their bearer token.

@@ -9,11 +9,19 @@ use std::sync::Arc;
 
 use poem::http::HeaderMap;
 use voting_api::PASS_HEADER;
+use voting_api::codes::Code;
 use voting_api::proofs::KeyProof;
 use voting_core::election::{Phase, ResultVisibility};
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::constant_time_eq;
+use voting_gateway_elections::elections::disclosure::{Disclosure, has_public_sealed_ballots, has_unpublished_result};
+use voting_gateway_ledger::keyring::KnownSecrets;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_ledger::ledger::visibility::is_visible;
 
 use super::authenticate::bearer_token;
 use super::service::Access;
@@ -21,14 +29,6 @@ use super::settings::Settings;
 use super::teams::Teams;
 use crate::access::pseudonym_in;
 use crate::accounts::{Account, Role};
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::elections::disclosure::{Disclosure, has_public_sealed_ballots, has_unpublished_result};
-use crate::keyring::KnownSecrets;
-use crate::ledger::members::roll_id;
-use crate::ledger::visibility::is_visible;
-use crate::problem::Problem;
-use crate::secrets::constant_time_eq;
 
 /// Whether a caller may know that an election exists.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -5,16 +5,16 @@ use poem::web::cookie::CookieJar;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_gateway_accounts::accounts::{NamedPasskey, checked_name};
+use voting_gateway_accounts::auth::caller::Owner;
+use voting_gateway_accounts::auth::sessions::ListedSession;
+use voting_gateway_accounts::auth::tokens::ProgramToken;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mailings::mail::SecurityEvent;
 
 use super::models::{AccountSecurity, IdentityProof, NewToken, PasskeyInfo, PasswordChange, Session, SessionInfo, TokenInfo};
 use super::sender::Sender;
 use super::session::{Delivery, EmptyResponse, proof_methods, provider_name, session_model};
-use crate::accounts::{NamedPasskey, checked_name};
-use crate::auth::caller::Owner;
-use crate::auth::sessions::ListedSession;
-use crate::auth::tokens::ProgramToken;
-use crate::mail::SecurityEvent;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct AccountApi(pub(super) GatewayState);

@@ -5,13 +5,13 @@ use poem::http::header::AUTHORIZATION;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_gateway_accounts::auth::approvals::{Progress, REQUEST_TTL};
+use voting_gateway_accounts::auth::caller::Owner;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{DeviceCodes, DeviceDecision, DevicePoll, DeviceProgress, DeviceRequest};
 use super::sender::Sender;
 use super::session::{Delivery, EmptyResponse, session_model};
-use crate::auth::approvals::{Progress, REQUEST_TTL};
-use crate::auth::caller::Owner;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Seconds between a device's polls.
@@ -41,7 +41,7 @@ impl ApprovalsApi {
         let (approved, session) =
             match self.0.auth.poll_request(&body.device_code, self.owner_if_any(headers).await?.as_ref()).await? {
                 Progress::Pending => {
-                    crate::audit::note_caller(None); // nothing has happened
+                    voting_gateway_base::audit::note_caller(None); // nothing has happened
                     (false, None)
                 }
                 Progress::Confirmed => (true, None),

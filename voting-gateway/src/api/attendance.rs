@@ -8,22 +8,22 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Json, PlainText};
 use poem_openapi::{ApiResponse, Enum, OpenApi, ResponseContent};
+use voting_api::codes::Code;
 use voting_api::full::{Holder, Holders, MeetingMember, MeetingMembers, Standing};
 use voting_core::crypto::Signature;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::limits::MAX_UNCONFIRMED_VOTERS;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_office::attendance::{hide_times, sheet, without_times};
+use voting_gateway_rolls::roll::Participant;
 
 use super::models::{DoorRequest, HelperDuty, NewProxy, NewRepresentative, SignedStep, StepChange};
 use super::voters::parse_key;
 use crate::access::duties::outside_duty;
 use crate::accounts::Account;
-use crate::attendance::{hide_times, sheet, without_times};
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::limits::MAX_UNCONFIRMED_VOTERS;
-use crate::problem::Problem;
-use crate::roll::Participant;
 use crate::state::GatewayState;
 
 pub(crate) struct AttendanceApi(pub(super) GatewayState);

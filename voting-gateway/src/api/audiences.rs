@@ -4,21 +4,21 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::AudienceList;
 use voting_core::election::{Entitlement, Secrecy};
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::agenda::audience_name;
+use voting_gateway_elections::elections::disclosure::MIN_ANONYMOUS_BALLOTS;
+use voting_gateway_elections::elections::few_people::is_group_at_risk;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_rolls::roll::{CountedAudience, min_audience};
 
 use super::meetings::as_meeting;
 use super::models::{AudienceSize, ContestAudience, DeclaredAudiences, EntitlementModel, MeetingAudience, MeetingAudiences};
 use super::voters::parse_key;
-use crate::agenda::audience_name;
-use crate::codes::Code;
-use crate::elections::disclosure::MIN_ANONYMOUS_BALLOTS;
-use crate::elections::few_people::is_group_at_risk;
-use crate::ledger::members::roll_id;
-use crate::problem::Problem;
-use crate::roll::{CountedAudience, min_audience};
 use crate::state::GatewayState;
 
 pub(crate) struct AudiencesApi(pub(super) GatewayState);

@@ -4,11 +4,11 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Query;
 use poem_openapi::payload::Json;
+use voting_gateway_base::limits::page_len;
+use voting_gateway_base::problem::Problem;
 
 use super::models::AuditPage;
 use crate::accounts::Role;
-use crate::limits::page_len;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct AuditApi(pub(super) GatewayState);

@@ -6,19 +6,19 @@ use poem::http::HeaderMap;
 use poem::web::cookie::CookieJar;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::proofs::KeyProof;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_accounts::auth::grant::{Grant, SignInMethod};
+use voting_gateway_accounts::auth::sessions;
+use voting_gateway_accounts::auth::sign_in::Admission;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::{AccessCode, ShortCode};
 
 use super::models::{AccessCodeModel, Forgotten, Login, NewPassword, Refresh, Session, User};
 use super::sender::Sender;
 use super::session::{Delivery, EmptyResponse, cookie_name, session_model, sign_out, user};
 use crate::access::links;
-use crate::auth::caller::Caller;
-use crate::auth::grant::{Grant, SignInMethod};
-use crate::auth::sessions;
-use crate::auth::sign_in::Admission;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::{AccessCode, ShortCode};
 use crate::state::GatewayState;
 
 pub(crate) struct AuthApi(pub(super) GatewayState);

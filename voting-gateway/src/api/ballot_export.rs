@@ -9,16 +9,16 @@ use futures_util::stream::{self, BoxStream};
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::timeout;
+use voting_api::codes::Code;
 use voting_api::counted_ballots;
 use voting_api::full::BallotExport;
 use voting_core::election::Phase;
 use voting_core::formats::ballots::BallotFile;
 use voting_core::formats::rules::RulesFile;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::bundles::BundleBytes;
 
-use crate::codes::Code;
-use crate::ledger::bundles::BundleBytes;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// An export has all ballots of its question in memory, and anybody may ask for one.

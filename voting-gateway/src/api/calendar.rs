@@ -4,11 +4,11 @@ use poem::http::HeaderMap;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Binary;
 use poem_openapi::{ApiResponse, OpenApi, ResponseContent};
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 use super::meetings::as_meeting;
-use crate::codes::Code;
 use crate::mail::CalendarEntry;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct CalendarApi(pub(super) GatewayState);

@@ -17,10 +17,10 @@ use voting_api::RollUnits;
 use voting_core::codec::Canonical as _;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_rolls::roll::Participant;
 
 use super::attendance::participant_in;
 use super::elections::ElectionsApi;
-use crate::roll::Participant;
 use crate::state::GatewayState;
 
 /// How long a hall waits for a block with a certificate of its own. Phones can show a question without the proof.

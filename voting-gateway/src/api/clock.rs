@@ -4,10 +4,10 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{DateConfirmation, DateStatus};
 use crate::accounts::Role;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct ClockApi(pub(super) GatewayState);

@@ -3,11 +3,11 @@
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{CopyState, CopyStatus};
 use crate::accounts::Role;
 use crate::backup::copy::CopyReport;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct CopyApi(pub(super) GatewayState);

@@ -9,16 +9,16 @@ use poem_openapi::payload::Json;
 use voting_api::full::{ElectionTemplate, NewVacancyElection, NextVote, Vacancies, VacancyElection, VoteDifferences};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::vacancies::Post;
 
 use super::agenda::AgendaApi;
 use super::elections::refuse_in_meetings;
 use super::meetings::as_meeting;
 use super::models::{RepeatVote, RunOffKeep};
 use super::run_off::{amendment_title, next_title};
-use crate::audit::note_about;
-use crate::elections::vacancies::Post;
 use crate::idempotency::Key;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct DerivedApi(pub(super) GatewayState);

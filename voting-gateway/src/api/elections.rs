@@ -9,6 +9,7 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
 use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest, NewElection};
 use voting_api::motions::put_in_order;
 use voting_api::{AnnouncementCheck, AnnouncementRefusal, SecrecyWarning, ServerReason, VotingStatus};
@@ -21,6 +22,20 @@ use voting_core::election::{
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::corrections::corrections;
+use voting_gateway_elections::elections::disclosure::Disclosure;
+use voting_gateway_elections::elections::motions::check_sides;
+use voting_gateway_elections::elections::partnered::lacks_voters;
+use voting_gateway_elections::elections::phases::Publish;
+use voting_gateway_elections::elections::preconditions::check_draft;
+use voting_gateway_elections::elections::small_sums::{may_have_small_sums, small_sums};
+use voting_gateway_elections::elections::translations;
+use voting_gateway_ledger::ledger::members::{own_ballot, own_key};
+use voting_gateway_ledger::ledger::restores;
+use voting_gateway_ledger::ledger::visibility::{Turnout, is_listed, is_visible};
+use voting_gateway_rolls::roll::{Audience, AudienceBuilder};
 
 use super::models::{
     AwaitedDecision, AwaitedPaper, Cancel, Candidate, Close, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
@@ -31,24 +46,9 @@ use super::paging::{Paging, chronological};
 use super::questions::{default_contest, requested_contest, requested_question};
 use super::sealing::{Keys, default_secrecy, name_partner, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
-use crate::auth::caller::Caller;
 use crate::backup::announced::{await_backup, lacks_backup};
-use crate::codes::Code;
 use crate::demo;
-use crate::elections::corrections::corrections;
-use crate::elections::disclosure::Disclosure;
-use crate::elections::motions::check_sides;
-use crate::elections::partnered::lacks_voters;
-use crate::elections::phases::Publish;
-use crate::elections::preconditions::check_draft;
-use crate::elections::small_sums::{may_have_small_sums, small_sums};
-use crate::elections::translations;
 use crate::idempotency::{Key, is_resumed};
-use crate::ledger::members::{own_ballot, own_key};
-use crate::ledger::restores;
-use crate::ledger::visibility::{Turnout, is_listed, is_visible};
-use crate::problem::Problem;
-use crate::roll::{Audience, AudienceBuilder};
 use crate::state::GatewayState;
 
 /// Addresses listed with an election; more are paged through `/elections/{id}/voters`.
@@ -558,13 +558,13 @@ impl ElectionsApi {
         let is_safe = |height| self.0.ledgers.is_safe(election.id(), height);
         let mut standing = VoterStanding::of_voter(election, &meeting, pseudonym.as_ref(), place, &is_safe);
         if matches!(standing.status, VotingStatus::CanVote | VotingStatus::CanVoteAgain)
-            && crate::agenda::is_outdated(&self.0.ledgers.chains().of(election.id()).replica.state(), election)
+            && voting_gateway_elections::agenda::is_outdated(&self.0.ledgers.chains().of(election.id()).replica.state(), election)
         {
             (standing.status, standing.proxies_left) = (VotingStatus::Closed, 0);
         }
         if let Some(holder) = pseudonym.as_ref().filter(|_| standing.proxies_left > 0) {
             let state = self.0.ledgers.chains().of(election.id()).replica.state();
-            if let Some(instructions) = crate::agenda::Instructions::in_vote(&state, election) {
+            if let Some(instructions) = voting_gateway_elections::agenda::Instructions::in_vote(&state, election) {
                 instructions.restrict(&mut standing, election, &meeting, holder);
             }
         }
@@ -652,7 +652,7 @@ impl ElectionsApi {
             shown.partner_can_accept = self.0.elections.partner_can_accept(election).await?.then_some(true);
         }
         shown.lacks_backup = (managed && lacks_backup(&self.0, election).await?).then_some(true);
-        let roll = crate::ledger::members::roll_id(election);
+        let roll = voting_gateway_ledger::ledger::members::roll_id(election);
         shown.roll_outdated = self.0.rolls.seems_outdated(roll).then_some(true);
         shown.roll_repairs = self.0.rolls.repairs(roll).await?;
         shown.units = self.0.rolls.units(election).await;

@@ -4,16 +4,16 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::{ErasureStatus, MemberErased, MemberExport};
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_office::erasure::{Dossier, Listing};
+use voting_gateway_rolls::members::member_item;
 
 use super::mail::mailed_voter;
 use super::models::{MailRecord, MailedVoter, MemberLookup, NewHold, Retention, RollEntry};
 use crate::accounts::Role;
-use crate::audit::note_about;
-use crate::codes::Code;
-use crate::erasure::{Dossier, Listing};
-use crate::members::member_item;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct ErasureApi(pub(super) GatewayState);

@@ -6,8 +6,8 @@ use poem::http::StatusCode;
 use poem_openapi::ApiResponse as _;
 use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
+use voting_gateway_base::problem::describe_fields;
 
-use crate::problem::describe_fields;
 use crate::released_problem::Problem;
 
 /// Adds the error responses and their schemas, and refers to them wherever an operation has no response of its own for the status.

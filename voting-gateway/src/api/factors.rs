@@ -4,17 +4,18 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
+use voting_gateway_accounts::accounts::{Factors, NamedPasskey, checked_name};
+use voting_gateway_accounts::auth::one_time_codes::{AuthenticatorSecret, renew_recovery_codes};
+use voting_gateway_accounts::auth::passkeys::Challenge;
+use voting_gateway_base::limits::MAX_PASSKEYS;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mailings::mail::SecurityEvent;
 
 use super::models::{AuthenticatorSetup, NewAuthenticator, NewPasskey, PasskeyName, PasskeyOptions, RecoveryCodes};
 use super::sender::Sender;
 use super::session::EmptyResponse;
-use crate::accounts::{Account, Factors, NamedPasskey, checked_name};
-use crate::auth::one_time_codes::{AuthenticatorSecret, renew_recovery_codes};
-use crate::auth::passkeys::Challenge;
-use crate::codes::Code;
-use crate::limits::MAX_PASSKEYS;
-use crate::mail::SecurityEvent;
-use crate::problem::Problem;
+use crate::accounts::Account;
 use crate::state::GatewayState;
 
 pub(crate) struct FactorsApi(pub(super) GatewayState);

@@ -6,12 +6,12 @@ use poem::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_LENGTH, CON
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Binary, Json, Response};
 use poem_openapi::{ApiResponse, OpenApi, ResponseContent};
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{FileKind, StoredFile};
 use crate::access::viewer::Admission;
 use crate::accounts::Role;
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct FilesApi(pub(super) GatewayState);

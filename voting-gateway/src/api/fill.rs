@@ -4,16 +4,16 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiRequest, OpenApi};
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::{LineError, Problem};
+use voting_gateway_lists::columns::one_line;
+use voting_gateway_rolls::roll::{Difference, List, Unlisted, or_too_late};
 
 use super::models::full::{RollFilled, VotersRemoved};
 use super::models::{ListProblem, ListUpload, RollSource, VoterLabels};
 use super::upload::{VoterList, blocking, read_list};
-use crate::audit::note_about;
-use crate::codes::Code;
-use crate::problem::{LineError, Problem};
-use crate::roll::columns::one_line;
-use crate::roll::{Difference, List, Unlisted, or_too_late};
 use crate::state::GatewayState;
 
 /// Maximum number of errors or labels in a response.

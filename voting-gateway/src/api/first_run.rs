@@ -5,13 +5,13 @@ use std::sync::Arc;
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::{CopySetupState, NewCopySetup};
+use voting_gateway_base::problem::Problem;
 
 use super::models::{CopySetupSource, FirstAdministrator, NewFirstAdministrator};
 use crate::accounts::Role;
 use crate::audit;
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct FirstRunApi(pub(super) GatewayState);

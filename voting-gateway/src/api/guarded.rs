@@ -12,7 +12,11 @@ use voting_api::{
 };
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
-use voting_gateway_office::review;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::corrections::corrections_in;
+use voting_gateway_elections::elections::posts_without_vote;
+use voting_gateway_elections::review;
+use voting_gateway_ledger::ledger::visibility::unknown_election;
 use voting_gateway_partner::guard::{PublicElection, Visitor};
 
 use super::elections::public_model;
@@ -22,10 +26,6 @@ use super::sealing::sealing_model;
 use super::sender::Sender;
 use crate::access::bearer_token;
 use crate::accounts::Role;
-use crate::elections::corrections::corrections_in;
-use crate::elections::posts_without_vote;
-use crate::ledger::visibility::unknown_election;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct GuardedApi(pub(super) GatewayState);

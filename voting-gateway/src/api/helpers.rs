@@ -4,15 +4,15 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::{Helpers, Team};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::search::plain_spelling;
 
 use super::models::{HelperDuty, TeamMember};
 use crate::access::{NewHelpers, teams};
 use crate::accounts::{Account, Role, normalize_email};
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::search::plain_spelling;
 use crate::state::GatewayState;
 
 /// Maximum number of helpers per election.

@@ -6,15 +6,15 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use voting_core::election::{Entitlement, Phase};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::proposals::Request;
+use voting_gateway_rolls::roll::{LateVoters, Voter};
 
 use super::models::LateVoterGroups;
 use super::models::full::{LateRequest, LateRequests};
 use super::upload::{VoterList, blocking, read_list};
 use super::voters::voter_model;
 use crate::accounts::Account;
-use crate::problem::Problem;
-use crate::proposals::Request;
-use crate::roll::{LateVoters, Voter};
 use crate::state::GatewayState;
 
 pub(crate) struct LateApi(pub(super) GatewayState);

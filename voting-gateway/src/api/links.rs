@@ -5,17 +5,17 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::ids::ElectionId;
+use voting_gateway_base::audit::{note_links, note_voter};
+use voting_gateway_base::limits::page_len;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::visibility::unknown_election;
+use voting_gateway_rolls::roll::envelope::for_envelope;
+use voting_gateway_rolls::roll::{Reach, Voter};
 
 use super::models::{HandOutLink, LettersOut, ResendLink, VoterReach, VotingLink, VotingLinkPage};
 use super::representatives::link_of_representative;
 use super::sender::Sender;
 use crate::accounts::{AccountError, normalize_email};
-use crate::audit::{note_links, note_voter};
-use crate::ledger::visibility::unknown_election;
-use crate::limits::page_len;
-use crate::problem::Problem;
-use crate::roll::envelope::for_envelope;
-use crate::roll::{Reach, Voter};
 use crate::state::GatewayState;
 
 pub(crate) struct LinksApi(pub(super) GatewayState);

@@ -7,9 +7,20 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::accounts::is_placeholder;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::audit::note_links;
+use voting_gateway_base::limits::{MAX_PAGE_LEN, page_len};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::sha256_hex;
+use voting_gateway_mail::template::{Kind, Language, Template};
+use voting_gateway_mailings::mail::queue::{Delivery, DeliveryStatus, Mailing, MailingState, SkipReason, Totals};
+use voting_gateway_mailings::mail::{MailSettings, Pause, Retry, Templates, sample, wording};
+use voting_gateway_rolls::roll::Voter;
 
 use super::models::full::{MailingModel, MailingPage, Mailings, OutboxMail};
 use super::models::{
@@ -17,17 +28,8 @@ use super::models::{
     MailSettingsModel, MailTested, MailWords, MailedVoter, MeetingNews, NewMailLanguage, NewMailing, NewsMailing, OutboxItem,
     OutboxList, SendAgain, Unreached, UsualWords,
 };
-use crate::accounts::{Role, is_placeholder, normalize_email};
-use crate::audit::note_links;
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::limits::{MAX_PAGE_LEN, page_len};
-use crate::mail::queue::{Delivery, DeliveryStatus, Mailing, MailingState, SkipReason, Totals};
-use crate::mail::template::{Kind, Language, Template};
-use crate::mail::{CalendarEntry, Letter, MailSettings, Outbox, Pause, PostError, Retry, Templates, sample, wording};
-use crate::problem::Problem;
-use crate::roll::Voter;
-use crate::secrets::sha256_hex;
+use crate::accounts::{Role, normalize_email};
+use crate::mail::{CalendarEntry, Letter, Outbox, PostError};
 use crate::state::GatewayState;
 
 /// Maximum number of unreachable voters in a response.
@@ -319,7 +321,7 @@ impl MailApi {
     async fn outbox(&self, headers: &HeaderMap) -> Result<Json<OutboxList>, Problem> {
         let stored = self.require_outbox(headers).await?.list().await?;
         let total = stored.len() as u64;
-        let item = |(id, mail): (String, crate::mail::StoredMail)| OutboxItem {
+        let item = |(id, mail): (String, voting_gateway_mailings::mail::StoredMail)| OutboxItem {
             id,
             at: mail.at.to_string(),
             name: mail.letter.name,
@@ -450,7 +452,7 @@ fn check_phase(kind: Kind, election: &ElectionState, is_concluded: bool) -> Resu
         return Ok(());
     }
     let detail = match (kind, phase) {
-        _ if !election.is_meeting() => format!("{}; this is sent {when}", crate::problem::standing(phase)),
+        _ if !election.is_meeting() => format!("{}; this is sent {when}", voting_gateway_base::problem::standing(phase)),
         (_, Phase::Cancelled) => "the meeting was cancelled".to_owned(),
         (Kind::Result, Phase::Closed) => "some of the meeting's votes have not been counted yet".to_owned(),
         (Kind::Result, _) => "close the meeting before you mail its results".to_owned(),

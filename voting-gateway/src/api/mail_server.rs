@@ -3,16 +3,16 @@
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mailings::mail::Pause;
 
 use super::mail::address_of;
 use super::models::{
     MailConsentAnswer, MailConsentRequest, MailPause, MailSetupState, MailStatus, MailTrial, NewMailSetup, NewMailTrial,
 };
 use crate::accounts::Role;
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::mail::Pause;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct MailServerApi(pub(super) GatewayState);

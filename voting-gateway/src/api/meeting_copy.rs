@@ -5,13 +5,13 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::ids::ElectionId;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_meetings::meetings::OfficeSettings;
 
 use super::meetings::as_meeting;
 use super::models::{CopiedMeeting, MeetingCopy};
-use crate::audit::note_about;
 use crate::idempotency::Key;
-use crate::meetings::OfficeSettings;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct MeetingCopyApi(pub(super) GatewayState);

@@ -4,14 +4,14 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_gateway_base::audit::{note_about, note_voter};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::members::MemberEdit;
+use voting_gateway_rolls::roll::check_changeable;
 
 use super::members::{READERS, unquoted};
 use super::models::{CardElection, CardEvent, MemberCard, MemberDetails, MemberRecord, MemberSaved, RollAddition};
 use crate::accounts::Role;
-use crate::audit::{note_about, note_voter};
-use crate::members::MemberEdit;
-use crate::problem::Problem;
-use crate::roll::check_changeable;
 use crate::state::GatewayState;
 
 pub(crate) struct MemberApi(pub(super) GatewayState);

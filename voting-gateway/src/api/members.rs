@@ -4,16 +4,16 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Header, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::members::Filter;
 
 use super::models::full::{MemberChanges, MemberReview};
 use super::models::{MemberPage, MemberSummary};
 use super::upload::{VoterList, read_list};
 use crate::accounts::Role;
-use crate::audit::note_about;
-use crate::codes::Code;
-use crate::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
-use crate::members::Filter;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Whoever can fill a roll from the list can read it there, so hiding it from organisers would protect nothing.

@@ -10,15 +10,15 @@ use poem_openapi::{ApiResponse, OpenApi, ResponseContent};
 use voting_core::election::{Phase, Secrecy};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::scopes::{REQUIRED_SCOPE, TokenScope};
+use voting_gateway_base::limits::MAX_UNCONFIRMED_VOTERS;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_meetings::meetings::NamedVote;
 
 use super::meetings::as_meeting;
 use super::models::MinutesText;
 use super::results::ResultsApi;
 use crate::access::viewer::Viewer;
-use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope};
-use crate::limits::MAX_UNCONFIRMED_VOTERS;
-use crate::meetings::NamedVote;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct MinutesApi(pub(super) GatewayState);
@@ -213,7 +213,7 @@ impl MinutesApi {
         text: MinutesText,
         Wishes { headers, language, time_zone, is_editable }: Wishes<'_>,
     ) -> Result<Vec<u8>, Problem> {
-        use crate::minutes::{Format, Issuer, Personal, Reader};
+        use voting_gateway_meetings::minutes::{Format, Issuer, Personal, Reader};
 
         let post = self.0.mail.current().await?;
         let reader = Reader::new(language, time_zone, (post.language().as_str(), post.zone()))?;
@@ -221,7 +221,7 @@ impl MinutesApi {
         let host = || headers.get(poem::http::header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default().to_owned();
         let home = self.0.public_url.clone().unwrap_or_else(host);
         let units = self.0.rolls.units(election).await;
-        let roll = crate::ledger::members::roll_id(election);
+        let roll = voting_gateway_ledger::ledger::members::roll_id(election);
         let issuer = Issuer {
             ledgers: &self.0.ledgers,
             organisation: &self.0.organisation,
@@ -248,7 +248,7 @@ impl MinutesApi {
         _: MinutesText,
         _: Wishes<'_>,
     ) -> Result<Vec<u8>, Problem> {
-        Err(Problem::new(crate::codes::Code::UnknownFile, "this gateway was built without support for minutes"))
+        Err(Problem::new(voting_api::codes::Code::UnknownFile, "this gateway was built without support for minutes"))
     }
 }
 

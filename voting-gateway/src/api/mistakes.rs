@@ -4,13 +4,13 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::Election;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::Problem;
 
 use super::elections::{ElectionsApi, refuse_in_meetings};
 use super::models::{NewCorrection, NewReplacement};
-use crate::audit::note_about;
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct MistakesApi(pub(super) GatewayState);

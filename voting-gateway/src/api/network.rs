@@ -6,21 +6,21 @@ use poem::http::HeaderMap;
 use poem_openapi::param::Query;
 use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
 use voting_api::full::Network;
 use voting_core::codec::Canonical;
 use voting_core::election::{Trustee, Trustees};
 use voting_core::epoch::Authority;
 use voting_core::ids::PartitionId;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::restores;
 
 use super::models::{
     AuthorityModel, ChainList, Change, DemoAccount, EpochModel, Epochs, NetworkStatus, NewSealing, NewTrustee, RestoreList,
     RestoreModel,
 };
 use crate::accounts::Role;
-use crate::codes::Code;
 use crate::demo::ACCOUNTS;
-use crate::ledger::restores;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct NetworkApi(pub(super) GatewayState);

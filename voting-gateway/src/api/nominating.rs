@@ -5,10 +5,10 @@ use poem::http::header::CACHE_CONTROL;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Binary, Json, Response};
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_gateway_base::audit::note_caller;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{FoundMembers, Nomination, NominationSupport, NominationWords, NomineeConsent};
-use crate::audit::note_caller;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct NominatingApi(pub(super) GatewayState);

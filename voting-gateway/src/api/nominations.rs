@@ -6,6 +6,9 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
+use voting_gateway_base::audit::note_links;
+use voting_gateway_base::problem::Problem;
 
 use super::mail::address_of;
 use super::models::{
@@ -14,9 +17,6 @@ use super::models::{
 };
 use super::nominating::log_only_if;
 use super::session::EmptyResponse;
-use crate::audit::note_links;
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct NominationsApi(pub(super) GatewayState);

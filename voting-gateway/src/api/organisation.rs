@@ -5,12 +5,12 @@ use poem::http::header::CACHE_CONTROL;
 use poem_openapi::param::Query;
 use poem_openapi::payload::{Binary, Json, Response};
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::organisation::Logo;
 
 use super::models::{OrganisationAppearance, OrganisationLogo, OrganisationProfile};
 use crate::accounts::Role;
-use crate::codes::Code;
-use crate::organisation::Logo;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct OrganisationApi(pub(super) GatewayState);

@@ -14,9 +14,8 @@ use voting_core::count::bylaws::{Bylaws, Flaw, Measure};
 use voting_core::election::DefinitionError;
 use voting_core::formats::rules::RulesFile;
 use voting_core::state::ElectionState;
-
-use crate::problem::Problem;
-use crate::roll::AudienceBuilder;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::AudienceBuilder;
 
 /// Parses the rules of the contest with this index. Without any, the file is empty.
 pub(super) fn requested_file(index: usize, contest: &NewContest) -> Result<RulesFile, Problem> {

@@ -5,11 +5,10 @@
 use std::fmt::Display;
 
 use data_encoding::BASE64URL_NOPAD;
+use voting_api::codes::Code;
 use voting_core::time::Timestamp;
-
-use crate::codes::Code;
-use crate::limits::page_len;
-use crate::problem::Problem;
+use voting_gateway_base::limits::page_len;
+use voting_gateway_base::problem::Problem;
 
 /// The part of a list that a request asks for.
 pub(super) struct Paging {

@@ -6,19 +6,19 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::PaperStatus;
 use voting_core::election::{Phase, Precedence};
 use voting_core::state::{ElectionState, PaperContest, PaperState};
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_office::paper::{Teller, figures_model, paper_of, read_ballot_file};
 
 use super::models::{
     AwaitedPaper, BallotFileFigures, BallotFileUpload, FiguresModel, NewSettlement, PaperCount, PaperCountState, PaperFilter,
     PaperMarks, PaperStage, PaperVersions, PaperVoterPage, PaperVoters, UnopenedBallots,
 };
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
-use crate::paper::{Teller, figures_model, paper_of, read_ballot_file};
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct PaperApi(pub(super) GatewayState);

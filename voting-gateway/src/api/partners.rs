@@ -4,17 +4,17 @@ use poem::http::HeaderMap;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
 use voting_api::{
     ElectionPartner, NewPairing, Pairing, PairingChange, PairingList, PartnerConfirmation, PartnerInvitation, PartnerName,
     PartnerOffer,
 };
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::BallotName;
 
 use crate::accounts::Role;
 use crate::audit;
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::ledger::BallotName;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct PartnersApi(pub(super) GatewayState);

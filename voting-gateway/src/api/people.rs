@@ -6,18 +6,19 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
+use voting_gateway_accounts::accounts::{UpdateOutcome, is_placeholder};
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_accounts::auth::mail::AccountMail as _;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
 
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 use super::paging::Paging;
 use super::sender::Sender;
-use crate::accounts::{Account, AccountError, Role, UpdateOutcome, is_placeholder};
+use crate::accounts::{Account, AccountError, Role};
 use crate::audit;
-use crate::auth::caller::Caller;
-use crate::auth::mail::AccountMail as _;
-use crate::codes::Code;
 use crate::mail::PersonMail;
-use crate::problem::Problem;
-use crate::roll::search::{Search, Searchable, plain_spelling};
 use crate::state::GatewayState;
 
 pub(crate) struct PeopleApi(pub(super) GatewayState);

@@ -9,17 +9,17 @@ use poem::web::cookie::CookieJar;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
+use voting_gateway_accounts::auth::grant::Grant;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mail::template::Language;
 use voting_gateway_office::practice_copy::{DEFAULT_VOTERS, VOTERS};
 
 use super::models::{NewPractice, PracticeModel, PracticeSignIn, Session};
 use super::sender::Sender;
 use super::session::{Delivery, EmptyResponse, clear_cookie, session_model};
 use crate::accounts::Role;
-use crate::auth::grant::Grant;
-use crate::codes::Code;
-use crate::mail::template::Language;
 use crate::practice::{Order, Practice};
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct PracticeApi(pub(super) GatewayState);

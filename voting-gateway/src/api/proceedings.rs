@@ -11,6 +11,9 @@ use tracing::warn;
 use voting_api::full::MeetingVote;
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::Problem;
 
 use super::agenda::check_confirmed;
 use super::meetings::{MeetingResponse, MeetingsApi, as_meeting};
@@ -19,10 +22,7 @@ use super::models::{
     NewDecision, NewFloor, NewTopic, NoticeChange, Retraction,
 };
 use super::run_off::amendment_title;
-use crate::audit::note_about;
-use crate::auth::caller::Caller;
 use crate::idempotency::Key;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct ProceedingsApi(pub(super) GatewayState);

@@ -5,12 +5,12 @@ use poem::web::cookie::CookieJar;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::{Form, Json};
+use voting_gateway_accounts::auth::grant::SignInMethod;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{GroupStatus, ProviderFinish, ProviderLogout, ProviderRedirect, ProviderStart, SignInStep, SignOut, SignedOut};
 use super::sender::Sender;
 use super::session::{Delivery, sign_out, step_model};
-use crate::auth::grant::SignInMethod;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct ProvidersApi(pub(super) GatewayState);

@@ -3,10 +3,10 @@
 use voting_api::full::NewContest;
 use voting_core::count::{QuorumOf, RequiredMajority, Settings, Ties};
 use voting_core::election::{Contest, ContestOption, CountMethodId, DefinitionError, Majority, Order, Question, Thresholds};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::AudienceBuilder;
 
 use super::models::{AttachmentModel, MajorityRule, OptionModel, PresentationModel, TieRule, is_kept_place, kept_places};
-use crate::problem::Problem;
-use crate::roll::AudienceBuilder;
 
 /// The options of a motion whose request has none.
 const MOTION_OPTIONS: [&str; 2] = ["For", "Against"];

@@ -4,16 +4,16 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_office::outdated::{self, Confirmer};
+use voting_gateway_rolls::proposals::Request;
+use voting_gateway_rolls::roll::{Repair, Repairing};
 
 use super::models::{CheckedData, OutdatedList, RepairRequest, RepairRequests};
 use super::upload::{VoterList, read_list};
 use crate::accounts::Role;
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::outdated::{self, Confirmer};
-use crate::problem::Problem;
-use crate::proposals::Request;
-use crate::roll::{Repair, Repairing};
 use crate::scheduler::losses;
 use crate::state::GatewayState;
 

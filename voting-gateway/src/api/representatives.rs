@@ -6,10 +6,10 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::{Participant, Representative};
 
 use super::models::{NewProxyChair, NewRepresentative, ProxyChair, RepresentativeModel, Representatives, VotingLink};
-use crate::problem::Problem;
-use crate::roll::{Participant, Representative};
 use crate::state::GatewayState;
 
 pub(crate) struct RepresentativesApi(pub(super) GatewayState);

@@ -20,6 +20,15 @@ use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, Fate, Position};
 use voting_core::tally::ContestReport;
 use voting_core::time::Timestamp;
+use voting_gateway_base::limits::{MAX_EVENT_WAIT, MAX_PAGE_LEN, page_len};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::agenda::{casting_votes, stated_outcomes};
+use voting_gateway_elections::elections::disclosure::why_hidden;
+use voting_gateway_ledger::keyring::KnownSecrets;
+use voting_gateway_ledger::ledger::bundles::BundleBytes;
+use voting_gateway_ledger::ledger::cursor;
+use voting_gateway_ledger::ledger::visibility::counted_voters;
+use voting_gateway_meetings::meetings::Withheld;
 
 use super::ballot_export::export;
 use super::elections::refuse_meeting;
@@ -28,15 +37,6 @@ use super::models::{
     TieModel, TieStake, UnopenedBallots, VerdictModel, VoteRecord, WithdrawalModel, is_counted, word,
 };
 use crate::access::viewer::Viewer;
-use crate::agenda::{casting_votes, stated_outcomes};
-use crate::elections::disclosure::why_hidden;
-use crate::keyring::KnownSecrets;
-use crate::ledger::bundles::BundleBytes;
-use crate::ledger::cursor;
-use crate::ledger::visibility::counted_voters;
-use crate::limits::{MAX_EVENT_WAIT, MAX_PAGE_LEN, page_len};
-use crate::meetings::Withheld;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct ResultsApi(pub(super) GatewayState);

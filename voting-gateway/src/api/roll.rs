@@ -4,6 +4,11 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
+use voting_gateway_base::audit::note_voter;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::columns::ParsedList;
+use voting_gateway_rolls::roll::{Correction, Difference, Progress};
 
 use super::links::link_model;
 use super::models::full::ListReview;
@@ -13,11 +18,6 @@ use super::models::{
 };
 use super::upload::{VoterList, describe_list, read_list};
 use super::voters::voter_model;
-use crate::audit::note_voter;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::columns::ParsedList;
-use crate::roll::{Correction, Difference, Progress};
 use crate::state::GatewayState;
 
 pub(crate) struct RollApi(pub(super) GatewayState);

@@ -9,13 +9,13 @@ use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::RulesToRead;
 use voting_api::{ElectionRules, RulesReading, RulesToSave, SavedRules, SavedRulesList};
 use voting_core::election::Phase;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::namesakes::doubtful_spelling;
+use voting_gateway_elections::rulebook::rules_of;
 
 use super::rules_reading;
 use crate::access::viewer::Viewer;
 use crate::accounts::Role;
-use crate::elections::namesakes::doubtful_spelling;
-use crate::problem::Problem;
-use crate::rulebook::rules_of;
 use crate::state::GatewayState;
 
 /// Whoever may set up an election may also keep rules for the next.

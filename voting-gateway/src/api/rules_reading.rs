@@ -4,18 +4,18 @@ use std::collections::BTreeSet;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use voting_api::codes::Code;
 use voting_api::full::{NewContest, RulesToRead};
 use voting_api::{RulesDocument, RulesReading, awaits_nominations, is_kept_place};
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::election::{Contest, CountMethodId};
 use voting_core::formats::rules::{MethodName, RulesFile, read_labels_with_notes};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::rulebook::{in_words, unpublished_labels, unreadable};
+use voting_gateway_rolls::roll::AudienceBuilder;
 
 use super::own_rules::{Venue, decided_by, fill_in, fitted};
 use super::questions::{requested_contest, requested_question};
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::AudienceBuilder;
-use crate::rulebook::{in_words, unpublished_labels, unreadable};
 
 /// Reads a request. It may have a workbook, so call this off the runtime's threads.
 pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {

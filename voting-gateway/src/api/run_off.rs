@@ -4,18 +4,18 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::Election;
 use voting_api::full::{RunOffOffer, RunOffOffers};
 use voting_core::election::MAX_TITLE_BYTES;
 use voting_core::entry::Wording;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::run_off::Offer;
+use voting_gateway_mail::template::Language;
 
 use super::elections::{ElectionsApi, refuse_in_meetings};
 use super::models::{BarredCandidate, NewRunOff, RunOffChoice};
-use crate::audit::note_about;
-use crate::codes::Code;
-use crate::elections::run_off::Offer;
-use crate::mail::template::Language;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct RunOffApi(pub(super) GatewayState);

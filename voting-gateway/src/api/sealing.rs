@@ -1,14 +1,14 @@
 //! Converts an election's secrecy and trustees from and to API models.
 
 use voting_api::PartnerName;
+use voting_api::codes::Code;
 use voting_core::crypto::PublicKey;
 use voting_core::election::{ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, SecrecyLevel, Trustee, Trustees};
 use voting_core::state::{ElectionState, SealedState};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::trustees::{Invitations, SERVER_MIN_BALLOTS, is_partner, is_person};
 
 use super::models::{NewSealing, NewTrustee, SealingModel, SecrecyRule, TrusteeModel};
-use crate::codes::Code;
-use crate::elections::trustees::{Invitations, SERVER_MIN_BALLOTS, is_partner, is_person};
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Chooses each trustee's key: the given one, or a placeholder.

@@ -7,14 +7,14 @@ use poem_openapi::payload::Json;
 use voting_api::full::SecrecyModel;
 use voting_core::election::Phase;
 use voting_core::state::{ElectionState, SealedState};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::KeySource;
+use voting_gateway_elections::elections::partnered::is_guarded_by_people;
+use voting_gateway_elections::elections::trustees::is_person;
+use voting_gateway_ledger::ledger::visibility::unknown_election;
 
 use super::elections::expected_context;
 use super::models::{DueModel, MixModel, NewTerms, TrusteeDuty};
-use crate::elections::KeySource;
-use crate::elections::partnered::is_guarded_by_people;
-use crate::elections::trustees::is_person;
-use crate::ledger::visibility::unknown_election;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// The steps that every trustee takes in a short and in a long ceremony.

@@ -1,8 +1,8 @@
 //! Reads from a request which device has sent it.
 
 use poem::{FromRequest, Request, RequestBody};
+use voting_gateway_accounts::auth::device::Device;
 
-use crate::auth::device::Device;
 use crate::server::proxies::limit_key;
 
 /// The header with a random secret that a client keeps. It is no cookie, because clients of `/auth/login` expect only one.

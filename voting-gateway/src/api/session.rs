@@ -5,14 +5,14 @@ use std::time::Duration;
 use poem::http::HeaderMap;
 use poem::web::cookie::{Cookie, CookieJar, SameSite};
 use poem_openapi::ApiResponse;
+use voting_gateway_accounts::auth::grant::Grant;
+use voting_gateway_accounts::auth::providers::provider::Provider;
+use voting_gateway_accounts::auth::sessions::{REFRESH_TTL, Tokens};
+use voting_gateway_accounts::auth::sign_in::Admission;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{FactorRequest, ProofMethod, ProviderName, Session, SignInStep, User};
 use crate::accounts::Account;
-use crate::auth::grant::Grant;
-use crate::auth::providers::provider::Provider;
-use crate::auth::sessions::{REFRESH_TTL, Tokens};
-use crate::auth::sign_in::Admission;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// An empty response.
@@ -52,7 +52,7 @@ pub(super) fn provider_name(provider: &Provider) -> ProviderName {
     ProviderName { id: provider.id.clone(), name: provider.settings.name.clone() }
 }
 
-/// Returns the proofs that [`Auth::verify_proof`](crate::auth::Auth::verify_proof) accepts for an account, strongest first.
+/// Returns the proofs that [`Auth::verify_proof`](voting_gateway_accounts::auth::Auth::verify_proof) accepts for an account, strongest first.
 pub(super) fn proof_methods(account: &Account) -> Vec<ProofMethod> {
     let factors = &account.factors;
     let methods = [

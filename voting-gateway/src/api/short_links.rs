@@ -4,12 +4,12 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
+use voting_gateway_base::audit::{note_caller, note_voter};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::ShortCode;
 
 use super::models::{NewShortLink, ReturnAddress, ShortLink, ShortLinkCode};
-use crate::audit::{note_caller, note_voter};
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::ShortCode;
 use crate::sites::Sites;
 use crate::state::GatewayState;
 

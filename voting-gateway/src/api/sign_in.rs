@@ -4,16 +4,16 @@ use poem::http::HeaderMap;
 use poem::web::cookie::CookieJar;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
+use voting_gateway_accounts::auth::grant::{Grant, SignInMethod};
+use voting_gateway_accounts::auth::passkeys::Challenge;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{
     Login, PasskeyOptions, PasskeyOptionsRequest, PasskeyResponse, SecondFactor, Session, SignInMethods, SignInStep,
 };
 use super::sender::Sender;
 use super::session::{Delivery, provider_name, session_model, step_model};
-use crate::auth::grant::{Grant, SignInMethod};
-use crate::auth::passkeys::Challenge;
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct SignInApi(pub(super) GatewayState);

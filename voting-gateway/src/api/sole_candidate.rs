@@ -4,17 +4,17 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::{ContestModel, MeetingVote, NewContest, NewVote};
 use voting_core::election::Secrecy;
 use voting_core::state::ElectionState;
+use voting_gateway_base::audit::note_about;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_meetings::meetings::check_on_agenda;
 
 use super::agenda::AgendaApi;
 use super::meetings::as_meeting;
 use super::models::ForAgainst;
-use crate::audit::note_about;
-use crate::codes::Code;
-use crate::meetings::check_on_agenda;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct SoleCandidateApi(pub(super) GatewayState);

@@ -7,11 +7,11 @@ mod released;
 
 use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
+use voting_gateway_accounts::auth::scopes::scope_of;
+use voting_gateway_base::jobs::LONG_OPERATIONS;
 
 use super::{errors, untyped};
 use crate::access::duties::duty_of;
-use crate::auth::scopes::scope_of;
-use crate::jobs::LONG_OPERATIONS;
 
 /// The introduction of the API reference. `/docs` renders only paragraphs, `##` headings, `-` lists and backticks.
 pub(crate) const INTRODUCTION: &str = "\

@@ -4,11 +4,11 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_gateway_base::problem::Problem;
 
 use super::elections::ElectionsApi;
 use super::models::full::Election;
 use super::models::{NewStrike, StrikeRequest, StrikeRequests};
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct StrikingApi(pub(super) GatewayState);

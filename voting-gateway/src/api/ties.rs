@@ -4,14 +4,14 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::rulebook::tie_in_words;
 
 use super::elections::{ElectionsApi, refuse_meeting};
 use super::models::full::Election;
 use super::models::{NewTieDecision, TieStatus};
 use crate::access::viewer::Viewer;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::rulebook::tie_in_words;
 use crate::state::GatewayState;
 
 pub(crate) struct TiesApi(pub(super) GatewayState);

@@ -4,13 +4,13 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
 use voting_core::ids::ElectionId;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_office::today::Desk;
 
 use super::models::{Today, TodayItem, TodayKind, word};
 use crate::accounts::Role;
-use crate::problem::Problem;
 use crate::scheduler::losses;
 use crate::state::GatewayState;
-use crate::today::Desk;
 
 pub(crate) struct TodayApi(pub(super) GatewayState);
 
@@ -67,7 +67,7 @@ async fn outdated(state: &GatewayState, runs: &(dyn Fn(ElectionId) -> bool + Syn
         item.election_id = Some(election.id().to_string());
         item.title = Some(election.definition().title.clone());
         item.meeting = election.is_meeting();
-        item.detail = crate::outdated::summary(losses);
+        item.detail = voting_gateway_office::outdated::summary(losses);
         items.push(item);
     }
     Ok(items)

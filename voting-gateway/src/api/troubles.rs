@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::troubles::Trouble;
 
 use super::models::{ServerTroubles, word};
 use crate::accounts::Role;
 use crate::backup::schedule;
-use crate::problem::Problem;
 use crate::scheduler::losses;
 use crate::state::GatewayState;
-use crate::troubles::Trouble;
 
 pub(crate) struct TroublesApi(pub(super) GatewayState);
 

@@ -5,13 +5,13 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::columns::display_address;
+use voting_gateway_mailings::mail::trustees::{ContactChange, Task, TrusteeStatus};
 
 use super::mail::{address_of, parse_language};
 use super::models::{MailedTrustee, TrusteeContact, TrusteeContacts, TrusteeMails, TrusteeTurn};
-use crate::auth::caller::Caller;
-use crate::mail::trustees::{ContactChange, Task, TrusteeStatus};
-use crate::problem::Problem;
-use crate::roll::columns::display_address;
 use crate::state::GatewayState;
 
 /// Replaces a mail server's reply, which may quote an address that the caller must not see.

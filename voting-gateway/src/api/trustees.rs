@@ -8,17 +8,17 @@ use poem::http::HeaderMap;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
 use voting_core::block::EntryBytes;
 use voting_core::codec::Canonical;
 use voting_core::crypto::PublicKey;
 use voting_core::entry::{Entry, EntryError, VerifiedEntry};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::ceremony::sealed;
+use voting_gateway_elections::elections::forget::shared_keys;
+use voting_gateway_elections::elections::trustees::Invitee;
 
 use super::models::{CeremonyModel, EntryPlace, SignedEntry, TrusteeAnswer, TrusteeInvitation, TrusteeKeyUse, TrusteeLink};
-use crate::codes::Code;
-use crate::elections::ceremony::sealed;
-use crate::elections::forget::shared_keys;
-use crate::elections::trustees::Invitee;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct TrusteesApi(pub(super) GatewayState);

@@ -5,15 +5,15 @@ use base64::engine::general_purpose::STANDARD;
 use poem::http::HeaderMap;
 use poem_openapi::ApiRequest;
 use poem_openapi::payload::{Binary, Json};
+use voting_api::codes::Code;
 use voting_core::formats::table::TableError;
+use voting_gateway_base::problem::{LineError, Problem};
+use voting_gateway_lists::columns::{ParsedList, read_members};
+use voting_gateway_rolls::roll::{self, ParseOptions};
 
 use super::models::full::NewVoters;
 use super::models::{Ignored, ListChoices, ListReading, ListUpload, RowWindow};
-use crate::codes::Code;
 use crate::middleware::body::ORIGINAL_CONTENT_TYPE;
-use crate::problem::{LineError, Problem};
-use crate::roll::columns::{ParsedList, read_members};
-use crate::roll::{self, ParseOptions};
 use crate::state::GatewayState;
 
 /// Voters as a file of any kind, or as JSON.

@@ -5,9 +5,9 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
 
 use super::models::{ElectionVisibility, NewVisibility};
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct VisibilityApi(pub(super) GatewayState);

@@ -6,11 +6,17 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
 use voting_core::crypto::PublicKey;
 use voting_core::election::Entitlement;
 use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
+use voting_gateway_base::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
+use voting_gateway_base::problem::{LineError, Problem};
+use voting_gateway_ledger::ledger::members::{own_key, roll_id};
+use voting_gateway_lists::columns::{Weight, display_address};
+use voting_gateway_rolls::roll::{self, ImportSummary, ListedVoter, Voter, or_too_late};
 
 use super::models::full::VotersAdded;
 use super::models::{
@@ -18,12 +24,6 @@ use super::models::{
 };
 use super::upload::{VoterList, blocking, read_list};
 use crate::accounts::Account;
-use crate::codes::Code;
-use crate::ledger::members::{own_key, roll_id};
-use crate::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
-use crate::problem::{LineError, Problem};
-use crate::roll::columns::{Weight, display_address};
-use crate::roll::{self, ImportSummary, ListedVoter, Voter, or_too_late};
 use crate::state::GatewayState;
 
 pub(crate) struct VotersApi(pub(super) GatewayState);

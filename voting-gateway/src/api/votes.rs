@@ -8,6 +8,7 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::codes::Code;
 use voting_api::full::{BallotStatus, ReceiptModel};
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
@@ -15,16 +16,15 @@ use voting_core::codec::Canonical;
 use voting_core::election::RevoteRule;
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Fate, Position};
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::agenda::{Instructions, ballot_fate};
+use voting_gateway_elections::elections::Cast;
+use voting_gateway_ledger::ledger::members::signer_of;
+use voting_gateway_ledger::ledger::visibility::unknown_election;
 
 use super::models::{BallotFate, CastBallot, PendingBallot};
 use super::voters::{Enrolled, enrolled, revoke_key_if_signed_out};
-use crate::agenda::{Instructions, ballot_fate};
-use crate::auth::caller::Caller;
-use crate::codes::Code;
-use crate::elections::Cast;
-use crate::ledger::members::signer_of;
-use crate::ledger::visibility::unknown_election;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct VotesApi(pub(super) GatewayState);
@@ -162,7 +162,7 @@ impl VotesApi {
         check_readable(request, &signed.ballot.selections)?;
         let (id, hash) = (election.id(), signed.hash());
         // A ballot that was recorded before the amendment still gets its receipt.
-        if crate::agenda::is_outdated(&self.0.ledgers.chains().of(id).replica.state(), election)
+        if voting_gateway_elections::agenda::is_outdated(&self.0.ledgers.chains().of(id).replica.state(), election)
             && election.ballot_position(hash).is_none()
         {
             let detail = "the meeting has amended this motion, so a vote on its original wording would not count; \

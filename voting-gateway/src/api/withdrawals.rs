@@ -5,14 +5,14 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::withdrawals::Withdrawal;
+use voting_gateway_rolls::proposals::Request;
 
 use super::elections::refuse_meeting;
 use super::models::NewWithdrawal;
 use super::models::full::{WithdrawalRequest, WithdrawalRequests};
 use crate::accounts::Account;
-use crate::elections::withdrawals::Withdrawal;
-use crate::problem::Problem;
-use crate::proposals::Request;
 use crate::state::GatewayState;
 
 pub(crate) struct WithdrawalsApi(pub(super) GatewayState);

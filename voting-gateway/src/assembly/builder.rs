@@ -8,14 +8,14 @@ use voting_cluster::deploy::{ChainSettings, GatewaySettings};
 use voting_cluster::{EmbeddedConfig, EmbeddedSeams};
 use voting_core::ids::PartitionId;
 use voting_core::seams::{BallotQueue, Clock, LockManager, NodeName, Store, Transport};
+use voting_gateway_backup::copy::setup::SettingsFile;
+use voting_gateway_base::limits::Limits;
 use voting_gateway_settings::defaults;
 
 use crate::backup::AUDIT_NAME;
 use crate::backup::copy::CopyPlan;
-use crate::backup::copy::setup::SettingsFile;
 use crate::backup::schedule::Plan;
 use crate::config::Config;
-use crate::limits::Limits;
 use crate::mail::{Post, Postman};
 use crate::sign_in::SignIn;
 

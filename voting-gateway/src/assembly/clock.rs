@@ -10,10 +10,10 @@ use voting_api::DateState;
 use voting_cluster::clock::{GuardedClock, SystemClock};
 use voting_cluster::shutdown;
 use voting_core::seams::{Clock, ClockReading};
+use voting_gateway_base::troubles::Trouble;
 
 use super::builder::ServerBuilder;
 use crate::state::GatewayState;
-use crate::troubles::Trouble;
 
 /// How often to look for a change that must be reported.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);

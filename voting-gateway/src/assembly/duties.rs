@@ -10,9 +10,10 @@ use tokio::task::JoinSet;
 use voting_cluster::leadership::{DEFAULT_LEASE, Leadership};
 use voting_cluster::shutdown;
 use voting_core::seams::LockManager;
+use voting_gateway_backup::erased;
 
 use crate::backup::schedule::{Plan, Schedule};
-use crate::backup::{Source, announced, erased};
+use crate::backup::{Source, announced};
 use crate::state::GatewayState;
 use crate::{demo, scheduler};
 

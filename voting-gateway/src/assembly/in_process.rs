@@ -15,8 +15,7 @@ use poem::{Endpoint as _, http};
 use tokio::sync::watch;
 use voting_client::transport::Socket;
 use voting_client::{BodyStream, Transport, TransportError};
-
-use crate::problem;
+use voting_gateway_base::problem;
 
 /// What a live connection holds in each direction before the writer waits, like a socket's buffer.
 const PIPE_BYTES: usize = 64 * 1024;

@@ -16,9 +16,10 @@ use voting_cluster::embedded::{EmbeddedConfig, Identity};
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::seams::Clock as _;
+use voting_gateway_backup::IDENTITY_FILE;
 use voting_gateway_settings::ServeSettings;
 
-use crate::backup::{IDENTITY_FILE, Location};
+use crate::backup::Location;
 use crate::office;
 
 /// The settings of a process that serves the API.

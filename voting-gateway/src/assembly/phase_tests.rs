@@ -1,5 +1,6 @@
 //! Requests that race for an election's phases, on a real server.
 
+use voting_api::codes::Code;
 use voting_api::{NewCorrection, RulesDocument, ServerReason};
 use voting_client::{Choice, Draft, Question};
 use voting_core::count::Edition;
@@ -8,11 +9,10 @@ use voting_core::crypto::SigningKey;
 use voting_core::election::{CountMethodId, NEWEST_FORMAT, Phase, Secrecy, Trustee, Trustees};
 use voting_core::entry::Wording;
 use voting_core::ids::{Digest, ElectionId};
+use voting_gateway_elections::elections::phases::Publish;
+use voting_gateway_elections::partner::PairingRecord;
 
 use super::Server;
-use crate::codes::Code;
-use crate::elections::phases::Publish;
-use crate::partner::PairingRecord;
 use crate::state::GatewayState;
 
 #[tokio::test(flavor = "multi_thread")]

@@ -9,9 +9,9 @@ use voting_client::{Draft, Question};
 use voting_cluster::clock::{OffsetClock, SystemClock};
 use voting_core::ids::ElectionId;
 use voting_core::seams::Clock as _;
+use voting_gateway_office::erasure::storage::{self, Stage};
 
 use super::Server;
-use crate::erasure::storage::{self, Stage};
 
 const DAY_MS: i64 = 86_400_000;
 /// Only a hang takes this long.

@@ -4,6 +4,8 @@ use std::path::Path;
 use std::time::Duration;
 
 use voting_cluster::deploy::{ChainSettings, GatewaySettings, Overrides};
+use voting_gateway_backup::copy::setup::SettingsFile;
+use voting_gateway_base::limits::Limits;
 use voting_gateway_settings::{
     BackupSettings, MailAccountSettings, PartnerSettings, ServeSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings,
     WebhookSettings,
@@ -12,10 +14,8 @@ use voting_gateway_settings::{
 use super::builder::ServerBuilder;
 use super::error::StartError;
 use crate::backup::copy::CopyPlan;
-use crate::backup::copy::setup::SettingsFile;
 use crate::backup::schedule::Plan;
 use crate::config::Config;
-use crate::limits::Limits;
 use crate::mail::Post;
 use crate::server::proxies::Proxies;
 use crate::sign_in::SignIn;

@@ -17,6 +17,8 @@ use voting_cluster::lock::LockGuard;
 use voting_cluster::membership::{Announcement, Build};
 use voting_cluster::{Embedded, EmbeddedSeams, shutdown};
 use voting_core::seams::LockManager;
+use voting_gateway_accounts::accounts::welcome::Welcome;
+use voting_gateway_backup::copy::setup::Keeper;
 
 use super::authorities::Authorities;
 use super::builder::{Part, ServerBuilder};
@@ -24,9 +26,7 @@ use super::clock::{GatewayClock, keep_watch};
 use super::duties::Duties;
 use super::error::{Notice, StartError};
 use super::running::Server;
-use crate::accounts::welcome::Welcome;
 use crate::backup::copy::Copier;
-use crate::backup::copy::setup::Keeper;
 use crate::backup::{AUDIT_FILE, Source, announced};
 use crate::demo;
 use crate::mail::Post;

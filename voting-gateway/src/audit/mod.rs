@@ -16,5 +16,4 @@
 mod copy;
 
 pub use copy::{LogCopy, LogCopyError};
-pub(crate) use voting_gateway_base::audit::*;
 pub use voting_gateway_base::audit::{Chain, ChainError, Record, Summary, Trail, TrailError, head_of};

@@ -14,12 +14,12 @@ use voting_cluster::shutdown;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
+use voting_gateway_backup::erased;
+use voting_gateway_backup::expected::{Expected, is_running};
+use voting_gateway_backup::report::Report;
+use voting_gateway_base::troubles::Trouble;
 
-use super::erased;
-use super::expected::{Expected, is_running};
-use super::report::Report;
 use crate::state::GatewayState;
-use crate::troubles::Trouble;
 
 /// How often the gateway on duty looks at the store and its folder, and reports.
 pub(super) const POLL_INTERVAL: Duration = Duration::from_secs(30);

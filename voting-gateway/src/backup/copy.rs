@@ -18,7 +18,6 @@
 //!
 //! Litestream, which copies SQLite databases, is the model.
 
-pub(crate) use voting_gateway_backup::copy::*;
 pub use voting_gateway_backup::copy::{
     Copier, CopyError, CopyMonitor, CopyPlan, CopyReport, Creation, Damage, Download, ParseKeyError, Place, PlaceError,
     RecoveryKey, allow_claim, is_set_up_in, last_location, open_place,

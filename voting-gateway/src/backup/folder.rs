@@ -9,9 +9,10 @@ use std::{fs, io};
 use tracing::warn;
 use voting_core::ids::Digest;
 use voting_core::time::Timestamp;
+use voting_gateway_backup::file::Reader;
+use voting_gateway_backup::{Holdings, blocking};
 
-use super::file::Reader;
-use super::{BackupError, Holdings, blocking};
+use super::BackupError;
 
 /// Digits of the genesis in a file's name: networks may share a folder.
 const GENESIS_DIGITS: usize = 8;

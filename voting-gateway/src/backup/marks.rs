@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{KeyClass, Store, StoreError};
 use voting_core::time::Timestamp;
-
-use super::expected::{Expected, finished_restore};
-use crate::roll;
-use crate::store::RecordKind;
+use voting_gateway_backup::expected::{Expected, finished_restore};
+use voting_gateway_base::store::RecordKind;
+use voting_gateway_rolls::roll;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Marks {

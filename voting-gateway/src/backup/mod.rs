@@ -31,7 +31,6 @@ pub use crate::deprecated::{About, Restored};
 pub use voting_gateway_backup::is_backup;
 #[cfg(unix)]
 pub use voting_gateway_backup::socket;
-pub(crate) use voting_gateway_backup::*;
 pub use voting_gateway_backup::{
     AUDIT_FILE, AUDIT_NAME, BackupError, ChainEnd, FORMAT, Location, Metadata, Moment, NetworkStore, OpenError, Options, Rebuild,
     Rebuilt, RestoreSummary, SERVER_VERSION, ServerSummary, Source, Summary, VERSION, create, moving, restore, verify,

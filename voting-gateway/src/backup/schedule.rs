@@ -20,16 +20,17 @@ use voting_core::codec::Canonical as _;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::time::Timestamp;
+use voting_gateway_backup::expected::{Earlier, Expected};
+use voting_gateway_backup::file::Reader;
+use voting_gateway_backup::report::Report;
+use voting_gateway_backup::{Holdings, blocking, create_if, erased};
+use voting_gateway_base::troubles::{Trouble, shared};
 
 use super::announced::{QUICK_INTERVAL, await_news, publish, running_elections};
-use super::expected::{Earlier, Expected};
-use super::file::Reader;
 use super::folder::{Checker, Dated, Listing, backups_in, delete_all, name_of};
 use super::marks::Marks;
-use super::report::Report;
-use super::{BackupError, Holdings, Metadata, Source, Summary, blocking, create_if, erased};
+use super::{BackupError, Metadata, Source, Summary};
 use crate::state::GatewayState;
-use crate::troubles::{Trouble, shared};
 
 /// Files are named after their second.
 const LEAST_GAP: Duration = Duration::from_secs(1);

@@ -6,10 +6,10 @@ use tempfile::TempDir;
 use voting_client::{Draft, Question};
 use voting_core::seams::{Clock as _, ManualClock, Store};
 use voting_core::state::Record;
+use voting_gateway_base::store::RecordKind;
 
 use super::*;
 use crate::backup::{Options, announced, restore, verify};
-use crate::store::RecordKind;
 use crate::{Config, Server};
 
 const DAY: Duration = Duration::from_hours(24);
@@ -146,7 +146,7 @@ async fn several_changes_to_an_announced_roll_share_one_backup() {
     let id = network.announce().await;
     network.after(Duration::ZERO).await.unwrap().unwrap();
     for late in ["dan@example.org", "eve@example.org"] {
-        crate::roll::add(network.store(), id, &[crate::roll::Voter::new(late)]).await.unwrap();
+        voting_gateway_rolls::roll::add(network.store(), id, &[voting_gateway_rolls::roll::Voter::new(late)]).await.unwrap();
         assert!(network.after(CHANGES_GAP / 4).await.is_none());
     }
     assert_eq!(network.after(CHANGES_GAP / 2).await.unwrap().unwrap().voters, 5);
@@ -218,7 +218,7 @@ async fn a_gateway_without_an_earlier_backup_asks_the_ledger() {
 async fn an_old_restore_excuses_no_later_loss() {
     let mut network = Network::start().await;
     let id = network.announce().await;
-    crate::erasure::note_restore(network.store(), network.server.gateway().backend().clock.now()).await.unwrap();
+    voting_gateway_office::erasure::note_restore(network.store(), network.server.gateway().backend().clock.now()).await.unwrap();
     network.lose(&[RecordKind::TrusteeKey], id).await;
     network.after(DAY).await.unwrap().unwrap_err();
     assert!(network.trouble().unwrap().contains("the key of `Board`"));
@@ -240,7 +240,7 @@ async fn a_key_that_no_backup_has_stops_backups_only_until_a_cancellation_or_a_r
     network.lose(&[RecordKind::ElectionSecret], left_open).await;
     // Dated by the schedule's clock, which is by now ahead of the ledger's.
     network.clock.advance(DAY);
-    crate::erasure::note_restore(network.store(), network.clock.now()).await.unwrap();
+    voting_gateway_office::erasure::note_restore(network.store(), network.clock.now()).await.unwrap();
     network.after(LEAST_GAP).await.unwrap().expect_err("the restore may still be running");
     network.after(Duration::from_mins(10)).await.unwrap().unwrap();
     assert_eq!(network.trouble(), None);

@@ -8,9 +8,9 @@ use voting_core::election::{
     Secrecy, Timing,
 };
 use voting_core::ids::{Digest, ElectionId, PartitionId};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::Voter;
 
-use crate::problem::Problem;
-use crate::roll::Voter;
 use crate::state::GatewayState;
 
 /// Sets up the meeting and opens it, as far as an earlier attempt has not.

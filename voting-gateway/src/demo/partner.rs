@@ -9,11 +9,11 @@ use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::PairingRecord;
 
 use super::{ACCOUNTS, voters};
 use crate::accounts::Role;
-use crate::partner::PairingRecord;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// The invented organisations.

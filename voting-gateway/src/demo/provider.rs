@@ -25,10 +25,10 @@ use url::Url;
 use voting_cluster::shutdown;
 use voting_core::seams::Clock;
 use voting_core::time::Timestamp;
+use voting_gateway_accounts::auth::providers::provider::{Provider, SIGNED_IN_PATH, SIGNED_OUT_PATH};
+use voting_gateway_base::secrets::random_bytes;
 use voting_gateway_settings::ProviderSettings;
 
-use crate::auth::providers::provider::{Provider, SIGNED_IN_PATH, SIGNED_OUT_PATH};
-use crate::secrets::random_bytes;
 use crate::sign_in::SignIn;
 
 /// Only a name. The port changes with every start, and stored accounts must keep their issuer.

@@ -22,6 +22,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tracing::info;
 use voting_core::Timestamp;
+use voting_gateway_backup::durable::replace;
+use voting_gateway_base::secrets::sha256_hex;
 use voting_gateway_settings::HttpsSettings;
 
 use super::attempt::Attempt;
@@ -29,8 +31,6 @@ use super::certificate::Certificate;
 use super::failure::Failure;
 use super::status::{FOLDER, readable};
 use super::transport::Transport;
-use crate::durable::replace;
-use crate::secrets::sha256_hex;
 
 const ACCOUNT_FILE: &str = "account.json";
 const CERTIFICATE_FILE: &str = "certificate.pem";

@@ -9,8 +9,7 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::server::{ClientHello, ParsedCertificate, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use voting_core::Timestamp;
-
-use crate::troubles::is_renewal_overdue;
+use voting_gateway_base::troubles::is_renewal_overdue;
 
 /// A certificate that fits its key and the server's name.
 #[derive(Debug, Clone)]

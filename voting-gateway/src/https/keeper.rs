@@ -10,6 +10,7 @@ use tracing::{info, warn};
 use url::Url;
 use voting_cluster::shutdown;
 use voting_core::Timestamp;
+use voting_gateway_base::troubles::{Trouble, Troubles};
 use voting_gateway_settings::HttpsSettings;
 use zeroize::Zeroizing;
 
@@ -18,7 +19,6 @@ use super::certificate::{Certificate, Current};
 use super::ports::{self, Tls};
 use super::status::{CertificateStatus, readable};
 use crate::server::door::Door;
-use crate::troubles::{Trouble, Troubles};
 
 /// How often the files and the date are looked at. Neither needs the network.
 const INTERVAL: Duration = Duration::from_secs(2);

@@ -5,8 +5,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 use voting_core::Timestamp;
-
-use crate::durable::replace;
+use voting_gateway_backup::durable::replace;
 
 /// The folder for everything about HTTPS, within the data folder.
 pub(super) const FOLDER: &str = "https";

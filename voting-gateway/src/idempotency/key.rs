@@ -1,9 +1,8 @@
 //! The header `Idempotency-Key`, and what a handler may learn about earlier attempts.
 
 use poem::http::{HeaderMap, HeaderValue};
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 /// Maximum length of a key.
 pub(crate) const MAX_KEY_BYTES: usize = 255;

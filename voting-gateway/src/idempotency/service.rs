@@ -12,16 +12,16 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
+use voting_api::codes::Code;
 use voting_core::ids::Digest;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_gateway_base::jobs;
+use voting_gateway_base::kept_responses::{Answer, Locker};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::random_bytes;
+use voting_gateway_base::store::{RecordKind, declared_key, from_json, to_json, was_written};
 
 use super::key::Key;
-use crate::codes::Code;
-use crate::jobs;
-use crate::kept_responses::{Answer, Locker};
-use crate::problem::Problem;
-use crate::secrets::random_bytes;
-use crate::store::{RecordKind, declared_key, from_json, to_json, was_written};
 
 /// How long a key is remembered. A record takes about 200 bytes.
 const RECORD_TTL: Duration = Duration::from_secs(24 * 3_600);
@@ -190,9 +190,9 @@ mod tests {
     use poem::http::HeaderMap;
     use voting_cluster::store::MemoryStore;
     use voting_core::seams::ManualClock;
+    use voting_gateway_base::kept_responses::forget_responses;
 
     use super::*;
-    use crate::kept_responses::forget_responses;
 
     const LINK: &[u8] = b"https://vote.example.org/#a-secret-link";
 

@@ -15,7 +15,14 @@ use voting_core::entry::Entry;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, Position};
 use voting_core::time::Timestamp;
-use voting_gateway_office::review;
+use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::limits::{
+    FRAME_SEND_TIMEOUT, HELLO_TIMEOUT, MAX_FRAMES_PER_SECOND, MAX_QUEUED_FRAMES, MAX_REPLAYED_BALLOTS, SOCKET_CLOSE_TIMEOUT,
+    SOCKET_IDLE_TIMEOUT,
+};
+use voting_gateway_elections::review;
+use voting_gateway_ledger::ledger::cursor;
+use voting_gateway_ledger::ledger::events::{BallotEvent, MAX_BLOCKS};
 
 use super::channel::{Aspect, Channel, ChannelError};
 use super::command::{ClientId, Command, DisconnectReason, Outbox, Subscription};
@@ -24,13 +31,6 @@ use super::{payload, progress};
 use crate::access::viewer::Viewer;
 use crate::accounts::Account;
 use crate::api::user;
-use crate::auth::caller::Caller;
-use crate::ledger::cursor;
-use crate::ledger::events::{BallotEvent, MAX_BLOCKS};
-use crate::limits::{
-    FRAME_SEND_TIMEOUT, HELLO_TIMEOUT, MAX_FRAMES_PER_SECOND, MAX_QUEUED_FRAMES, MAX_REPLAYED_BALLOTS, SOCKET_CLOSE_TIMEOUT,
-    SOCKET_IDLE_TIMEOUT,
-};
 use crate::server::slots::Slot;
 use crate::state::GatewayState;
 

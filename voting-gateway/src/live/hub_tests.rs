@@ -13,10 +13,10 @@ use voting_core::entry::VerifiedEntry;
 use voting_core::ids::ElectionId;
 use voting_core::seams::ManualClock;
 use voting_core::testing::{self, TestChain, definition};
+use voting_gateway_base::limits::MAX_QUEUED_FRAMES;
+use voting_gateway_ledger::ledger::privacy::Privacy;
 
 use super::*;
-use crate::ledger::privacy::Privacy;
-use crate::limits::MAX_QUEUED_FRAMES;
 
 /// A chain with an open election, and a hub that follows it. The hub sees all changes between two awaits together.
 struct World {
@@ -41,7 +41,7 @@ impl World {
         let replica = Arc::new(Replica::new(chain.state.clone(), chain.head(), Boards::new(chain.chain())));
         let store = Arc::new(MemoryStore::new(Arc::new(ManualClock::default())));
         let (hub, _) = Hub::new(
-            Arc::new(crate::keyring::KnownSecrets::new([7; 32])),
+            Arc::new(voting_gateway_ledger::keyring::KnownSecrets::new([7; 32])),
             Settings::new(store, Arc::new(Privacy::new([7; 32])), |_| false),
         );
         let (commands, received) = mpsc::channel(MAX_QUEUED_COMMANDS);

@@ -9,6 +9,14 @@ use voting_core::ids::BallotHash;
 use voting_core::state::{ElectionState, Position};
 use voting_core::tally::ContestTally;
 use voting_core::time::Timestamp;
+use voting_gateway_elections::agenda::stated_outcomes;
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_ledger::keyring::KnownSecrets;
+use voting_gateway_ledger::ledger::chains::Snapshot;
+use voting_gateway_ledger::ledger::cursor;
+use voting_gateway_ledger::ledger::events::BallotEvent;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_ledger::ledger::visibility::{Turnout, counted_voters, is_listed};
 
 use super::models::{
     LiveBallots, LiveBoard, LiveCertified, LiveContestTally, LiveElection, LiveElections, LiveOwnVote, LiveOwnVotes, LivePhase,
@@ -18,15 +26,7 @@ use crate::access::pseudonym_in;
 use crate::access::settings::Settings;
 use crate::access::viewer::Viewer;
 use crate::accounts::Account;
-use crate::agenda::stated_outcomes;
 use crate::api::result_model;
-use crate::elections::Elections;
-use crate::keyring::KnownSecrets;
-use crate::ledger::chains::Snapshot;
-use crate::ledger::cursor;
-use crate::ledger::events::BallotEvent;
-use crate::ledger::members::roll_id;
-use crate::ledger::visibility::{Turnout, counted_voters, is_listed};
 
 /// Converts a model into the `data` of a frame.
 pub(super) fn json(model: &impl ToJSON) -> Value {

@@ -12,15 +12,15 @@ use poem::{FromRequest, IntoResponse, Request, RequestBody, Response, handler};
 use poem_openapi::types::ToJSON as _;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
+use voting_api::codes::Code;
+use voting_gateway_base::limits::MAX_FRAME_BYTES;
+use voting_gateway_base::problem::Problem;
 
 use super::command::Command;
 use super::feed::{Feed, Source};
 use super::hub::{Hub, MAX_QUEUED_COMMANDS};
 use super::{connection, progress};
-use crate::codes::Code;
 use crate::config::Config;
-use crate::limits::MAX_FRAME_BYTES;
-use crate::problem::Problem;
 use crate::state::{GatewayState, WeakState};
 
 /// The write buffer is flushed at this size. Larger frames are still written whole.

@@ -7,9 +7,9 @@ use serde_json::Value;
 use tokio::time::Instant;
 use voting_core::ids::ElectionId;
 use voting_core::state::Position;
+use voting_gateway_ledger::ledger::events::BallotEvent;
 
 use super::command::ClientId;
-use crate::ledger::events::BallotEvent;
 
 /// Changes within this interval are sent together.
 pub(super) const COALESCE_INTERVAL: Duration = Duration::from_millis(250);

@@ -3,10 +3,11 @@
 
 use poem::Response;
 use poem::http::Method;
+use voting_gateway_base::audit::AuditLog;
+use voting_gateway_base::audit::notes::{self, Notes};
+use voting_gateway_base::audit::refusals::Refusal;
 
-use crate::audit::notes::{self, Notes};
-use crate::audit::refusals::Refusal;
-use crate::audit::{AuditLog, Record};
+use crate::audit::Record;
 
 /// Maximum number of path segments in a record.
 const MAX_SEGMENTS: usize = 5;

@@ -5,13 +5,13 @@ use poem::error::ReadBodyError;
 use poem::http::header::{CONTENT_ENCODING, CONTENT_LENGTH, CONTENT_TYPE};
 use poem::http::{HeaderName, HeaderValue, Method};
 use poem::{Body, Request};
+use voting_api::codes::Code;
 use voting_api::{FileKind, LIST_UPLOAD_TYPE};
+use voting_gateway_base::limits::{Limits, VOTER_LIST_BYTES};
+use voting_gateway_base::problem::Problem;
 use voting_gateway_partner::wire;
 
 use super::strict_json;
-use crate::codes::Code;
-use crate::limits::{Limits, VOTER_LIST_BYTES};
-use crate::problem::Problem;
 
 /// Passes a voter list's original `Content-Type`, including its parameters, to the handler.
 pub(crate) const ORIGINAL_CONTENT_TYPE: HeaderName = HeaderName::from_static("x-said-content-type");

@@ -5,11 +5,11 @@
 
 use poem::http::Method;
 use voting_core::ids::ElectionId;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_ledger::ledger::visibility::is_visible;
 
 use super::members_only::id_in;
-use crate::ledger::Ledgers;
-use crate::ledger::visibility::is_visible;
-use crate::problem::Problem;
 
 /// The paths whose ids name elections, meetings or their votes.
 const PREFIXES: [&str; 3] = ["/elections/", "/meetings/", "/votes/"];

@@ -5,15 +5,15 @@ use poem::http::StatusCode;
 use poem::http::header::IF_MATCH;
 use poem::{Request, Response};
 use serde_json::Value;
+use voting_api::codes::Code;
 use voting_core::ids::Digest;
+use voting_gateway_accounts::auth::caller::{Caller, Credential};
+use voting_gateway_base::problem::Problem;
 
 use crate::access::bearer_token;
 use crate::audit;
-use crate::auth::caller::{Caller, Credential};
-use crate::codes::Code;
 use crate::idempotency::operations::{Handling, handling, remembers_refusals};
 use crate::idempotency::{Admission, Answer, Attempt, Claim, Key, Outcome, mark_resumed};
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// The only faults of the server after which a request has certainly not taken effect.

@@ -1,4 +1,4 @@
-//! Turns a slow request into a [job](crate::jobs), if its sender prefers that.
+//! Turns a slow request into a [job](voting_gateway_base::jobs), if its sender prefers that.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,8 +8,8 @@ use poem::http::{HeaderMap, StatusCode};
 use poem::{IntoResponse as _, Response};
 use poem_openapi::payload::Json;
 use tokio::sync::OwnedSemaphorePermit;
+use voting_gateway_base::jobs::Activity;
 
-use crate::jobs::Activity;
 use crate::state::GatewayState;
 
 /// Most lists are done by then, and need no job.

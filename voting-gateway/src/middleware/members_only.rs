@@ -8,10 +8,10 @@ use poem::http::{HeaderValue, Uri};
 use poem::{Request, Response};
 use url::form_urlencoded;
 use voting_core::ids::{ElectionId, PartitionId};
+use voting_gateway_base::problem::Problem;
 
 use crate::access::Access;
 use crate::access::viewer::Admission;
-use crate::problem::Problem;
 
 /// Operations that voters call without a session. Their handlers hide the election themselves.
 const SELF_GUARDED: [&str; 2] = ["castBallot", "resendLink"];

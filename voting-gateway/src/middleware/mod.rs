@@ -4,7 +4,7 @@
 //!  prefix ─▶ CORS preflight ─▶ body limits, strict JSON ─▶ newest blocks ─▶ idempotency key ─▶ handler ─▶ audit log ─▶ headers ─▶ metrics
 //! ```
 //!
-//! In a [job](crate::jobs), the handler and the audit log go on after the response. A request for a [`practice`] leaves after the
+//! In a [job](voting_gateway_base::jobs), the handler and the audit log go on after the response. A request for a [`practice`] leaves after the
 //! prefix, and takes all these steps in the gateway of that practice.
 
 mod audited;

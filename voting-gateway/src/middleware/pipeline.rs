@@ -17,8 +17,15 @@ use poem::http::header::{ACCESS_CONTROL_REQUEST_METHOD, ALLOW, AUTHORIZATION, CO
 use poem::http::{HeaderMap, HeaderValue, Method, StatusCode};
 use poem::{IntoResponse as _, Request, Response};
 use voting_api::LIST_UPLOAD_TYPE;
+use voting_api::codes::Code;
 use voting_api::uploads::{MAX_LIST_BYTES, upload_time};
 use voting_cluster::archive::unless_damaged;
+use voting_gateway_accounts::auth::scopes::{REQUIRED_SCOPE, TokenScope, scope_of};
+use voting_gateway_accounts::auth::tokens;
+use voting_gateway_base::jobs::{self, Activity, LONG_OPERATIONS};
+use voting_gateway_base::limits::Limits;
+use voting_gateway_base::problem::{self, Problem, REQUEST_ID};
+use voting_gateway_base::secrets::random_bytes;
 
 use super::jobs::Candidate;
 use super::practice::{self, Addressee};
@@ -28,15 +35,8 @@ use super::{body, catch_up, headers, idempotency, members_only, wrong_token};
 use crate::access::bearer_token;
 use crate::access::duties::{REQUIRED_DUTY, duty_of};
 use crate::accounts::Role;
-use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope, scope_of};
-use crate::auth::tokens;
-use crate::codes::Code;
 use crate::idempotency::{Admission, Key};
-use crate::jobs::{self, Activity, LONG_OPERATIONS};
-use crate::limits::Limits;
 use crate::meter::Meter;
-use crate::problem::{self, Problem, REQUEST_ID};
-use crate::secrets::random_bytes;
 use crate::state::GatewayState;
 
 /// The handlers behind the middleware.

@@ -6,10 +6,10 @@ use poem::endpoint::BoxEndpoint;
 use poem::http::header::LOCATION;
 use poem::http::{Method, StatusCode, Uri};
 use poem::{IntoResponse as _, Request, Response};
+use voting_api::codes::Code;
+use voting_gateway_base::problem::{self, Problem};
 
-use crate::codes::Code;
 use crate::practice::{MOUNT, Practices};
-use crate::problem::{self, Problem};
 
 /// The length of a practice's id. It tells a practice from the routes that begin like one.
 const ID_DIGITS: usize = 32;

@@ -4,8 +4,7 @@ use std::collections::HashSet;
 use std::fmt;
 
 use serde::de::{DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
-
-use crate::limits::MAX_JSON_DEPTH;
+use voting_gateway_base::limits::MAX_JSON_DEPTH;
 
 /// Checks that `bytes` are strict JSON.
 ///

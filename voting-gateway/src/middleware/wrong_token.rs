@@ -7,11 +7,11 @@
 use poem::http::header::AUTHORIZATION;
 use poem::http::{HeaderMap, HeaderValue, Method};
 use poem::{IntoResponse as _, Response};
+use voting_api::codes::Code;
+use voting_gateway_accounts::auth::scopes::as_reader;
 
 use crate::access::Access;
 use crate::api::spec::is_session_optional;
-use crate::auth::scopes::as_reader;
-use crate::codes::Code;
 
 /// Whether a request's 404 may be due to a wrong token.
 pub(super) fn may_hide(method: &Method, operation: Option<&str>) -> bool {

@@ -20,9 +20,9 @@ use poem::http::header::{CONTENT_SECURITY_POLICY, VARY};
 use poem::http::{HeaderMap, HeaderValue, Uri};
 use poem::web::{Data, Path};
 use poem::{Response, handler};
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 use asset::Asset;
 use folders::Folder;

@@ -7,15 +7,15 @@
 use poem::http::{HeaderMap, StatusCode};
 use poem::web::{Data, Path};
 use poem::{IntoResponse as _, Response, handler};
+use voting_api::codes::Code;
 use voting_core::board::{LogProof, TileId, TileLevel};
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::auth::scopes::as_reader;
+use voting_gateway_base::problem::Problem;
 
 use crate::access::viewer::Viewer;
 use crate::api::CosignRequest;
-use crate::auth::scopes::as_reader;
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// The `Cache-Control` value for immutable content.

@@ -6,12 +6,12 @@ use poem::http::StatusCode;
 use poem::web::Data;
 use poem::{IntoResponse as _, Response, handler};
 use serde_json::json;
+use voting_gateway_base::store::RecordKind;
+use voting_gateway_ledger::network::clock;
 
 use super::uncached;
 use crate::api::{Readiness, ReadinessCheck, Version};
-use crate::network::clock;
 use crate::state::GatewayState;
-use crate::store::RecordKind;
 
 /// Liveness: succeeds while the process responds.
 #[handler]

@@ -9,10 +9,10 @@ use bytes::Bytes;
 use poem::http::StatusCode;
 use poem::web::Data;
 use poem::{Request, Response, handler};
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 use voting_gateway_partner::wire;
 
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::server::slots::Seat;
 use crate::state::GatewayState;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use serde_json::{Map, Value};
+use voting_api::codes::CODES;
 
 use super::outline::{ONE_ELECTION, SECTIONS, section_of};
-use crate::codes::CODES;
 
 /// One operation of the description.
 struct Operation<'a> {

@@ -5,9 +5,8 @@
 
 use parking_lot::Mutex;
 use poem::http::Method;
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 /// The paths below which one runs an election or a meeting, or votes in it.
 const ALLOWED_PATHS: [&str; 3] = ["/elections/", "/meetings/", "/votes/"];

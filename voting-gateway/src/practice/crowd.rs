@@ -12,12 +12,12 @@ use voting_client::{Client, Voter};
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_rolls::roll::Rolls;
 
 use super::choices::answer;
-use crate::ledger::Ledgers;
-use crate::ledger::members::roll_id;
-use crate::problem::Problem;
-use crate::roll::Rolls;
 
 /// Counts how often the organiser has told the simulated voters to take part.
 #[derive(Default)]

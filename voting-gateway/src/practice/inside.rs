@@ -7,13 +7,13 @@ use data_encoding::HEXLOWER;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, sleep_until};
 use voting_api::PracticeModel;
+use voting_api::codes::Code;
 use voting_cluster::shutdown;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{constant_time_eq, random_bytes};
 
 use super::allowance::Allowance;
 use super::crowd::Cues;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::{constant_time_eq, random_bytes};
 
 /// The addresses and names of a practice's two accounts. The second one is for the steps that take two people.
 pub(crate) const ORGANISERS: [(&str, &str); 2] =

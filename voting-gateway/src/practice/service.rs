@@ -10,13 +10,13 @@ use poem::endpoint::BoxEndpoint;
 use tokio::sync::mpsc::error::TrySendError;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mail::template::Language;
 
 use super::inside::Practice;
-use crate::codes::Code;
-use crate::mail::template::Language;
-use crate::problem::Problem;
 
 /// The path below the real gateway at which practices are, each under its id.
 pub(crate) const MOUNT: &str = "/practice/";

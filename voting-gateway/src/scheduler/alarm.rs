@@ -1,4 +1,4 @@
-//! Watches the copy, the disk and the partner, and mails the administrators about every [trouble](crate::troubles).
+//! Watches the copy, the disk and the partner, and mails the administrators about every [trouble](voting_gateway_base::troubles).
 
 mod partner;
 pub(crate) mod redis;
@@ -12,11 +12,11 @@ use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 use tracing::warn;
 use voting_cluster::shutdown;
+use voting_gateway_base::troubles::{Diary, Moment, Space, Timetable, Trouble};
+use voting_gateway_mailings::mail::{Bulletin, Readers};
 
 use self::partner::PartnerAlarm;
-use crate::mail::{Bulletin, Readers};
 use crate::state::GatewayState;
-use crate::troubles::{Diary, Moment, Space, Timetable, Trouble};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// How often the mails about one trouble are considered, and so how soon one that failed is tried again.

@@ -10,6 +10,8 @@ use voting_core::crypto::PublicKey;
 use voting_core::ids::Digest;
 use voting_core::seams::{KeyClass, ManualClock, Op, Store, StoreError, StoreKey, Versioned};
 use voting_core::time::Timestamp;
+use voting_gateway_base::troubles::{News, Report};
+use voting_gateway_elections::partner::PairingRecord;
 
 use super::*;
 use crate::accounts::Role;
@@ -17,9 +19,7 @@ use crate::assembly::{Server, ServerBuilder};
 use crate::backup::copy::{CopyPlan, RecoveryKey, open_place};
 use crate::backup::schedule::{Plan, Schedule};
 use crate::mail::{Letter, Post, PostError, Postman};
-use crate::partner::PairingRecord;
 use crate::settings::CopySettings;
-use crate::troubles::{News, Report};
 
 const MINUTE: u64 = 60;
 const DAY: u64 = 24 * 60 * MINUTE;

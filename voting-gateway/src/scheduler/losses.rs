@@ -7,11 +7,11 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tracing::{debug, warn};
 use voting_cluster::shutdown;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::troubles::Trouble;
+use voting_gateway_office::outdated::{self, Loss};
 
-use crate::outdated::{self, Loss};
-use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::troubles::Trouble;
 
 /// The shortest pause between two surveys. A gateway learns of another's writes, and of its findings, within about this time.
 const MIN_PAUSE: Duration = Duration::from_secs(2);

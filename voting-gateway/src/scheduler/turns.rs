@@ -6,9 +6,9 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tracing::warn;
 use voting_cluster::shutdown;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mailings::mail::trustees::may_wait_for_people;
 
-use crate::mail::trustees::may_wait_for_people;
-use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// The shortest and the longest pause between two looks.

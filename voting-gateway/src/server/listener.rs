@@ -21,15 +21,16 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tracing::debug;
 use voting_cluster::shutdown;
+use voting_gateway_base::limits::{IDLE_TIMEOUT, MAX_HEADER_BYTES, SHUTDOWN_TIMEOUT};
+use voting_gateway_base::problem::{self, Problem};
+use voting_gateway_ledger::network;
 
 use super::door::{self, Door, Handshake, Stream};
 use super::proxies::{self, Proxies};
 use super::slots::{Seat, Slot, SlotPool};
 use super::stream::{RequestCounters, TimeoutStream};
-use crate::limits::{IDLE_TIMEOUT, MAX_HEADER_BYTES, SHUTDOWN_TIMEOUT};
-use crate::problem::{self, Problem};
+use crate::router;
 use crate::state::GatewayState;
-use crate::{network, router};
 
 /// Pause after `accept` fails, for example for lack of file descriptors.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);

@@ -19,8 +19,7 @@ use poem::http::{HeaderMap, HeaderName};
 use ppp::{HeaderResult, PartialResult as _, v1, v2};
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
-
-use crate::limits::MAX_PROXY_HEADER_BYTES;
+use voting_gateway_base::limits::MAX_PROXY_HEADER_BYTES;
 
 const X_FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 

@@ -10,8 +10,7 @@ use std::time::Duration;
 
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Sleep, sleep, sleep_until};
-
-use crate::limits::{LINGER_TIMEOUT, WRITE_TIMEOUT};
+use voting_gateway_base::limits::{LINGER_TIMEOUT, WRITE_TIMEOUT};
 
 /// The numbers of requests received and of responses started on one connection.
 #[derive(Debug, Default)]

@@ -11,15 +11,17 @@ use sha2::{Digest as _, Sha256};
 use voting_client::link::{Link, Secret, is_key};
 use voting_core::Canonical as _;
 use voting_core::testing::fuzz::{Seed, Target, fixture};
+use voting_gateway_accounts::auth::{device, providers};
+use voting_gateway_base::secrets::typed_code;
+use voting_gateway_ledger::files;
+use voting_gateway_ledger::ledger::cursor;
 pub use voting_gateway_lists::fuzz::roll_file;
+use voting_gateway_mail::bounce::report::Report;
 use voting_gateway_partner::{invitation, wire};
+use voting_gateway_rolls::roll;
 
-use crate::auth::{device, providers};
-use crate::ledger::cursor;
-use crate::mail::bounce::report::Report;
 use crate::middleware::strict_json;
-use crate::secrets::typed_code;
-use crate::{backup, files, live, roll};
+use crate::{backup, live};
 
 /// The first targets of this crate. Their number is part of a released type, so later ones are in [`MORE_TARGETS`].
 pub const TARGETS: [Target; 8] = [
@@ -179,8 +181,11 @@ fn backups() -> Vec<Seed> {
     let digit = |hash: &str| hash.chars().next().unwrap_or('0');
     let mut records: Vec<(String, String)> = Vec::new();
     for label in ["ada", "bob"] {
-        let hash = crate::secrets::sha256_hex(label);
-        records.push((crate::accounts::tag(digit(&hash)), format!("{}{hash}", crate::accounts::PATH_PREFIX)));
+        let hash = voting_gateway_base::secrets::sha256_hex(label);
+        records.push((
+            voting_gateway_accounts::accounts::tag(digit(&hash)),
+            format!("{}{hash}", voting_gateway_accounts::accounts::PATH_PREFIX),
+        ));
         let id = voting_core::ElectionId([1; 16]);
         records.push((roll::tag(id, digit(&hash)), format!("{}{hash}", roll::PATH_PREFIX)));
     }

@@ -17,17 +17,17 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use unicode_normalization::UnicodeNormalization as _;
+use voting_api::codes::Code;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Store, StoreError, StoreKey};
 use voting_core::text::{TextError, check_line};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{RandomnessError, constant_time_eq, random_bytes, sha256_hex};
+use voting_gateway_base::store::{RecordKind, Stored};
 
 use self::setup::SetupToken;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::{RandomnessError, constant_time_eq, random_bytes, sha256_hex};
-use crate::store::{RecordKind, Stored};
 
 pub use voting_api::Role;
 pub use voting_gateway_base::address::MAX_EMAIL_BYTES;

@@ -9,8 +9,3 @@
 
 pub mod accounts;
 pub mod auth;
-
-use voting_api::codes;
-use voting_gateway_base::{audit, buckets, limits, problem, secrets, store};
-#[cfg(feature = "openid")]
-use voting_gateway_base::{log_text, text};

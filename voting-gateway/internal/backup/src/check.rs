@@ -14,9 +14,9 @@ use voting_core::epoch::Genesis;
 use voting_core::epoch::change::{Epochs, Handover};
 use voting_core::ids::{Height, PartitionId};
 use voting_core::seams::LedgerHead;
+use voting_gateway_base::audit;
 
 use super::item::{ChainEnd, Extent};
-use crate::audit;
 
 /// The progress of a verification. Errors are descriptions, to which the reader adds the line.
 pub(super) struct Check {

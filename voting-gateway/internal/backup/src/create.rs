@@ -5,13 +5,13 @@ use std::path::Path;
 
 use voting_core::ids::ElectionId;
 use voting_core::seams::Store;
+use voting_gateway_rolls::members::storage as members;
+use voting_gateway_rolls::roll;
 
 use super::file::Writer;
 use super::item::Item;
 use super::records::{Records, Scope};
 use super::{BackupError, Holdings, Metadata, RecordKind, Summary, blocking, classify};
-use crate::members::storage as members;
-use crate::roll;
 
 /// Attempts at a backup during which nobody imports the member list.
 const MAX_ATTEMPTS: u32 = 5;

@@ -24,13 +24,13 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Store, StoreError, StoreKey};
 use voting_core::state::{LedgerState, Record, Recorded};
 use voting_core::time::Timestamp;
+use voting_gateway_base::store::Erasure;
+use voting_gateway_elections::elections::custody::server_in;
+use voting_gateway_elections::elections::forget::users_of;
+use voting_gateway_ledger::ledger::Ledgers;
 
 use super::{BackupError, RecordKind, blocking, classify};
 use crate::durable::sync_folder;
-use crate::elections::custody::server_in;
-use crate::elections::forget::users_of;
-use crate::ledger::Ledgers;
-use crate::store::Erasure;
 
 /// How often the lists are compared with the ledger.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);

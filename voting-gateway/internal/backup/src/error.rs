@@ -7,9 +7,9 @@ use thiserror::Error;
 use voting_cluster::embedded::EmbeddedError;
 use voting_core::ids::Digest;
 use voting_core::seams::{LedgerError, StoreError, StoreKey};
+use voting_gateway_base::audit::TrailError;
 
 use crate::SERVER_VERSION;
-use crate::audit::TrailError;
 
 /// The reason why a backup could not be created, read or restored.
 #[derive(Debug, Error)]

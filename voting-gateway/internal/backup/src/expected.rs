@@ -18,12 +18,12 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_base::store::Stored;
+use voting_gateway_elections::elections::custody::server_in;
 use voting_gateway_ledger::keyring::Keyring;
+use voting_gateway_ledger::ledger::Ledgers;
 
 use super::{BackupError, Holdings, RecordKind};
-use crate::elections::custody::server_in;
-use crate::ledger::Ledgers;
-use crate::store::Stored;
 
 /// A restore notes only when it begins. What is still missing this much later was not in its backup.
 const RESTORE_TAKES: Duration = Duration::from_mins(10);

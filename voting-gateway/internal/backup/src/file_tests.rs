@@ -2,10 +2,11 @@ use std::collections::BTreeMap;
 
 use proptest::prelude::*;
 use voting_core::ids::ElectionId;
+use voting_gateway_accounts::accounts;
+use voting_gateway_base::secrets::sha256_hex;
+use voting_gateway_rolls::roll;
 
 use super::*;
-use crate::secrets::sha256_hex;
-use crate::{accounts, roll};
 
 fn metadata() -> Metadata {
     Metadata {

@@ -31,13 +31,6 @@ mod summary;
 mod target;
 mod watched;
 
-use voting_api::codes;
-use voting_gateway_accounts::accounts;
-use voting_gateway_base::{audit, problem, secrets, store};
-use voting_gateway_ledger::{backend, ledger};
-use voting_gateway_office::{elections, erasure, mail, members, roll};
-
-pub use backend::AUDIT_NAME;
 pub use create::{create, create_if};
 pub use error::{BackupError, blocking};
 #[cfg(feature = "testing")]
@@ -53,6 +46,7 @@ pub use start_error::StartError;
 pub(crate) use store::RecordKind;
 pub use summary::{Metadata, ServerSummary, Summary};
 pub use target::{Location, NetworkStore, OpenError};
+pub use voting_gateway_ledger::backend::AUDIT_NAME;
 
 /// The version of the format for a whole server.
 pub const SERVER_VERSION: u64 = 3;

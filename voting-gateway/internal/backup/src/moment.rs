@@ -16,15 +16,15 @@ use voting_core::epoch::Genesis;
 use voting_core::ids::{ElectionId, Height, PartitionId};
 use voting_core::seams::{Ledger, LedgerError, Store};
 use voting_core::time::Timestamp;
+use voting_gateway_base::audit::{Page, Trail};
+use voting_gateway_ledger::backend::Backend;
+use voting_gateway_rolls::roll;
 
 use super::file::Writer;
 use super::item::{ChainEnd, Extent, Item};
 use super::records::{Records, Scope};
 use super::watched::{Changed, WatchedStore, Watcher};
 use super::{AUDIT_FILE, AUDIT_NAME, BackupError, Holdings, Metadata, ServerSummary, blocking};
-use crate::audit::{Page, Trail};
-use crate::backend::Backend;
-use crate::roll;
 
 /// Blocks in memory at a time. A block has at most 4 MB.
 const PAGE_BLOCKS: usize = 16;
@@ -196,7 +196,10 @@ impl Moment {
     pub(super) async fn has_audit_log_of(&self, earlier: &Extent) -> Result<bool, BackupError> {
         let Some(before_last) = earlier.audit_lines.checked_sub(1) else { return Ok(true) };
         let Page { lines, .. } = audit_page(&self.audit, before_last, 1).await?;
-        Ok(lines.first().zip(earlier.audit_head.parse().ok()).is_some_and(|(line, head)| crate::audit::is_last_line(line, &head)))
+        Ok(lines
+            .first()
+            .zip(earlier.audit_head.parse().ok())
+            .is_some_and(|(line, head)| voting_gateway_base::audit::is_last_line(line, &head)))
     }
 }
 

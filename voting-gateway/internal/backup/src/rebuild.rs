@@ -26,6 +26,7 @@ use voting_core::ids::PartitionId;
 use voting_core::seams::{Clock as _, LedgerError, Store};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_core::time::Timestamp;
+use voting_gateway_base::audit::{Record, Trail, head_of};
 
 use super::erased::Erased;
 use super::file::Reader;
@@ -35,7 +36,6 @@ use super::note::{Note, erase_again};
 use super::records::Scope;
 use super::restore::{check_network, restore_verified};
 use super::{AUDIT_FILE, AUDIT_NAME, BackupError, Options, RestoreSummary, ServerSummary, blocking, verify_server};
-use crate::audit::{Record, Trail, head_of};
 use crate::durable::sync_folder;
 
 /// The folder in which the files are put together.

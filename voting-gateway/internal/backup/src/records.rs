@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError, StoreKey, Versioned};
-
-use crate::store::{Backup, Pager, RecordKind, backed_up};
+use voting_gateway_base::store::{Backup, Pager, RecordKind, backed_up};
 
 /// What a backup covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

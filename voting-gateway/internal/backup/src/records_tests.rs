@@ -7,16 +7,16 @@ use voting_core::codec::Canonical as _;
 use voting_core::ids::{Digest, PartitionId};
 use voting_core::seams::{Condition, KeyClass, ManualClock};
 use voting_core::testing::TestChain;
+use voting_gateway_base::audit::Chain;
+use voting_gateway_base::store::BUCKETS;
+use voting_gateway_mail::template::{Kind, Language};
+use voting_gateway_mailings::mail::queue::{Mailing, MailingState};
 
 use super::*;
-use crate::audit::Chain;
 use crate::erased::Erased;
 use crate::file::Writer;
 use crate::item::{Extent, Item};
-use crate::mail::queue::{Mailing, MailingState};
-use crate::mail::template::{Kind, Language};
 use crate::restore::restore_verified;
-use crate::store::BUCKETS;
 use crate::{AUDIT_NAME, BackupError, ChainEnd, Metadata, Options, create, restore, verify};
 
 const ELECTIONS: [ElectionId; 3] = [ElectionId([0x01; 16]), ElectionId([0x9a; 16]), ElectionId([0xf0; 16])];

@@ -12,9 +12,9 @@ use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::store::{Stored, to_json};
 
 use super::expected::Expected;
-use crate::store::{Stored, to_json};
 
 /// It stays useful while the gateways are down.
 const LIFETIME: Duration = Duration::from_hours(7 * 24);

@@ -17,19 +17,20 @@ use voting_cluster::clock::SystemClock;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Clock as _, Condition, Op, Store, StoreError, StoreKey, Versioned};
 use voting_core::time::Timestamp;
+use voting_gateway_accounts::accounts::restore_identities;
+use voting_gateway_base::store::revisions::Subject;
+use voting_gateway_base::store::{BUCKETS, was_written};
+use voting_gateway_mailings::mail::backup as mail;
+use voting_gateway_office::erasure;
 use voting_gateway_partner::guard::storage as guard;
+use voting_gateway_rolls::members::storage as members;
+use voting_gateway_rolls::roll;
 
 use self::revisions::{Outcome, Subjects};
 use super::erased::Erased;
 use super::file::Reader;
 use super::records::Scope;
 use super::{BackupError, Metadata, RecordKind, Summary, blocking, classify, verify};
-use crate::accounts::restore_identities;
-use crate::mail::backup as mail;
-use crate::members::storage as members;
-use crate::store::revisions::Subject;
-use crate::store::{BUCKETS, was_written};
-use crate::{erasure, roll};
 
 /// Values in one write: few enough that a server is busy with it for a few milliseconds only.
 const VALUES_PER_WRITE: usize = 200;

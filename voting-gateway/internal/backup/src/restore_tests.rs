@@ -11,11 +11,11 @@ use voting_core::election::Phase;
 use voting_core::ids::Height;
 use voting_core::seams::{KeyClass, ManualClock};
 use voting_core::time::Timestamp;
+use voting_gateway_accounts::accounts::{Accounts, PasswordRule, Role};
+use voting_gateway_base::store::revisions::{Revisions, Topic};
+use voting_gateway_rolls::roll::Voter;
 
 use super::*;
-use crate::accounts::{Accounts, PasswordRule, Role};
-use crate::roll::Voter;
-use crate::store::revisions::{Revisions, Topic};
 use crate::{Metadata, create};
 
 const GENESIS: Digest = Digest([7; 32]);
@@ -120,7 +120,7 @@ async fn backup_of(store: &dyn Store) -> File {
 async fn all(store: &dyn Store) -> BTreeMap<StoreKey, Vec<u8>> {
     let mut tags = vec!["rolls".to_owned()];
     for digit in BUCKETS.chars() {
-        tags.push(crate::accounts::tag(digit));
+        tags.push(voting_gateway_accounts::accounts::tag(digit));
         tags.extend([FIRST, SECOND].map(|election| roll::tag(election, digit)));
         tags.push(format!("access:{digit}"));
     }

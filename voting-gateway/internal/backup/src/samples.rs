@@ -6,11 +6,11 @@ use voting_core::codec::Canonical as _;
 use voting_core::ids::PartitionId;
 use voting_core::seams::LedgerHead;
 use voting_core::testing::TestChain;
+use voting_gateway_base::audit::{Chain, Record};
 
 use super::file::Writer;
 use super::item::{ChainEnd, Extent, Item};
 use super::{AUDIT_NAME, Metadata, copy};
-use crate::audit::{Chain, Record};
 
 /// Blocks of the sample backup. More would only slow the fuzzer down.
 const BLOCKS: usize = 2;

@@ -7,9 +7,9 @@ use thiserror::Error;
 use voting_cluster::deploy::{ConfigError, DeployError};
 use voting_cluster::embedded::EmbeddedError;
 use voting_gateway_accounts::auth::policy::SignInError;
+use voting_gateway_base::audit::TrailError;
 
 use crate::BackupError;
-use crate::audit::TrailError;
 use crate::copy::CopyError;
 
 /// Why a server did not start. Whatever had started is stopped again.

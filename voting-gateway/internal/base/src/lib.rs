@@ -13,6 +13,7 @@ pub mod kept_responses;
 pub mod limits;
 pub mod log_text;
 pub mod outbound;
+pub mod panics;
 pub mod problem;
 pub mod replication;
 pub mod secrets;
@@ -20,5 +21,3 @@ pub mod store;
 pub mod table;
 pub mod text;
 pub mod troubles;
-
-use voting_api::codes;

@@ -8,6 +8,7 @@ mod response;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use voting_api::codes::Code;
 pub use voting_api::{LineError, ProblemBody};
 use voting_core::entry::EntryError;
 use voting_core::ids::{Digest, ElectionId};
@@ -20,7 +21,6 @@ pub use self::phases::standing;
 #[cfg(feature = "openapi")]
 pub use self::response::{error_response, is_schema_mismatch, unknown_field};
 use crate::audit;
-use crate::codes::Code;
 
 tokio::task_local! {
     /// The id of the current request.

@@ -6,8 +6,7 @@ use thiserror::Error;
 use voting_client::error::StorageError;
 use voting_cluster::deploy::KeyFileError;
 use voting_core::election::Phase;
-
-use crate::problem::LineError;
+use voting_gateway_base::problem::LineError;
 
 /// Why a list of voters cannot be used.
 #[derive(Debug, Error)]

@@ -15,10 +15,10 @@ use voting_client::error::StorageError;
 use voting_client::files;
 use voting_cluster::deploy::{generate_key, read_key, write_key};
 use voting_core::crypto::{PublicKey, SigningKey};
+use voting_gateway_mailings::mail::Recipient;
 
 use super::error::{CredentialError, ListError};
 use super::list::list_of;
-use crate::mail::Recipient;
 
 /// The file with the public keys.
 pub const PUBLIC_FILE: &str = "public.json";

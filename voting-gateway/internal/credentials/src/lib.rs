@@ -17,10 +17,6 @@ mod mailing;
 mod roll;
 mod sent;
 
-use voting_api::codes;
-use voting_gateway_base::{problem, table};
-use voting_gateway_office::{mail, organisation};
-
 pub use error::{CredentialError, ListError};
 pub use folder::{CredentialFolder, PUBLIC_FILE, PublicList, VOTERS_FILE};
 pub use links::{links_csv, roll_csv};

@@ -1,8 +1,7 @@
 //! Voting links and rolls as tables, for a mail merge, another mail program or a spreadsheet.
 
 use voting_client::office::{Invitation, RollEntry};
-
-use crate::table::table;
+use voting_gateway_base::table::table;
 
 /// Formats voting links as CSV. No cell runs as a formula, and a byte order mark tells spreadsheets that the text is UTF-8.
 #[must_use]

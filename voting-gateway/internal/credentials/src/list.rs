@@ -1,11 +1,11 @@
 //! Reading and writing the lists of those who get a key.
 
 use voting_api::{Ignored, ListFinding};
+use voting_gateway_base::table::table;
+use voting_gateway_mailings::mail::Recipient;
 
 use super::error::ListError;
-use crate::mail::Recipient;
-use crate::table::table;
-use voting_gateway_office::roll;
+use voting_gateway_rolls::roll;
 
 /// Returns voters who have nothing but a label: `0001`, `0002` and so on.
 #[must_use]

@@ -15,6 +15,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 use tokio::time::{Instant, sleep_until};
+use voting_api::codes::Code;
 use voting_api::proofs::proof;
 use voting_api::{ElectionVisibility, MailTrouble, NO_END};
 use voting_client::files::{self, FileLock};
@@ -24,21 +25,20 @@ use voting_client::{Client, ShownElection};
 use voting_core::ElectionId;
 use voting_core::crypto::SigningKey;
 use voting_core::election::{Phase, Timing};
+use voting_gateway_base::table::table;
+use voting_gateway_mail::cause::Cause;
+use voting_gateway_mail::doubts::{Doubts, Others, Refusal, Verdict};
+use voting_gateway_mailings::mail::quota::DAY;
+use voting_gateway_mailings::mail::{
+    CalendarEntry, CustomTemplate, Enclosures, InlineLogo, Invitation, Letter, Occasion, Outstanding, Post, PostError, Recipient,
+    Retry, WordedNotice,
+};
+use voting_gateway_rolls::organisation::Logo;
 
 use super::error::CredentialError;
 use super::folder::CredentialFolder;
 use super::roll::{self, RollCheck};
 use super::sent::{LogEntry, SentLog};
-use crate::codes::Code;
-use crate::mail::cause::Cause;
-use crate::mail::doubts::{Doubts, Others, Refusal, Verdict};
-use crate::mail::quota::DAY;
-use crate::mail::{
-    CalendarEntry, CustomTemplate, Enclosures, InlineLogo, Invitation, Letter, Occasion, Outstanding, Post, PostError, Recipient,
-    Retry, WordedNotice,
-};
-use crate::organisation::Logo;
-use crate::table::table;
 
 /// Number of attempts for an e-mail that the mail server defers.
 const MAX_ATTEMPTS: u32 = 8;

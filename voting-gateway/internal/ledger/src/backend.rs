@@ -9,9 +9,8 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
 use voting_core::seams::{BallotQueue, Clock, Ledger, Store};
+use voting_gateway_base::audit::Trail;
 use voting_gateway_base::replication::needs_replica;
-
-use crate::audit::Trail;
 
 /// The name of the gateway of a server in one process, which its audit log bears.
 pub const AUDIT_NAME: &str = "gateway";

@@ -7,6 +7,7 @@ use std::time::Duration;
 use data_encoding::BASE64;
 use parking_lot::Mutex;
 use voting_api::PartnerConfirmation;
+use voting_api::codes::Code;
 use voting_cluster::Chain;
 use voting_cluster::boards::Board;
 use voting_core::board::{CheckpointError, EntryBundle, Origin, SignedCheckpoint, TileId, VerifierKey};
@@ -14,11 +15,10 @@ use voting_core::epoch::Epoch;
 use voting_core::ids::{BallotHash, ElectionId, Height};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::state::{ElectionState, Position};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::was_written;
 
-use crate::codes::Code;
 use crate::ledger::Ledgers;
-use crate::problem::Problem;
-use crate::store::was_written;
 
 /// How long to wait for a quorum to sign a checkpoint.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(2);

@@ -13,6 +13,3 @@ pub mod files;
 pub mod keyring;
 pub mod ledger;
 pub mod network;
-
-use voting_api::codes;
-use voting_gateway_base::{audit, problem, secrets, store};

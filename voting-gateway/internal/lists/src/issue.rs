@@ -4,11 +4,11 @@ use std::fmt;
 use std::sync::Arc;
 
 use voting_api::ListProblem;
+use voting_api::codes::Code;
 use voting_core::election::MAX_WEIGHT;
+use voting_gateway_base::problem::{LineError, Problem};
 
 use super::MAX_LABEL_BYTES;
-use crate::codes::Code;
-use crate::problem::{LineError, Problem};
 
 /// Maximum number of characters quoted from a cell.
 const MAX_QUOTED_CHARS: usize = 60;

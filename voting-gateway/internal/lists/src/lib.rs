@@ -13,9 +13,6 @@ pub mod list;
 pub mod search;
 mod voters;
 
-use voting_api::codes;
-use voting_gateway_base::problem;
-
 pub use voters::{List, ListedVoter, MAX_POSTAL_BYTES};
 
 /// Longest label or name, in bytes.

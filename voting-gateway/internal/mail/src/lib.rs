@@ -25,9 +25,6 @@ pub mod rule_words;
 mod smtp;
 pub mod template;
 
-#[cfg(feature = "smtp")]
-use voting_gateway_base::{limits, secrets};
-
 pub use calendar::CalendarEntry;
 pub use logo::{InlineLogo, Logo};
 pub use postman::{Enclosures, Letter, PostError, Postman, Retry};

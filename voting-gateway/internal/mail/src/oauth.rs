@@ -17,10 +17,10 @@ use tokio::time::Instant;
 use tracing::warn;
 use url::{Url, form_urlencoded};
 use voting_client::transport::root_cause;
+use voting_gateway_base::limits::{MAX_PROVIDER_RESPONSE_BYTES, PROVIDER_TIMEOUT};
 use zeroize::Zeroizing;
 
 use super::one_line;
-use crate::limits::{MAX_PROVIDER_RESPONSE_BYTES, PROVIDER_TIMEOUT};
 
 /// An access token is replaced this long before it expires.
 const MARGIN: Duration = Duration::from_secs(60);

@@ -4,18 +4,17 @@ use std::collections::BTreeSet;
 
 use tracing::warn;
 use voting_api::OutdatedData;
+use voting_api::codes::Code;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
-
-use crate::codes::Code;
-use crate::ledger::Ledgers;
-use crate::ledger::visibility::is_visible;
-use crate::nominations;
-use crate::problem::Problem;
-use crate::roll::Rolls;
-use crate::store::revisions::{Revisions, Subject, Topic};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::revisions::{Revisions, Subject, Topic};
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_ledger::ledger::visibility::is_visible;
+use voting_gateway_nominations::nominations;
+use voting_gateway_rolls::roll::Rolls;
 
 /// The most losses that one sentence names.
 const MAX_NAMED: usize = 5;

@@ -7,9 +7,8 @@ use std::fmt;
 use data_encoding::HEXLOWER;
 use url::Url;
 use voting_core::ids::Digest;
-
-use crate::problem::Problem;
-use crate::secrets::random_bytes;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::random_bytes;
 
 /// The page that tells whoever opens a link what to do with it.
 const PAGE: &str = "/app/partner";

@@ -21,10 +21,5 @@ mod text;
 pub mod wire;
 mod words;
 
-use voting_api::codes;
-use voting_gateway_base::{problem, secrets, store, troubles};
-use voting_gateway_ledger::ledger;
-use voting_gateway_office::{elections, mail, organisation, panics, partner, roll};
-
 pub use guard::Guard;
 pub use home::Home;

@@ -2,9 +2,8 @@
 
 use voting_api::{GuardAlarm, PartnerName};
 use voting_core::text::{check_line, tidied};
-
-use crate::organisation::Organisation;
-use crate::problem::Problem;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::organisation::Organisation;
 
 /// The most sums, reasons and groups that an alarm lists, of each.
 const MAX_CAUSES: usize = 5;

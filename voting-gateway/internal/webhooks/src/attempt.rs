@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use tokio::sync::SemaphorePermit;
 use tracing::warn;
+use voting_api::codes::Code;
 use voting_api::{WebhookDelivery, WebhookPayload};
 use voting_client::webhook::TEST_TYPE;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::random_bytes;
 
-use crate::codes::Code;
 use crate::endpoint::{Delivery, Endpoint, Outcome};
-use crate::problem::Problem;
-use crate::secrets::random_bytes;
 use crate::service::Webhooks;
 use crate::{events, post};
 

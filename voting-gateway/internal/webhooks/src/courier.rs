@@ -11,14 +11,14 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 use tracing::warn;
+use voting_api::codes::Code;
 use voting_cluster::{Chain, shutdown};
 use voting_core::ids::{Height, PartitionId};
-use voting_gateway_office::panics::caught;
+use voting_gateway_base::panics::caught;
+use voting_gateway_base::problem::Problem;
 
-use crate::codes::Code;
 use crate::endpoint::Endpoint;
 use crate::events;
-use crate::problem::Problem;
 use crate::service::Webhooks;
 
 /// How often to look for new events and due attempts.

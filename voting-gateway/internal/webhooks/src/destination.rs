@@ -6,10 +6,9 @@ use serde::{Deserialize, Serialize};
 use voting_client::webhook::Secret;
 use voting_core::seams::StoreError;
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::{decrypt, encrypt};
+use voting_gateway_base::store::{from_json, to_json};
 use zeroize::Zeroizing;
-
-use crate::secrets::{decrypt, encrypt};
-use crate::store::{from_json, to_json};
 
 /// How long a replaced secret goes on signing, so that the receiver can change over without losing an event.
 const OVERLAP: Duration = Duration::from_hours(24);

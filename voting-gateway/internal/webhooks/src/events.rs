@@ -13,7 +13,7 @@ use voting_core::entry::Entry;
 use voting_core::ids::{Digest, ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState, Position};
 use voting_core::time::Timestamp;
-use voting_gateway_office::elections::disclosure::Disclosure;
+use voting_gateway_elections::elections::disclosure::Disclosure;
 
 /// A place in a chain's history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -24,8 +24,4 @@ mod service;
 mod storage;
 mod view;
 
-use voting_api::codes;
-use voting_gateway_base::{problem, secrets, store, troubles};
-use voting_gateway_ledger::ledger;
-
 pub use service::Webhooks;

@@ -14,11 +14,11 @@ use voting_api::WebhookAttempt;
 use voting_client::transport::{parse_url, root_cause, with_tls};
 use voting_core::time::Timestamp;
 use voting_gateway_base::outbound::Rule;
+use voting_gateway_base::store::to_json;
 
 use crate::address;
 use crate::destination::Destination;
 use crate::endpoint::{Delivery, Outcome};
-use crate::store::to_json;
 
 /// The least that the specification recommends. With the lookup, a test still ends within the time of its request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);

@@ -5,19 +5,19 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use data_encoding::HEXLOWER;
 use tokio::sync::{Notify, Semaphore};
+use voting_api::codes::Code;
 use voting_api::{AddedWebhook, NewWebhook, WebhookDeliveries, WebhookList};
 use voting_client::webhook::Secret;
 use voting_core::ids::Digest;
 use voting_core::seams::{Clock, Store};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::troubles::Troubles;
+use voting_gateway_ledger::ledger::Ledgers;
 
-use crate::codes::Code;
 use crate::destination::Destination;
 use crate::endpoint::{Endpoint, Marks};
 use crate::events::Mark;
-use crate::ledger::Ledgers;
-use crate::problem::Problem;
 use crate::storage::{ID_DIGITS, Storage};
-use crate::troubles::Troubles;
 use crate::{address, post};
 
 /// Every event is sent to each of them.

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
+use voting_api::codes::Code;
 use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{Pager, RecordKind, Stored, from_json, to_json, was_written};
 
-use crate::codes::Code;
 use crate::endpoint::{Delivery, Endpoint, MAX_DELIVERIES};
-use crate::problem::Problem;
-use crate::store::{Pager, RecordKind, Stored, from_json, to_json, was_written};
 
 /// The hexadecimal digits of an endpoint's id.
 pub(crate) const ID_DIGITS: usize = 16;

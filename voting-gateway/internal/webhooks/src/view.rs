@@ -2,11 +2,11 @@
 
 use voting_api::{Webhook, WebhookDelivery, WebhookDeliveryState, WebhookState};
 use voting_core::ids::ElectionId;
+use voting_gateway_base::troubles::Trouble;
 
 use crate::address;
 use crate::endpoint::{Delivery, Endpoint};
 use crate::service::Webhooks;
-use crate::troubles::Trouble;
 
 impl Webhooks {
     /// Brings this gateway's troubles up to date, although another may be the one that delivers.

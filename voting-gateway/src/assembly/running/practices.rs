@@ -11,16 +11,16 @@ use tracing::{info, warn};
 use voting_api::PracticeModel;
 use voting_cluster::{Embedded, EmbeddedConfig, shutdown};
 use voting_core::codec::Canonical as _;
-use voting_gateway_office::panics::caught;
+use voting_gateway_base::limits::Limits;
+use voting_gateway_base::panics::caught;
+use voting_gateway_base::problem::Problem;
 use voting_gateway_office::practice_copy::{Copied, Services};
 
 use super::Server;
 use crate::accounts::{AccountError, Role};
 use crate::assembly::authorities::Authorities;
 use crate::config::Config;
-use crate::limits::Limits;
 use crate::practice::{Crowd, MOUNT, ORGANISERS, Order, Orders, Practice};
-use crate::problem::Problem;
 use crate::sign_in::SignIn;
 use crate::state::{Backend, GatewayState};
 

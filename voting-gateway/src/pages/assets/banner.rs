@@ -1,6 +1,7 @@
 //! The banner of a practice. It is part of that gateway's index page, so every page has it, and real voters load none of it.
 
-use crate::mail::template::Language;
+use voting_gateway_mail::template::Language;
+
 use crate::pages::reference::escape;
 
 const END_OF_HEAD: &str = "</head>";

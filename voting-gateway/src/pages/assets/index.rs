@@ -7,9 +7,9 @@ use poem::Response;
 use poem::http::header::CONTENT_SECURITY_POLICY;
 use poem::http::{HeaderMap, HeaderValue};
 use voting_api::OrganisationAppearance;
+use voting_gateway_rolls::organisation::Organisation;
 
 use super::asset::Asset;
-use crate::organisation::Organisation;
 use crate::pages::reference::escape;
 
 pub(super) const PATH: &str = "index.html";

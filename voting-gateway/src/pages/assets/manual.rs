@@ -12,12 +12,12 @@ use poem::http::{HeaderMap, Uri};
 use poem::web::Redirect;
 use poem::{IntoResponse as _, Response, handler};
 use tracing::error;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 use super::asset::Asset;
 use super::folders::Folder;
 use super::markdown::{self, Page};
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// The pages and pictures by path, rendered on the first request.
 static FILES: LazyLock<BTreeMap<String, Asset>> =

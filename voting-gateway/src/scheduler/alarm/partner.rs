@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use tracing::warn;
+use voting_api::codes::Code;
 use voting_core::seams::{Condition, StoreError, StoreKey};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{RecordKind, from_json, to_json};
+use voting_gateway_base::troubles::Trouble;
+use voting_gateway_elections::partner::{PairingRecord, Patience};
 
 use super::ROUND_INTERVAL;
-use crate::codes::Code;
-use crate::partner::{PairingRecord, Patience};
-use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::store::{RecordKind, from_json, to_json};
-use crate::troubles::Trouble;
 
 /// After the mail that a partner is back, the next one waits for this long. So one that comes and goes causes no flood.
 const QUIET: Duration = Duration::from_secs(3_600);
@@ -83,7 +83,7 @@ async fn read_told(state: &GatewayState) -> Result<BTreeSet<String>, StoreError>
     found.map_or_else(|| Ok(BTreeSet::new()), |found| from_json(&found.value))
 }
 
-/// Like the [diary](crate::troubles::Diary), it is no part of a backup.
+/// Like the [diary](voting_gateway_base::troubles::Diary), it is no part of a backup.
 fn told_key() -> Result<StoreKey, StoreError> {
     RecordKind::TroubleNote.key(&[&"partners-told"])
 }

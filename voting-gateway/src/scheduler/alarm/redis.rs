@@ -6,9 +6,9 @@ use tokio::sync::watch;
 use tracing::warn;
 use voting_cluster::redis::RedisFault;
 use voting_cluster::shutdown;
+use voting_gateway_base::troubles::{Report, Trouble};
 
 use crate::state::GatewayState;
-use crate::troubles::{Report, Trouble};
 
 /// Each look asks every server, from every gateway.
 const POLL_INTERVAL: Duration = Duration::from_secs(10);

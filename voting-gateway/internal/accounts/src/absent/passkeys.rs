@@ -3,11 +3,11 @@
 //! A passkey that another gateway has stored stays, and its account still needs a second factor.
 
 use serde_json::Value;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 use crate::accounts::{Account, Passkey};
 use crate::auth::Auth;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 pub struct Challenge {
     pub ticket: String,

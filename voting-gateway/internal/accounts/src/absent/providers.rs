@@ -1,12 +1,13 @@
 //! Stands in for OpenID Connect in a build without the feature `openid`. No provider can be configured.
 
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
+
 use crate::accounts::Account;
 use crate::auth::Auth;
 use crate::auth::device::Device;
 use crate::auth::grant::{Grant, ProviderSession};
 use crate::auth::sign_in::Admission;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 pub mod provider {
     use voting_gateway_settings::ProviderSettings;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use voting_core::seams::{KeyClass, StoreError};
+use voting_gateway_base::store::{BUCKETS, RecordKind, Stored, from_json};
 
 use super::service::People;
 use super::{Account, AccountError, PATH_PREFIX, Role, UpdateOutcome, account_id, check_name, key_of, normalize_email, tag};
-use crate::store::{BUCKETS, RecordKind, Stored, from_json};
 
 /// Digits of an account's id.
 const ID_DIGITS: usize = 16;

@@ -6,10 +6,10 @@
 //! retries.
 
 use voting_core::seams::{Condition, Store, StoreError};
+use voting_gateway_base::store::{RecordKind, from_json, to_json};
 
 use super::service::People;
 use super::{Account, Role, key_of};
-use crate::store::{RecordKind, from_json, to_json};
 
 /// Attempts during concurrent writes.
 const MAX_ATTEMPTS: usize = 8;

@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::sha256_hex;
 #[cfg(feature = "passkeys")]
 pub(crate) use webauthn_rs::prelude::Passkey;
-
-use crate::secrets::sha256_hex;
 
 /// An account's second factors.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::{random_bytes, sha256_hex};
+use voting_gateway_base::store::{RecordKind, Stored, from_json, to_json};
 
 use super::service::People;
 use super::{Account, AccountError, Role, whole_hour};
-use crate::secrets::{random_bytes, sha256_hex};
-use crate::store::{RecordKind, Stored, from_json, to_json};
 
 /// Ends the address of an account that has no real one. RFC 2606 reserves `.invalid`.
 const PLACEHOLDER_SUFFIX: &str = "@provider.invalid";

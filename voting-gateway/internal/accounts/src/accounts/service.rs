@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
+use voting_api::codes::Code;
 use voting_core::seams::{Store, StoreError};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::random_bytes;
 
 use super::{Account, AccountError, Accounts, HashPermit, PasswordRule, Role, check_password, normalize};
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::random_bytes;
 
 /// The people who have an account. It knows nothing of sessions, elections or mail.
 pub struct People {

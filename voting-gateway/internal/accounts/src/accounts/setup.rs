@@ -13,10 +13,10 @@ use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use serde::{Deserialize, Serialize};
 use voting_core::seams::StoreError;
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::{constant_time_eq, random_bytes, sha256_hex};
 
 use super::service::People;
 use super::{Account, AccountError, PasswordRule, check_password};
-use crate::secrets::{constant_time_eq, random_bytes, sha256_hex};
 
 /// Lifetime of a link.
 const LINK_TTL: Duration = Duration::from_secs(24 * 3600);

@@ -12,14 +12,14 @@ use data_encoding::BASE64URL_NOPAD;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 use tracing::warn;
+use voting_api::codes::Code;
 use voting_cluster::private;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{constant_time_eq, random_bytes, sha256_hex};
 
 use super::service::People;
 use super::{AccountError, Role};
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::{constant_time_eq, random_bytes, sha256_hex};
 
 const FILE: &str = "welcome.json";
 const PAGE: &str = "/app/welcome";

@@ -10,8 +10,12 @@
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
+use voting_api::codes::Code;
 use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{constant_time_eq, random_code, sha256_hex, typed_code};
+use voting_gateway_base::store::{RecordKind, from_json, to_json};
 
 use super::caller::Owner;
 use super::device::Device;
@@ -19,10 +23,6 @@ use super::grant::{Grant, SignInMethod};
 use super::service::Auth;
 use super::sessions::{self, Holder, Tokens};
 use crate::accounts::Account;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::{constant_time_eq, random_code, sha256_hex, typed_code};
-use crate::store::{RecordKind, from_json, to_json};
 
 /// Lifetime of a request.
 pub const REQUEST_TTL: Duration = Duration::from_secs(600);

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::revisions::Subject;
 
 use super::caller::{Caller, Credential};
 use super::policy::PROTECTED_ROLES;
 use super::service::Auth;
 use super::sessions::{self, Holder};
 use crate::accounts::{Account, Role};
-use crate::problem::Problem;
-use crate::store::revisions::Subject;
 
 impl Auth {
     /// Authenticates a program token or the access token of a session.

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use voting_api::codes::Code;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::sessions::ActiveSession;
 use crate::accounts::{Account, Role};
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// An authenticated caller.
 pub struct Caller {

@@ -1,10 +1,9 @@
 //! Describes and recognises the device that a request comes from.
 
 use serde::{Deserialize, Serialize};
+use voting_gateway_base::secrets::sha256_hex;
 use woothee::parser::Parser;
 use woothee::woothee::VALUE_UNKNOWN;
-
-use crate::secrets::sha256_hex;
 
 /// Shorter secrets are ignored, because a stranger might guess them.
 const MIN_SECRET_CHARS: usize = 16;

@@ -1,5 +1,8 @@
 //! Adds and removes second factors, with the consequences for recovery codes, sessions and mail.
 
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
+
 use super::caller::Owner;
 use super::device::Device;
 use super::one_time_codes::renew_recovery_codes;
@@ -7,8 +10,6 @@ use super::service::Auth;
 use super::sessions;
 use crate::accounts::{Account, Factors};
 use crate::auth::mail::SecurityEvent;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 impl Auth {
     /// Applies `change` to the owner's factors. The first factor ends all other access, and returns recovery codes.

@@ -7,8 +7,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::time::Instant;
-
-use crate::limits::MAX_RATE_LIMIT_KEYS;
+use voting_gateway_base::limits::MAX_RATE_LIMIT_KEYS;
 
 /// A full allowance of failures expires over this period, one failure at a time.
 const WINDOW: Duration = Duration::from_secs(60);

@@ -3,8 +3,7 @@
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use voting_core::seams::StoreError;
-
-use crate::problem::Problem;
+use voting_gateway_base::problem::Problem;
 
 /// Queues mail to the holders of accounts.
 #[async_trait]

@@ -5,17 +5,17 @@ use std::time::Duration;
 use data_encoding::BASE32_NOPAD;
 use serde::{Deserialize, Serialize};
 use totp_rs::{Builder, Totp};
+use voting_api::codes::Code;
 use voting_core::time::Timestamp;
+use voting_gateway_base::limits::{FIRST_CODE_DELAY, FREE_CODE_ATTEMPTS, MAX_CODE_DELAY};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{random_bytes, random_code, sha256_hex, typed_code};
 
 use super::device::Device;
 use super::service::Auth;
 use super::tickets::Ticket;
 use crate::accounts::{Account, Authenticator};
 use crate::auth::mail::SecurityEvent;
-use crate::codes::Code;
-use crate::limits::{FIRST_CODE_DELAY, FREE_CODE_ATTEMPTS, MAX_CODE_DELAY};
-use crate::problem::Problem;
-use crate::secrets::{random_bytes, random_code, sha256_hex, typed_code};
 
 /// The number of recovery codes in a set.
 const RECOVERY_CODES: usize = 10;

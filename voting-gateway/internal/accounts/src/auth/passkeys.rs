@@ -7,7 +7,9 @@ use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use url::Url;
+use voting_api::codes::Code;
 use voting_core::ids::Digest;
+use voting_gateway_base::problem::Problem;
 use webauthn_rs::prelude::{
     DiscoverableAuthentication, Passkey, PasskeyRegistration, PublicKeyCredential, RegisterPublicKeyCredential, Uuid, Webauthn,
     WebauthnBuilder,
@@ -16,8 +18,6 @@ use webauthn_rs::prelude::{
 use super::service::Auth;
 use super::tickets::Ticket;
 use crate::accounts::{Account, whole_hour};
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// A challenge for the browser, and the ticket that remembers it.
 pub struct Challenge {

@@ -2,6 +2,11 @@
 
 use std::sync::Arc;
 
+use voting_api::codes::Code;
+use voting_gateway_base::audit;
+use voting_gateway_base::limits::RESET_RETRY_AFTER;
+use voting_gateway_base::problem::Problem;
+
 use super::caller::Owner;
 use super::device::Device;
 use super::grant::{Grant, SignInMethod};
@@ -9,11 +14,7 @@ use super::service::Auth;
 use super::sessions::{self, Tokens};
 use super::sign_in::Admission;
 use crate::accounts::{Account, AccountError, normalize_email};
-use crate::audit;
 use crate::auth::mail::{PersonMail, SecurityEvent};
-use crate::codes::Code;
-use crate::limits::RESET_RETRY_AFTER;
-use crate::problem::Problem;
 
 impl Auth {
     /// Sets a password with the token of a link, ends all other access, and signs in unless a second factor is needed.

@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use thiserror::Error;
+use voting_api::codes::Code;
 use voting_core::time::Timestamp;
 use voting_gateway_settings::SignInSettings;
 
 use super::grant::Grant;
 use super::providers::provider::Provider;
 use crate::accounts::{Account, Identity, Role};
-use crate::codes::Code;
 
 /// How long a provider's statement about a person holds. Otherwise a passkey would keep the roles of someone who has left.
 const IDENTITY_TTL: Duration = Duration::from_hours(24);

@@ -1,19 +1,19 @@
-//! Rate limiters for logins, approvals, alerts and password resets. The rates are in [`crate::limits`].
+//! Rate limiters for logins, approvals, alerts and password resets. The rates are in [`voting_gateway_base::limits`].
 
 use std::num::NonZeroU32;
 use std::time::Duration;
 
 use governor::Quota;
 use voting_core::ids::ElectionId;
-
-use super::device::Device;
-use super::failures::FailureLimiter;
-use crate::buckets::{Buckets, per_minute};
-use crate::limits::{
+use voting_gateway_base::buckets::{Buckets, per_minute};
+use voting_gateway_base::limits::{
     ALERTS_PER_ACCOUNT, APPROVALS_PER_ADDRESS, Limits, RESENDS_PER_ADDRESS, RESENDS_PER_MAILBOX, RESETS_PER_ACCOUNT,
     RESETS_PER_ADDRESS, WRONG_USER_CODES,
 };
-use crate::problem::Problem;
+use voting_gateway_base::problem::Problem;
+
+use super::device::Device;
+use super::failures::FailureLimiter;
 
 /// The rate limiters of one gateway.
 pub(crate) struct RateLimiters {

@@ -4,15 +4,15 @@ use std::sync::{Arc, OnceLock};
 
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Clock, Store};
+use voting_gateway_base::limits::Limits;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::revisions::Revisions;
 
 use super::device::Device;
 use super::policy::Policy;
 use super::rate_limits::RateLimiters;
 use crate::accounts::People;
 use crate::auth::mail::{AccountMail, SecurityEvent};
-use crate::limits::Limits;
-use crate::problem::Problem;
-use crate::store::revisions::Revisions;
 
 /// Passwords, second factors, sessions and program tokens. It knows nothing of elections.
 pub struct Auth {

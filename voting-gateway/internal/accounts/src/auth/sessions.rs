@@ -14,16 +14,16 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use serde::{Deserialize, Serialize};
+use voting_api::codes::Code;
 use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{random_bytes, sha256_hex};
+use voting_gateway_base::store::{Pager, RecordKind, Stored, declared_key, from_json, to_json};
 
 use super::device::Device;
 use super::grant::Grant;
 use crate::accounts::Account;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::{random_bytes, sha256_hex};
-use crate::store::{Pager, RecordKind, Stored, declared_key, from_json, to_json};
 
 /// Lifetime of an access token.
 pub const ACCESS_TTL: Duration = Duration::from_secs(600);

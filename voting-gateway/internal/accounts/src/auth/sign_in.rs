@@ -7,6 +7,10 @@
 //! ```
 
 use serde::{Deserialize, Serialize};
+use voting_api::codes::Code;
+use voting_gateway_base::audit;
+use voting_gateway_base::limits::MAX_KNOWN_DEVICES;
+use voting_gateway_base::problem::Problem;
 
 use super::device::Device;
 use super::grant::Grant;
@@ -14,11 +18,7 @@ use super::service::Auth;
 use super::sessions::{self, Holder, Tokens};
 use super::tickets::Ticket;
 use crate::accounts::{Account, account_id, normalize_email};
-use crate::audit;
 use crate::auth::mail::SecurityEvent;
-use crate::codes::Code;
-use crate::limits::MAX_KNOWN_DEVICES;
-use crate::problem::Problem;
 use voting_api::IdentityProof;
 
 /// The outcome of the first step.

@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
+
 use super::service::Auth;
 use super::sessions::{self, ActiveSession, ListedSession, Tokens};
 use crate::accounts::Account;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 impl Auth {
     /// Exchanges a refresh token for new tokens. One that was spent more than `grace` ago ends its session.

@@ -6,14 +6,14 @@ use std::time::Duration;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use voting_api::codes::Code;
 use voting_core::seams::Condition;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{decrypt, encrypt, sha256_hex};
+use voting_gateway_base::store::{RecordKind, from_json, to_json, was_written};
 
 use super::service::Auth;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::{decrypt, encrypt, sha256_hex};
-use crate::store::{RecordKind, from_json, to_json, was_written};
 
 /// Lifetime of a ticket.
 const TICKET_TTL: Duration = Duration::from_secs(600);

@@ -8,19 +8,19 @@ use std::time::Duration;
 
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
+use voting_api::codes::Code;
 use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::limits::{MAX_TOKEN_DAYS, MAX_TOKENS};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{constant_time_eq, random_bytes, sha256_hex};
+use voting_gateway_base::store::{RecordKind, Stored, from_json, to_json};
 
 use super::caller::Owner;
 use super::scopes::{REQUIRED_SCOPE, TokenScope};
 use super::service::Auth;
 use super::sessions::Holder;
 use crate::accounts::{Account, account_id};
-use crate::codes::Code;
-use crate::limits::{MAX_TOKEN_DAYS, MAX_TOKENS};
-use crate::problem::Problem;
-use crate::secrets::{constant_time_eq, random_bytes, sha256_hex};
-use crate::store::{RecordKind, Stored, from_json, to_json};
 
 /// Marks a program token, also for scanners that look for leaked secrets.
 pub const PREFIX: &str = "voting_";

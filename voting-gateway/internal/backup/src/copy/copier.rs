@@ -17,6 +17,7 @@ use tokio::time::{sleep, timeout};
 use tracing::{info, warn};
 use voting_cluster::shutdown;
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::random_bytes;
 
 use super::custody::Custody;
 use super::generation::{Generation, Sender};
@@ -28,7 +29,6 @@ use super::piece::{PieceName, Setup};
 use super::tidying::{Chore, Survey};
 use super::{CopyError, CopyMonitor, CopyPlan, Place};
 use crate::rebuild::Restored;
-use crate::secrets::random_bytes;
 use crate::{BackupError, IDENTITY_FILE, Source, erased};
 
 /// The time between two looks for changes, and before the first repetition of a failed write.
@@ -337,10 +337,10 @@ mod tests {
     use voting_cluster::{Embedded, EmbeddedConfig};
     use voting_core::ids::ElectionId;
     use voting_core::seams::Condition;
+    use voting_gateway_ledger::backend::Backend;
     use voting_gateway_ledger::ledger::copy_progress::CopyProgress as _;
 
     use super::*;
-    use crate::backend::Backend;
     use crate::copy::RecoveryKey;
     use crate::copy::folder::Folder;
 

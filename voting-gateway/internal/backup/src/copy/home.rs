@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 use tracing::warn;
 use voting_cluster::private;
 use voting_core::time::Timestamp;
+use voting_gateway_office::erasure::copies;
 
 use super::custody::Home;
 use super::marks::Mark;
 use super::memory::{Fingerprint, Memory, Present};
 use super::status::Progress;
 use super::{CopyPlan, Place, RecoveryKey, open_place};
-use crate::erasure::copies;
 use crate::item::Extent;
 use crate::{BackupError, Source};
 

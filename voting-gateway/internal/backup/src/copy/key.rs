@@ -12,10 +12,10 @@ use data_encoding::HEXLOWER;
 use thiserror::Error;
 use voting_cluster::private;
 use voting_core::ids::{CROCKFORD, Digest};
+use voting_gateway_base::secrets::{random_code, typed_code};
 use zeroize::Zeroizing;
 
 use crate::BackupError;
-use crate::secrets::{random_code, typed_code};
 
 /// Random digits: 160 bits, so the key needs no slow derivation.
 const SECRET_DIGITS: usize = 32;

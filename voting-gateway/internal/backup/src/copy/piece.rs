@@ -18,9 +18,9 @@ use chacha20poly1305::XChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead as _, Payload};
 use voting_cluster::deploy::PortableSettings;
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::{RandomnessError, random_bytes};
 
 use crate::item::{Extent, Item};
-use crate::secrets::{RandomnessError, random_bytes};
 
 const FORMAT: u8 = 1;
 const NONCE_BYTES: usize = 24;

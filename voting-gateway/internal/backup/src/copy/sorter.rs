@@ -8,9 +8,9 @@ use voting_cluster::clock::SystemClock;
 use voting_cluster::store::RedbStore;
 use voting_core::seams::store::MAX_BATCH_OPS;
 use voting_core::seams::{Condition, KeyClass, Op, Store as _, StoreError, StoreKey, Versioned};
+use voting_gateway_base::store::Pager;
 
 use crate::item::Item;
-use crate::store::Pager;
 
 pub(super) struct Sorter {
     store: RedbStore,

@@ -14,11 +14,11 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use chacha20poly1305::XChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead as _, Payload};
 use voting_cluster::deploy::PortableSettings;
+use voting_gateway_base::secrets::random_bytes;
 
 use super::MoveError;
 use crate::BackupError;
 use crate::copy::RecoveryKey;
-use crate::secrets::random_bytes;
 
 const MAGIC: &[u8; 14] = b"voting-move 1\n";
 /// The part of a file in one frame.

@@ -8,10 +8,10 @@ use voting_cluster::projection::{ElectionModel, has_record};
 use voting_core::codec::Canonical as _;
 use voting_core::seams::{Store, StoreError};
 use voting_core::state::Record;
+use voting_gateway_base::store::revisions::Revisions;
 use voting_gateway_office::outdated::{self, Loss};
 
 use super::{Options, RestoreReport, restore_reporting};
-use crate::store::revisions::Revisions;
 use crate::{BackupError, Location, NetworkStore};
 
 impl NetworkStore {

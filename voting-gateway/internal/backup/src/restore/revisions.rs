@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
+use voting_gateway_base::store::revisions::{Revision, Subject};
+use voting_gateway_base::store::{Stored, from_json, to_json, was_written};
 
 use super::{Options, RestoreSummary};
-use crate::store::revisions::{Revision, Subject};
-use crate::store::{Stored, from_json, to_json, was_written};
 
 /// What became of one of the backup's values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_core::seams::Clock;
 
 use super::chain::Record;
 use super::refusals::Refusals;
 use super::trail::{Page, Trail, TrailError};
-use crate::codes::Code;
 use crate::problem::Problem;
 
 /// The audit log, and the refusals that are not in it yet.

@@ -1,11 +1,11 @@
 //! How the log refers to voters. Lines cannot be changed, so they must never identify one for good.
 
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
 
 use super::chain::Record;
 use super::notes::note_about;
 use super::service::AuditLog;
-use crate::codes::Code;
 use crate::problem::Problem;
 
 /// Sets a voter's id apart from the plain hash of their label, which older versions wrote.

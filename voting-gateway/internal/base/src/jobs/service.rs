@@ -7,12 +7,12 @@ use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
+use voting_api::codes::Code;
 use voting_api::{Job, JobResponse};
 use voting_core::seams::store::MAX_VALUE_BYTES;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
 use super::activity::Activity;
-use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
 use crate::store::{from_json, to_json};

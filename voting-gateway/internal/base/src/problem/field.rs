@@ -3,11 +3,11 @@
 use std::fmt::Display;
 
 use serde_json::{Value, json};
+use voting_api::codes::Code;
 use voting_core::election::{Contest, DefinitionError, MAX_ATTACHMENTS, MAX_CONTESTS, MAX_OPTIONS, Misfit};
 use voting_core::text::TextError;
 
 use super::Problem;
-use crate::codes::Code;
 
 /// The part of a request that is at fault.
 #[derive(Debug, Clone)]

@@ -7,9 +7,9 @@ use poem_openapi::ApiResponse;
 use poem_openapi::error::ParseRequestPayloadError;
 use poem_openapi::registry::{MetaResponses, Registry};
 use poem_openapi::types::ToJSON as _;
+use voting_api::codes::Code;
 
 use super::{Details, Problem};
-use crate::codes::Code;
 
 impl Problem {
     /// Returns the problem for a status that the framework's router or an extractor chose.
@@ -94,8 +94,9 @@ pub async fn error_response(error: poem::Error) -> Response {
 
 #[cfg(test)]
 mod tests {
+    use voting_api::codes::CODES;
+
     use super::*;
-    use crate::codes::CODES;
 
     #[test]
     fn every_code_responds_with_its_documented_status() {

@@ -2,9 +2,8 @@
 
 use thiserror::Error;
 use voting_api::FileKind;
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 /// Why an upload cannot be stored. Each text says what to do about it.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]

@@ -8,22 +8,22 @@ use futures_util::stream::BoxStream;
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use sha2::{Digest as _, Sha256};
 use tokio::sync::Semaphore;
+use voting_api::codes::Code;
 use voting_api::{FileKind, StoredFile};
 use voting_core::election::{Charter, Phase};
 use voting_core::entry::Topic;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Clock, Store};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
 
 use super::content;
 use super::error::FileError;
 use super::jpeg::Jpeg;
 use super::named::{Named, named_by, named_in, named_in_topic};
 use super::storage::{self, Listed, Record};
-use crate::codes::Code;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_visible;
-use crate::problem::Problem;
 
 /// All files together. They are in every backup and, with Redis, in memory. Simultaneous uploads can exceed it by their own size.
 const MAX_TOTAL_BYTES: u64 = 1_000_000_000;

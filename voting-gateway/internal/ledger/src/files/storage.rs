@@ -18,8 +18,7 @@ use voting_api::FileKind;
 use voting_core::Timestamp;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
-
-use crate::store::{RecordKind, Stored, from_json, was_written};
+use voting_gateway_base::store::{RecordKind, Stored, from_json, was_written};
 
 /// A part keeps Redis busy for about a millisecond. Stored files depend on this number.
 const PART_BYTES: usize = 256 * 1024;

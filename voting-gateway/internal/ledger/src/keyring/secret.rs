@@ -1,9 +1,8 @@
 //! The secret of one election.
 
 use voting_core::ids::{ElectionId, Pseudonym};
+use voting_gateway_base::secrets::pseudonym;
 use zeroize::Zeroizing;
-
-use crate::secrets::pseudonym;
 
 /// What links the voters of one election to the ledger.
 #[derive(Clone)]

@@ -3,18 +3,18 @@
 use std::sync::{Arc, Once, Weak};
 use std::time::Duration;
 
+use voting_api::codes::Code;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::seams::{Condition, Store, StoreError, StoreKey};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{decrypt, encrypt, random_bytes};
+use voting_gateway_base::store::{RecordKind, was_written};
 use zeroize::Zeroizing;
 
 use super::cache::KnownSecrets;
 use super::ids::{is_marked, marked};
 use super::secret::ElectionSecret;
-use crate::codes::Code;
 use crate::ledger::Ledgers;
-use crate::problem::Problem;
-use crate::secrets::{decrypt, encrypt, random_bytes};
-use crate::store::{RecordKind, was_written};
 
 /// How often memory is compared with the ledger, which other gateways add elections and erasures to.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);

@@ -2,11 +2,10 @@
 
 use std::str::FromStr;
 
+use voting_api::codes::Code;
 use voting_core::ids::{BallotCode, BallotHash, ParseIdError};
 use voting_core::state::{ElectionState, Position};
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_gateway_base::problem::Problem;
 
 /// A ballot's hash, or its code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

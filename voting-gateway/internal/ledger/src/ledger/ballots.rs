@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Ballot, SignedBallot};
 use voting_core::entry::{CertifiedVoter, Entry, EntryBytes, VerifiedEntry};
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Refusal};
+use voting_gateway_base::problem::Problem;
 
 use super::caches::{SubmittedBallot, Unrecorded};
 use super::confirm::{Submission, Verdict, enqueue, outcome, review};
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 impl Ledgers {
     /// Checks that a ballot may be submitted, and returns the election state that accepted it.

@@ -7,16 +7,16 @@ use std::time::Duration;
 use futures_util::StreamExt as _;
 use futures_util::stream::{self, BoxStream};
 use tracing::warn;
+use voting_api::codes::Code;
 use voting_cluster::Chain;
 use voting_cluster::export::Export;
 use voting_core::archive::Anchor;
 use voting_core::bundle::BundleWriter;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState, Refusal};
+use voting_gateway_base::problem::Problem;
 
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// Attempts to end a bundle at a block that has its own certificate.
 pub(super) const MAX_ATTEMPTS: usize = 20;

@@ -9,8 +9,7 @@ use voting_cluster::chains::MainChain;
 use voting_core::epoch::change::Handover;
 use voting_core::ids::{BallotHash, ElectionId, PartitionId};
 use voting_core::state::{ElectionState, LedgerState, Position};
-
-use crate::problem::Problem;
+use voting_gateway_base::problem::Problem;
 
 /// The main chain, and the added chains that the gateway has started to follow.
 pub struct Chains {

@@ -16,6 +16,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout, timeout_at};
+use voting_api::codes::Code;
 use voting_cluster::replica::Submitted;
 use voting_cluster::{Chain, EntryStatus};
 use voting_core::entry::{Entry, EntryBytes, VerifiedEntry};
@@ -24,8 +25,6 @@ use voting_core::mempool::{Admission, Mempool, Tip};
 use voting_core::seams::QueueError;
 use voting_core::state::{LedgerState, Refusal};
 use voting_core::time::Timestamp;
-
-use crate::codes::Code;
 
 /// The pause before an entry is submitted again. The other authorities usually have it already, and record it sooner than this.
 const RESUBMIT_AFTER: Duration = Duration::from_millis(250);

@@ -7,12 +7,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use voting_api::codes::Code;
 use voting_core::ids::{ElectionId, Height, PartitionId};
+use voting_gateway_base::problem::Problem;
 
 use super::copy_progress::{CopyProgress, CopyReport};
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 impl Ledgers {
     pub fn set_copy(&self, monitor: Option<Arc<dyn CopyProgress>>) {

@@ -1,10 +1,9 @@
 //! Cursors: ledger positions written as `HEIGHT.INDEX`.
 
+use voting_api::codes::Code;
 pub use voting_api::cursor::format;
 use voting_core::state::Position;
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_gateway_base::problem::Problem;
 
 /// Parses a cursor.
 pub fn parse(text: &str) -> Result<Position, Problem> {

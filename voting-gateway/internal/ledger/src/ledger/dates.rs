@@ -5,16 +5,16 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use voting_api::codes::Code;
 use voting_api::{DateState, DateStatus};
 use voting_cluster::clock::{Doubt, GuardedClock, Verdict};
 use voting_core::election::{Phase, Timing};
 use voting_core::entry::Act;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// How far a confirmed time may be from the machine's: long enough to read the question.
 const CONFIRMATION_TOLERANCE: Duration = Duration::from_mins(10);

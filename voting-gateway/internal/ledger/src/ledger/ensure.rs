@@ -12,15 +12,15 @@
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
+use voting_api::codes::Code;
 use voting_cluster::EntryStatus;
 use voting_core::crypto::PublicKey;
 use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, KeyReplacement, OfficerAct, VerifiedEntry};
 use voting_core::ids::{BlockHash, ElectionId, EntryHash};
 use voting_core::state::{ElectionState, LedgerState, Refusal};
+use voting_gateway_base::problem::Problem;
 
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// How many entries one request may lose to others. Each loss is a block in which somebody else got ahead.
 const MAX_ATTEMPTS: usize = 20;

@@ -3,12 +3,12 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use tokio::time::{Instant, timeout_at};
+use voting_api::codes::Code;
 use voting_core::codec::Canonical as _;
 use voting_core::entry::{Entry, VerifiedEntry};
+use voting_gateway_base::problem::Problem;
 
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 impl Ledgers {
     /// Submits an approved change to the main chain, and waits until it has taken effect on all chains.

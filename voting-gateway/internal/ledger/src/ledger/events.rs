@@ -9,10 +9,10 @@ use voting_core::entry::{Act, Entry};
 use voting_core::ids::Height;
 use voting_core::state::{ElectionState, Position};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::cursor;
 use super::service::Ledgers;
-use crate::problem::Problem;
 
 /// Maximum number of blocks per scan, so that no request reads the whole ledger.
 pub const MAX_BLOCKS: u64 = 2_000;

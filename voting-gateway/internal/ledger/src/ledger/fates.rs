@@ -4,9 +4,9 @@ use voting_core::codec::Canonical as _;
 use voting_core::entry::Entry;
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{BallotOrigins, ElectionState, Fate, Position, UnreadBallot};
+use voting_gateway_base::problem::Problem;
 
 use super::service::Ledgers;
-use crate::problem::Problem;
 
 impl Ledgers {
     /// Returns the origins that the fates of these ballots need. It reads each block once.

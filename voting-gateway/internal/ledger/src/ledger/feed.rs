@@ -5,17 +5,17 @@
 
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_cluster::Chain;
 use voting_core::block::FinalizedBlock;
 use voting_core::bundle::{EncodedBlock, Opening, StatePath};
 use voting_core::ids::{BlockHash, ElectionId, Height};
 use voting_core::receipt::ElectionProof;
 use voting_core::state::{ElectionState, LedgerState};
+use voting_gateway_base::problem::Problem;
 
 use super::bundles::{MAX_ATTEMPTS, NEXT_BLOCK_TIMEOUT};
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// Blocks in memory at a time. A block has at most 4 MB.
 const BLOCKS_AT_ONCE: usize = 8;

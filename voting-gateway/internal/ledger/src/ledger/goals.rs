@@ -1,14 +1,14 @@
 //! The plans that several services share.
 
+use voting_api::codes::Code;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, CertifiedVoter, MAX_CERTIFIED_PER_ENTRY};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
 
 use super::ensure::Plan;
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// Decides whether an act still suits an election's state.
 pub type ActCheck<'a> = dyn Fn(Option<&ElectionState>) -> Result<(), Problem> + Sync + 'a;

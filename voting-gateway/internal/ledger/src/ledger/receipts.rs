@@ -4,17 +4,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout_at};
+use voting_api::codes::Code;
 use voting_cluster::Chain;
 use voting_core::block::FinalizedBlock;
 use voting_core::ids::{BallotHash, ElectionId, Height};
 use voting_core::receipt::{BlockReceipts, BuildReceiptError, ElectionProof, Receipt};
 use voting_core::state::Position;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::ballot_name::BallotName;
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// Blocks read at a time in search of the next certificate. Usually the first block has one.
 const PAGE_LEN: usize = 8;

@@ -1,15 +1,15 @@
 //! Writes and reads the [`Record`]s about an election: facts that must outlive the store.
 
 use voting_api::Scale;
+use voting_api::codes::Code;
 use voting_core::entry::Entry;
 use voting_core::ids::ElectionId;
 use voting_core::state::{LedgerState, Record, Recorder};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::ensure::Plan;
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 const _: () = assert!(Scale::FINEST.decimals() <= Record::MAX_DECIMALS, "every scale can be recorded");
 

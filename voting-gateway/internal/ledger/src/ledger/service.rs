@@ -13,13 +13,13 @@ use voting_core::epoch::Genesis;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::seams::Clock;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
 
 use super::caches::{ReceiptCache, ReplacementCounts, SubmittedBallots, UnrecordedBallots};
 use super::chains::Chains;
 use super::copy_progress::CopyProgress;
 use super::privacy::Privacy;
 use super::visibility::{is_visible, unknown_election};
-use crate::problem::Problem;
 
 /// The ledgers of all chains, and the only keys with which this gateway signs entries.
 pub struct Ledgers {

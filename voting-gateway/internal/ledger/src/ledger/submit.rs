@@ -4,16 +4,16 @@
 
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_cluster::{Chain, EntryStatus};
 use voting_core::entry::{Entry, VerifiedEntry};
 use voting_core::ids::{BlockHash, ElectionId};
 use voting_core::sealed::ceremony::CeremonyRefusal;
 use voting_core::state::{Position, Refusal};
+use voting_gateway_base::problem::Problem;
 
 use super::confirm::{CATCH_UP_WAIT, Submission, enqueue, outcome};
 use super::service::Ledgers;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 impl Ledgers {
     /// Waits until the replica of an election's chain has the blocks that are final now. A client may have seen them at another gateway.

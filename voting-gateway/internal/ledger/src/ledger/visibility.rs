@@ -1,11 +1,10 @@
 //! Hides drafts, and the turnout of cancelled elections.
 
+use voting_api::codes::Code;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_gateway_base::problem::Problem;
 
 /// The cancellation reason that marks a draft as deleted on the ledger.
 pub const DELETED_REASON: &str = "This draft was deleted.";

@@ -8,9 +8,9 @@ use tokio::sync::watch;
 use tokio::time::{Instant, MissedTickBehavior};
 use voting_cluster::membership::Health;
 use voting_cluster::shutdown;
+use voting_gateway_base::audit::{AuditLog, Record};
 
 use super::service::Monitor;
-use crate::audit::{AuditLog, Record};
 
 /// How often to check the network.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);

@@ -1,11 +1,11 @@
 //! The uploader's options for reading a file.
 
 use voting_api::ListChoices;
+use voting_api::codes::Code;
 use voting_core::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::Field;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// The most choices of columns, rows and cells together. Nobody makes more by hand.
 const MAX_CHOICES: usize = 10_000;

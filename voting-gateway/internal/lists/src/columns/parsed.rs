@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use voting_api::ListChoices;
+use voting_gateway_base::problem::Problem;
 
 use super::Collector;
 use super::findings::Finding;
@@ -11,7 +12,6 @@ use super::rows::LeftOut;
 use super::status::Status;
 use crate::List;
 use crate::issue::{Issue, refused_entries, refused_list};
-use crate::problem::Problem;
 
 /// The voters of a list, and all that was found on the way.
 #[derive(Debug, Clone, Default)]

@@ -4,16 +4,16 @@
 
 use std::collections::HashMap;
 
+use voting_api::codes::Code;
 use voting_api::{MemberDetails, MemberGroup};
+use voting_gateway_base::problem::Problem;
 
 use super::language;
 use super::parsed::{ParsedList, TypedGroups};
 use super::rows::{Collector, Outcome, RawVoter, one_line, validate};
 use super::weight::Weight;
 use crate::ListedVoter;
-use crate::codes::Code;
 use crate::issue::{Issue, Kind, Place};
-use crate::problem::Problem;
 
 /// Returns a member's details in their stored form, or the problem that names the invalid field.
 pub fn check_member(details: &MemberDetails) -> Result<ListedVoter, Problem> {

@@ -2,15 +2,15 @@
 
 use std::collections::{HashMap, HashSet};
 
+use voting_api::codes::Code;
 use voting_api::{CellValue, ListFinding, ListProblem, ListReading, ListRow, ListSheet, ReadColumn, RowWindow, ValueCount};
+use voting_gateway_base::problem::Problem;
 
 use super::ParsedList;
 use super::choices::keys;
 use super::grid::Record;
 use super::status::count_values;
-use crate::codes::Code;
 use crate::issue::{Issue, Place};
-use crate::problem::Problem;
 use crate::search::{Search, Searchable};
 
 /// Maximum number of line errors in a preview.

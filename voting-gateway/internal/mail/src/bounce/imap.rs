@@ -19,13 +19,13 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::sha256_hex;
 use voting_gateway_settings::Security;
 
 use super::BATCH_LEN;
 use super::report::{MAX_BYTES, Report};
 use crate::account::{Endpoint, Login, SmtpSettingsError};
 use crate::one_line;
-use crate::secrets::sha256_hex;
 
 /// How long signing in may take, and how long a whole batch.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(25);

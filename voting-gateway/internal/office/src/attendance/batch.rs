@@ -8,16 +8,16 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 use tokio::sync::{mpsc, oneshot};
+use voting_api::codes::Code;
 use voting_core::election::Entitlement;
 use voting_core::entry::{Act, AttendanceChange, AttendanceStep, CertifiedVoter, MAX_ATTENDANCE_STEPS};
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::{ElectionState, Refusal};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::vacant_key;
+use voting_gateway_ledger::ledger::{Ledgers, Plan};
 
 use super::history::proxy_of;
-use crate::codes::Code;
-use crate::elections::vacant_key;
-use crate::ledger::{Ledgers, Plan};
-use crate::problem::Problem;
 
 /// A step that a request asks for.
 pub(super) enum Step {

@@ -3,14 +3,14 @@
 use std::collections::HashSet;
 
 use voting_api::NewRepresentative;
+use voting_api::codes::Code;
 use voting_api::full::Holder;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::search::{Search, Searchable};
+use voting_gateway_rolls::roll::{Company, Participant, Representative, ShownName, typed_label};
 
 use super::service::Door;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::search::{Search, Searchable};
-use crate::roll::{Company, Participant, Representative, ShownName, typed_label};
 
 /// The shortest search for a holder, in characters. With [`MAX_HOLDERS`], it keeps a member from simply listing the roll.
 const MIN_SEARCH_LEN: usize = 2;

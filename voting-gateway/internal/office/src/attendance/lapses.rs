@@ -5,18 +5,18 @@
 
 use std::sync::{Arc, LazyLock};
 
+use voting_api::codes::Code;
 use voting_api::{ProxyLapse, ProxyWarning, VoterStanding};
 use voting_core::election::Phase;
 use voting_core::entry::AttendanceChange;
 use voting_core::ids::Pseudonym;
 use voting_core::state::{Attendee, ElectionState};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::few_people::{has_voted_in_person, questions_left_to_few};
+use voting_gateway_rolls::roll::{Company, Participant};
 
 use super::history::{has_left, held_by};
 use super::service::Door;
-use crate::codes::Code;
-use crate::elections::few_people::{has_voted_in_person, questions_left_to_few};
-use crate::problem::Problem;
-use crate::roll::{Company, Participant};
 
 impl Door {
     /// Returns the warnings about somebody's own proxy, and about those that they hold.

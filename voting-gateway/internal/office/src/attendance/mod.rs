@@ -4,7 +4,7 @@
 //!  the door, the office, members ─▶ a queue for each election ─▶ vacant keys for newcomers ─▶ one act for all who wait
 //! ```
 //!
-//! Who attends and who holds whose proxy is on the ledger. Names, the chair and representatives are [beside the roll](crate::roll::holders).
+//! Who attends and who holds whose proxy is on the ledger. Names, the chair and representatives are [beside the roll](voting_gateway_rolls::roll::holders).
 //! Every request is safe to repeat.
 
 mod batch;

@@ -7,12 +7,12 @@ use voting_api::{ListedHolder, MemberName, MemberStep, Presence, StepChange};
 use voting_core::entry::{AttendanceChange, Proceeding};
 use voting_core::ids::Pseudonym;
 use voting_core::state::{ElectionState, StepRecord};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::search::{Search, Searchable};
+use voting_gateway_rolls::roll::{Company, Participant, Representative};
 
 use super::history::{Mandate, attended, attended_by_sitting, mandates, steps_of};
 use super::service::Door;
-use crate::problem::Problem;
-use crate::roll::search::{Search, Searchable};
-use crate::roll::{Company, Participant, Representative};
 
 impl Door {
     /// Returns the first `limit` members who match `search`, sorted by name.

@@ -9,12 +9,12 @@ use voting_api::{ProxyLapse, ProxyWarning};
 use voting_core::entry::AttendanceChange;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::Voter;
 
 use super::batch::Step;
 use super::lapses::takes_proxies;
 use super::service::Door;
-use crate::problem::Problem;
-use crate::roll::Voter;
 
 impl Door {
     /// Grants the proxies of the earlier round, if this is an announced run-off. Those that it refuses are warned of from then on.

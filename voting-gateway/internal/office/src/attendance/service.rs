@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_rolls::roll::{Company, Participant, Rolls, ShownName};
 
 use super::batch::Queues;
-use crate::elections::Elections;
-use crate::ledger::Ledgers;
-use crate::mail::Mail;
-use crate::problem::Problem;
-use crate::roll::{Company, Participant, Rolls, ShownName};
 
 /// Carries out what the door, the office and members do about attendance and proxies. Whether they may is for its callers to check.
 pub struct Door {

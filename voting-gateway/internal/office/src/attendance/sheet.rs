@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use voting_api::full::MeetingMember;
 use voting_api::{ListedHolder, Presence, Scale, StepChange};
-
-use crate::table::table;
+use voting_gateway_base::table::table;
 
 /// The columns that every sheet has. Programs know them by their position.
 const USUAL_COLUMNS: usize = 9;

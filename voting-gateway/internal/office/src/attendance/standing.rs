@@ -1,19 +1,19 @@
 //! Tells a member or a representative where they stand: whether they attend, whose proxies they hold, and which ballots they may cast.
 
+use voting_api::codes::Code;
 use voting_api::full::{HeldProxy, Standing, StandingBallot, StandingVote};
 use voting_api::{DeclinedProxy, RollPlace, VoterStanding, VotingStatus};
 use voting_core::ballot::split_sequence;
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::{ElectionState, LedgerState};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::agenda::{self, Instructions};
+use voting_gateway_ledger::ledger::members::own_key;
+use voting_gateway_rolls::roll::{Company, Participant, ShownName};
 
 use super::history::{held_by, mandates, proxy_of, steps_of};
 use super::service::Door;
-use crate::agenda::{self, Instructions};
-use crate::codes::Code;
-use crate::ledger::members::own_key;
-use crate::problem::Problem;
-use crate::roll::{Company, Participant, ShownName};
 
 /// A member for whom somebody may cast a ballot.
 enum Seat {

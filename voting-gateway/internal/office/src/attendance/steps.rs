@@ -1,18 +1,18 @@
 //! Turns the requests of the door, the office, members and holders into steps.
 
+use voting_api::codes::Code;
 use voting_api::full::MeetingMember;
 use voting_api::{DoorRequest, NewProxy};
 use voting_core::election::Entitlement;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::{Company, Participant};
 
 use super::batch::{Step, is_in_effect};
 use super::history::proxy_of;
 use super::service::Door;
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::roll::{Company, Participant};
 
 /// How often a refusal is tried again because the member has taken a step at the same moment.
 const MAX_DECLINE_ATTEMPTS: usize = 3;

@@ -6,13 +6,13 @@ use tracing::warn;
 use voting_core::election::Phase;
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mailings::mail::ProxyNews;
+use voting_gateway_rolls::roll::{Company, Participant, Representative};
 
 use super::batch::Handover;
 use super::history::held_by;
 use super::service::Door;
-use crate::mail::ProxyNews;
-use crate::problem::Problem;
-use crate::roll::{Company, Participant, Representative};
 
 impl Door {
     /// Mails a representative their link again, if they hold a proxy. Call it after their link or their address has changed.

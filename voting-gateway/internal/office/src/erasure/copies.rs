@@ -11,10 +11,10 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use voting_core::seams::{Store, StoreError};
 use voting_core::time::Timestamp;
+use voting_gateway_base::store::{RecordKind, to_json};
 use voting_gateway_settings::CopySettings;
 
 use super::storage;
-use crate::store::{RecordKind, to_json};
 
 /// A share that no longer answers must not hold up an erasure.
 const LOOK_TIMEOUT: Duration = Duration::from_secs(2);

@@ -2,19 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use voting_api::codes::Code;
 use voting_api::{ErasureReport, Remainder};
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, Record};
+use voting_gateway_base::kept_responses::forget_responses;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{Erasure, RecordKind, erase};
+use voting_gateway_elections::elections::forget::{Forgotten, ServerKey};
+use voting_gateway_ledger::ledger::visibility::is_deleted;
 
 use super::service::{Erasures, on_hold};
 use super::storage::{self, Stage};
-use crate::codes::Code;
-use crate::elections::forget::{Forgotten, ServerKey};
-use crate::kept_responses::forget_responses;
-use crate::ledger::visibility::is_deleted;
-use crate::problem::Problem;
-use crate::store::{Erasure, RecordKind, erase};
 
 impl Erasures {
     /// Erases an election's personal data. Once it has begun, the scheduler finishes it even if this call is dropped or fails.

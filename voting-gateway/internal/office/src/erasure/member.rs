@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_api::full::MemberErased;
 use voting_api::{MemberItem, MemberNomination, Remainder};
 use voting_core::state::ElectionState;
+use voting_gateway_base::kept_responses::forget_responses;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mail::template::Kind;
+use voting_gateway_mailings::mail::queue::Delivery;
+use voting_gateway_nominations::nominations::storage as nominations;
+use voting_gateway_rolls::roll::{Voter, typed_label};
 
 use super::service::Erasures;
 use super::storage::{self, Stage};
-use crate::codes::Code;
-use crate::kept_responses::forget_responses;
-use crate::mail::queue::Delivery;
-use crate::mail::template::Kind;
-use crate::nominations::storage as nominations;
-use crate::problem::Problem;
-use crate::roll::{Voter, typed_label};
 
 /// What is stored about one member.
 pub struct Dossier {

@@ -11,15 +11,15 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, StoreError};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_base::audit::Record;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{Backup, Erasure, RecordKind, to_json, was_written};
+use voting_gateway_elections::elections::custody::server_in;
+use voting_gateway_elections::elections::forget::shared_keys;
+use voting_gateway_ledger::ledger::visibility::is_visible;
 
 use super::service::Erasures;
 use super::storage::{self, Stage};
-use crate::audit::Record;
-use crate::elections::custody::server_in;
-use crate::elections::forget::shared_keys;
-use crate::ledger::visibility::is_visible;
-use crate::problem::Problem;
-use crate::store::{Backup, Erasure, RecordKind, to_json, was_written};
 
 /// The shortest and the longest pause between two looks.
 const PAUSE_RANGE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use voting_api::ErasureHold;
+use voting_api::codes::Code;
 use voting_api::full::ErasureStatus;
 use voting_core::election::Phase;
 use voting_core::entry::MAX_REASON_BYTES;
@@ -12,21 +13,20 @@ use voting_core::seams::{Clock, Condition, Store, StoreError};
 use voting_core::state::ElectionState;
 use voting_core::text::check_line;
 use voting_core::time::Timestamp;
+use voting_gateway_accounts::accounts::People;
+use voting_gateway_base::audit::AuditLog;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::revisions::{Subject, Topic};
+use voting_gateway_base::store::{RecordKind, Stored, to_json};
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_rolls::members::Members;
+use voting_gateway_rolls::roll::Rolls;
 
 use super::copies;
 use super::storage::{self, Period, Stage};
-use crate::accounts::People;
-use crate::audit::AuditLog;
-use crate::codes::Code;
-use crate::elections::Elections;
-use crate::ledger::Ledgers;
-use crate::ledger::members::roll_id;
-use crate::mail::Mail;
-use crate::members::Members;
-use crate::problem::Problem;
-use crate::roll::Rolls;
-use crate::store::revisions::{Subject, Topic};
-use crate::store::{RecordKind, Stored, to_json};
 
 /// Ten years. For longer, leave the period off.
 const MAX_DAYS: u32 = 3_660;

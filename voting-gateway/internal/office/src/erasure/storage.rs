@@ -8,9 +8,8 @@ use voting_api::{ErasureHold, ErasureReport};
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, Store, StoreError};
 use voting_core::time::Timestamp;
-
-use crate::problem::Problem;
-use crate::store::{Pager, RecordKind, Stored, from_json};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{Pager, RecordKind, Stored, from_json};
 
 /// Where an election's personal data stands. It is one value, so that a hold and an erasure cannot both begin.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

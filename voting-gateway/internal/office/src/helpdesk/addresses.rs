@@ -2,20 +2,20 @@
 
 use std::collections::HashMap;
 
+use voting_api::codes::Code;
 use voting_api::{AddressCheck, AddressFinding, AddressFindings, FactCorrection};
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_base::limits::MAX_PAGE_LEN;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::columns::display_address;
+use voting_gateway_lists::search::plain_spelling;
+use voting_gateway_mail::template::Kind;
+use voting_gateway_mailings::mail::Deed;
+use voting_gateway_rolls::roll::{ListedVoter, Voter, differences};
 
 use super::service::Helpdesk;
-use crate::codes::Code;
-use crate::limits::MAX_PAGE_LEN;
-use crate::mail::Deed;
-use crate::mail::template::Kind;
-use crate::problem::Problem;
-use crate::roll::columns::display_address;
-use crate::roll::search::plain_spelling;
-use crate::roll::{ListedVoter, Voter, differences};
 
 /// Voters who are named for each kind of finding.
 const MAX_NAMED: usize = 20;

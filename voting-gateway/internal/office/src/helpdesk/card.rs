@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_api::{CardElection, CardLink, CardMissing, CardVoter, MemberCard, RollPlace, VoterStanding, VotingStatus};
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::own_key;
+use voting_gateway_lists::columns::display_address;
+use voting_gateway_rolls::members::Known;
+use voting_gateway_rolls::roll::{Voter, check_changeable, check_extendable, typed_label};
 
 use super::service::{Helpdesk, Runs, outdated};
-use crate::codes::Code;
-use crate::ledger::members::own_key;
-use crate::members::Known;
-use crate::problem::Problem;
-use crate::roll::columns::display_address;
-use crate::roll::{Voter, check_changeable, check_extendable, typed_label};
 
 impl Helpdesk {
     /// Returns the card of the person with this number or address, for all current elections that the caller runs.

@@ -3,14 +3,14 @@
 use voting_api::{CardEvent, CardEventKind, MailKind};
 use voting_core::ids::ElectionId;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::columns::display_address;
+use voting_gateway_mail::template::Kind;
+use voting_gateway_mailings::mail::queue::{Delivery, DeliveryStatus, Mailing};
+use voting_gateway_mailings::mail::{Deed, Help};
+use voting_gateway_rolls::roll::Voter;
 
 use super::service::Helpdesk;
-use crate::mail::queue::{Delivery, DeliveryStatus, Mailing};
-use crate::mail::template::Kind;
-use crate::mail::{Deed, Help};
-use crate::problem::Problem;
-use crate::roll::Voter;
-use crate::roll::columns::display_address;
 
 impl Helpdesk {
     /// Returns what was sent to a voter and done for them, the newest first.

@@ -1,15 +1,15 @@
 //! Gets one voter's link to them, and records that in their history.
 
+use voting_api::codes::Code;
 use voting_api::{CardEvent, CardLink, ShortLink};
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::accounts::Account;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mailings::mail::Deed;
+use voting_gateway_rolls::roll::{Correction, Voter, typed_label};
 
 use super::history::of_help;
 use super::service::{Helpdesk, name_of};
-use crate::accounts::Account;
-use crate::codes::Code;
-use crate::mail::Deed;
-use crate::problem::Problem;
-use crate::roll::{Correction, Voter, typed_label};
 
 impl Helpdesk {
     /// Mails a voter their link, in the words of the last invitation. It also tries an address that has failed before.
@@ -23,8 +23,10 @@ impl Helpdesk {
                 Err(Problem::new(Code::InvalidVoter, "this voter has no email address: add one, or print their letter"))
             }
             _ => {
-                let detail =
-                    format!("{}; links are mailed from its announcement to its end", crate::problem::standing(election.phase()));
+                let detail = format!(
+                    "{}; links are mailed from its announcement to its end",
+                    voting_gateway_base::problem::standing(election.phase())
+                );
                 Err(Problem::new(Code::WrongPhase, detail))
             }
         }

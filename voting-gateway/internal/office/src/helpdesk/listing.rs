@@ -1,16 +1,16 @@
 //! Changes a member in the list, and takes members from the list onto a roll.
 
+use voting_api::codes::Code;
 use voting_api::{CardElection, CardLink, MemberGroup, MemberSaved, OutdatedRoll, RollAddition};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_accounts::accounts::Account;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::members::{Known, MemberEdit, Saved};
+use voting_gateway_rolls::proposals::Request;
+use voting_gateway_rolls::roll::{LateVoters, List, check_changeable, typed_label};
 
 use super::service::{Helpdesk, Runs, name_of, outdated};
-use crate::accounts::Account;
-use crate::codes::Code;
-use crate::members::{Known, MemberEdit, Saved};
-use crate::problem::Problem;
-use crate::proposals::Request;
-use crate::roll::{LateVoters, List, check_changeable, typed_label};
 
 impl Helpdesk {
     /// Adds a member to the list or replaces their entry, and finds the caller's current rolls that have their old address.

@@ -7,13 +7,12 @@ use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
-
-use crate::accounts::Account;
-use crate::ledger::Ledgers;
-use crate::mail::Mail;
-use crate::members::{Known, Members};
-use crate::roll::columns::display_address;
-use crate::roll::{Rolls, Voter};
+use voting_gateway_accounts::accounts::Account;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_lists::columns::display_address;
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_rolls::members::{Known, Members};
+use voting_gateway_rolls::roll::{Rolls, Voter};
 
 /// Elections on one card. Each costs a few reads of the store, and nobody would read about more.
 const MAX_ELECTIONS: usize = 50;

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::io::Cursor;
 
+use voting_api::codes::Code;
 use voting_api::{BallotFileFigures, MAX_BALLOT_FILE_BYTES, ParseVotesError, Scale};
 use voting_ballot_files::ballots::{self, Advice, Ballots, Finding, Note, ReadError, ReadOptions, listed};
 use voting_core::ballot::Selection;
@@ -14,10 +15,9 @@ use voting_core::count::BallotForm;
 use voting_core::election::Contest;
 use voting_core::ranking::Ranking;
 use voting_core::tally::PaperFigures;
+use voting_gateway_base::problem::Problem;
 
 use super::figures::{check_size, figures_model};
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// Reads the ballots of a ranked question from a file in any known format. It blocks.
 pub fn read_ballot_file(contest: &Contest, bytes: &[u8], scale: Scale) -> Result<BallotFileFigures, Problem> {

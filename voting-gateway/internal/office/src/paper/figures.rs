@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use voting_api::codes::Code;
 use voting_api::{CountedRanking, FiguresModel, Scale};
 use voting_core::election::MAX_OPTIONS;
 use voting_core::entry::{MAX_ENTRY_BYTES, PaperStep};
@@ -9,12 +10,11 @@ use voting_core::ids::ElectionId;
 use voting_core::ranking::Ranking;
 use voting_core::state::{ElectionState, PaperState};
 use voting_core::tally::PaperFigures;
+use voting_gateway_base::problem::Problem;
 
 use super::plausible;
 use super::service::Paper;
 use super::teller::Teller;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 /// The room for rankings in an entry, after the teller's name, the other figures and the signature.
 const MAX_RANKINGS_BYTES: usize = MAX_ENTRY_BYTES - 1_024;

@@ -2,19 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use voting_api::codes::Code;
 use voting_api::{MAX_PAPER_VOTERS, PaperMarks, PaperVoters};
 use voting_core::election::Precedence;
 use voting_core::entry::{MAX_CERTIFIED_PER_ENTRY, PaperMark, PaperStep};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, PaperState};
+use voting_gateway_base::problem::{LineError, Problem};
+use voting_gateway_elections::agenda::Instructions;
+use voting_gateway_ledger::keyring::ElectionSecret;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_rolls::roll::Voter;
 
 use super::service::{Paper, paper_of};
-use crate::agenda::Instructions;
-use crate::codes::Code;
-use crate::keyring::ElectionSecret;
-use crate::ledger::members::roll_id;
-use crate::problem::{LineError, Problem};
-use crate::roll::Voter;
 
 /// The most unknown voters that a refusal names.
 const MAX_NAMED: usize = 100;

@@ -4,7 +4,7 @@
 //!  mark, unmark ─▶ the election closes ─▶ settle ─▶ two tellers agree on each question ─▶ decryption and count
 //! ```
 //!
-//! All of its state is on the ledger. What an election waits for meanwhile is up to [`crate::elections`] and the scheduler.
+//! All of its state is on the ledger. What an election waits for meanwhile is up to [`voting_gateway_elections::elections`] and the scheduler.
 
 mod ballot_file;
 mod figures;

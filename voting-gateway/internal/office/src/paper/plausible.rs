@@ -1,14 +1,13 @@
 //! Refuses a teller's figures that cannot be right, or that are almost certainly in the wrong unit.
 
 use voting_api::Scale;
+use voting_api::codes::Code;
 use voting_core::Pseudonym;
 use voting_core::election::Precedence;
 use voting_core::state::ElectionState;
 use voting_core::tally::{FiguresError, PaperFigures};
-
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::weights::gcd;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::weights::gcd;
 
 /// Checks the figures of a question that awaits them. `scale` is that of the question.
 pub(super) fn check(election: &ElectionState, contest: usize, figures: &PaperFigures, scale: Scale) -> Result<(), Problem> {

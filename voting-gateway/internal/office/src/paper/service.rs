@@ -2,14 +2,13 @@
 
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_core::entry::{Act, PaperStep};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, PaperState};
-
-use crate::codes::Code;
-use crate::ledger::{Ledgers, Plan};
-use crate::problem::Problem;
-use crate::roll::Rolls;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::{Ledgers, Plan};
+use voting_gateway_rolls::roll::Rolls;
 
 /// Carries out what the office and the tellers do with paper ballots. Whether they may is for its callers to check.
 pub struct Paper {

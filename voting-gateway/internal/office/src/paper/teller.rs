@@ -5,9 +5,9 @@
 
 use voting_core::ids::{CROCKFORD, Digest, ElectionId};
 use voting_core::state::PaperState;
+use voting_gateway_accounts::accounts::Account;
 
 use super::service::Paper;
-use crate::accounts::Account;
 
 /// Two accounts share a tag once in a million. They would then count as one teller.
 const TAG_DIGITS: usize = 4;

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use voting_api::{PaperFilter, PaperVersion, PaperVoter, PaperVoterPage};
 use voting_core::state::ElectionState;
+use voting_gateway_base::limits::MAX_PAGE_LEN;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::roll_id;
+use voting_gateway_rolls::roll::Voter;
 
 use super::service::{Paper, paper_of};
-use crate::ledger::members::roll_id;
-use crate::limits::MAX_PAGE_LEN;
-use crate::problem::Problem;
-use crate::roll::Voter;
 
 impl Paper {
     /// Returns a page of the voters who pass the filter and match `search`, sorted by name.

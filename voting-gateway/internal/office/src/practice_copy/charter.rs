@@ -4,9 +4,8 @@ use voting_api::is_kept_place;
 use voting_core::count::bylaws::{Bar, Bylaws, Labelled};
 use voting_core::election::{Charter, Contest, MAX_TITLE_BYTES, ProxyRules, Quorum, Terms};
 use voting_core::entry::Procedure;
-
-use crate::elections::own_rules::{is_given, needed_labels};
-use crate::mail::template::Language;
+use voting_gateway_elections::elections::own_rules::{is_given, needed_labels};
+use voting_gateway_mail::template::Language;
 
 /// Marks the title and its translations. Minutes, letters, mails and the bundle all take it from there.
 pub(super) fn marked(Charter { mut definition, terms }: Charter, language: Language) -> Charter {

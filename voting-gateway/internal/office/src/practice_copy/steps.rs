@@ -7,20 +7,20 @@ use voting_api::{NO_END, NO_START, OrganisationProfile, PracticeDifference, Vote
 use voting_core::election::{Charter, ElectionDefinition, Secrecy, Terms, Timing};
 use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_elections::elections::custody::is_server_alone;
+use voting_gateway_elections::elections::derive::{Start, derive};
+use voting_gateway_ledger::files::Files;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_mail::template::Language;
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_meetings::meetings::Meetings;
+use voting_gateway_rolls::organisation::Organisation;
+use voting_gateway_rolls::roll::{List, Rolls, Unlisted, Voter};
 
 use super::charter::{Sizes, marked, without_nominations};
 use super::voters::{Shape, audiences};
-use crate::elections::Elections;
-use crate::elections::custody::is_server_alone;
-use crate::elections::derive::{Start, derive};
-use crate::files::Files;
-use crate::ledger::Ledgers;
-use crate::mail::Mail;
-use crate::mail::template::Language;
-use crate::meetings::Meetings;
-use crate::organisation::Organisation;
-use crate::problem::Problem;
-use crate::roll::{List, Rolls, Unlisted, Voter};
 
 /// The real voters who are looked at. The store has them in the order of a hash, so the first ones are a fair sample.
 const SAMPLE_LEN: usize = 1_000;

@@ -3,9 +3,8 @@
 use std::ops::RangeInclusive;
 
 use voting_api::NewAudience;
-
-use crate::problem::Problem;
-use crate::roll::{Audience, AudienceBuilder, Voter};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::roll::{Audience, AudienceBuilder, Voter};
 
 /// Enough that a result is not held back for having few ballots, and few enough to vote within seconds.
 pub const DEFAULT_VOTERS: u32 = 24;

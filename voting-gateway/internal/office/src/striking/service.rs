@@ -3,23 +3,23 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use voting_api::codes::Code;
 use voting_api::{NewStrike, RiskKind, StrikeRequest, StrikeRequestVoter, TooFewLeft};
 use voting_core::election::Phase;
 use voting_core::entry::{Determination, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::text::check_line;
+use voting_gateway_accounts::accounts::Account;
+use voting_gateway_base::problem::{Problem, standing};
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_ledger::keyring::ElectionSecret;
+use voting_gateway_ledger::ledger::{Ledgers, Plan};
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_rolls::proposals::{Proposals, Request, Resolution};
+use voting_gateway_rolls::roll::{Rolls, typed_label};
 
 use super::strike::{Named, Strike, check_may_strike};
-use crate::accounts::Account;
-use crate::codes::Code;
-use crate::elections::Elections;
-use crate::keyring::ElectionSecret;
-use crate::ledger::{Ledgers, Plan};
-use crate::mail::Mail;
-use crate::problem::{Problem, standing};
-use crate::proposals::{Proposals, Request, Resolution};
-use crate::roll::{Rolls, typed_label};
 
 /// What an organiser reads who tries to approve their own request. They may be the only one so far.
 const SECOND_PERSON: &str = "striking a voter takes two organisers, and you made this request. Ask an administrator or a helper of this \

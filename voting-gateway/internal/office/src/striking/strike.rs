@@ -1,14 +1,13 @@
 //! A proposal to strike voters, and whether an election can take it.
 
 use serde::{Deserialize, Serialize};
+use voting_api::codes::Code;
 use voting_core::election::Phase;
 use voting_core::entry::StruckVoter;
 use voting_core::state::ElectionState;
-
-use crate::codes::Code;
-use crate::keyring::ElectionSecret;
-use crate::problem::{Problem, standing};
-use crate::proposals::Proposal;
+use voting_gateway_base::problem::{Problem, standing};
+use voting_gateway_ledger::keyring::ElectionSecret;
+use voting_gateway_rolls::proposals::Proposal;
 
 /// A proposal to strike voters from the roll.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

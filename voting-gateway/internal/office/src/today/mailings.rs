@@ -4,13 +4,13 @@ use voting_api::{TodayItem, TodayKind};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mail::template::Kind;
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_mailings::mail::queue::{Mailing, MailingState, SkipReason};
+use voting_gateway_rolls::roll::Reach;
 
 use super::phases::{counted, item};
-use crate::mail::Mail;
-use crate::mail::queue::{Mailing, MailingState, SkipReason};
-use crate::mail::template::Kind;
-use crate::problem::Problem;
-use crate::roll::Reach;
 
 /// Whether a mailing is being sent, and not merely planned for later.
 fn is_sending(mailing: &Mailing) -> bool {

@@ -6,11 +6,10 @@ use voting_api::{NO_END, NO_START, OpenCall, TodayItem, TodayKind};
 use voting_core::election::{Phase, Timing};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
-
-use crate::agenda::venue;
-use crate::elections::disclosure::Disclosure;
-use crate::elections::few_people::question_with_too_few_people;
-use crate::elections::partnered::is_guarded_by_people;
+use voting_gateway_elections::agenda::venue;
+use voting_gateway_elections::elections::disclosure::Disclosure;
+use voting_gateway_elections::elections::few_people::question_with_too_few_people;
+use voting_gateway_elections::elections::partnered::is_guarded_by_people;
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// A meeting needs its last preparations this long before it begins.

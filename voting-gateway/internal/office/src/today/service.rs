@@ -8,21 +8,21 @@ use voting_core::election::{Phase, SERVER_TRUSTEE};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_accounts::accounts::Account;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_elections::elections::partnered::awaits_partner;
+use voting_gateway_elections::partner::Stop;
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_ledger::ledger::visibility::is_visible;
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_nominations::nominations::Nominations;
+use voting_gateway_rolls::proposals::Request;
+use voting_gateway_rolls::roll::Rolls;
 
 use super::mailings::{lacks_result, missed, missing_links, stuck};
 use super::phases::{DAY, awaits_tellers, awaits_trustees, counted, is_guarded, is_held, item, progress, sitting, step, timed};
-use crate::accounts::Account;
-use crate::elections::Elections;
-use crate::elections::partnered::awaits_partner;
 use crate::erasure::Erasures;
-use crate::ledger::Ledgers;
-use crate::ledger::visibility::is_visible;
-use crate::mail::Mail;
-use crate::nominations::Nominations;
-use crate::partner::Stop;
-use crate::problem::Problem;
-use crate::proposals::Request;
-use crate::roll::Rolls;
 use crate::striking::Strikes;
 
 /// Mailing a result, and publishing a meeting's held figures, are optional. Who has not done it after this long does not want to.

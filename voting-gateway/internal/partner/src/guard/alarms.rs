@@ -1,12 +1,12 @@
 //! What a partner refuses to go along with, and what its administrator has accepted.
 
 use serde::{Deserialize, Serialize};
+use voting_api::codes::Code;
 use voting_api::{ExposingSum, GuardAlarm, GuardAlarmKind, GuardLosses};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::text::bound_causes;
 
 /// A home that forks again and again must not fill the record.

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use voting_gateway_base::problem::Problem;
+
 use super::remote::RemoteError;
-use crate::problem::Problem;
 
 /// The first and the longest pause after a failure. A hall may be waiting for the next attempt.
 pub(super) const RETRY_MIN: Duration = Duration::from_millis(100);

@@ -7,10 +7,12 @@ use std::time::Duration;
 use tokio::sync::Notify;
 use tokio::time::{Instant, sleep, sleep_until};
 use tracing::{debug, warn};
+use voting_api::codes::Code;
 use voting_api::{GuardAlarmKind, GuardWait};
 use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
 use voting_core::ids::{Digest, ElectionId};
+use voting_gateway_base::problem::Problem;
 
 use super::alarms::Alarm;
 use super::failure::{Failure, RETRY_MAX, RETRY_MIN};
@@ -21,8 +23,6 @@ use super::remote::Remote;
 use super::roll::Voters;
 use super::sums::Forecast;
 use super::{Followed, Guard};
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::wire::{self, Blocks, Bytes, Follow, MAX_REQUEST_BYTES, MAX_VOTERS, Roll, Update};
 
 /// The pause after an answer that cannot be used. The next one may mean replaying the whole history.

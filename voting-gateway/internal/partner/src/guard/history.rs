@@ -14,14 +14,14 @@ use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
 use voting_core::state::{BallotOrigins, ElectionState, LedgerState, Position};
 use voting_core::time::Timestamp;
 use voting_core::verify::{Follower, Options};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::random_bytes;
+use voting_gateway_elections::partner::MAX_HISTORY_BYTES;
 
 use super::fork::Mark;
 use super::notices::Deeds;
 use super::record::{Branch, history_name};
 use super::storage::Storage;
-use crate::partner::MAX_HISTORY_BYTES;
-use crate::problem::Problem;
-use crate::secrets::random_bytes;
 use crate::wire::{Bytes, Head, PAGE_BYTES};
 
 /// An opening is kept in the election's record. That of a single server takes about a kilobyte.

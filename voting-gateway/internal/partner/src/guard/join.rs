@@ -1,18 +1,18 @@
 //! Accepts another server's invitation.
 
 use tracing::{info, warn};
+use voting_api::codes::Code;
 use voting_api::{Pairing, PartnerName};
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::Digest;
+use voting_gateway_base::problem::Problem;
 
 use super::Guard;
 use super::record::{HomeRecord, USUAL_OBJECTION_DAYS};
 use super::remote::{Remote, RemoteError};
-use crate::codes::Code;
 use crate::invitation::Link;
-use crate::problem::Problem;
 use crate::text::{can_be_trustee, line, own_name};
 use crate::wire::{self, Join, Joined};
 use crate::words;

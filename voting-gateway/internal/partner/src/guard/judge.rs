@@ -10,6 +10,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, Timing, Trustees};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::alarms::Alarm;
 use super::follow::Following;
@@ -19,7 +20,6 @@ use super::history::{self, Seen};
 use super::record::{Guarded, HISTORY_PREFIX, HomeRecord, RollRecord, Statement};
 use super::roll::{self, Declared, Verdict, Voters};
 use super::sums::{self, Forecast};
-use crate::problem::Problem;
 
 /// Two clocks may differ by this much. A close that is less early only waits for the deadline.
 const CLOCK_TOLERANCE: Duration = Duration::from_mins(5);

@@ -3,12 +3,12 @@
 use tracing::info;
 use voting_core::crypto::SigningKey;
 use voting_core::ids::ElectionId;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{decrypt, encrypt, random_bytes};
 use zeroize::Zeroizing;
 
 use super::Guard;
 use super::record::{Guarded, HomeRecord};
-use crate::problem::Problem;
-use crate::secrets::{decrypt, encrypt, random_bytes};
 use crate::wire::{KeyAnswer, MAX_VOTERS};
 
 /// The unfinished elections and meetings of one home. Each holds a connection, and its state in memory.

@@ -7,8 +7,10 @@ use std::time::Duration;
 use tokio::task::{AbortHandle, JoinSet};
 use tokio::time::{Instant, sleep, sleep_until};
 use tracing::{info, warn};
+use voting_api::codes::Code;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
 
 use super::Guard;
 use super::failure::{Failure, RETRY_MAX, RETRY_MIN};
@@ -16,8 +18,6 @@ use super::follow::Following;
 use super::keys::MAX_RUNNING;
 use super::record::{Guarded, HomeRecord};
 use super::remote::Remote;
-use crate::codes::Code;
-use crate::problem::Problem;
 use crate::wire::{self, KeyAnswer, Watch, Work};
 
 const COPY_LOOK_EVERY: Duration = Duration::from_millis(500);

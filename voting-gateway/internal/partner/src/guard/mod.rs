@@ -46,17 +46,17 @@ use voting_cluster::shutdown;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Clock, Store, StoreError};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::troubles::{Trouble, Troubles};
+use voting_gateway_ledger::ledger::{Ledgers, restores};
+use voting_gateway_mailings::mail::Mail;
+use voting_gateway_rolls::organisation::Organisation;
 
 use self::link::Contact;
 use self::notices::Notices;
 use self::public::Visits;
 use self::replayed::Recent;
 use self::storage::Storage;
-use crate::ledger::{Ledgers, restores};
-use crate::mail::Mail;
-use crate::organisation::Organisation;
-use crate::problem::Problem;
-use crate::troubles::{Trouble, Troubles};
 
 /// How often troubles are reported, and links that have failed are started again.
 const LOOK_EVERY: Duration = Duration::from_secs(2);

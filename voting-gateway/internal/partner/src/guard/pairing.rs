@@ -5,16 +5,16 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use tokio::time::timeout;
+use voting_api::codes::Code;
 use voting_api::{PairedElection, Pairing, PairingChange, PairingRole, PairingState, PartnerName, Scrutineer};
 use voting_core::election::NEWEST_FORMAT;
 use voting_gateway_base::address;
+use voting_gateway_base::problem::Problem;
 
 use super::Guard;
 use super::record::{Guarded, HomeRecord};
 use super::remote::Remote;
-use crate::codes::Code;
 use crate::invitation::server_url;
-use crate::problem::Problem;
 use crate::text::line;
 use crate::wire::{self, Watch, Work};
 

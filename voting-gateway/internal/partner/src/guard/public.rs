@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::stream::BoxStream;
+use voting_api::codes::Code;
 use voting_api::{
     BallotFate, GuardedBallot, GuardedCount, GuardedElection, GuardedItem, RollExtensionModel, RollUnits, SecrecyWarning,
     StruckModel,
@@ -13,18 +14,17 @@ use voting_core::codec::Canonical as _;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_gateway_base::buckets::{Buckets, per_minute};
-use voting_gateway_office::agenda;
-use voting_gateway_office::meetings::check_bundle_is_public;
-use voting_gateway_office::meetings::secrecy_warning;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::constant_time_eq;
+use voting_gateway_elections::agenda;
+use voting_gateway_ledger::ledger::BallotName;
+use voting_gateway_ledger::ledger::visibility::{Turnout, is_visible, unknown_election};
+use voting_gateway_meetings::meetings::check_bundle_is_public;
+use voting_gateway_meetings::meetings::secrecy_warning;
 
 use super::Guard;
 use super::history::Replayed;
 use super::record::Guarded;
-use crate::codes::Code;
-use crate::ledger::BallotName;
-use crate::ledger::visibility::{Turnout, is_visible, unknown_election};
-use crate::problem::Problem;
-use crate::secrets::constant_time_eq;
 
 /// Replays of finished elections, per address and minute. One may keep all cores busy, and a page asks for several things at once.
 const REPLAYS_PER_ADDRESS: u32 = 20;

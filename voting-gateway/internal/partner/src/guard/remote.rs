@@ -16,6 +16,7 @@ use thiserror::Error;
 use tokio::sync::OnceCell;
 use tokio::time::{Instant, timeout};
 use voting_api::ProblemBody;
+use voting_api::codes::Code;
 use voting_client::transport::{parse_url, root_cause, with_tls};
 use voting_client::trust::decode_genesis;
 use voting_core::codec::Canonical as _;
@@ -23,9 +24,8 @@ use voting_core::crypto::{Signature, SigningKey};
 use voting_core::epoch::Genesis;
 use voting_core::ids::Digest;
 use voting_gateway_base::outbound::Rule;
+use voting_gateway_base::secrets::random_bytes;
 
-use crate::codes::Code;
-use crate::secrets::random_bytes;
 use crate::text::line;
 use crate::wire::{self, HOLD, MAX_ANSWER_BYTES, SIGNATURE_HEADER};
 

@@ -15,11 +15,11 @@ use tokio::sync::Semaphore;
 use tokio::time::Instant;
 use voting_core::codec::Canonical as _;
 use voting_core::ids::ElectionId;
+use voting_gateway_base::problem::Problem;
 
 use super::Guard;
 use super::history::{History, Replayed};
 use super::record::{Branch, Guarded, history_name};
-use crate::problem::Problem;
 
 /// Finished elections that stay in memory, and for how long.
 const MAX_RECENT: usize = 2;

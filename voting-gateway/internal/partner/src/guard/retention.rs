@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use tracing::info;
 use voting_core::ids::ElectionId;
+use voting_gateway_base::problem::Problem;
 
 use super::Guard;
 use super::record::{Guarded, RollRecord};
 use super::roll;
-use crate::problem::Problem;
 
 /// How long a key waits for its election's ceremony. A later announcement gets a new one.
 const UNUSED_KEY: Duration = Duration::from_hours(30 * 24);

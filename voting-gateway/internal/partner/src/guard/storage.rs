@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{Pager, RecordKind, Stored, delete_all, delete_where, from_json, to_json};
 
 use super::record::{Guarded, HomeRecord};
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::store::{Pager, RecordKind, Stored, delete_all, delete_where, from_json, to_json};
 
 pub const TAG: &str = RecordKind::GuardedData.tag();
 /// Whatever else belongs to an election: `data:ELECTION:NAME`.

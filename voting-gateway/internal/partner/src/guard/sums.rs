@@ -8,17 +8,17 @@ use voting_core::entry::Determination;
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::state::{ElectionState, Fate};
 use voting_core::time::Timestamp;
-use voting_gateway_office::weights::Entitlements;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::exposing_sums::exposing_sums;
+use voting_gateway_elections::elections::partnered::too_few_voters;
+use voting_gateway_elections::elections::small_sums::small_sums;
+use voting_gateway_rolls::roll::are_weights_telling;
+use voting_gateway_rolls::weights::Entitlements;
 
 use super::alarms::Alarm;
 use super::history::Replayed;
 use super::record::HomeRecord;
 use super::roll::Voters;
-use crate::elections::exposing_sums::exposing_sums;
-use crate::elections::partnered::too_few_voters;
-use crate::elections::small_sums::small_sums;
-use crate::problem::Problem;
-use crate::roll::are_weights_telling;
 use crate::wire::digest_of;
 
 /// Returns the alarm that must be accepted before this server helps with a count.

@@ -11,16 +11,16 @@ use voting_core::entry::{Entry, TrusteeAct, TrusteeStep};
 use voting_core::ids::{ChainId, ElectionId};
 use voting_core::sealed::mix::MixStep;
 use voting_core::state::{Duty, ElectionState};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::random_bytes;
+use voting_gateway_elections::elections::ballots_fixed_at;
+use voting_gateway_elections::elections::partnered::partner_decrypts_first;
 
 use super::alarms::Alarm;
 use super::follow::Following;
 use super::history::Replayed;
 use super::history::{own_entries, read_page};
 use super::record::{Decrypted, Guarded, history_name};
-use crate::elections::ballots_fixed_at;
-use crate::elections::partnered::partner_decrypts_first;
-use crate::problem::Problem;
-use crate::secrets::random_bytes;
 use crate::wire::Bytes;
 
 /// The trustees' numbers.

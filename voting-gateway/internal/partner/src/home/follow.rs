@@ -4,12 +4,12 @@ use tokio::time::Instant;
 use voting_core::codec::Canonical as _;
 use voting_core::ids::Height;
 use voting_core::state::{ElectionState, Record};
-use voting_gateway_office::teams;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::PairingRecord;
+use voting_gateway_ledger::ledger::feed::Page;
+use voting_gateway_rolls::teams;
 
 use super::Home;
-use crate::ledger::feed::Page;
-use crate::partner::PairingRecord;
-use crate::problem::Problem;
 use crate::wire::{Blocks, Bytes, Follow, Followed, Head, PAGE_BYTES, Update};
 
 impl Home {

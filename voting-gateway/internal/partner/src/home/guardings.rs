@@ -13,10 +13,10 @@ use voting_core::crypto::PublicKey;
 use voting_core::election::Phase;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::{Guarding, PairingRecord};
 
 use super::Home;
-use crate::partner::{Guarding, PairingRecord};
-use crate::problem::Problem;
 
 /// What matters of a [`Guarding`] while a request is held.
 #[derive(Debug, Clone, PartialEq, Eq)]

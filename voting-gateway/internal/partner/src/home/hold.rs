@@ -15,10 +15,10 @@ use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState};
+use voting_gateway_base::problem::Problem;
 
 use super::Home;
 use super::report::covers;
-use crate::problem::Problem;
 use crate::wire::{Follow, HOLD};
 
 /// How long routine entries gather. Each answer costs the partner a signature, and both servers a write.

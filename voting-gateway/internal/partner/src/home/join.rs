@@ -4,19 +4,19 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use tracing::info;
+use voting_api::codes::Code;
 use voting_api::{PartnerInvitation, PartnerName};
 use voting_core::crypto::PublicKey;
 use voting_core::seams::{Condition, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 use voting_gateway_base::address;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::{constant_time_eq, sha256_hex};
+use voting_gateway_base::store::{RecordKind, from_json, to_json};
+use voting_gateway_elections::partner::PairingRecord;
 
 use super::Home;
-use crate::codes::Code;
 use crate::invitation::Link;
-use crate::partner::PairingRecord;
-use crate::problem::Problem;
-use crate::secrets::{constant_time_eq, sha256_hex};
-use crate::store::{RecordKind, from_json, to_json};
 use crate::text::{can_be_trustee, own_name};
 use crate::wire::{self, Join, Joined};
 use crate::words;

@@ -22,20 +22,20 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use voting_api::codes::Code;
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::Digest;
 use voting_core::seams::{Clock, Store};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::Elections;
+use voting_gateway_elections::partner::{PairingRecord, Partners};
+use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_rolls::organisation::Organisation;
+use voting_gateway_rolls::roll::Rolls;
 
 use self::guardings::Summaries;
 use self::roll::Versions;
-use crate::codes::Code;
-use crate::elections::Elections;
-use crate::ledger::Ledgers;
-use crate::organisation::Organisation;
-use crate::partner::{PairingRecord, Partners};
-use crate::problem::Problem;
-use crate::roll::Rolls;
 use crate::text::line;
 use crate::wire;
 

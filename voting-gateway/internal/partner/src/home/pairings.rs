@@ -3,15 +3,15 @@
 use std::cmp::Reverse;
 
 use tracing::info;
+use voting_api::codes::Code;
 use voting_api::{PASS_FRAGMENT, PairedElection, Pairing, PairingChange, PairingRole, PartnerName, Scrutineer};
 use voting_core::election::Phase;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::{Guarding, PairingRecord};
+use voting_gateway_mailings::mail::quota::DAY;
 
 use super::Home;
-use crate::codes::Code;
-use crate::mail::quota::DAY;
-use crate::partner::{Guarding, PairingRecord};
-use crate::problem::Problem;
 
 impl Home {
     /// Returns the pairings, the oldest first.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use voting_api::codes::Code;
 use voting_api::{GuardAlarm, GuardStanding, PartnerName, PartnerStatement};
 use voting_core::block::EntryBytes;
 use voting_core::board::Origin;
@@ -9,11 +10,10 @@ use voting_core::entry::{Entry, VerifiedEntry};
 use voting_core::ids::{ChainId, ElectionId};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::Guarding;
 
 use super::Home;
-use crate::codes::Code;
-use crate::partner::Guarding;
-use crate::problem::Problem;
 use crate::text::{bound_causes, line};
 use crate::wire::{Bytes, Follow};
 

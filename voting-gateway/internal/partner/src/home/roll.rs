@@ -9,14 +9,14 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::time::Instant;
+use voting_api::codes::Code;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::PairingRecord;
+use voting_gateway_rolls::roll;
 
 use super::Home;
-use crate::codes::Code;
-use crate::partner::PairingRecord;
-use crate::problem::Problem;
-use crate::roll;
 use crate::wire::{self, Contact, Follow, MAX_VOTERS, Roll};
 
 /// Voters who are read at a time.

@@ -7,10 +7,10 @@ use tokio::sync::watch::Receiver;
 use tokio::time::{Instant, sleep, sleep_until};
 use voting_api::PartnerName;
 use voting_core::ids::Height;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::{Guarding, PairingRecord};
 
 use super::Home;
-use crate::partner::{Guarding, PairingRecord};
-use crate::problem::Problem;
 use crate::text::line;
 use crate::wire::{self, HOLD, KeyAnswer, Watch, Work};
 

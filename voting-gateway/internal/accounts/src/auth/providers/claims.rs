@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
+use voting_api::codes::Code;
 use voting_core::time::Timestamp;
+use voting_gateway_base::text::one_line;
 use voting_gateway_settings::ProviderSettings;
 
 use super::error::ProviderError;
 use super::vouching;
 use crate::accounts::{Identity, Role, checked_name, is_placeholder, normalize_email};
-use crate::codes::Code;
-use crate::text::one_line;
 
 /// Longest subject or member number.
 const MAX_IDENTIFIER_BYTES: usize = 255;

@@ -3,9 +3,8 @@
 use std::fmt::Display;
 
 use thiserror::Error;
-
-use crate::codes::Code;
-use crate::problem::Problem;
+use voting_api::codes::Code;
+use voting_gateway_base::problem::Problem;
 
 /// Longest reason. It may quote the provider.
 const MAX_REASON_CHARS: usize = 300;
@@ -40,7 +39,12 @@ impl ProviderError {
 
     /// Logs the failure for the operator, and returns the response.
     pub(super) fn report(self, provider: &str) -> Problem {
-        tracing::warn!(provider, reason = &*crate::log_text::without_addresses(&self.reason), "{}", self.code.detail());
+        tracing::warn!(
+            provider,
+            reason = &*voting_gateway_base::log_text::without_addresses(&self.reason),
+            "{}",
+            self.code.detail()
+        );
         Problem::new(self.code, format!("{}: {self}", self.code.detail()))
     }
 }

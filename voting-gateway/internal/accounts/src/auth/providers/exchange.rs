@@ -13,6 +13,7 @@ use serde_json::Value;
 use url::{Url, form_urlencoded};
 use voting_core::seams::Clock;
 use voting_core::time::Timestamp;
+use voting_gateway_base::secrets::constant_time_eq;
 use voting_gateway_settings::ProviderKind;
 
 use super::claims::{Claims, text, time};
@@ -21,7 +22,6 @@ use super::error::{ProviderError, ensure};
 use super::provider::Provider;
 use super::verify::CLOCK_LEEWAY;
 use crate::accounts::Identity;
-use crate::secrets::constant_time_eq;
 
 /// The secrets of a sign-in that waits for the provider's response.
 #[derive(Serialize, Deserialize)]

@@ -1,16 +1,17 @@
 //! Starts and finishes a sign-in at a provider, and links the person to an account.
 
+use voting_api::codes::Code;
+use voting_gateway_base::audit;
+use voting_gateway_base::problem::Problem;
+
 use super::exchange::{Attempt, Authentication};
 use crate::accounts::{Account, AccountError};
-use crate::audit;
 use crate::auth::device::Device;
 use crate::auth::grant::{Grant, ProviderSession, SignInMethod};
 use crate::auth::mail::SecurityEvent;
 use crate::auth::service::Auth;
 use crate::auth::sign_in::Admission;
 use crate::auth::tickets::Ticket;
-use crate::codes::Code;
-use crate::problem::Problem;
 
 impl Ticket for Attempt {
     const PURPOSE: &str = "provider";

@@ -6,9 +6,9 @@ use reqwest::redirect::Policy;
 use reqwest::{Certificate, Client, Request, StatusCode};
 use serde::de::DeserializeOwned;
 use url::{Host, Url};
+use voting_gateway_base::limits::{MAX_PROVIDER_RESPONSE_BYTES, PROVIDER_TIMEOUT};
 
 use super::error::{ProviderError, root_cause};
-use crate::limits::{MAX_PROVIDER_RESPONSE_BYTES, PROVIDER_TIMEOUT};
 
 #[derive(Debug, Clone)]
 pub(super) struct Http(Client);

@@ -1,15 +1,15 @@
 //! Signing out at both ends: RP-Initiated Logout 1.0 towards the provider, and Back-Channel Logout 1.0 from it.
 
+use voting_api::codes::Code;
 use voting_core::seams::{Condition, StoreError, StoreKey};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::sha256_hex;
+use voting_gateway_base::store::{RecordKind, from_json, to_json};
 
 use super::verify::{CLOCK_LEEWAY, LogoutClaims, MAX_TOKEN_AGE};
 use crate::auth::grant::{PROVIDER_SESSION_TTL, ProviderSession};
 use crate::auth::service::Auth;
 use crate::auth::sessions::{self, ListedSession};
-use crate::codes::Code;
-use crate::problem::Problem;
-use crate::secrets::sha256_hex;
-use crate::store::{RecordKind, from_json, to_json};
 
 const HINT_PURPOSE: &str = "logout hint";
 /// Web servers commonly refuse URLs above 8 KiB. Without the hint, a provider asks the person before it signs them out.

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use voting_api::full::{CopySetupState, NewCopySetup};
+use voting_gateway_base::problem::Problem;
 
 use crate::copy::CopyError;
-use crate::problem::Problem;
 
 /// The gateway's state holds the keeper through this trait, because a copier reads the backend that the state is made of.
 ///

@@ -7,21 +7,21 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use async_trait::async_trait;
 use tokio::sync::{Mutex, watch};
 use tokio::task::JoinHandle;
+use voting_api::codes::Code;
 use voting_api::full::{self, CopySetupState};
 use voting_api::{CopySetupSource, NewCopySetup};
 use voting_cluster::deploy::{Overrides, PortableSettings};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::Ledgers;
 
 use super::control::CopyControl;
 use super::record::Record;
 use super::trial::{self, invalid};
 use crate::Source;
-use crate::codes::Code;
 use crate::copy::home::note_place;
 use crate::copy::memory::Consent;
 use crate::copy::status::Progress;
 use crate::copy::{Copier, CopyError, CopyMonitor, CopyPlan, Place, RecoveryKey};
-use crate::ledger::Ledgers;
-use crate::problem::Problem;
 
 /// The error of a copy that is set up, and that no copier runs for.
 const STOPPED: &str = "copying has stopped, as it does after a restore from a backup file; save it again under Settings → Backup";

@@ -3,10 +3,9 @@
 use serde::{Deserialize, Serialize};
 use voting_api::NewCopySetup;
 use voting_core::seams::{Condition, Store, StoreError, StoreKey};
+use voting_gateway_base::secrets::{decrypt, encrypt};
+use voting_gateway_base::store::{RecordKind, from_json, to_json};
 use zeroize::Zeroizing;
-
-use crate::secrets::{decrypt, encrypt};
-use crate::store::{RecordKind, from_json, to_json};
 
 const PURPOSE: &str = "copy-setup";
 

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use url::Url;
+use voting_api::codes::Code;
 use voting_api::{CopyPlace, NewCopySetup};
+use voting_gateway_base::problem::Problem;
 use voting_gateway_settings::CopySettings;
 
-use crate::codes::Code;
 use crate::copy::{Place, RecoveryKey, open_place_with};
-use crate::problem::Problem;
 
 /// Longer than any path, URL or key in use, and short enough for a line of the audit log.
 const MAX_FIELD_BYTES: usize = 512;

@@ -16,6 +16,9 @@ use voting_api::{GuardedTelling, Scrutineer};
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::seams::{Condition, Op, StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::sha256_hex;
+use voting_gateway_base::store::{from_json, to_json};
 
 use super::due::Told;
 use super::interim::Interim;
@@ -23,9 +26,6 @@ use super::list::List;
 use crate::guard::Guard;
 use crate::guard::record::{Guarded, HomeRecord};
 use crate::guard::storage::data_key;
-use crate::problem::Problem;
-use crate::secrets::sha256_hex;
-use crate::store::{from_json, to_json};
 
 const PREFIX: &str = "notices-";
 const STATE: &str = "notices-desk";

@@ -1,11 +1,11 @@
 //! Words the mails to members and to the scrutineer. None has a ballot's code or a time, which would lead to that ballot.
 
 use voting_api::{NoticeVote, OrganisationProfile, Scrutineer};
+use voting_gateway_mail::template::{Draft, Language, Values};
+use voting_gateway_mailings::mail::Letter;
 
 use super::deeds::{Deed, Done};
 use super::due::Due;
-use crate::mail::Letter;
-use crate::mail::template::{Draft, Language, Values};
 
 /// The votes that a mail about a meeting names. The member's page has them all.
 const MAX_VOTES: usize = 40;

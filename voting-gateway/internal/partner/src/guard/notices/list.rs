@@ -10,8 +10,8 @@ use voting_api::{GuardedTelling, ScrutinyMember};
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::text::{sanitize, tidied};
 use voting_gateway_base::address;
+use voting_gateway_mail::template::Language;
 
-use crate::mail::template::Language;
 use crate::wire::Contact;
 
 /// A name is another server's text, and goes into mails.

@@ -8,6 +8,8 @@ use tokio::time::Instant;
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::seams::{Op, StoreError};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_mail::template::Language;
 
 use super::Next;
 use super::desk::{Desk, Mark, put};
@@ -17,8 +19,6 @@ use super::list::{List, Member};
 use super::objections::votes_of;
 use super::post::{Post, Readers};
 use crate::guard::Replayed;
-use crate::mail::template::Language;
-use crate::problem::Problem;
 use crate::wire::digest_of;
 
 /// The members who are looked at in one turn, while pages and other elections wait for the desk.

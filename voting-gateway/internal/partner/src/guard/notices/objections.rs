@@ -1,22 +1,22 @@
 //! A member's page: what is recorded in their name, and their objection to it.
 
 use serde::{Deserialize, Serialize};
+use voting_api::codes::Code;
 use voting_api::{DisputedRecord, GuardNotices, MemberNotice, NoticeVote, ScrutinyMember};
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Condition, Op, StoreError, StoreKey};
 use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{Pager, from_json};
 
 use super::deeds::Deed;
 use super::desk::{Desk, Mark, OBJECTION_PREFIX, put};
 use super::due::Stage;
 use super::list::Member;
-use crate::codes::Code;
 use crate::guard::record::Guarded;
 use crate::guard::storage::{TAG, data_key, data_path};
 use crate::guard::{Guard, Replayed};
-use crate::problem::Problem;
-use crate::store::{Pager, from_json};
 
 /// A member who objects, with the name and address that were approved at the time.
 #[derive(Serialize, Deserialize)]

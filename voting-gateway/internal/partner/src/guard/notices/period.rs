@@ -9,6 +9,9 @@ use std::time::Duration;
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::seams::{StoreError, StoreKey};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{Pager, from_json};
+use voting_gateway_mailings::mail::quota::DAY;
 
 use super::Next;
 use super::deeds::{Deeds, Done};
@@ -18,9 +21,6 @@ use super::list::List;
 use crate::guard::Guard;
 use crate::guard::record::{Guarded, HomeRecord};
 use crate::guard::storage::{TAG, data_key, data_path};
-use crate::mail::quota::DAY;
-use crate::problem::Problem;
-use crate::store::{Pager, from_json};
 
 /// How long an erasure waits for the last notices. The largest roll takes five days at the daily limit.
 const LAST_MAILS_WITHIN: Duration = DAY.saturating_mul(7);

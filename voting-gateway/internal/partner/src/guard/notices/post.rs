@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::{from_json, to_json};
+use voting_gateway_mailings::mail::Letter;
+use voting_gateway_mailings::mail::quota::DAY;
 
 use super::desk::Desk;
 use super::letters::Writer;
 use crate::guard::storage::TAG;
-use crate::mail::Letter;
-use crate::mail::quota::DAY;
-use crate::problem::Problem;
-use crate::store::{from_json, to_json};
 
 /// The mails to one home's members on one day (UTC). At the usual pace, they take three hours. More wait for the next day.
 const MEMBER_MAILS_PER_DAY: usize = 10_000;

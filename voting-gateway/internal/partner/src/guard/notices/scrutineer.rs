@@ -4,11 +4,12 @@
 
 use std::time::Duration;
 
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::sha256_hex;
+
 use super::Next;
 use super::desk::{Desk, Mailed};
 use super::post::{Post, Readers};
-use crate::problem::Problem;
-use crate::secrets::sha256_hex;
 
 /// The least time between two requests for approval, unless the first was answered.
 const LIST_GAP: Duration = Duration::from_hours(1);

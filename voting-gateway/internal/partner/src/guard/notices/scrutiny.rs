@@ -4,16 +4,16 @@ use std::sync::Arc;
 
 use tracing::info;
 use voting_api::ScrutinyList;
+use voting_api::codes::Code;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::secrets::constant_time_eq;
 
 use super::desk::{Desk, State};
 use super::list::{self, List};
-use crate::codes::Code;
 use crate::guard::Guard;
 use crate::guard::record::Guarded;
-use crate::problem::Problem;
-use crate::secrets::constant_time_eq;
 use crate::wire::Contact;
 
 impl Guard {

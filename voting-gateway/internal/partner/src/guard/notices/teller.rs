@@ -10,6 +10,8 @@ use tokio::time::{Instant, sleep, sleep_until};
 use tracing::warn;
 use voting_api::Scrutineer;
 use voting_core::ids::{Digest, ElectionId};
+use voting_gateway_base::panics::caught;
+use voting_gateway_base::problem::Problem;
 
 use super::Next;
 use super::desk::{Desk, State};
@@ -17,8 +19,6 @@ use super::due::{Stage, closed_votes};
 use super::list::List;
 use super::members::Progress;
 use crate::guard::Guard;
-use crate::panics::caught;
-use crate::problem::Problem;
 
 /// The wait for room in the mail queue.
 const SOON: Duration = Duration::from_secs(1);

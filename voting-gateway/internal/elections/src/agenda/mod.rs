@@ -1,0 +1,53 @@
+//! What a meeting's proceedings and votes add up to: its time and place, its agenda, and what it has decided.
+//!
+//! ```text
+//!  proceedings ─┬─▶ venue, adjournments, rules
+//!               └─┬─▶ Outline ─┬─▶ items, floor, notice    what everybody is shown
+//!  votes ─────────┘            └─▶ the checks of `meetings`
+//! ```
+//!
+//! Everything here is a function of the ledger's state. So it needs no store, and outlives an erasure. It uses only the outcomes
+//! that are public, so that a held result shows nowhere.
+
+mod barred;
+mod business;
+mod counts;
+mod decision_rules;
+mod declared;
+mod early;
+mod fate;
+mod item;
+mod items;
+mod lots;
+mod notice;
+mod offices;
+mod origin;
+mod outcomes;
+mod outline;
+mod rules;
+mod stated;
+mod vacant;
+mod venue;
+
+pub(crate) use business::Business;
+pub(crate) use counts::{as_corrected, spellings};
+pub use decision_rules::decision_rules;
+pub(crate) use declared::Declared;
+pub use declared::casting_votes;
+pub use early::Instructions;
+pub use fate::ballot_fate;
+pub(crate) use item::{Item, Matter, Moved, candidates, corrected_wording, wording_of};
+pub use item::{audience_name, successor_id};
+pub(crate) use items::{amendment_model, item_model};
+pub use items::{floor, is_outdated, items};
+pub(crate) use lots::exception_to_casting_vote;
+pub use notice::notice;
+pub(crate) use offices::{check_one_office, office_holders_on};
+pub(crate) use origin::{is_from_floor, keeping_origin};
+pub(crate) use outline::Outline;
+pub use rules::rules;
+pub(crate) use rules::{procedure, quorum_status};
+pub use stated::stated_outcomes;
+pub(crate) use vacant::is_vacant_post;
+pub(crate) use venue::last_notice;
+pub use venue::{Venue, adjournments, venue};

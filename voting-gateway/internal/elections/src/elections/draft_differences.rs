@@ -1,0 +1,123 @@
+//! Tells the organiser of a replacement, a run-off or a by-election how its draft differs from the earlier election, as both stand now.
+
+use voting_api::VoteDifference;
+use voting_core::election::Phase;
+use voting_core::state::ElectionState;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::visibility::is_listed;
+
+use super::derive::{Differences, difference, gone_from_lists, in_every_language, listed, number_of, standing};
+use super::service::Elections;
+
+/// The largest roll whose groups are compared. That reads all of it, each time that the draft is shown.
+const MAX_COMPARED_VOTERS: u64 = 10_000;
+
+impl Elections {
+    /// Returns a sentence for each difference. Voters are named only if the caller `may_see_roll`.
+    pub async fn draft_differences(&self, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
+        if draft.phase() > Phase::Ready || !is_listed(draft) {
+            return Vec::new();
+        }
+        if let Some(earlier) = self.rolls.lineage().predecessor(draft.id()) {
+            return self.of_replacement(&earlier, draft, may_see_roll).await;
+        }
+        if let Some((first, _)) = self.run_offs().post_filled_by(draft) {
+            return self.of_by_election(&self.ledgers.meeting_of(&first), draft, may_see_roll).await;
+        }
+        let Some((earlier, contest)) = self.run_offs().earlier_round(draft) else { return Vec::new() };
+        self.of_run_off(&earlier, contest, draft).await
+    }
+
+    /// Nothing records who has resigned, so it cannot name those who are still in office.
+    async fn of_by_election(&self, earlier: &ElectionState, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
+        let mut sentences = vec![difference("result-change-by-election", &[])];
+        if !draft.terms().audiences().is_empty() {
+            match self.changed_groups(earlier, draft, may_see_roll).await {
+                Ok(more) => sentences.extend(more),
+                Err(problem) => sentences.push(not_compared(&problem)),
+            }
+        }
+        sentences
+    }
+
+    async fn of_run_off(&self, earlier: &ElectionState, contest: u16, draft: &ElectionState) -> Vec<VoteDifference> {
+        let mended = self.run_offs().mended(earlier, contest);
+        let mut sentences = Differences::of_run_off(&mended.charter_of(earlier), &draft.charter()).into_sentences();
+        for correction in &mended.corrections {
+            sentences.push(difference("result-change-cancelled-correction", &[("text", correction.corrected())]));
+        }
+        for name in &mended.withdrawn_strangers {
+            sentences.push(difference("result-change-cancelled-withdrawal", &[("name", name)]));
+        }
+        if self.run_offs().last_cancelled(earlier.id(), contest).is_some() {
+            sentences.push(match self.cancelled_with_roll(earlier.id(), contest).await {
+                Ok(Some(_)) => difference("result-change-cancelled-roll", &[]),
+                Ok(None) => difference("result-change-cancelled-roll-lost", &[]),
+                Err(problem) => not_compared(&problem),
+            });
+        }
+        sentences
+    }
+
+    async fn of_replacement(&self, earlier: &ElectionState, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
+        let mut sentences = gone_from_lists(earlier, &draft.charter());
+        sentences.extend(Differences::between(&standing(earlier), &draft.charter()).into_sentences());
+        // A failure must not hide the draft, which may be where it has to be mended.
+        for found in [self.missing_seats(earlier, draft).await, self.changed_groups(earlier, draft, may_see_roll).await] {
+            match found {
+                Ok(more) => sentences.extend(more),
+                Err(problem) => sentences.push(not_compared(&problem)),
+            }
+        }
+        sentences
+    }
+
+    /// Names the posts that still lack the seats which too few nominees cost them. Both charters agree on those.
+    async fn missing_seats(&self, earlier: &ElectionState, draft: &ElectionState) -> Result<Vec<VoteDifference>, Problem> {
+        let mut sentences = Vec::new();
+        for (title, called) in self.history(earlier).await?.reduced_posts() {
+            if draft.definition().contests.iter().any(|contest| contest.title == title && contest.seats < called) {
+                sentences.push(difference("result-change-called-seats", &[("title", &title), ("seats", &called.to_string())]));
+            }
+        }
+        Ok(sentences)
+    }
+
+    /// A replacement's groups follow the member list, since a wrong list may be the mistake that it mends. So do next year's.
+    pub(crate) async fn changed_groups(
+        &self,
+        earlier: &ElectionState,
+        draft: &ElectionState,
+        may_see_roll: bool,
+    ) -> Result<Vec<VoteDifference>, Problem> {
+        if earlier.roll_size() > MAX_COMPARED_VOTERS && !draft.terms().audiences().is_empty() {
+            return Ok(vec![difference("result-change-groups-follow-list", &[])]);
+        }
+        let mut sentences = Vec::new();
+        for change in self.rolls.group_changes(earlier, draft).await? {
+            for (id, voters) in [("result-change-left-group", &change.left), ("result-change-joined-group", &change.joined)] {
+                if !voters.is_empty() {
+                    sentences.push(about_voters(id, voters, &change.group, may_see_roll));
+                }
+            }
+        }
+        Ok(sentences)
+    }
+}
+
+fn not_compared(problem: &Problem) -> VoteDifference {
+    difference("result-change-not-compared", &[("reason", problem.detail())])
+}
+
+fn about_voters(id: &str, voters: &[String], group: &str, may_see_roll: bool) -> VoteDifference {
+    let number = number_of(voters.len());
+    in_every_language(|language| {
+        let names = if may_see_roll {
+            listed(voters, language)
+        } else {
+            let count = language.number(voters.len() as u64);
+            language.say("result-change-voters", &[("count", &count), ("number", number)])
+        };
+        language.say(id, &[("names", &names), ("group", group), ("number", number)])
+    })
+}

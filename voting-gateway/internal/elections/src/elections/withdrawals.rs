@@ -1,0 +1,156 @@
+//! Removes an option, or somebody on a closed list, from the count after publication, for example when a candidate withdraws or dies.
+//!
+//! This is irreversible and can decide the election, so it needs two-person approval. The ledger makes the option, the time and
+//! the reason public.
+
+use serde::{Deserialize, Serialize};
+use voting_api::ChangeRisk;
+use voting_api::codes::Code;
+use voting_core::election::Phase;
+use voting_core::entry::{Act, Determination, MAX_REASON_BYTES, Wording};
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+use voting_core::text::check_line;
+use voting_gateway_accounts::accounts::Account;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_rolls::proposals::{Proposal, Request, Resolution};
+use voting_gateway_rolls::roll::risks_of_withdrawal;
+
+use super::own_rules::default_option;
+use super::service::Elections;
+
+/// A proposal to remove an option from the count.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Withdrawal {
+    /// Index of the contest.
+    pub contest: u16,
+    /// Index of the option. The people on closed lists are numbered on from the last list.
+    pub option: u16,
+    /// The public reason.
+    pub reason: String,
+}
+
+impl Proposal for Withdrawal {
+    const PATH_PREFIX: &'static str = "withdrawal:";
+}
+
+impl Withdrawal {
+    /// Returns the name of whoever is to be withdrawn.
+    pub fn name<'a>(&self, election: &'a ElectionState) -> Option<&'a str> {
+        match self.person(election) {
+            Some(person) => election.wording(&Wording::Person { question: self.contest, person }),
+            None => election.definition().option_name(self.contest, self.option),
+        }
+    }
+
+    /// Returns what carrying it out now would do to the result.
+    pub fn risks(&self, election: &ElectionState) -> Vec<ChangeRisk> {
+        if self.check(election).is_err() {
+            return Vec::new();
+        }
+        risks_of_withdrawal(election, self.contest, self.option, self.person(election))
+    }
+
+    /// Returns the index among the rules' candidates, if it is about somebody on a closed list.
+    fn person(&self, election: &ElectionState) -> Option<u16> {
+        let at = usize::from(self.contest);
+        if !election.terms().bylaws(at).has_closed_lists() {
+            return None;
+        }
+        let lists = election.definition().contests.get(at)?.options.len();
+        self.option.checked_sub(u16::try_from(lists).ok()?)
+    }
+
+    fn is_applied(&self, election: &ElectionState) -> bool {
+        if let Some(person) = self.person(election) {
+            return election.determinations().withdrawn_in(self.contest).any(|gone| gone == person);
+        }
+        let rules = election.rules().contests.get(usize::from(self.contest));
+        rules.is_some_and(|rules| rules.withdrawn.contains(&self.option))
+    }
+
+    /// Checks that the ledger would accept it, so that a mistake shows before the second person is asked.
+    fn check(&self, election: &ElectionState) -> Result<(), Problem> {
+        match election.phase() {
+            Phase::Draft | Phase::Ready => {
+                let detail = "the election is not announced yet: edit its questions directly, without a second person";
+                return Err(Problem::new(Code::WrongPhase, detail));
+            }
+            Phase::Scheduled | Phase::Open | Phase::Closed => {}
+            phase => {
+                let detail =
+                    format!("{}: nobody can be left out of its count any more", voting_gateway_base::problem::standing(phase));
+                return Err(Problem::new(Code::WrongPhase, detail));
+            }
+        }
+        check_line(&self.reason, MAX_REASON_BYTES)
+            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        if let Some(person) = self.person(election) {
+            return Ok(election.check_withdrawal_from_list(self.contest, person)?);
+        }
+        let at = usize::from(self.contest);
+        if election.rules().contests.get(at).and_then(|rules| default_option(election.terms().bylaws(at), rules))
+            == Some(self.option)
+        {
+            return Err(Problem::new(
+                Code::NotACandidate,
+                "the rules measure every option against this one, so it cannot be withdrawn",
+            ));
+        }
+        Ok(election.check_withdrawal(self.contest, self.option)?)
+    }
+}
+
+impl Elections {
+    /// Requests approval for a withdrawal.
+    pub async fn request_withdrawal(
+        &self,
+        election: &ElectionState,
+        account: &Account,
+        withdrawal: Withdrawal,
+    ) -> Result<Request<Withdrawal>, Problem> {
+        let withdrawal = Withdrawal { reason: withdrawal.reason.trim().to_owned(), ..withdrawal };
+        withdrawal.check(election)?;
+        if withdrawal.person(election).is_some() {
+            self.check_may_change_lists(election).await?;
+        }
+        self.proposals.propose(election.id(), account, withdrawal).await
+    }
+
+    /// Answers a request. An approval withdraws the option; if that fails, approving again resumes it.
+    pub async fn answer_withdrawal(
+        &self,
+        id: ElectionId,
+        account: &Account,
+        number: u32,
+        agrees: bool,
+    ) -> Result<Request<Withdrawal>, Problem> {
+        let check = |withdrawal: &Withdrawal| withdrawal.check(self.ledgers.election(&id.to_string(), true)?.as_ref());
+        match self.proposals.answer(id, account, number, agrees, check).await? {
+            Resolution::Settled(request) => Ok(request),
+            Resolution::Agreed(request, version) => {
+                self.withdraw(id, &request.proposal).await?;
+                self.proposals.settle(id, request, version).await
+            }
+        }
+    }
+
+    /// Carries out a withdrawal, unless that has already happened.
+    async fn withdraw(&self, id: ElectionId, withdrawal: &Withdrawal) -> Result<(), Problem> {
+        let Withdrawal { contest, option, reason } = withdrawal.clone();
+        let election = self.ledgers.election(&id.to_string(), true)?;
+        let act = match withdrawal.person(&election) {
+            Some(person) => {
+                self.check_may_change_lists(&election).await?;
+                Determination::Withdrawal { contest, person, reason }.into_act()
+            }
+            None => Act::Withdraw { contest, option, reason },
+        };
+        self.ledgers.act_unless(id, act, &|now| withdrawal.is_applied(now)).await
+    }
+
+    /// Returns an election's requests for withdrawals, oldest first.
+    pub async fn withdrawal_requests(&self, id: ElectionId) -> Result<Vec<Request<Withdrawal>>, Problem> {
+        Ok(self.proposals.requests(id).await?)
+    }
+}

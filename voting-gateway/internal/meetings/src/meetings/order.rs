@@ -1,0 +1,116 @@
+//! What all proceedings have in common: people's text is tidied, and what is out of order is refused with advice for the chair.
+
+use voting_api::AmendmentStatus;
+use voting_api::codes::Code;
+use voting_core::election::{MAX_TITLE_BYTES, Phase};
+use voting_core::entry::Decision;
+use voting_core::ids::ItemId;
+use voting_core::state::{ElectionState, LedgerState};
+use voting_core::text::{check_line, check_paragraph, tidied};
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::text::paragraphs;
+use voting_gateway_elections::agenda::{Business, Item, Moved};
+
+pub(super) fn item_id(id: &str) -> Result<ItemId, Problem> {
+    id.parse().map_err(|_| Code::NoItem.into())
+}
+
+/// Tidies a text of one line, such as a title or a name.
+pub(super) fn line(field: &str, text: &str) -> Result<String, Problem> {
+    line_within(field, text, MAX_TITLE_BYTES)
+}
+
+pub(super) fn line_within(field: &str, text: &str, max_bytes: usize) -> Result<String, Problem> {
+    let text = tidied(text).into_owned();
+    check_line(&text, max_bytes).map_err(|reason| invalid(field, reason))?;
+    Ok(text)
+}
+
+/// Tidies a text that may be empty, or have several lines.
+pub(super) fn passage(field: &str, text: &str, max_bytes: usize) -> Result<String, Problem> {
+    let text = paragraphs(text);
+    check_paragraph(&text, max_bytes).map_err(|reason| invalid(field, reason))?;
+    Ok(text)
+}
+
+pub(super) fn invalid(field: &str, reason: impl std::fmt::Display) -> Problem {
+    Problem::about_field(Code::InvalidProceeding, field, reason)
+}
+
+pub(super) fn out_of_order(detail: impl Into<String>) -> Problem {
+    Problem::new(Code::OutOfOrder, detail)
+}
+
+pub(super) fn check_not_over(meeting: &ElectionState) -> Result<(), Problem> {
+    if meeting.phase() > Phase::Open {
+        return Err(Problem::new(Code::WrongPhase, "the meeting is over, so its record can no longer be changed"));
+    }
+    Ok(())
+}
+
+/// Accepts a meeting from its opening to its close, also while it is adjourned.
+pub(super) fn check_open(meeting: &ElectionState) -> Result<(), Problem> {
+    if meeting.phase() < Phase::Open {
+        return Err(Problem::new(Code::WrongPhase, "the meeting has not begun: open it first"));
+    }
+    check_not_over(meeting)
+}
+
+pub(super) fn check_sitting(meeting: &ElectionState) -> Result<(), Problem> {
+    check_open(meeting)?;
+    if meeting.proceedings().is_adjourned() {
+        return Err(Problem::new(Code::Adjourned, "the meeting is adjourned: resume it first"));
+    }
+    Ok(())
+}
+
+pub(super) fn check_nobody_is_voting(state: &LedgerState, meeting: &ElectionState) -> Result<(), Problem> {
+    match state.votes_of(meeting).find(|vote| vote.phase() == Phase::Open && vote.is_called()) {
+        Some(vote) => {
+            let detail = format!("members are still voting on `{}`: close or cancel that vote first", vote.definition().title);
+            Err(Problem::new(Code::VoteInProgress, detail))
+        }
+        None => Ok(()),
+    }
+}
+
+pub(super) fn already_decided(decision: &Decision) -> Problem {
+    let detail = format!("`{}` has been declared decided: if that was a mistake, take the decision back first", decision.title);
+    Problem::new(Code::AlreadyDecided, detail)
+}
+
+/// Refuses an item or an amendment on which a decision stands in place of a ballot.
+pub(super) fn check_undecided(business: &Business<'_>) -> Result<(), Problem> {
+    business.decision().map_or(Ok(()), |decision| Err(already_decided(decision)))
+}
+
+pub(super) fn check_not_being_amended(item: &Item<'_>) -> Result<(), Problem> {
+    let Some(moved) = item.pending() else { return Ok(()) };
+    let advice = match moved.own.ballots().last().map(ElectionState::phase) {
+        None => "decide or withdraw it first",
+        Some(Phase::Open) => "close the vote on it first",
+        Some(Phase::Published) => "it is tied, so give the casting vote first",
+        Some(Phase::Tallied) => "announce or publish its result first",
+        Some(_) if moved.own.ballots().any(ElectionState::may_have_open_tie) => {
+            "decide its tie if it has one, or wait for its count"
+        }
+        Some(_) => "wait for its count, or cancel that vote",
+    };
+    Err(out_of_order(format!("an amendment to `{}` is pending: {advice}", item.title())))
+}
+
+/// Refuses to decide an amendment anew once the meeting has built on its outcome.
+pub(super) fn check_unsettled(item: &Item<'_>, moved: &Moved<'_>) -> Result<(), Problem> {
+    if moved.is_unsettled {
+        return Ok(());
+    }
+    if moved.status == AmendmentStatus::Withdrawn {
+        return Err(out_of_order("this amendment was withdrawn: move it again"));
+    }
+    check_undecided(&item.own)?;
+    Err(out_of_order(if item.is_waiting() {
+        "a later amendment builds on this one: withdraw that, or move another one to correct the wording".to_owned()
+    } else {
+        format!("the vote on `{}` has been called or cancelled, so its amendments are final: add a new motion", item.title())
+    }))
+}

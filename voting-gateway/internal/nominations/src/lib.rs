@@ -1,0 +1,8 @@
+//! Calls for nominations, and puts the nominees on the ballot.
+//!
+//! This crate is internal: any release may change it. Programs use `voting-gateway`, which re-exports what is stable.
+
+// Items are public for the gateway's other crates, so the rules for a public API do not apply.
+#![allow(missing_docs, rustdoc::private_intra_doc_links)]
+
+pub mod nominations;

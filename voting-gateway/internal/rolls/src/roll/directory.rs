@@ -1,0 +1,176 @@
+//! A cached index of a roll, sorted by name, for paging and searching.
+//!
+//! The store sorts voters by the hash of their label, so building the index reads them all. The versions of the buckets' totals
+//! show whether a cached index is still current.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use futures_util::future::try_join_all;
+use parking_lot::Mutex;
+use voting_api::codes::Code;
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Store, StoreError};
+use voting_gateway_base::jobs;
+use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::BUCKETS;
+use voting_gateway_lists::columns::display_address;
+use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
+
+use super::contact::{ContactMethod, LetterMark};
+use super::{READ_BATCH_LEN, Voter, count_key, find, page};
+
+/// How long a directory is cached.
+const CACHE_TTL: Duration = Duration::from_secs(60);
+
+/// One voter in a directory.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Person {
+    /// The sort key: the name in its plain spelling, or else the label.
+    name: Box<str>,
+    pub(super) label: Box<str>,
+    /// What a search looks at. They are spelled once, so that a search of a large roll allocates nothing.
+    by_name: Searchable,
+    by_address: Searchable,
+    /// The mail address, if it is not the label.
+    pub(super) email: Option<Box<str>>,
+    pub(super) contact: ContactMethod,
+    pub(super) mark: LetterMark,
+}
+
+/// The index of one roll.
+#[derive(Debug, Default)]
+pub struct Directory {
+    stamp: Vec<Option<u64>>,
+    people: Vec<Person>,
+}
+
+/// The cache of directories.
+#[derive(Debug, Default)]
+pub(crate) struct Directories(Mutex<HashMap<ElectionId, Weak<Directory>>>);
+
+/// A page of a roll.
+pub struct Page {
+    pub total: u64,
+    /// The number of voters who match the search.
+    pub found: u64,
+    pub voters: Vec<Voter>,
+    /// The cursor of the next page.
+    pub next: Option<String>,
+}
+
+impl Person {
+    fn of(voter: Voter) -> Self {
+        let (contact, mark) = (ContactMethod::of(&voter), LetterMark::of(&voter));
+        let name = plain_spelling(if voter.name.is_empty() { &voter.label } else { &voter.name }).into_boxed_str();
+        let email = voter.email.filter(|email| !email.is_empty() && *email != voter.label).map(String::into_boxed_str);
+        let (shown_label, shown_email) = (display_address(&voter.label), display_address(email.as_deref().unwrap_or_default()));
+        let stored_label = if shown_label == voter.label { "" } else { voter.label.as_str() };
+        let by_address = Searchable::of(&[shown_label.as_str(), shown_email.as_str(), stored_label]);
+        let by_name = Searchable::of(&[voter.name.as_str()]);
+        Self { name, label: voter.label.into_boxed_str(), by_name, by_address, email, contact, mark }
+    }
+
+    pub(super) fn is_called(&self, name: &str) -> bool {
+        *self.name == *plain_spelling(name)
+    }
+
+    fn cursor(&self) -> String {
+        BASE64URL_NOPAD.encode(format!("{}\n{}", self.name, self.label).as_bytes())
+    }
+}
+
+impl Directory {
+    pub(super) fn people(&self) -> &[Person] {
+        &self.people
+    }
+
+    pub(crate) fn labels(&self) -> impl Iterator<Item = &str> {
+        self.people.iter().map(|person| &*person.label)
+    }
+
+    /// Labels of those whom mail does not reach, in order of name.
+    pub fn unreached(&self) -> impl Iterator<Item = &str> {
+        self.people.iter().filter(|person| person.contact == ContactMethod::Letter).map(|person| &*person.label)
+    }
+
+    /// Labels of those whose name has all of these words, in order of name.
+    pub(super) fn named<'a>(&'a self, words: &'a Search) -> impl Iterator<Item = &'a str> {
+        self.people.iter().filter(move |person| words.finds(&[&person.by_name])).map(|person| &*person.label)
+    }
+
+    async fn read(store: &dyn Store, election: ElectionId, stamp: Vec<Option<u64>>) -> Result<Self, StoreError> {
+        let (mut people, mut after) = (Vec::new(), None::<String>);
+        loop {
+            let voters = page(store, election, after.as_deref(), READ_BATCH_LEN).await?;
+            let Some((last, _)) = voters.last() else { break };
+            after = Some(last.clone());
+            people.extend(voters.into_iter().map(|(_, voter)| Person::of(voter)));
+            jobs::pulse();
+        }
+        people.sort_unstable();
+        people.shrink_to_fit();
+        Ok(Self { stamp, people })
+    }
+}
+
+/// Returns the versions of the buckets' totals. Every write to a bucket changes one.
+pub async fn stamp(store: &dyn Store, election: ElectionId) -> Result<Vec<Option<u64>>, StoreError> {
+    let version = async |bucket| Ok::<_, StoreError>(store.get(&count_key(election, bucket)?).await?.map(|found| found.version));
+    try_join_all(BUCKETS.chars().map(version)).await
+}
+
+impl Directories {
+    /// Returns the current directory of a roll, from the cache if possible.
+    pub(super) async fn get(&self, store: &dyn Store, election: ElectionId) -> Result<Arc<Directory>, StoreError> {
+        let stamp = stamp(store, election).await?;
+        let cached = self.0.lock().get(&election).and_then(Weak::upgrade);
+        if let Some(known) = cached.filter(|known| known.stamp == stamp) {
+            return Ok(known);
+        }
+        let made = Arc::new(Directory::read(store, election, stamp).await?);
+        let mut all = self.0.lock();
+        all.retain(|_, other| other.strong_count() > 0);
+        all.insert(election, Arc::downgrade(&made));
+        drop(all);
+        let held = Arc::clone(&made);
+        tokio::spawn(async move {
+            tokio::time::sleep(CACHE_TTL).await;
+            drop(held);
+        });
+        Ok(made)
+    }
+
+    /// Returns the voters after a cursor who are included and match `search`, sorted by name.
+    pub(super) async fn page(
+        &self,
+        store: &dyn Store,
+        election: ElectionId,
+        is_included: &(dyn Fn(&str) -> bool + Sync),
+        search: Option<&str>,
+        after: Option<&str>,
+        limit: usize,
+    ) -> Result<Page, Problem> {
+        let directory = self.get(store, election).await?;
+        let words = Search::of(search.unwrap_or_default());
+        let begin = match after {
+            None => 0,
+            Some(after) => {
+                let cursor = BASE64URL_NOPAD.decode(after.as_bytes()).ok().and_then(|bytes| String::from_utf8(bytes).ok());
+                let cursor = cursor.as_deref().and_then(|cursor| cursor.split_once('\n'));
+                let cursor = cursor.ok_or(Code::InvalidCursor)?;
+                directory.people.partition_point(|person| (&*person.name, &*person.label) <= cursor)
+            }
+        };
+        let all = directory.people.len();
+        let matches = |person: &Person| is_included(&person.label) && words.finds(&[&person.by_name, &person.by_address]);
+        let found = directory.people.iter().filter(|person| matches(person)).count();
+        let mut here: Vec<&Person> = directory.people.iter().skip(begin).filter(|person| matches(person)).take(limit + 1).collect();
+        let next = if here.len() > limit { here.get(limit - 1).map(|last| last.cursor()) } else { None };
+        here.truncate(limit);
+        let voters = try_join_all(here.iter().map(|person| find(store, election, &person.label))).await?;
+        Ok(Page { total: all as u64, found: found as u64, voters: voters.into_iter().flatten().collect(), next })
+    }
+}

@@ -1,0 +1,237 @@
+//! Ties a link to a person.
+//!
+//! A code derives from a random seed in its entry. Every renewal draws another, so no code comes back, whatever the store has
+//! forgotten. An entry that an earlier release made has no seed until its first renewal: its code derives from its counter.
+//!
+//! The counter still goes up with each renewal, so that a gateway of such a release refuses a replaced link too.
+
+use serde::{Deserialize, Serialize};
+use voting_core::ids::Digest;
+use voting_gateway_base::secrets::random_bytes;
+use voting_gateway_lists::search::plain_spelling;
+
+use super::{Voter, is_default};
+
+/// Replaced links whose holders are told so. An older one is refused as unknown.
+const MAX_FORMER_SEEDS: usize = 8;
+
+/// Tells a link from all others of its entry: the counter, and the seed if there is one.
+pub(crate) type LinkId = (u32, Option<u64>);
+
+/// Where an entry's link comes from, and whom it was made for.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct LinkOrigin {
+    #[serde(skip_serializing_if = "is_default")]
+    seed: Option<u64>,
+    /// The seeds of replaced links, the oldest first.
+    #[serde(skip_serializing_if = "is_default")]
+    former: Vec<u64>,
+    /// Drawn when somebody gets the entry. A replacement election keeps it, and so knows the same person.
+    #[serde(skip_serializing_if = "is_default")]
+    person: u32,
+    /// The details that the link was made for, once they have changed.
+    #[serde(skip_serializing_if = "is_default")]
+    made_for: Option<Details>,
+}
+
+/// Short hashes of a name and an address. They show a change without keeping what was corrected.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::roll) struct Details {
+    name: u32,
+    address: u32,
+}
+
+impl Details {
+    /// Returns `None` if nothing is known of the person.
+    pub(in crate::roll) fn of(name: &str, address: Option<&str>) -> Option<Self> {
+        if name.is_empty() && address.is_none() {
+            return None;
+        }
+        Some(Self { name: short_hash(&plain_spelling(name)), address: short_hash(address.unwrap_or_default()) })
+    }
+
+    /// Whether both the name and the address differ.
+    pub(in crate::roll) fn is_somebody_else(self, other: Option<Self>) -> bool {
+        other.is_none_or(|other| self.name != other.name && self.address != other.address)
+    }
+}
+
+fn short_hash(text: &str) -> u32 {
+    let Digest([a, b, c, d, ..]) = Digest::of_parts("voting/link-details/v1", &[text.as_bytes()]);
+    u32::from_le_bytes([a, b, c, d])
+}
+
+fn random<const N: usize>() -> [u8; N] {
+    random_bytes().expect("the operating system has random numbers")
+}
+
+impl LinkOrigin {
+    /// Returns the links that were replaced, as far as they are known. `counter` is the entry's.
+    pub(in crate::roll) fn replaced(&self, counter: u32) -> impl Iterator<Item = LinkId> {
+        let counted = (0..counter).map(|number| (number, None));
+        counted.chain(self.former.iter().map(|seed| (0, Some(*seed))))
+    }
+
+    pub(in crate::roll) const fn seed(&self) -> Option<u64> {
+        self.seed
+    }
+
+    pub(in crate::roll) fn renew(&mut self) {
+        self.former.extend(self.seed);
+        if self.former.len() > MAX_FORMER_SEEDS {
+            self.former.remove(0);
+        }
+        self.seed = Some(u64::from_le_bytes(random()));
+        self.made_for = None;
+    }
+
+    /// Notes a change of the entry's details. Returns whether it has passed to another person, who needs another link.
+    pub(in crate::roll) fn passes_on(&mut self, before: Option<Details>, after: Option<Details>) -> bool {
+        let Some(first) = self.made_for.or(before) else { return false };
+        if first.is_somebody_else(after) {
+            self.person = u32::from_le_bytes(random());
+            return true;
+        }
+        self.made_for = if after == Some(first) { None } else { Some(first) };
+        false
+    }
+}
+
+impl Voter {
+    pub const fn link_id(&self) -> LinkId {
+        (self.link, self.origin.seed)
+    }
+
+    /// Whether both entries give the same code in one election.
+    pub fn has_link_of(&self, other: &Self) -> bool {
+        self.label == other.label && self.link_id() == other.link_id()
+    }
+
+    /// Gives the entry a new link. The old one's key goes on voting unless it [is revoked](crate::roll::Rolls::revoke_key), which a
+    /// repair of the roll leaves out on purpose.
+    pub fn renew_link(&mut self) {
+        self.link = self.link.saturating_add(1);
+        self.origin.renew();
+    }
+
+    /// Returns the entry as it is added to a roll: no link that anybody has had leads to it.
+    #[must_use]
+    pub fn with_new_link(self) -> Self {
+        let mut origin = LinkOrigin { person: u32::from_le_bytes(random()), ..LinkOrigin::default() };
+        origin.renew();
+        Self { link: 0, origin, ..self }
+    }
+
+    /// Like [`Self::with_new_link`], for the roll of a replacement election, where it stays the same person's.
+    pub(in crate::roll) fn carried_over(self) -> Self {
+        let LinkOrigin { person, made_for, .. } = self.origin;
+        let mut voter = self.with_new_link();
+        voter.origin.person = person;
+        voter.origin.made_for = made_for;
+        voter
+    }
+
+    /// Whether this entry was carried over from `earlier`, and neither has passed on since. An earlier release did not note that.
+    pub(in crate::roll) fn may_stem_from(&self, earlier: &Self) -> bool {
+        self.origin.seed.is_none() || self.origin.person == earlier.origin.person
+    }
+
+    /// Renews the link if the name and the address have both changed since it was made. Call it after every change of either.
+    pub(in crate::roll) fn renew_link_if_passed_on(&mut self, before: &Self) {
+        let is_untouched = self.name == before.name && self.link_address() == before.link_address();
+        if !is_untouched && self.origin.passes_on(before.details(), self.details()) {
+            self.renew_link();
+        }
+    }
+
+    /// Whether the address has changed since the link was made.
+    pub(crate) fn has_moved(&self) -> bool {
+        self.origin.made_for.zip(self.details()).is_some_and(|(first, now)| first.address != now.address)
+    }
+
+    /// Whether they had another name when the link was made.
+    pub(crate) fn is_renamed(&self) -> bool {
+        let Some((first, now)) = self.origin.made_for.zip(self.details()) else { return false };
+        first.name != now.name && first.name != short_hash("")
+    }
+
+    pub(in crate::roll) fn details(&self) -> Option<Details> {
+        Details::of(&self.name, self.link_address())
+    }
+
+    /// Returns where their link is sent.
+    fn link_address(&self) -> Option<&str> {
+        self.mail_address().or(self.postal.as_deref())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::roll::{Correction, Representative};
+
+    fn seller() -> Voter {
+        let email = Some("ann@example.org".to_owned());
+        Voter { name: "Ann Lee".to_owned(), email, postal: Some("Flat 3".to_owned()), ..Voter::new("3") }
+    }
+
+    /// Whether the link outlasts these corrections, each of a name, an email address and a postal address.
+    fn keeps_link(first: &Voter, steps: &[[Option<&str>; 3]]) -> bool {
+        let mut voter = first.clone();
+        for step in steps {
+            let [name, email, postal] = step.map(|text| text.map(str::to_owned));
+            let corrected = Correction { name, email, postal, ..Correction::default() }.applied(&voter).unwrap();
+            voter = serde_json::from_slice(&serde_json::to_vec(&corrected).unwrap()).unwrap();
+        }
+        voter.has_link_of(first)
+    }
+
+    #[test]
+    fn a_link_ends_once_name_and_address_have_both_changed() {
+        let name = [Some("Ben Ott"), None, None];
+        let email = [None, Some("ben@example.org"), None];
+        for voter in [seller(), seller().with_new_link()] {
+            assert!(!keeps_link(&voter, &[[Some("Ben Ott"), Some("ben@example.org"), None]]));
+            assert!(!keeps_link(&voter, &[name, email]));
+            assert!(!keeps_link(&voter, &[email, name]));
+            assert!(!keeps_link(&voter, &[[None, Some(""), None], name, email]));
+            assert!(keeps_link(&voter, &[name, [None, None, Some("Flat 4")]]));
+            assert!(keeps_link(&voter, &[email, [Some("ANN LÉE"), None, None]]), "it is another spelling");
+            assert!(keeps_link(&voter, &[name, [Some("Ann Lee"), None, None], email]), "the first change was undone");
+        }
+        let by_letter = Voter { email: None, ..seller() };
+        assert!(keeps_link(&by_letter, &[name]));
+        assert!(!keeps_link(&by_letter, &[name, [None, None, Some("Flat 4")]]));
+        assert!(keeps_link(&Voter::new("3"), &[[Some("Ann Lee"), Some("ann@example.org"), None]]), "nobody had the entry");
+    }
+
+    #[test]
+    fn replacing_a_link_again_after_a_restore_gives_another() {
+        let restored = seller().with_new_link();
+        let mut lost = restored.clone();
+        lost.renew_link();
+        let mut again = restored;
+        again.renew_link();
+        assert!(again.link == lost.link && !again.has_link_of(&lost));
+    }
+
+    #[test]
+    fn an_entry_of_an_earlier_release_is_stored_as_it_was() {
+        let stored = r#"{"label":"3","name":"Ann Lee","weight":1,"key":null,"link":2}"#;
+        let voter: Voter = serde_json::from_str(stored).unwrap();
+        assert_eq!(voter.link_id(), (2, None));
+        assert_eq!(serde_json::to_string(&voter).unwrap(), stored);
+    }
+
+    #[test]
+    fn a_representative_without_an_address_does_not_pass_on_their_link() {
+        let first: Representative = serde_json::from_str(r#"{"id":"R-1","name":"Lex Law"}"#).unwrap();
+        let mut renamed = Representative { name: "Pia Porter".to_owned(), ..first.clone() };
+        renamed.renew_link_if_moved(&first);
+        assert_eq!(renamed.link_id(), first.link_id());
+        let mut other = Representative { email: Some("pia@example.org".to_owned()), ..renamed.clone() };
+        other.renew_link_if_moved(&renamed);
+        assert!(other.link_id().1.is_some());
+    }
+}
