@@ -16,7 +16,7 @@ const APPLICATION = 'application';
 /** The name of the chunk that takes a voter from a link to the ballot. */
 const BALLOT = 'ballot';
 
-const LOCALES = fileURLToPath(new URL('src/locales', import.meta.url));
+const LOCALES = fileURLToPath(new URL('../locales', import.meta.url));
 
 const ALWAYS_LOADED = new RegExp(`/(${APPLICATION}|index|rolldown-runtime)-[\\w-]{8}\\.js$`);
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { METHODS } from 'voting-sdk/api/counting';
 import { LOCALES } from '../preferences';
 
-const files = import.meta.glob<object>('../locales/*/*.json', { eager: true, import: 'default' });
+const files = import.meta.glob<object>('../../../locales/*/*.json', { eager: true, import: 'default' });
 
 function allTexts(locale: string): object {
   const own = Object.entries(files).map(([path, texts]) => [...path.split(/[/.]/).slice(-3, -1), texts] as [string, string, object]);

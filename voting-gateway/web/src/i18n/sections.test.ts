@@ -3,8 +3,8 @@ import { createRoot } from 'react-dom/client';
 import { IntlProvider, useTranslations } from 'use-intl';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Locale } from '../preferences';
-import de from '../locales/de/base.json';
-import en from '../locales/en/base.json';
+import de from '../../../locales/de/base.json';
+import en from '../../../locales/en/base.json';
 import { loadTexts, Section, withTexts } from './sections';
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);

@@ -1,7 +1,7 @@
 // What the chair does besides calling votes, and what the projector shows of it.
 import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
-import de from '../../src/locales/de/chair.json';
+import de from '../../../locales/de/chair.json';
 import {
   all,
   allByRole,

@@ -7,8 +7,8 @@ import { createRoot } from 'react-dom/client';
 import { IntlProvider } from 'use-intl';
 import { expect, it, vi } from 'vitest';
 import type { Election } from 'voting-sdk/api/types';
-import base from '../../src/locales/en/base.json';
-import result from '../../src/locales/en/result.json';
+import base from '../../../locales/en/base.json';
+import result from '../../../locales/en/result.json';
 import type { Account, OptionAccount } from '../../src/pages/result/account';
 import { SheetButton } from '../../src/pages/result/SheetButton';
 

@@ -9,7 +9,7 @@ import { sourceHash } from '../../scripts/source-hash.mjs';
 
 const committed = join(dirname(fileURLToPath(import.meta.url)), '../../dist');
 const dist = process.env.WEB_DIST || committed;
-const LOCALES = readdirSync(join(committed, '../src/locales'));
+const LOCALES = readdirSync(join(committed, '../../locales'));
 const KB = 1_000;
 const FIRST_LOAD_JS = 128.9 * KB;
 /** The styles of all pages together. */

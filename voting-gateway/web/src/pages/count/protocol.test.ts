@@ -1,9 +1,9 @@
 import { expect, expectTypeOf, it } from 'vitest';
 import { METHODS, STATUTES } from 'voting-sdk/api/counting';
-import adminDe from '../../locales/de/admin.json';
-import adminEn from '../../locales/en/admin.json';
-import countDe from '../../locales/de/count.json';
-import countEn from '../../locales/en/count.json';
+import adminDe from '../../../../locales/de/admin.json';
+import adminEn from '../../../../locales/en/admin.json';
+import countDe from '../../../../locales/de/count.json';
+import countEn from '../../../../locales/en/count.json';
 import { settingsOf } from '../admin/settings';
 import { hasDecidingLot, columnName, optionsToRead, optionsToSend, stemOf, defaultMethod, type CountOptions, type FileSummary } from './protocol';
 

@@ -2,7 +2,7 @@ import { createElement, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
-import result from '../../locales/en/result.json';
+import result from '../../../../locales/en/result.json';
 import type { Account } from './account';
 import { useSentence } from './Sentences';
 import { TiesView } from './TiesView';

@@ -5,8 +5,8 @@ import { IntlProvider } from 'use-intl';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election, Sealing } from 'voting-sdk/api/types';
-import base from '../../locales/en/base.json';
-import sealed from '../../locales/en/sealed.json';
+import base from '../../../../locales/en/base.json';
+import sealed from '../../../../locales/en/sealed.json';
 import { type SecrecyStatus, secrecyQuery } from '../../services/secrecy';
 import { SealingCard } from './SealingCard';
 

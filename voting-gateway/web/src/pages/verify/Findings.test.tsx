@@ -1,10 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { describe, expect, it } from 'vitest';
-import base from '../../locales/de/base.json';
-import verify from '../../locales/de/verify.json';
-import english from '../../locales/en/base.json';
-import verifyInEnglish from '../../locales/en/verify.json';
+import base from '../../../../locales/de/base.json';
+import verify from '../../../../locales/de/verify.json';
+import english from '../../../../locales/en/base.json';
+import verifyInEnglish from '../../../../locales/en/verify.json';
 import { Findings } from './Findings';
 
 const won = (name: string, list: string | null = null) => ({

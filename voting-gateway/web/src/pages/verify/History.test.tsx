@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
-import verify from '../../locales/en/verify.json';
+import verify from '../../../../locales/en/verify.json';
 import { Incidents } from './History';
 
 it('shows a correction beside its original words, and the nominations’ hash', () => {

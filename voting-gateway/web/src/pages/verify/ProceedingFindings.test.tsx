@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { Scale } from 'voting-sdk/api/scale';
 import type { Minuted, MinutedDecision } from 'voting-sdk/audit/minuted';
 import type { VoteSummary } from 'voting-sdk/audit/votes';
-import verify from '../../locales/en/verify.json';
+import verify from '../../../../locales/en/verify.json';
 import { castFor } from '../result/testing';
 import { CountFindings } from './CountFindings';
 import { ProceedingFindings } from './ProceedingFindings';

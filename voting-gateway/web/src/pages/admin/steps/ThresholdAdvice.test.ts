@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
-import admin from '../../../locales/en/admin.json';
+import admin from '../../../../../locales/en/admin.json';
 import { ThresholdAdvice } from './ThresholdAdvice';
 
 const trustees = ['Ann', 'Ben', 'Cem', 'Dan'].map((name) => ({ name }));
