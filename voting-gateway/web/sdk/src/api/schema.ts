@@ -2780,7 +2780,7 @@ export interface paths {
          *     it is for the seats that a casting vote has left, and is listed only until it is over. Under a contest's own rules, a missed
          *     condition on votes counts like a missed majority. Those whom a maximum or another office bars do not stand again, and lists
          *     and rankings against a default option have no run-off. Every choice follows the order of the count, and keeps those whom a
-         *     limit needs for a seat.
+         *     limit needs for a seat. Seats that have gone to an election for a vacancy have no run-off.
          */
         get: operations["listRunOffs"];
         put?: never;
@@ -3070,7 +3070,9 @@ export interface paths {
          * Fill a vacancy
          * @description For those who run the election or meeting. Creates the draft of an election for a post's vacant seats, and for those of the
          *     winners who have `resigned`. It has no candidates yet, is opened by hand, and has the same team, voters and level of secrecy.
-         *     Those who stay count towards the limits, and the open seats keep their names. Only this response has the `differences`.
+         *     Those who stay count towards the limits, and the open seats keep their names. Only this response has all `differences`.
+         *     The seats of the post's other `elections` are left out, so `resigned` must name everybody who has resigned so far. If no seat
+         *     is left, the request is refused with `wrong_phase`.
          */
         post: operations["fillVacancy"];
         delete?: never;
@@ -5494,9 +5496,12 @@ export interface paths {
         /**
          * Start a quick vote
          * @description For organisers and administrators. Creates a secret election with one question, for members only, and fills its roll,
-         *     publishes it and opens it. It stays open until it is closed. The server's partner guards it, if there is one; a server with
-         *     trustees of its own refuses it. `GET /elections/{id}/links` has the links. A program token needs the scopes `drafts`,
-         *     `rolls` and `run`, and `mail` to invite.
+         *     publishes it and opens it. It stays open until it is closed. `GET /elections/{id}/links` has the links. Ask for the preview
+         *     first: `notes` repeats its warnings, but voting is open by then. A program token needs the scopes `drafts`, `rolls` and `run`,
+         *     and `mail` to invite.
+         *
+         *     A server with trustees of its own refuses it. Otherwise the server's partner guards it, if there is one. The partner must then
+         *     be responding, and the vote needs at least three voters.
          *
          *     If it fails before the election is published, the draft is deleted. After that, the error is `poll_unfinished`, and its
          *     `election_id` names the election. A repetition with the same `Idempotency-Key` takes the remaining steps.
@@ -5519,7 +5524,8 @@ export interface paths {
         put?: never;
         /**
          * Preview the voters of a quick vote
-         * @description For organisers and administrators. Refuses a list with invalid lines, as starting would. Changes nothing.
+         * @description For organisers and administrators. Refuses a list with invalid lines, or too short for the server's partner, as starting would.
+         *     Changes nothing.
          */
         post: operations["previewPoll"];
         delete?: never;
@@ -6420,10 +6426,11 @@ export interface components {
         BallotExport: {
             /** @description The text of the file of ballots. Names are those that the ballots had, without corrections. */
             ballots: string;
+            /** @description Why a count of these files may not give the certified result, even with that command. In English. */
             caveat?: string;
             /** @description Its format: `blt`, or `csv` where BLT cannot hold the ballots. */
             format: string;
-            /** @description The text of the rules file, in TOML. */
+            /** @description The text of the rules file, in TOML. It begins with a comment that has the command to count with, or says why there is none. */
             rules: string;
             /** @description Those who have withdrawn, if the file cannot mark them. A count must be told of them, or it may elect one. */
             withdrawn: string[];
@@ -12268,7 +12275,7 @@ export interface components {
             /** @description The post's `key`. */
             post: string;
             /**
-             * @description Those of its `holders` who have left. Their seats are filled too.
+             * @description Those of its `holders` who have left so far. Their seats are filled too, unless they have gone to another election.
              * @default []
              */
             resigned: string[];
@@ -13887,7 +13894,6 @@ export interface components {
             is_too_small: boolean;
             /** @description Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused. */
             needs_trustees: boolean;
-            weights_may_reveal: boolean;
             /** @description What was left out of the list or may be wrong with it, in English. */
             notes: string[];
             /** @description A list with one person on each line, as a table that an import reads. */
@@ -13897,6 +13903,8 @@ export interface components {
              * @description The number of voters.
              */
             voters: number;
+            /** @description Whether their weights are likely to let the result reveal votes. */
+            weights_may_reveal: boolean;
         };
         /**
          * PollVoters
@@ -13924,19 +13932,24 @@ export interface components {
          * @description Who holds a post after all its rounds.
          */
         PostHolders: {
+            /** @description The ids of the elections that were set up for its vacancies, unless they were deleted or cancelled. */
+            elections: string[];
             /** @description The winners. The server does not record resignations. */
             holders: string[];
             /** @description Identifies the post in a request. */
             key: string;
+            /**
+             * Format: uint16
+             * @description How many of the `holders` have resigned, and had their seats go to those elections.
+             */
+            replaced: number;
             /** @description The substitutes, in order, if the post's rules name any. */
             substitutes: string[];
-            elections: string[];
-            replaced: number;
             /** @description The post. */
             title: string;
             /**
              * Format: uint16
-             * @description The seats that nobody has won.
+             * @description The seats that nobody has won, and that have not gone to one of the `elections`.
              */
             vacant: number;
         };
@@ -15779,11 +15792,15 @@ export interface components {
         StartedPoll: {
             /** @description The id of its election. */
             election_id: string;
+            /** @description Whether it is in no backup of its network yet. */
+            lacks_backup: boolean;
             /**
              * Format: uint32
              * @description The number of the mailing with the invitations, if any are sent.
              */
             mailing?: number;
+            /** @description The notes and warnings of its preview, and any caution about its answers, in English. */
+            notes: string[];
             /**
              * Format: uint64
              * @description The number of voters.
@@ -29471,6 +29488,8 @@ export interface operations {
             header?: {
                 /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description `respond-async` lets a slow request become a job. */
+                Prefer?: string;
             };
             path?: never;
             cookie?: never;
@@ -29488,6 +29507,15 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["StartedPoll"];
+                };
+            };
+            /** @description The request goes on as a job. Only after `Prefer: respond-async`. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Job"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -29508,8 +29536,14 @@ export interface operations {
     };
     previewPoll: {
         parameters: {
-            query?: { answers?: number };
-            header?: never;
+            query?: {
+                /** @description The number of answers, on which it depends whether weights may reveal votes. Default: 2. */
+                answers?: number;
+            };
+            header?: {
+                /** @description `respond-async` lets a slow request become a job. */
+                Prefer?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -29526,6 +29560,15 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["PollPreview"];
+                };
+            };
+            /** @description The request goes on as a job. Only after `Prefer: respond-async`. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Job"];
                 };
             };
             400: components["responses"]["BadRequest"];
