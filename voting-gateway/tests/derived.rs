@@ -663,7 +663,7 @@ async fn seats_that_nobody_stood_for_are_vacant() {
         let contests = draft["contests"].as_array().unwrap().iter();
         let contests: Vec<Value> = contests.map(|one| json!([one["title"], one["seats"], one["options"]])).collect();
         assert_eq!(contests, [json!([held["title"], 1, []])]);
-        assert!(!draft.to_string().contains("vacant"), "{draft}");
+        assert!(!json!([draft["description"], draft["contests"]]).to_string().contains("vacant"), "{draft}");
     }
     synod.gateway.stop().await;
 }
@@ -908,10 +908,13 @@ fn recounted(export: &Value) -> Vec<String> {
 async fn a_download_has_the_roll_and_says_what_a_recount_cannot_know() {
     let synod = Synod::start().await;
     let people = options(&["Ada", "Bob"]);
+    let mut canon = crate::own_rules::by_houses(&["Laity"]);
+    canon["method"] = json!("plurality");
+    canon["options"] = options(&["For", "Against"]);
     let contests = json!([
-        {"title": "Chair", "options": people, "by_head": true, "majority": "absolute"},
-        {"title": "Treasurer", "options": people, "by_head": true, "rules": {"one_office": true}},
-        crate::own_rules::by_houses(&["Laity"]),
+        {"title": "Chair", "method": "plurality", "options": people, "by_head": true, "majority": "absolute"},
+        {"title": "Treasurer", "method": "plurality", "options": people, "by_head": true, "rules": {"one_office": true}},
+        canon,
     ]);
     let election = synod.open(open_ballots(&contests)).await;
     synod.vote(&election, vec![vec![marks(&[0]); 3]; 9]).await;

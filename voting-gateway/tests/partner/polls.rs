@@ -12,7 +12,7 @@ fn poll(voters: &str) -> NewPoll {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_partner_guards_a_quick_vote_or_nothing_is_created() {
     let mut pair = Pair::start().await;
-    let elections = |pair: &Pair| pair.home.gateway().backend().replica.state().elections().count();
+    let elections = |pair: &Pair| pair.home.gateway().backend().replica.state().real_elections().count();
     let few = poll("Ann\nBen");
     assert_refused(pair.home.office().preview_poll(&few.voters, 2).await, "roll_below_min_ballots", "partner");
     assert_refused(pair.home.office().start_poll(&few).await, "roll_below_min_ballots", "partner");
