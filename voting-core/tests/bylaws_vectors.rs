@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use serde_json::Value;
+use voting_core::count::bylaws::FurtherMethod;
 
 use crate::peer::python;
 use crate::random_bylaws::case;
@@ -20,8 +21,8 @@ const NAMING: &str = "ballot method quota measure of by order if_exhausted if_to
                       caused_recount leaves_vacant holds average";
 
 /// Some of what the vectors must show, as the ends of paths.
-const REQUIRED: &str = "ballot=yes-no ballot=yes-no-by-share ballot=people ballot=strike-outs method=ers97 method=debian \
-    method=largest-remainder quota=droop quota=hagenbach-bischoff measure=above-default of=root-of-entitled of=for-and-against among \
+const REQUIRED: &str = "ballot=yes-no ballot=yes-no-by-share ballot=people ballot=strike-outs \
+    quota=droop quota=hagenbach-bischoff measure=above-default of=root-of-entitled of=for-and-against among \
     only except order=promote order=demote stv_limits=move-up caused_recount=true leaves_vacant=true leaves_vacant=false held.f \
     kind=minimum kind=maximum kind=condition kind=other-office ended_by=earlier-stages ended_by=first-stages ended_by=more-votes \
     ended_by=beats-more ended_by.lowest ended_by=listed ended_by=lot ended_by=fail ended_by=person ended_by=drawn-order \
@@ -88,6 +89,10 @@ fn the_pinned_counts_are_what_the_library_makes_and_show_every_rule() {
     let paths: BTreeSet<_> = pinned.iter().flat_map(shown).collect();
     let missed: Vec<_> = REQUIRED.split_whitespace().filter(|end| !paths.iter().any(|path| path.ends_with(end))).collect();
     assert!(missed.is_empty(), "no vector shows {missed:?}");
+    for method in FurtherMethod::ALL {
+        let end = format!("method={}", method.as_str());
+        assert!(paths.iter().any(|path| path.ends_with(&end)), "no vector shows {end}; let random_bylaws.rs choose it");
+    }
 }
 
 #[test]

@@ -28,8 +28,8 @@ pub use self::meek::MeekStv;
 pub use self::most_votes::MostVotes;
 pub use self::ranked_pairs::RankedPairs;
 pub use self::schulze::Schulze;
-pub(crate) use self::schulze::debian;
-use super::{Method, Outcome, Profile, Setting, Ties, asks_a_question};
+use super::{Lot, Method, Outcome, Profile, RankedMethod, Setting, Settings, Ties, asks_a_question};
+use crate::bylaws::FurtherMethod;
 use crate::ties::Draw;
 
 /// The way in which a voter fills in a contest.
@@ -310,10 +310,40 @@ impl CountMethodId {
     }
 }
 
-/// Counts by a method that transfers votes, or by ERS97 in its place, with a draw of the caller's.
-pub(crate) fn transfer(method: CountMethodId, is_ers97: bool, profile: &Profile, seats: u16, draw: Draw<'_>) -> Outcome {
+/// Counts by a method that puts all options in order, or by the further method that it carries.
+pub(crate) fn put_in_order(
+    method: &dyn RankedMethod,
+    further: Option<FurtherMethod>,
+    settings: &Settings,
+    profile: &Profile,
+    seats: u16,
+    lot: Lot,
+) -> Outcome {
+    match further {
+        Some(FurtherMethod::Debian) => schulze::debian(settings, profile, seats, lot),
+        // No wildcard: a new method would be counted as its carrier.
+        None
+        | Some(FurtherMethod::Ers97 | FurtherMethod::LargestRemainder | FurtherMethod::Dhondt | FurtherMethod::SainteLague) => {
+            method.count_with(settings, profile, seats, lot)
+        }
+    }
+}
+
+/// Counts by a method that transfers votes, or by the further method that it carries, with a draw of the caller's.
+pub(crate) fn transfer(
+    method: CountMethodId,
+    further: Option<FurtherMethod>,
+    profile: &Profile,
+    seats: u16,
+    draw: Draw<'_>,
+) -> Outcome {
+    match further {
+        Some(FurtherMethod::Ers97) => return ers97::count(profile, seats, draw),
+        // No wildcard: a new method would be counted as its carrier.
+        None
+        | Some(FurtherMethod::Debian | FurtherMethod::LargestRemainder | FurtherMethod::Dhondt | FurtherMethod::SainteLague) => {}
+    }
     match method {
-        _ if is_ers97 => ers97::count(profile, seats, draw),
         CountMethodId::ScottishStv => gregory::scottish(profile, seats, draw),
         CountMethodId::WigmStv => gregory::wigm(profile, seats, draw),
         CountMethodId::MeekStv => meek::count(profile, seats, draw),

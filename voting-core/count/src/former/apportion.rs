@@ -73,7 +73,9 @@ impl FirstEdition<'_> {
             (method, _) if method.map_or(self.contest.method, FurtherMethod::carrier) == CountMethodId::SainteLague => {
                 Rule::Divisors(2)
             }
-            _ => Rule::Divisors(1),
+            (None | Some(FurtherMethod::Dhondt | FurtherMethod::SainteLague | FurtherMethod::Ers97 | FurtherMethod::Debian), _) => {
+                Rule::Divisors(1)
+            }
         }
     }
 

@@ -4,11 +4,11 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use super::{FirstEdition, has_failed};
-use crate::bylaws::{BallotKind, FurtherMethod, TieStep};
+use crate::bylaws::{BallotKind, TieStep};
 use crate::chain::Chain;
 use crate::copies::{fold_copies, has_copies};
 use crate::findings::BrokenTie;
-use crate::methods::{debian, transfer};
+use crate::methods::{put_in_order, transfer};
 use crate::pairwise::Matrix;
 use crate::sorting::SortOptions as _;
 use crate::ties::Draw;
@@ -47,10 +47,7 @@ impl FirstEdition<'_> {
         if self.contest.method.transfers_votes() {
             return self.by_transfers(&profile, Chain { victories: &victories, ..chain });
         }
-        let mut outcome = match self.bylaws.method {
-            Some(FurtherMethod::Debian) => debian(self.settings, &profile, self.contest.seats, self.lot),
-            _ => method.count_with(self.settings, &profile, self.contest.seats, self.lot),
-        };
+        let mut outcome = put_in_order(method, self.bylaws.method, self.settings, &profile, self.contest.seats, self.lot);
         let total = |option: &u16| outcome.totals[usize::from(*option)].units;
         let is_one_level = |one: &u16, next: &u16| match self.contest.method {
             CountMethodId::Borda => total(one) == total(next),
@@ -116,8 +113,7 @@ impl FirstEdition<'_> {
         let copies = reopen.map(|reopen| profile.with_copies(reopen, seats));
         let chain = Chain { copies_of: reopen.map(|reopen| (reopen, profile.options)), ..chain };
         let draw = Draw::of_chain(self.settings, self.lot, &chain);
-        let mut outcome =
-            transfer(method, self.bylaws.method == Some(FurtherMethod::Ers97), copies.as_ref().unwrap_or(profile), seats, draw);
+        let mut outcome = transfer(method, self.bylaws.method, copies.as_ref().unwrap_or(profile), seats, draw);
         let failed = outcome.ties.iter().position(has_failed);
         if let Some(failed) = failed {
             outcome.cut_at(failed);

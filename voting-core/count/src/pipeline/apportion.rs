@@ -52,14 +52,17 @@ impl Pipeline<'_> {
         let question = self.question;
         let votes: u128 = slates.iter().filter(|slate| slate.competes).map(|slate| u128::from(slate.votes)).sum();
         let seats = u128::from(question.contest.seats);
-        if question.bylaws.method == Some(FurtherMethod::LargestRemainder) {
-            return match question.bylaws.quota {
+        match question.bylaws.method {
+            Some(FurtherMethod::LargestRemainder) => match question.bylaws.quota {
                 Quota::Hare => Rule::Quota(votes, seats),
                 Quota::Droop => Rule::Quota(votes / (seats + 1) + 1, 1),
                 Quota::HagenbachBischoff => Rule::Quota(((2 * votes + seats + 1) / (2 * (seats + 1))).max(1), 1),
-            };
+            },
+            // No wildcard: a new method would be counted as its carrier.
+            None | Some(FurtherMethod::Dhondt | FurtherMethod::SainteLague | FurtherMethod::Ers97 | FurtherMethod::Debian) => {
+                Rule::Divisors(question.divisor_step())
+            }
         }
-        Rule::Divisors(question.divisor_step())
     }
 
     fn places_in_draw(&self, lists: usize) -> Vec<usize> {

@@ -5,11 +5,11 @@ use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 use super::Pipeline;
-use crate::bylaws::{BallotKind, FurtherMethod, TieStep};
+use crate::bylaws::{BallotKind, TieStep};
 use crate::chain::Chain;
 use crate::copies::{fold_copies, has_copies};
 use crate::findings::BrokenTie;
-use crate::methods::{debian, transfer};
+use crate::methods::{put_in_order, transfer};
 use crate::pairwise::Matrix;
 use crate::sorting::SortOptions as _;
 use crate::ties::Draw;
@@ -125,10 +125,7 @@ impl Pipeline<'_> {
     fn by_comparison(&self, method: &dyn RankedMethod, profile: &Profile, chain: Chain<'_>) -> (Outcome, Vec<Level>) {
         let question = self.question;
         let seats = question.contest.seats;
-        let mut outcome = match question.bylaws.method {
-            Some(FurtherMethod::Debian) => debian(question.settings, profile, seats, question.lot),
-            _ => method.count_with(question.settings, profile, seats, question.lot),
-        };
+        let mut outcome = put_in_order(method, question.bylaws.method, question.settings, profile, seats, question.lot);
         let points = |option: &u16| outcome.totals[usize::from(*option)].units;
         let is_group = |tie: &Tie| tie.picked.len() == tie.options.len();
         if !question.contest.method.compares_pairs() {
@@ -165,8 +162,7 @@ impl Pipeline<'_> {
         if chain.steps.contains(&TieStep::EarlierStages) && method != CountMethodId::MeekStv {
             draw = draw.looking_back();
         }
-        let is_ers97 = question.bylaws.method == Some(FurtherMethod::Ers97);
-        let mut outcome = transfer(method, is_ers97, copies.as_ref().unwrap_or(profile), seats, draw);
+        let mut outcome = transfer(method, question.bylaws.method, copies.as_ref().unwrap_or(profile), seats, draw);
         if let Some(failed) = outcome.ties.iter().position(|tie| tie.by == TieBreak::Fails) {
             outcome.cut_at(failed);
         }

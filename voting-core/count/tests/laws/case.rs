@@ -322,3 +322,14 @@ impl fmt::Display for Case {
         )
     }
 }
+
+#[test]
+fn the_laws_are_tried_on_every_method() {
+    for method in CountMethodId::ALL {
+        assert!(KINDS.iter().any(|kind| kind.method() == method), "add {method} to KINDS");
+    }
+    for method in FurtherMethod::ALL {
+        let is_tried = |kind: &Kind| kind.bylaws().method_name(kind.method()) == method.as_str();
+        assert!(KINDS.iter().any(is_tried), "add {method:?} to KINDS");
+    }
+}
