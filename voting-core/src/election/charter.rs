@@ -109,19 +109,8 @@ impl Charter {
     /// The lowest format version that can hold this election. All authorities must understand it.
     #[must_use]
     pub fn format(&self) -> u8 {
-        if self.terms.have_bylaws() || self.terms.allow_striking() {
-            return 8;
-        }
-        if self.terms.nominations().is_some() {
-            return 7;
-        }
-        if self.terms.languages().is_some() {
-            return 4;
-        }
-        if self.terms.have_attendance() || self.terms.vote().is_some() {
-            return 3;
-        }
-        if self.terms.is_empty() && !self.definition.is_mixed() { 1 } else { 2 }
+        let of_definition = if self.definition.is_mixed() { 2 } else { 1 };
+        self.terms.format().max(of_definition)
     }
 
     /// The digest that ballots are bound to: this charter in this chain. Without terms, it is [`ElectionDefinition::context`].

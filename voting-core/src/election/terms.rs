@@ -59,6 +59,17 @@ impl Term {
             Self::Striking => Subject::Striking,
         }
     }
+
+    /// The format version that came with this term.
+    const fn format(&self) -> u8 {
+        match self {
+            Self::ShortCeremony | Self::SharedKey(_) | Self::Questions(_) | Self::Paper(_) => 2,
+            Self::Proxies(_) | Self::Meeting(_) | Self::Vote(_) => 3,
+            Self::Languages(_) => 4,
+            Self::Nominations(_) => 7,
+            Self::Bylaws(_) | Self::Striking => 8,
+        }
+    }
 }
 
 /// Which vote counts when somebody votes both online and on paper.
@@ -281,9 +292,24 @@ impl Terms {
         self.of_questions().map_or(&[], |term| &term.audiences)
     }
 
+    /// The name of the audience that may answer a contest, or `None` if everyone may.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn audience_name(&self, contest: usize) -> Option<&str> {
+        self.audiences().get(usize::from(self.question(contest).audience?)).map(String::as_str)
+    }
+
     /// Whether the terms affect who is counted or how, and not only the key, the texts or their origin.
     pub(crate) fn affect_the_count(&self) -> bool {
-        self.0.iter().any(|term| !matches!(term.subject(), Subject::Key | Subject::Languages | Subject::Nominations))
+        self.0.iter().any(|term| match term.subject() {
+            Subject::Key | Subject::Languages | Subject::Nominations => false,
+            Subject::Questions | Subject::Paper | Subject::Proxies | Subject::Role | Subject::Bylaws | Subject::Striking => true,
+        })
+    }
+
+    /// The lowest format version that has all these terms.
+    pub(super) fn format(&self) -> u8 {
+        self.0.iter().map(Term::format).fold(1, u8::max)
     }
 
     /// Reads the weight field of a certification or a mark. Without audiences, all of it is the weight.
@@ -310,12 +336,8 @@ impl Terms {
     /// The weight of a voter's answer to a contest, or in a [further sum](Terms::further_sums). It is 0 if they have no part in it.
     #[must_use]
     pub fn weight_in(&self, contest: usize, voter: Entitlement) -> u64 {
-        let sum = self.sum_at(contest);
-        match sum.audience.is_none_or(|audience| voter.is_in(audience.into())) {
-            true if sum.is_by_head => 1,
-            true => voter.weight,
-            false => 0,
-        }
+        let sum = self.weighing(contest);
+        if sum.audience.is_none_or(|audience| voter.is_in(audience.into())) { sum.weigh(1, voter.weight) } else { 0 }
     }
 
     /// Puts the questions' rules for the count into the contests' thresholds.
@@ -337,10 +359,21 @@ impl Terms {
     pub(super) fn check(&self, definition: &ElectionDefinition) -> Result<(), DefinitionError> {
         self.check_order_and_key(definition.secrecy.trustees()).map_err(|reason| DefinitionError::Terms { reason })?;
         self.check_meeting(definition).map_err(|reason| DefinitionError::Terms { reason })?;
-        self.languages().map_or(Ok(()), |languages| languages.check(&definition.contests))?;
         let shares_audiences = self.about(Subject::Role).is_some();
         let groups: Vec<&str> = self.all_bylaws().iter().flat_map(Bylaws::groups).collect();
-        self.of_questions().map_or(Ok(()), |questions| questions.check(&definition.contests, shares_audiences, &groups))
+        // From the last, because a fault in the languages is reported before one in the questions.
+        for term in self.0.iter().rev() {
+            match term {
+                Term::Languages(languages) => languages.check(&definition.contests)?,
+                Term::Questions(questions) => questions.check(&definition.contests, shares_audiences, &groups)?,
+                // These are checked above, and bylaws in `check_bylaws`.
+                Term::ShortCeremony | Term::SharedKey(_) | Term::Meeting(_) | Term::Vote(_) | Term::Bylaws(_) => {}
+                Term::Paper(_) | Term::Proxies(_) | Term::Striking => {}
+                // Any hash is valid.
+                Term::Nominations(_) => {}
+            }
+        }
+        Ok(())
     }
 
     fn check_meeting(&self, definition: &ElectionDefinition) -> Result<(), &'static str> {

@@ -58,6 +58,24 @@ pub enum Proceeding {
 impl Proceeding {
     /// The format version that came with proceedings. A meeting needs it from its first one on.
     pub const FORMAT: u8 = 6;
+
+    /// The format version that came with this kind of proceeding.
+    pub(crate) const fn format(&self) -> u8 {
+        match self {
+            Self::Procedure(_)
+            | Self::Notice(_)
+            | Self::Topic(_)
+            | Self::Withdrawal(_)
+            | Self::Order(_)
+            | Self::Debate(_)
+            | Self::Amendment(_)
+            | Self::Decision(_)
+            | Self::Retraction { .. }
+            | Self::Adjournment { .. }
+            | Self::Resumption
+            | Self::Representative { .. } => Self::FORMAT,
+        }
+    }
 }
 
 /// The rules of a meeting that its charter has no term for. By default there are none.

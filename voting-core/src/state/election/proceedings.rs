@@ -45,9 +45,9 @@ impl ElectionState {
             Proceeding::Representative { pseudonym, key } => self.keys.add_new(key, pseudonym),
             _ => {}
         }
+        self.format = self.format.max(proceeding.format());
         let proceeding = proceeding.clone();
         self.proceedings.push(Minuted { number, proceeding, officer, position, timestamp, present, represented, quorum });
-        self.format = self.format.max(Proceeding::FORMAT);
         Ok(())
     }
 

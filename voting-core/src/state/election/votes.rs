@@ -97,6 +97,9 @@ impl ElectionState {
         let meeting = around.meeting.as_deref().filter(|meeting| matches!(meeting.phase, Phase::Scheduled | Phase::Open));
         let meeting = meeting.ok_or(MeetingRefusal::NoMeeting("the meeting is not announced yet, or is over"))?;
         self.check_fits(meeting, &around.votes).map_err(MeetingRefusal::Mismatch)?;
+        for phase in [Phase::Ready, Phase::Scheduled, Phase::Open] {
+            self.check_may_enter(phase, around)?;
+        }
         if is_ahead {
             self.check_vote_roll(meeting.headcount(), meeting.audience_sizes())?;
             self.take_roll(meeting.headcount(), meeting.audience_sizes());
@@ -181,7 +184,7 @@ impl ElectionState {
         }
     }
 
-    /// The last conditions for a meeting or a vote to enter a phase.
+    /// The last conditions for entering a phase. They hold for an advance, and for a vote, which opens in one act.
     pub(super) fn check_may_enter(&self, phase: Phase, around: &Surroundings) -> Result<(), MeetingRefusal> {
         let mut phases = around.votes.iter().filter(|_| self.is_meeting()).map(|vote| vote.phase);
         match phase {

@@ -16,10 +16,43 @@ use crate::time::Timestamp;
 /// The title and the author of a draft that holds a restore.
 const RESTORE_TITLE: &str = "Restore of the server";
 
-/// Every record that can stand beside an election.
-pub(super) fn kinds() -> impl Iterator<Item = Record> {
-    let decimals = (0..=Record::MAX_DECIMALS).map(Record::WeightDecimals);
-    [Record::Erased, Record::MembersOnly, Record::VerdictOnly].into_iter().chain(decimals)
+const DECIMALS: &str = "This is not an election. It records the decimals of the weights in the election it names.";
+
+/// Every record that can stand beside an election. Writers and readers share this table, so whatever can be written is found.
+static KINDS: [(Record, Label); 8] = [
+    (
+        Record::Erased,
+        Label::new(
+            "voting/erasure-record/v1",
+            "Erasure of personal data",
+            "This is not an election. It records that the personal data of the election it names was erased.",
+        ),
+    ),
+    (
+        Record::MembersOnly,
+        Label::new(
+            "voting/members-only-record/v1",
+            "For members only",
+            "This is not an election. It records that the election it names was hidden from outsiders.",
+        ),
+    ),
+    (
+        Record::VerdictOnly,
+        Label::new(
+            "voting/verdict-record/v1",
+            "Outcome without figures",
+            "This is not an election. It records that the outcome of the vote it names was announced without its figures.",
+        ),
+    ),
+    (Record::WeightDecimals(0), Label::new("voting/weight-decimals-0/v1", "Weights without decimals", DECIMALS)),
+    (Record::WeightDecimals(1), Label::new("voting/weight-decimals-1/v1", "Weights with 1 decimal", DECIMALS)),
+    (Record::WeightDecimals(2), Label::new("voting/weight-decimals-2/v1", "Weights with 2 decimals", DECIMALS)),
+    (Record::WeightDecimals(3), Label::new("voting/weight-decimals-3/v1", "Weights with 3 decimals", DECIMALS)),
+    (Record::WeightDecimals(4), Label::new("voting/weight-decimals-4/v1", "Weights with 4 decimals", DECIMALS)),
+];
+
+pub(super) fn kinds() -> impl Iterator<Item = &'static Record> {
+    KINDS.iter().map(|(record, _)| record)
 }
 
 /// What tells one record's envelopes from another's.
@@ -34,34 +67,12 @@ pub(super) struct Label {
 }
 
 impl Label {
-    pub(super) const fn of(record: &Record) -> Option<Self> {
-        const DECIMALS: &str = "This is not an election. It records the decimals of the weights in the election it names.";
-        let (tag, title, reason) = match *record {
-            Record::Erased => (
-                "voting/erasure-record/v1",
-                "Erasure of personal data",
-                "This is not an election. It records that the personal data of the election it names was erased.",
-            ),
-            Record::MembersOnly => (
-                "voting/members-only-record/v1",
-                "For members only",
-                "This is not an election. It records that the election it names was hidden from outsiders.",
-            ),
-            Record::VerdictOnly => (
-                "voting/verdict-record/v1",
-                "Outcome without figures",
-                "This is not an election. It records that the outcome of the vote it names was announced without its figures.",
-            ),
-            Record::WeightDecimals(0) => ("voting/weight-decimals-0/v1", "Weights without decimals", DECIMALS),
-            Record::WeightDecimals(1) => ("voting/weight-decimals-1/v1", "Weights with 1 decimal", DECIMALS),
-            Record::WeightDecimals(2) => ("voting/weight-decimals-2/v1", "Weights with 2 decimals", DECIMALS),
-            Record::WeightDecimals(3) => ("voting/weight-decimals-3/v1", "Weights with 3 decimals", DECIMALS),
-            Record::WeightDecimals(4) => ("voting/weight-decimals-4/v1", "Weights with 4 decimals", DECIMALS),
-            Record::WeightDecimals(_) | Record::Proceeding { .. } | Record::Correction { .. } | Record::Determination { .. } => {
-                return None;
-            }
-        };
-        Some(Self { tag, title, reason })
+    const fn new(tag: &'static str, title: &'static str, reason: &'static str) -> Self {
+        Self { tag, title, reason }
+    }
+
+    pub(super) fn of(record: &Record) -> Option<Self> {
+        KINDS.iter().find(|(kind, _)| kind == record).map(|(_, label)| *label)
     }
 
     /// Returns the id of an election's envelope.
@@ -92,9 +103,9 @@ pub(super) fn open(draft: &ElectionState) -> Option<Recorded> {
     let definition = draft.definition();
     let election: ElectionId = definition.description.parse().ok()?;
     let fits = |label: Label| label.title == definition.created_by && label.id(election) == draft.id();
-    let record = kinds().find(|record| Label::of(record).is_some_and(fits))?;
+    let (record, _) = KINDS.iter().find(|(_, label)| fits(*label))?;
     let act = draft.acts().first()?;
-    Some(Recorded { election, record, officer: act.officer, position: act.position, timestamp: act.timestamp })
+    Some(Recorded { election, record: record.clone(), officer: act.officer, position: act.position, timestamp: act.timestamp })
 }
 
 /// Returns the id of the draft that holds a restore made at `now`.

@@ -210,7 +210,7 @@ impl LedgerState {
     /// Returns the records about this very election, meeting or vote, in the order of the ledger.
     #[must_use]
     pub fn records_of(&self, election: ElectionId) -> Vec<Recorded> {
-        let mut records: Vec<_> = beside::kinds().filter_map(|record| beside::find(self, election, &record)).collect();
+        let mut records: Vec<_> = beside::kinds().filter_map(|record| beside::find(self, election, record)).collect();
         records.extend(self.election(election).into_iter().flat_map(|holder| within::all(holder)));
         records.sort_by_key(|recorded| recorded.position);
         records

@@ -26,7 +26,8 @@ pub(super) fn next_act(election: &ElectionState, record: &Record) -> Option<Act>
         Record::Determination { number, determination } if *number == election.determinations().next_number() => {
             Some(determination.clone().into_act())
         }
-        _ => None,
+        Record::Proceeding { .. } | Record::Correction { .. } | Record::Determination { .. } => None,
+        Record::Erased | Record::MembersOnly | Record::VerdictOnly | Record::WeightDecimals(_) => None,
     }
 }
 
@@ -46,8 +47,9 @@ pub(super) fn find(election: &ElectionState, record: &Record) -> Option<Recorded
         Record::Determination { number, .. } => {
             of_determination(election, election.determinations().iter().find(|determined| determined.number == number)?)
         }
-        _ => return None,
+        Record::Erased | Record::MembersOnly | Record::VerdictOnly | Record::WeightDecimals(_) => return None,
     };
+    debug_assert!(all(election).any(|listed| listed == found), "`all` must list every kind of record that is found");
     (found.record == *record).then_some(found)
 }
 
