@@ -18,7 +18,8 @@ pub mod clock;
 mod counts;
 pub mod deploy;
 mod deprecated;
-mod durable;
+#[doc(hidden)]
+pub mod durable;
 pub mod embedded;
 pub mod export;
 pub mod follow;

@@ -22,7 +22,8 @@ const BEGUN_CHAINS: &str = "begun-chains.json";
 /// Marks a folder whose keys are about to be written.
 pub(super) fn mark_first_start(folder: &Path) -> Result<(), EmbeddedError> {
     let text = b"This network has not started yet. Its first start deletes this file.\n";
-    durable::replace(folder, FIRST_START, text).map_err(EmbeddedError::file(&folder.join(FIRST_START)))
+    let path = folder.join(FIRST_START);
+    durable::replace(&path, text).map_err(EmbeddedError::file(&path))
 }
 
 /// Knows which chains of a network may start without ledgers.
