@@ -30,6 +30,8 @@ pub use self::limits::{
 pub use self::meeting::{ProxyRules, Quorum, VoteOf};
 pub use self::misfit::Misfit;
 pub use self::phase::Phase;
+#[doc(hidden)]
+pub use self::questions::Weighing;
 pub use self::questions::{Attachment, Presentation, Question};
 pub use self::tallied::FurtherSum;
 pub use self::terms::{Precedence, Terms};

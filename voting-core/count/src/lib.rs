@@ -125,7 +125,9 @@ pub mod internal {
     pub use crate::hex_id::{from_hex, to_hex};
     pub use crate::ledger::{CountsTally, FirstPreference};
     pub use crate::majority::Turnout;
-    pub use crate::pipeline::{Choice, Contender, Counted, Crowd, Figures, OfficeHolder, Question, Seating, TieOutlook};
+    pub use crate::pipeline::{
+        Choice, Contender, Counted, Crowd, Figures, OfficeHolder, Question, QuestionRules, Seating, TieOutlook,
+    };
     pub use crate::sides::Sides;
 }
 

@@ -33,7 +33,7 @@ use std::cell::RefCell;
 
 pub use self::figures::{Crowd, Figures};
 pub use self::outlook::{Choice, Contender, TieOutlook};
-pub use self::question::{Counted, OfficeHolder, Question};
+pub use self::question::{Counted, OfficeHolder, Question, QuestionRules};
 pub use self::seating::Seating;
 use crate::bylaws::TieStep;
 use crate::chain::{Chain, TieLog};

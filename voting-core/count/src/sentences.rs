@@ -39,6 +39,7 @@ pub use self::english::ENGLISH;
 use self::phrases::Context;
 use crate::bylaws::Bylaws;
 use crate::findings::Findings;
+use crate::pipeline::QuestionRules;
 use crate::text::sanitize;
 use crate::working::Working;
 use crate::{Amount, Contest, Count, Edition};
@@ -243,6 +244,20 @@ impl Findings {
     #[must_use]
     pub fn stake_of_open_tie(&self, bylaws: &Bylaws, contest: &Contest) -> Option<Sentence> {
         Context { bylaws, contest, decimals: 0, is_by_head: true }.open_stake(self.open_tie.as_ref()?, self)
+    }
+}
+
+impl QuestionRules<'_> {
+    /// [Reads the bylaws back](Bylaws::sentences_in).
+    #[must_use]
+    pub fn sentences(self, edition: Edition) -> Vec<Sentence> {
+        self.bylaws.sentences_in(edition, self.contest, self.is_by_head)
+    }
+
+    /// [Explains a result](Findings::sentences). `decimals` are those of the roll's weights.
+    #[must_use]
+    pub fn explain(self, findings: &Findings, decimals: u8) -> Vec<Sentence> {
+        findings.sentences(self.bylaws, self.contest, decimals, self.is_by_head)
     }
 }
 

@@ -256,7 +256,7 @@ impl<'a> Recount<'a> {
         let marked: Vec<u16> = choices.iter().copied().filter(|option| self.level.contains(option)).take(self.open_seats).collect();
         let figures = with_ballot(question.figures, &marked);
         let mut views = Vec::new();
-        for (view, own) in question.bylaws.views(question.is_by_head).iter().zip(question.views) {
+        for (view, own) in question.rules().views().iter().zip(question.views) {
             views.push(if view.among.is_none() { with_ballot(own, &marked) } else { own.clone() });
         }
         let bylaws = self.preferring(&order);

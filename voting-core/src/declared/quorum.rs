@@ -58,7 +58,7 @@ fn missed_in(meeting: &ElectionState, vote: &ElectionState, contest: usize) -> O
     Some(MissedQuorum {
         contest: contest as u16,
         group: condition.among.as_deref().or(rules.audience).map(str::to_owned),
-        is_by_weight: !condition.counts_heads(rules.is_by_head),
+        is_by_weight: !trial.rules().counts_heads(condition),
         needed: check.needed.unwrap_or(u64::MAX),
         attending: check.figure,
     })

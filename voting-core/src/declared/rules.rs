@@ -2,7 +2,7 @@
 //!
 //! The parts are apart because one hand pulls them in different directions: a vote against helps a quorum, and hurts a majority.
 
-use voting_count::internal::{Counted, Crowd, Figures, Question};
+use voting_count::internal::{Counted, Crowd, Figures, Question, QuestionRules};
 
 use crate::count::bylaws::{Bylaws, Condition, Measure, TieStep};
 use crate::count::findings::Findings;
@@ -42,12 +42,11 @@ pub(super) struct Scope {
 impl<'a> Rules<'a> {
     pub(super) fn of(vote: &'a ElectionState, contest: usize) -> Option<Self> {
         let terms = vote.terms();
-        let question = terms.question(contest);
         Some(Self {
             contest: vote.rules().contests.get(contest)?,
             bylaws: terms.bylaws(contest),
-            is_by_head: question.is_by_head,
-            audience: question.audience.and_then(|index| terms.audiences().get(usize::from(index))).map(String::as_str),
+            is_by_head: terms.question(contest).is_by_head,
+            audience: terms.audience_name(contest),
         })
     }
 
@@ -109,11 +108,15 @@ impl<'a> Rules<'a> {
 }
 
 impl Trial<'_> {
+    pub(super) const fn rules(&self) -> QuestionRules<'_> {
+        QuestionRules { contest: &self.contest, bylaws: &self.bylaws, is_by_head: self.is_by_head }
+    }
+
     /// Returns the question's own scope, and then that of each of its views.
     pub(super) fn scopes(&self) -> Vec<Scope> {
         let own = self.audience.map(str::to_owned);
         let mut scopes = vec![Scope { group: own.clone(), is_by_head: self.is_by_head, is_everybody: true }];
-        for view in self.bylaws.views(self.is_by_head) {
+        for view in self.rules().views() {
             let group = view.among.or_else(|| own.clone());
             scopes.push(Scope { is_everybody: group == own, group, is_by_head: view.is_by_head });
         }
@@ -129,20 +132,9 @@ impl Trial<'_> {
     /// Counts with the figures of each of the [scopes](Self::scopes). Nothing of it is certified, so the latest edition does.
     pub(super) fn count(&self, figures: &[Figures]) -> Counted {
         let Some((own, views)) = figures.split_first() else { return Counted::default() };
-        Question {
-            edition: Edition::LATEST,
-            contest: &self.contest,
-            settings: &Settings::default(),
-            bylaws: &self.bylaws,
-            is_by_head: self.is_by_head,
-            draws_list_ties: false,
-            figures: own,
-            views,
-            office_holders: &[],
-            decisions: &[],
-            lot: Lot { seed: Digest::ZERO, contest: 0 },
-        }
-        .count()
+        let settings = Settings::default();
+        let lot = Lot { seed: Digest::ZERO, contest: 0 };
+        Question { views, ..Question::new(self.rules(), Edition::LATEST, &settings, own, lot) }.count()
     }
 
     /// Returns what the count says of the conditions that were missed by the whole question, or by one of these options.
@@ -153,7 +145,7 @@ impl Trial<'_> {
         for mut result in counted.findings.unwrap_or_default().conditions {
             let is_theirs = |option: u16| options.contains(&option);
             result.checks.retain(|check| !check.holds && check.who.as_ref().and_then(|who| who.option).is_none_or(is_theirs));
-            if !result.checks.is_empty() && (!is_weighted || result.condition.counts_heads(self.is_by_head)) {
+            if !result.checks.is_empty() && (!is_weighted || self.rules().counts_heads(&result.condition)) {
                 missed.conditions.push(result);
             }
         }
@@ -163,7 +155,7 @@ impl Trial<'_> {
     }
 
     pub(super) fn sentences(&self, findings: &Findings) -> Vec<Sentence> {
-        findings.sentences(&self.bylaws, &self.contest, 0, self.is_by_head)
+        self.rules().explain(findings, 0)
     }
 }
 

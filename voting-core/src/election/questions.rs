@@ -31,6 +31,34 @@ pub struct Question {
     pub presentations: Vec<Presentation>,
 }
 
+/// Whose ballots a sum has, and what each of them weighs in it.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Weighing {
+    pub(super) audience: Option<u8>,
+    pub(super) is_by_head: bool,
+}
+
+impl Weighing {
+    /// Whether the voters' weights count.
+    #[must_use]
+    pub const fn is_weighted(self) -> bool {
+        !self.is_by_head
+    }
+
+    /// Returns what some voters weigh in the sum, given their number and their weight on the roll.
+    #[must_use]
+    pub fn weigh<T>(self, voters: T, weight: T) -> T {
+        if self.is_by_head { voters } else { weight }
+    }
+}
+
+impl From<Weighing> for Question {
+    fn from(Weighing { audience, is_by_head }: Weighing) -> Self {
+        Self { audience, is_by_head, ..Self::default() }
+    }
+}
+
 /// A document that belongs to a question. The ledger has only its hash.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -2,7 +2,9 @@
 
 use std::borrow::Cow;
 
-use super::{BallotForm, DefinitionError, ElectionDefinition, Terms};
+use voting_count::internal::QuestionRules;
+
+use super::{BallotForm, Contest, DefinitionError, ElectionDefinition, Terms, Weighing};
 use crate::count::bylaws::{Base, Bylaws, Flaw, Measure};
 use crate::sealed::{MAX_SEALED_SUMS, SealedContest, check_contests};
 
@@ -47,6 +49,29 @@ impl Terms {
         })
     }
 
+    /// Says whose ballots the sum at this index has, and what they weigh. A contest's own sum has the contest's index.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn weighing(&self, index: usize) -> Weighing {
+        let FurtherSum { audience, is_by_head, .. } = self.sum_at(index);
+        Weighing { audience, is_by_head }
+    }
+
+    /// Joins the contest at this index with its other rules. Without [its clauses](super::Charter::rules) it may lack its majority.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rules_for<'a>(&'a self, at: usize, contest: &'a Contest) -> QuestionRules<'a> {
+        QuestionRules { contest, bylaws: self.bylaws(at), is_by_head: self.question(at).is_by_head }
+    }
+
+    /// Whether weights count in any question whose ballots are rankings.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn weigh_rankings(&self, definition: &ElectionDefinition) -> bool {
+        let mut contests = definition.contests.iter().enumerate();
+        contests.any(|(at, contest)| contest.method.form() == BallotForm::Ranking && self.weighing(at).is_weighted())
+    }
+
     /// Returns the definition as ballots and tellers see it: with an option for each of a contest's [cells](Bylaws::cells).
     #[must_use]
     pub fn cells<'a>(&self, definition: &'a ElectionDefinition) -> Cow<'a, ElectionDefinition> {
@@ -71,7 +96,7 @@ impl Terms {
 
     /// Returns the sealed form of each contest, with its bounds and its further sums.
     pub(super) fn sealed_contests(&self, definition: &ElectionDefinition) -> Result<Vec<SealedContest>, DefinitionError> {
-        let seal = |(contest, rules): (usize, &super::Contest)| {
+        let seal = |(contest, rules): (usize, &Contest)| {
             let sealed = SealedContest::under(rules, self.bylaws(contest), self.question(contest).is_by_head);
             let sealed = sealed.map_err(|reason| DefinitionError::Unsealable { contest, method: rules.method, reason })?;
             Ok(if self.question(contest).audience.is_some() { sealed.optional() } else { sealed })

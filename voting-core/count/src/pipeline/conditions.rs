@@ -24,7 +24,7 @@ impl Pipeline<'_> {
         let opposes = |option: u16| self.role(option) == Role::NoneOfThese || (self.is_motion() && option > 0);
         let tested: Vec<u16> = self.question.standing().filter(|option| !opposes(*option)).collect();
         let mut findings = Findings::default();
-        for condition in self.own_conditions().into_iter().chain(self.question.bylaws.conditions.iter().cloned()) {
+        for condition in self.question.rules().conditions() {
             findings.conditions.push(ConditionResult { checks: self.check(&condition, &tested), condition });
         }
         if findings.missed_quorum().is_some() {
@@ -46,14 +46,10 @@ impl Pipeline<'_> {
         self.question.contest.thresholds.is_motion()
     }
 
-    /// The contest's quorum and majority.
-    fn own_conditions(&self) -> Vec<Condition> {
-        self.question.contest.thresholds.conditions(self.question.is_by_head)
-    }
-
     /// Whether an option has the contest's own majority.
     pub(super) fn has_own_majority(&self, option: u16) -> bool {
-        self.own_conditions().iter().all(|condition| self.check(condition, &[option]).iter().all(|check| check.holds))
+        let own = self.question.rules().own_conditions();
+        own.iter().all(|condition| self.check(condition, &[option]).iter().all(|check| check.holds))
     }
 
     /// Measures *None of these* once it has won. It holds no seat on less support than a candidate would need.
@@ -71,8 +67,8 @@ impl Pipeline<'_> {
 
     fn figures_for(&self, condition: &Condition) -> &Figures {
         let question = self.question;
-        let Some(view) = condition.view(question.is_by_head) else { return question.figures };
-        let at = question.bylaws.views(question.is_by_head).iter().position(|other| other.is_like(&view));
+        let Some(view) = question.rules().view(condition) else { return question.figures };
+        let at = question.rules().views().iter().position(|other| other.is_like(&view));
         at.and_then(|at| question.views.get(at)).unwrap_or(question.figures)
     }
 
@@ -115,7 +111,7 @@ impl Pipeline<'_> {
 
     fn crowd(&self, condition: &Condition) -> super::Crowd {
         let figures = self.figures_for(condition);
-        let is_in_heads = condition.counts_heads(self.question.is_by_head) && !condition.measure.needs_ballots();
+        let is_in_heads = self.question.rules().counts_heads(condition) && !condition.measure.needs_ballots();
         if is_in_heads { figures.heads } else { figures.weight }
     }
 

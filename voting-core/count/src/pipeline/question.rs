@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::Figures;
-use crate::bylaws::{Bylaws, FurtherMethod, Labelled, TieDecision, TieStep};
+use crate::bylaws::{Bylaws, Condition, FurtherMethod, Labelled, TieDecision, TieStep, View};
 use crate::findings::{Findings, PassedOver, Reason, Who};
 use crate::sorting::SortOptions as _;
 use crate::working::Working;
@@ -16,6 +16,57 @@ pub struct OfficeHolder {
     pub person: String,
     /// The title of that contest.
     pub question: String,
+}
+
+/// A question with all the rules by which it is counted. Code that only hands them on takes this, and names none of them.
+#[derive(Debug, Clone, Copy)]
+pub struct QuestionRules<'a> {
+    /// The contest, with its clauses and withdrawals. To word the rules, it may have translated names.
+    pub contest: &'a Contest,
+    /// Its bylaws, which may be empty.
+    pub bylaws: &'a Bylaws,
+    /// Whether the contest counts heads.
+    pub is_by_head: bool,
+}
+
+impl<'a> QuestionRules<'a> {
+    /// Returns the rules of a contest about which nothing else is said.
+    #[must_use]
+    pub fn plain(contest: &'a Contest) -> Self {
+        Self { contest, bylaws: Bylaws::none(), is_by_head: false }
+    }
+
+    /// States the contest's own quorum and majority as conditions.
+    #[must_use]
+    pub fn own_conditions(self) -> Vec<Condition> {
+        self.contest.thresholds.conditions(self.is_by_head)
+    }
+
+    /// Returns the contest's own conditions, and then those of its bylaws.
+    #[must_use]
+    pub fn conditions(self) -> Vec<Condition> {
+        let mut conditions = self.own_conditions();
+        conditions.extend_from_slice(&self.bylaws.conditions);
+        conditions
+    }
+
+    /// Whether one of the conditions counts heads.
+    #[must_use]
+    pub fn counts_heads(self, condition: &Condition) -> bool {
+        condition.counts_heads(self.is_by_head)
+    }
+
+    /// Returns the view that has a condition's figure, or `None` if the contest's own figures do.
+    #[must_use]
+    pub fn view(self, condition: &Condition) -> Option<View> {
+        condition.view(self.is_by_head)
+    }
+
+    /// Returns the [views](Bylaws::views) that the conditions need.
+    #[must_use]
+    pub fn views(self) -> Vec<View> {
+        self.bylaws.views(self.is_by_head)
+    }
 }
 
 /// Everything that a count needs.
@@ -67,6 +118,31 @@ impl Counted {
 }
 
 impl<'a> Question<'a> {
+    /// Creates a question without views, office holders or decisions.
+    #[must_use]
+    pub const fn new(rules: QuestionRules<'a>, edition: Edition, settings: &'a Settings, figures: &'a Figures, lot: Lot) -> Self {
+        let QuestionRules { contest, bylaws, is_by_head } = rules;
+        Self {
+            edition,
+            contest,
+            settings,
+            bylaws,
+            is_by_head,
+            draws_list_ties: false,
+            figures,
+            views: &[],
+            office_holders: &[],
+            decisions: &[],
+            lot,
+        }
+    }
+
+    /// Returns its rules.
+    #[must_use]
+    pub const fn rules(&self) -> QuestionRules<'a> {
+        QuestionRules { contest: self.contest, bylaws: self.bylaws, is_by_head: self.is_by_head }
+    }
+
     pub(super) fn tie_steps(&self) -> Vec<TieStep> {
         if !self.bylaws.ties.is_empty() {
             return self.bylaws.ties.clone();

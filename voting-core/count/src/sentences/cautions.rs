@@ -165,8 +165,7 @@ impl Context<'_> {
             condition.measure == Measure::Votes && is_for_all && is_share && condition.needs.needed(2) > 1
         };
         let has_one_vote = self.contest.method == CountMethodId::Plurality && self.contest.max == 1;
-        let own = self.contest.thresholds.conditions(self.is_by_head);
-        has_one_vote && self.bylaws.ties.contains(&TieStep::Person) && own.iter().chain(&self.bylaws.conditions).any(drops_a_half)
+        has_one_vote && self.bylaws.ties.contains(&TieStep::Person) && self.question().conditions().iter().any(drops_a_half)
     }
 
     fn lets_the_rejected_win(self) -> bool {
@@ -176,8 +175,7 @@ impl Context<'_> {
             let is_half = 2 * u64::from(condition.needs.numerator()) >= u64::from(condition.needs.denominator().unwrap_or(1));
             condition.measure == Measure::Votes && is_for_all && is_share && is_half
         };
-        let own = self.contest.thresholds.conditions(self.is_by_head);
-        self.bylaws.ballot.is_yes_no() && !own.iter().chain(&self.bylaws.conditions).any(asks_for_half)
+        self.bylaws.ballot.is_yes_no() && !self.question().conditions().iter().any(asks_for_half)
     }
 }
 

@@ -25,7 +25,7 @@ impl Context<'_> {
     fn of_people(self, condition: &Condition, id: &str) -> Sentence {
         let (bar, as_figure) = (condition.needs, || Sentence::new(&format!("{id}-figure")).with("bar", self.bar(condition)));
         let people = match condition.base() {
-            None if condition.counts_heads(self.is_by_head) => compared(bar, so_many("people", self.number(condition))),
+            None if self.question().counts_heads(condition) => compared(bar, so_many("people", self.number(condition))),
             None | Some(Base::RootOfEntitled) => return as_figure(),
             Some(Base::Present) => share_of(bar, "of-present"),
             Some(_) => share_of(bar, "of-entitled"),
@@ -72,7 +72,7 @@ impl Context<'_> {
         let Some(base) = condition.base() else { return compared(bar, self.number(condition)) };
         let base = match base {
             Base::RootOfEntitled => {
-                let root = if condition.counts_heads(self.is_by_head) { "root-of-people" } else { "root-of-votes" };
+                let root = if self.question().counts_heads(condition) { "root-of-people" } else { "root-of-votes" };
                 return compared(bar, Sentence::new(root).with("factor", factor(bar)));
             }
             Base::Cast if in_points && self.bylaws.apportions(self.contest) => "of-points-given",

@@ -54,7 +54,7 @@ impl Context<'_> {
         };
         let dropped = those("dropped-out", false);
         // The table of the result has no figures for a group, for another unit, or against the default.
-        if condition.view(self.is_by_head).is_some() || condition.measure == Measure::AboveDefault {
+        if self.question().view(condition).is_some() || condition.measure == Measure::AboveDefault {
             return those("had-enough", true).into_iter().chain(dropped).collect();
         }
         vec![dropped.unwrap_or_else(|| start("none-dropped-out"))]

@@ -3,6 +3,7 @@
 use super::{Argument, Sentence};
 use crate::bylaws::{Bar, Bylaws, Condition, Measure, Unit};
 use crate::findings::Who;
+use crate::pipeline::QuestionRules;
 use crate::{Amount, BallotForm, Comparison, Contest, Role, asks_a_question};
 
 /// The most names in one enumeration, unless they are winners. Nobody reads more, and the tables have them all.
@@ -20,7 +21,11 @@ pub(super) struct Context<'a> {
     pub(super) is_by_head: bool,
 }
 
-impl Context<'_> {
+impl<'a> Context<'a> {
+    pub(super) const fn question(self) -> QuestionRules<'a> {
+        QuestionRules { contest: self.contest, bylaws: self.bylaws, is_by_head: self.is_by_head }
+    }
+
     pub(super) const fn is_motion(self) -> bool {
         self.contest.thresholds.is_motion()
     }

@@ -216,7 +216,7 @@ impl ElectionState {
             })
         };
         let roll = sum.audience.map(usize::from).and_then(of_audience).unwrap_or(whole);
-        if sum.is_by_head { Roll { weight: Some(roll.voters), ..roll } } else { roll }
+        Roll { weight: self.terms.weighing(contest).weigh(Some(roll.voters), roll.weight), ..roll }
     }
 
     /// The online ballots that count in a contest, with their weight in it. It is public even while the choices are sealed.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use voting_count::internal::{Crowd, Figures, Question};
+use voting_count::internal::{Crowd, Figures, Question, QuestionRules};
 
 use super::ElectionState;
 use super::counting::Counting;
@@ -45,19 +45,10 @@ impl ElectionState {
         }
         let figures = self.figures(index, own.figures(&cells, &bylaws), Headcount { voters: own.ballots, weight: own.weight });
         let decisions: Vec<_> = self.determinations.decisions_in(at).cloned().collect();
-        Some(ask(&Question {
-            edition: around.edition,
-            contest,
-            settings: &contest.settings(),
-            bylaws: &bylaws,
-            is_by_head: self.terms.question(index).is_by_head,
-            draws_list_ties: false,
-            figures: &figures,
-            views: &views,
-            office_holders: around.office_holders,
-            decisions: &decisions,
-            lot: Lot { seed: around.seed, contest: at },
-        }))
+        let rules = QuestionRules { bylaws: &bylaws, ..self.terms.rules_for(index, contest) };
+        let settings = contest.settings();
+        let alone = Question::new(rules, around.edition, &settings, &figures, Lot { seed: around.seed, contest: at });
+        Some(ask(&Question { views: &views, office_holders: around.office_holders, decisions: &decisions, ..alone }))
     }
 
     /// The voters behind the sum at this index, online or on paper.
@@ -105,7 +96,7 @@ impl ElectionState {
     fn ahead_of_the_meeting(&self, index: usize) -> Headcount {
         let sum = self.terms.sum_at(index);
         let ahead = self.voted_ahead(sum.audience.map(usize::from));
-        if sum.is_by_head { Headcount { weight: ahead.voters, ..ahead } } else { ahead }
+        Headcount { weight: self.terms.weighing(index).weigh(ahead.voters, ahead.weight), ..ahead }
     }
 
     /// Whether a contest's sums, or differences between them, would be those of fewer than `least` ballots. So its voters are sorted by

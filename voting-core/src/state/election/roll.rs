@@ -7,7 +7,7 @@ use super::ElectionState;
 use super::records::{RollExtension, VoterRecord};
 use crate::count::Roll;
 use crate::crypto::PublicKey;
-use crate::election::{BallotForm, Headcount, MAX_WEIGHT, Phase, RevoteRule};
+use crate::election::{Headcount, MAX_WEIGHT, Phase, RevoteRule};
 use crate::entry::{Certification, KeyReplacement, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES, VerifiedEntry};
 use crate::ids::{EntryHash, Pseudonym};
 use crate::sealed::mix::MAX_MIXED_BALLOTS;
@@ -248,11 +248,9 @@ impl ElectionState {
 
     /// In an election with secret rankings, checks that a roll of this size can be mixed, and that no weight applies to them.
     fn check_mixable(&self, size: u64, is_unweighted: bool) -> Result<(), Refusal> {
-        let mut ranked =
-            self.definition.contests.iter().enumerate().filter(|(_, contest)| contest.method.form() == BallotForm::Ranking);
         match self.definition.is_mixed() {
             true if size > MAX_MIXED_BALLOTS => Err(Refusal::MixRoll { size }),
-            true if !is_unweighted && ranked.any(|(at, _)| !self.terms.question(at).is_by_head) => Err(Refusal::MixWeight),
+            true if !is_unweighted && self.terms.weigh_rankings(&self.definition) => Err(Refusal::MixWeight),
             _ => Ok(()),
         }
     }
