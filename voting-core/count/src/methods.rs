@@ -5,6 +5,7 @@
 
 mod borda;
 mod ers97;
+mod further;
 mod gregory;
 mod highest_averages;
 mod irv;
@@ -21,6 +22,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 pub use self::borda::Borda;
+pub(crate) use self::further::{put_in_order, transfer};
 pub use self::gregory::{ScottishStv, WigmStv};
 pub use self::highest_averages::{DHondt, SainteLague};
 pub use self::irv::InstantRunoff;
@@ -28,9 +30,7 @@ pub use self::meek::MeekStv;
 pub use self::most_votes::MostVotes;
 pub use self::ranked_pairs::RankedPairs;
 pub use self::schulze::Schulze;
-use super::{Lot, Method, Outcome, Profile, RankedMethod, Setting, Settings, Ties, asks_a_question};
-use crate::bylaws::FurtherMethod;
-use crate::ties::Draw;
+use super::{Method, Setting, Ties, asks_a_question};
 
 /// The way in which a voter fills in a contest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -307,47 +307,6 @@ impl CountMethodId {
     /// Returns the default rule for ties: a tied motion fails, and a lot decides between people or lists.
     pub fn default_ties(self, options: impl IntoIterator<Item = impl AsRef<str>>) -> Ties {
         if !self.is_list_method() && asks_a_question(options) { Ties::Fail } else { Ties::Lot }
-    }
-}
-
-/// Counts by a method that puts all options in order, or by the further method that it carries.
-pub(crate) fn put_in_order(
-    method: &dyn RankedMethod,
-    further: Option<FurtherMethod>,
-    settings: &Settings,
-    profile: &Profile,
-    seats: u16,
-    lot: Lot,
-) -> Outcome {
-    match further {
-        Some(FurtherMethod::Debian) => schulze::debian(settings, profile, seats, lot),
-        // No wildcard: a new method would be counted as its carrier.
-        None
-        | Some(FurtherMethod::Ers97 | FurtherMethod::LargestRemainder | FurtherMethod::Dhondt | FurtherMethod::SainteLague) => {
-            method.count_with(settings, profile, seats, lot)
-        }
-    }
-}
-
-/// Counts by a method that transfers votes, or by the further method that it carries, with a draw of the caller's.
-pub(crate) fn transfer(
-    method: CountMethodId,
-    further: Option<FurtherMethod>,
-    profile: &Profile,
-    seats: u16,
-    draw: Draw<'_>,
-) -> Outcome {
-    match further {
-        Some(FurtherMethod::Ers97) => return ers97::count(profile, seats, draw),
-        // No wildcard: a new method would be counted as its carrier.
-        None
-        | Some(FurtherMethod::Debian | FurtherMethod::LargestRemainder | FurtherMethod::Dhondt | FurtherMethod::SainteLague) => {}
-    }
-    match method {
-        CountMethodId::ScottishStv => gregory::scottish(profile, seats, draw),
-        CountMethodId::WigmStv => gregory::wigm(profile, seats, draw),
-        CountMethodId::MeekStv => meek::count(profile, seats, draw),
-        _ => irv::count(profile, seats, draw),
     }
 }
 
