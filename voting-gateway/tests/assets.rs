@@ -33,7 +33,7 @@ fn files_below(folder: &Path, found: &mut Vec<PathBuf>) {
 #[test]
 fn what_is_built_is_built_from_these_sources() {
     let mut found = Vec::new();
-    for folder in ["src", "sdk/src", "public"] {
+    for folder in ["src", "sdk/src", "public", "../locales"] {
         files_below(&web().join(folder), &mut found);
     }
     for single in [

@@ -163,6 +163,7 @@ export default defineConfig({
   },
   worker: { format: 'iife', plugins: () => [eagerImports], rolldownOptions: { transform, output: { strict: true, comments: false } } },
   server: {
+    fs: { allow: ['.', LOCALES] },
     proxy: {
       ...Object.fromEntries(API.map((path) => [path, { target: gateway }])),
       '/ws': { target: gateway, ws: true },

@@ -1,6 +1,6 @@
 // Digest of what dist is built from, so that a test without Node can tell whether dist is fresh.
 //
-// SHA-256 over, for each file of src, sdk/src, public and the files below, in ascending order of the bytes of its
+// SHA-256 over, for each file of src, sdk/src, public, ../locales and the files below, in ascending order of the bytes of its
 // path: the path, a line feed, the SHA-256 of its content in hexadecimal, a line feed.
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,7 @@ const filesBelow = (folder) =>
 const sha256 = (content) => createHash('sha256').update(content).digest('hex');
 
 export function sourceHash() {
-  const paths = [...filesBelow('src'), ...filesBelow('sdk/src'), ...filesBelow('public'), ...single];
+  const paths = [...filesBelow('src'), ...filesBelow('sdk/src'), ...filesBelow('public'), ...filesBelow('../locales'), ...single];
   paths.sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
   const lines = paths.map((path) => `${path}\n${sha256(readFileSync(join(web, path)))}\n`);
   return sha256(lines.join(''));

@@ -11,7 +11,7 @@ use fluent_syntax::ast::{Expression, InlineExpression, Pattern, PatternElement};
 type File = (&'static str, &'static str);
 
 /// The tag and the files of each folder in `locales/`.
-pub(crate) const FOLDERS: &[(&str, &[File])] = include!(concat!(env!("OUT_DIR"), "/folders.rs"));
+pub(crate) const FOLDERS: &[(&str, &[File])] = include!("folders.in");
 
 static CATALOGUES: LazyLock<Vec<Catalogue>> =
     LazyLock::new(|| FOLDERS.iter().map(|(tag, files)| Catalogue::new(tag, files)).collect());
@@ -83,6 +83,7 @@ fn variables<'a>(pattern: &Pattern<&'a str>) -> BTreeSet<&'a str> {
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeMap;
+    use std::fs;
 
     use fluent_syntax::ast::Entry;
     use fluent_syntax::parser::parse;
@@ -130,6 +131,29 @@ mod tests {
             let missing: Vec<_> = english.keys().filter(|id| !own.contains_key(*id)).collect();
             assert!(missing.is_empty() || !COMPLETE.contains(tag), "locales/{tag} lacks {missing:?}");
         }
+    }
+
+    #[test]
+    fn every_fluent_file_is_compiled_in() {
+        let mut found = BTreeSet::new();
+        for folder in fs::read_dir("locales").unwrap() {
+            let folder = folder.unwrap().path();
+            if !folder.is_dir() {
+                continue;
+            }
+            for file in fs::read_dir(&folder).unwrap() {
+                let name = file.unwrap().file_name().into_string().unwrap();
+                if name.ends_with(".ftl") && !name.starts_with('.') {
+                    found.insert(format!("{}/{name}", folder.display()));
+                }
+            }
+        }
+        for (tag, files) in FOLDERS {
+            for (name, _) in *files {
+                found.remove(&format!("locales/{tag}/{name}"));
+            }
+        }
+        assert!(found.is_empty(), "src/folders.in lacks {found:?}; run `npm run generate` in voting-gateway/web");
     }
 
     #[test]

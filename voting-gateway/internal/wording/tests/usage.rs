@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 
 use voting_wording::Language;
 
+/// The folder that has the gateway and all its crates.
+const GATEWAY: &str = "../..";
 const PREFIXES: [&str; 6] = ["format-", "language-", "mail-", "minutes-", "practice-", "result-"];
 /// A source that has one of these asks for messages.
 const CALLS: [&str; 6] = [".say(", ".text(", ".template(", "Draft::new(", "texts::draft(", "impl Words"];
@@ -51,7 +53,7 @@ fn exists(asked: &str, ids: &[String]) -> bool {
 
 #[test]
 fn the_code_asks_only_for_messages_that_exist() {
-    let sources: Vec<_> = files(Path::new(".."), "rs").into_iter().map(read).collect();
+    let sources: Vec<_> = files(Path::new(GATEWAY), "rs").into_iter().map(read).collect();
     let worded = sources.iter().filter(|source| CALLS.iter().any(|call| source.contains(call)));
     let asked: Vec<_> = worded.flat_map(|source| ids_in(source)).collect();
     assert!(["mail-invitation", "minutes-title", "result-carried"].iter().all(|id| asked.contains(id)), "the search is blind");
@@ -82,7 +84,7 @@ fn calls_in(source: &str) -> Vec<(&str, Vec<&str>)> {
 
 #[test]
 fn every_language_words_every_mail_with_the_values_that_the_code_gives() {
-    let (sources, ids): (Vec<_>, _) = (files(Path::new(".."), "rs").into_iter().map(read).collect(), english_ids());
+    let (sources, ids): (Vec<_>, _) = (files(Path::new(GATEWAY), "rs").into_iter().map(read).collect(), english_ids());
     let calls: Vec<_> = sources.iter().flat_map(|source| calls_in(source)).collect();
     let mails: Vec<_> = ids.iter().filter_map(|id| id.strip_suffix("-heading")).filter(|id| id.starts_with("mail-")).collect();
     assert!(calls.len() > 50 && mails.contains(&"mail-proxy-moved"), "the search is blind");
