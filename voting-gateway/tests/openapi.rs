@@ -108,7 +108,7 @@ async fn every_code_is_documented() {
     let section = between(&page, "<h2 id=\"errors\">Errors</h2>", "<h2");
     assert!(section.contains("<li><code>429</code> The caller has exceeded a rate limit."), "{section}");
     assert_eq!(page.matches("<li><code>429</code>").count(), 1, "error responses are stated once");
-    let table = between(section, "<tbody>", "</tbody>").replace("<code>", "`").replace("</code>", "`");
+    let table = between(section, "<tbody>", "</tbody>").replace("<code>", "`").replace("</code>", "`").replace("&#39;", "'");
     let documented: Vec<&str> = table.split_terminator("</tr>").collect();
     let expected: Vec<String> =
         CODES.iter().map(|(code, status, meaning)| format!("<tr><td>`{code}`</td><td>{status}</td><td>{meaning}</td>")).collect();

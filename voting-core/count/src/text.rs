@@ -85,6 +85,13 @@ pub fn sanitize(text: &str) -> String {
     text.chars().map(|c| if harmful(c) { char::REPLACEMENT_CHARACTER } else { c }).collect()
 }
 
+/// Escapes text for HTML and SVG, in an element or in a quoted attribute. Older mail programs do not know `&apos;`.
+#[doc(hidden)]
+#[must_use]
+pub fn escape_html(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
+}
+
 /// Formats a number with a singular or plural noun: `1 vote`, `2 votes`.
 #[must_use]
 pub fn pluralize(number: impl Into<u64>, one: &str, many: &str) -> String {

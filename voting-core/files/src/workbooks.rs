@@ -2,6 +2,7 @@
 
 use std::io::{Cursor, Write as _};
 
+use quick_xml::escape::partial_escape;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -38,10 +39,6 @@ pub fn packed(files: &[(&str, String)]) -> Vec<u8> {
         archive.write_all(text.as_bytes()).expect("memory");
     }
     archive.finish().expect("memory").into_inner()
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
 /// Builds an Excel workbook with these sheets. Like Excel, it omits empty rows.
@@ -90,7 +87,7 @@ pub fn xlsx(sheets: &[&[&[Value<'_>]]]) -> Vec<u8> {
                 let place = format!("{}{at}", char::from(b'A' + column as u8));
                 match value {
                     Value::Text("") => String::new(),
-                    Value::Text(text) => format!(r#"<c r="{place}" t="inlineStr"><is><t>{}</t></is></c>"#, escaped(text)),
+                    Value::Text(text) => format!(r#"<c r="{place}" t="inlineStr"><is><t>{}</t></is></c>"#, partial_escape(*text)),
                     Value::Number(number) => format!(r#"<c r="{place}"><v>{number}</v></c>"#),
                     Value::Day(day) => format!(r#"<c r="{place}" s="1"><v>{day}</v></c>"#),
                 }
@@ -111,7 +108,7 @@ pub fn ods(rows: &[&[Value<'_>]]) -> Vec<u8> {
     let cell = |value: &Value<'_>| match value {
         Value::Text("") => "<table:table-cell/>".to_owned(),
         Value::Text(text) => {
-            format!(r#"<table:table-cell office:value-type="string"><text:p>{}</text:p></table:table-cell>"#, escaped(text))
+            format!(r#"<table:table-cell office:value-type="string"><text:p>{}</text:p></table:table-cell>"#, partial_escape(*text))
         }
         Value::Number(number) => format!(
             r#"<table:table-cell office:value-type="float" office:value="{number}"><text:p>{number}</text:p></table:table-cell>"#

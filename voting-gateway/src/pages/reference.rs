@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use serde_json::{Map, Value};
 use voting_api::codes::CODES;
+use voting_core::text::escape_html;
 
 use super::outline::{ONE_ELECTION, SECTIONS, section_of};
 
@@ -33,7 +34,7 @@ pub(super) fn page(spec: &Value) -> String {
         let _ = write!(operations, "<h2 id=\"{anchor}\">{title}</h2><ul>");
         for operation in &section {
             let summary = prose(operation.described["summary"].as_str().unwrap_or_default());
-            let _ = write!(operations, "<li><a href=\"#{}\">{summary}</a></li>", escape(operation.id));
+            let _ = write!(operations, "<li><a href=\"#{}\">{summary}</a></li>", escape_html(operation.id));
         }
         operations.push_str("</ul>");
         for operation in section {
@@ -77,7 +78,7 @@ fn one_election_html(all: &[Operation<'_>]) -> String {
     let mut html = String::new();
     for (id, purpose) in ONE_ELECTION {
         if let Some(operation) = all.iter().find(|operation| operation.id == id) {
-            let route = format!("{} {}", operation.method, escape(operation.path));
+            let route = format!("{} {}", operation.method, escape_html(operation.path));
             let _ = write!(html, "<li><a href=\"#{id}\"><code>{route}</code></a><br>{}</li>", prose(purpose));
         }
     }
@@ -89,7 +90,7 @@ fn blocks_html(text: &str) -> String {
     let mut html = String::new();
     for block in text.split_terminator("\n\n") {
         if let Some(title) = block.strip_prefix("## ") {
-            let _ = write!(html, "<h2>{}</h2>", escape(title));
+            let _ = write!(html, "<h2>{}</h2>", escape_html(title));
         } else if let Some(list) = block.strip_prefix("- ") {
             let items: Vec<String> = list.split("\n- ").map(prose).collect();
             let _ = write!(html, "<ul><li>{}</li></ul>", items.join("</li><li>"));
@@ -128,16 +129,16 @@ fn operation_html(html: &mut String, spec: &Value, listed: &Operation<'_>) {
         _ => "needs a session",
     };
     let scope = match operation["x-token-scope"].as_str() {
-        Some(scope) => format!("; a program token needs the scope <code>{}</code>", escape(scope)),
+        Some(scope) => format!("; a program token needs the scope <code>{}</code>", escape_html(scope)),
         None => String::new(),
     };
-    let id = escape(listed.id);
+    let id = escape_html(listed.id);
     let _ = write!(
         html,
         "<article id=\"{id}\"><h3><code><strong>{}</strong> {}</code></h3>\
          <p><strong>{}</strong><br><span class=\"muted\"><code>{id}</code>: {session}{scope}</span></p>",
         listed.method,
-        escape(listed.path),
+        escape_html(listed.path),
         prose(operation["summary"].as_str().unwrap_or_default()),
     );
     if let Some(text) = operation["description"].as_str().filter(|text| !text.is_empty()) {
@@ -152,12 +153,13 @@ fn operation_html(html: &mut String, spec: &Value, listed: &Operation<'_>) {
     let described = |parameter: &&Value| parameter["in"] != "path" || parameter["description"].is_string();
     for parameter in parameters.filter(described) {
         let place = parameter["in"].as_str().unwrap_or_default();
-        let name = escape(parameter["name"].as_str().unwrap_or_default());
+        let name = escape_html(parameter["name"].as_str().unwrap_or_default());
         let _ = write!(html, "<p><code>{name}</code> in the {place}: {}</p>", description(parameter));
     }
     let content = object(&operation["requestBody"]["content"]);
-    let bodies: Vec<String> =
-        content.map(|(kind, content)| format!("{} <code>{}</code>", type_html(&content["schema"]), escape(media(kind)))).collect();
+    let bodies: Vec<String> = content
+        .map(|(kind, content)| format!("{} <code>{}</code>", type_html(&content["schema"]), escape_html(media(kind))))
+        .collect();
     if !bodies.is_empty() {
         let _ = write!(html, "<p>Takes {}</p>", bodies.join(" or "));
     }
@@ -171,9 +173,9 @@ fn operation_html(html: &mut String, spec: &Value, listed: &Operation<'_>) {
 
 fn answer_html(status: &str, answer: &Value) -> String {
     let kinds: Vec<String> = object(&answer["content"])
-        .map(|(kind, content)| format!("{} <code>{}</code>", type_html(&content["schema"]), escape(media(kind))))
+        .map(|(kind, content)| format!("{} <code>{}</code>", type_html(&content["schema"]), escape_html(media(kind))))
         .collect();
-    format!("<li><code>{}</code> {} {}</li>", escape(status), description(answer), kinds.join(" or "))
+    format!("<li><code>{}</code> {} {}</li>", escape_html(status), description(answer), kinds.join(" or "))
 }
 
 fn model_html(html: &mut String, name: &str, schema: &Value) {
@@ -181,7 +183,7 @@ fn model_html(html: &mut String, name: &str, schema: &Value) {
     let parts = || schema["allOf"].as_array().into_iter().flatten().chain([schema]);
     let required: Vec<&str> = parts().filter_map(|part| part["required"].as_array()).flatten().filter_map(Value::as_str).collect();
     let about = schema["description"].as_str().unwrap_or_default();
-    let _ = write!(html, "<article id=\"{0}\"><h3>{0}</h3>{1}", escape(name), blocks_html(about));
+    let _ = write!(html, "<article id=\"{0}\"><h3>{0}</h3>{1}", escape_html(name), blocks_html(about));
     let variants: Vec<String> = ["oneOf", "anyOf"]
         .iter()
         .flat_map(|key| schema[key].as_array().into_iter().flatten())
@@ -192,7 +194,7 @@ fn model_html(html: &mut String, name: &str, schema: &Value) {
                 .into_iter()
                 .flatten()
                 .filter_map(Value::as_str)
-                .map(|v| format!("<code>{}</code>", escape(v))),
+                .map(|v| format!("<code>{}</code>", escape_html(v))),
         )
         .collect();
     if !variants.is_empty() {
@@ -204,7 +206,7 @@ fn model_html(html: &mut String, name: &str, schema: &Value) {
         let _ = write!(
             rows,
             "<tr><td><code>{}</code></td><td>{}{optional}</td><td>{}</td></tr>",
-            escape(field),
+            escape_html(field),
             type_html(kind),
             description(kind)
         );
@@ -220,20 +222,20 @@ fn model_html(html: &mut String, name: &str, schema: &Value) {
 
 fn type_html(schema: &Value) -> String {
     if let Some(reference) = schema["$ref"].as_str() {
-        let name = escape(reference.rsplit('/').next().unwrap_or_default());
+        let name = escape_html(reference.rsplit('/').next().unwrap_or_default());
         return format!("<a href=\"#{name}\">{name}</a>");
     }
     if let Some(all) = schema["allOf"].as_array().and_then(|all| all.first()) {
         return type_html(all);
     }
     if let Some([Value::String(only)]) = schema["enum"].as_array().map(Vec::as_slice) {
-        return format!("<code>{}</code>", escape(only));
+        return format!("<code>{}</code>", escape_html(only));
     }
     match schema["type"].as_str() {
         Some("array") => format!("list of {}", type_html(&schema["items"])),
         Some(kind) => match schema["format"].as_str() {
-            Some(format) => format!("{} ({})", escape(kind), escape(format)),
-            None => escape(kind),
+            Some(format) => format!("{} ({})", escape_html(kind), escape_html(format)),
+            None => escape_html(kind),
         },
         None => String::new(),
     }
@@ -255,7 +257,7 @@ fn description(item: &Value) -> String {
 
 /// Escapes text and turns backticks into `<code>` elements.
 fn prose(text: &str) -> String {
-    let escaped = escape(text).replace('\n', " ");
+    let escaped = escape_html(text).replace('\n', " ");
     let mut html = String::with_capacity(escaped.len());
     for (i, part) in escaped.split('`').enumerate() {
         html.push_str(match i {
@@ -269,11 +271,6 @@ fn prose(text: &str) -> String {
         html.push_str("</code>");
     }
     html
-}
-
-/// Escapes text for HTML.
-pub(super) fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]
@@ -328,7 +325,7 @@ mod tests {
         let page = page(&spec);
         for (path, methods) in object(&spec["paths"]) {
             for (method, _) in object(methods) {
-                let title = format!("<strong>{}</strong> {}</code>", method.to_uppercase(), escape(path));
+                let title = format!("<strong>{}</strong> {}</code>", method.to_uppercase(), escape_html(path));
                 assert_eq!(page.matches(&title).count(), 1, "{method} {path}");
             }
         }

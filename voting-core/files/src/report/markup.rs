@@ -1,6 +1,6 @@
 //! Colours and escaping that the HTML page and its SVG diagrams share.
 
-use voting_count::text::sanitize;
+use voting_count::text::{escape_html, sanitize};
 
 /// Colours that colour-blind readers can distinguish. Further options are grey.
 const COLOURS: [&str; 10] =
@@ -14,16 +14,5 @@ pub(super) const fn colour(place: usize) -> &'static str {
 
 /// Escapes text for HTML and SVG.
 pub(super) fn escape(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for c in sanitize(text).chars() {
-        match c {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\'' => escaped.push_str("&#39;"),
-            _ => escaped.push(c),
-        }
-    }
-    escaped
+    escape_html(&sanitize(text))
 }

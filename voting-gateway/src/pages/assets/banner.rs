@@ -1,8 +1,7 @@
 //! The banner of a practice. It is part of that gateway's index page, so every page has it, and real voters load none of it.
 
+use voting_core::text::escape_html;
 use voting_gateway_mail::template::Language;
-
-use crate::pages::reference::escape;
 
 const END_OF_HEAD: &str = "</head>";
 const ROOT: &str = "<div id=\"root\">";
@@ -19,7 +18,7 @@ pub(super) fn added_to(built: &str, prefix: &str) -> String {
 }
 
 fn line(language: Language, prefix: &str) -> String {
-    let [name, text, page] = ["practice-name", "practice-banner", "practice-page"].map(|id| escape(&language.text(id)));
+    let [name, text, page] = ["practice-name", "practice-banner", "practice-page"].map(|id| escape_html(&language.text(id)));
     let (tag, hidden) = (language.as_str(), if language == Language::ENGLISH { "" } else { " hidden" });
     format!("<p lang=\"{tag}\"{hidden}><strong>{name}</strong> {text} <a href=\"{prefix}/app/practice\" hidden>{page}</a></p>")
 }

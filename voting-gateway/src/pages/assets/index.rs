@@ -7,10 +7,10 @@ use poem::Response;
 use poem::http::header::CONTENT_SECURITY_POLICY;
 use poem::http::{HeaderMap, HeaderValue};
 use voting_api::OrganisationAppearance;
+use voting_core::text::escape_html;
 use voting_gateway_rolls::organisation::Organisation;
 
 use super::asset::Asset;
-use crate::pages::reference::escape;
 
 pub(super) const PATH: &str = "index.html";
 /// The start of an asset URL in the built page.
@@ -64,9 +64,13 @@ impl IndexPage {
         }
         let title = match appearance.profile.name.as_str() {
             "" => PLAIN_TITLE.to_owned(),
-            name => format!("<title>{}</title>", escape(name)),
+            name => format!("<title>{}</title>", escape_html(name)),
         };
         let json = serde_json::to_string(appearance).unwrap_or_default();
-        self.template.replacen(PLAIN_TITLE, &format!("{title}\n    <meta name=\"organisation\" content=\"{}\">", escape(&json)), 1)
+        self.template.replacen(
+            PLAIN_TITLE,
+            &format!("{title}\n    <meta name=\"organisation\" content=\"{}\">", escape_html(&json)),
+            1,
+        )
     }
 }

@@ -5,6 +5,7 @@
 //! All styles are inline.
 
 use voting_api::OrganisationProfile;
+use voting_core::text::escape_html;
 
 use super::Language;
 use super::block::{Block, Span};
@@ -39,10 +40,10 @@ pub(super) struct Page<'a> {
 
 impl Page<'_> {
     pub(super) fn html(&self, blocks: &[Block<'_>]) -> String {
-        let (language, heading, colour, ink) = (self.language.as_str(), escaped(self.heading), self.colour(), self.ink());
+        let (language, heading, colour, ink) = (self.language.as_str(), escape_html(self.heading), self.colour(), self.ink());
         let sender = match self.sender {
             "" => String::new(),
-            name => row(&format!("font-size:17px;line-height:24px;font-weight:bold;color:{ink}"), &escaped(name)),
+            name => row(&format!("font-size:17px;line-height:24px;font-weight:bold;color:{ink}"), &escape_html(name)),
         };
         let title = format!(r#"<h1 style="margin:0;font-size:25px;line-height:32px;color:#1c1c1c">{heading}</h1>"#);
         let body: String = [sender, row(TEXT, &title)].into_iter().chain(blocks.iter().map(|block| self.block(block))).collect();
@@ -91,7 +92,7 @@ impl Page<'_> {
             }
             Block::Button { link, label, is_spelled_out } => {
                 let button = row(TEXT, &self.button(link, label));
-                let advice = format!("{}<br>\n{}", escaped(&self.language.text("mail-frame-copy-link")), escaped(link));
+                let advice = format!("{}<br>\n{}", escape_html(&self.language.text("mail-frame-copy-link")), escape_html(link));
                 if *is_spelled_out { button + &row(SMALL, &advice) } else { button }
             }
             Block::Figures(figures) => table(figures),
@@ -103,11 +104,11 @@ impl Page<'_> {
     }
 
     fn span(&self, span: &Span) -> String {
-        let text = escaped(span.as_str());
+        let text = escape_html(span.as_str());
         match span {
             Span::Text(_) => text.replace('\n', "<br>\n"),
             Span::Link(_) => format!(r#"<a href="{text}" style="color:{}">{text}</a>"#, self.ink()),
-            Span::Labelled { link, .. } => format!(r#"<a href="{}" style="color:{}">{text}</a>"#, escaped(link), self.ink()),
+            Span::Labelled { link, .. } => format!(r#"<a href="{}" style="color:{}">{text}</a>"#, escape_html(link), self.ink()),
             Span::Code(_) => {
                 format!(r#"<strong style="font-family:Consolas,Menlo,'Courier New',monospace;font-size:19px">{text}</strong>"#)
             }
@@ -116,7 +117,7 @@ impl Page<'_> {
 
     /// The link has the padding, so that all of the button can be pressed. Outlook pads the cell instead.
     fn button(&self, link: &str, label: &str) -> String {
-        let (ink, link, label) = (self.ink(), escaped(link), escaped(label));
+        let (ink, link, label) = (self.ink(), escape_html(link), escape_html(label));
         format!(
             r#"<{TABLE}><tr><td align="center" bgcolor="{ink}" style="border-radius:6px;mso-padding-alt:14px 28px">
 <a href="{link}" style="display:inline-block;padding:14px 28px;mso-padding-alt:0;{FONT};font-size:18px;line-height:24px;font-weight:bold;color:#ffffff;text-decoration:none">{label}</a>
@@ -127,10 +128,10 @@ impl Page<'_> {
     fn footer(&self) -> String {
         let Footer { sender, links } = Footer::of(self.organisation, self.language);
         let link = |(label, url): (String, String)| {
-            format!(r#"<a href="{}" style="color:#555555">{}</a>"#, escaped(&url), escaped(&label))
+            format!(r#"<a href="{}" style="color:#555555">{}</a>"#, escape_html(&url), escape_html(&label))
         };
         let links: Vec<_> = links.into_iter().map(link).collect();
-        sender.map(|sender| escaped(&sender) + "<br>\n").unwrap_or_default() + &links.join(" · ")
+        sender.map(|sender| escape_html(&sender) + "<br>\n").unwrap_or_default() + &links.join(" · ")
     }
 }
 
@@ -139,11 +140,11 @@ fn row(style: &str, content: &str) -> String {
 }
 
 fn h2(text: &str) -> String {
-    format!(r#"<h2 style="margin:0;font-size:20px;line-height:28px">{}</h2>"#, escaped(text))
+    format!(r#"<h2 style="margin:0;font-size:20px;line-height:28px">{}</h2>"#, escape_html(text))
 }
 
 fn h3(text: &str) -> String {
-    format!(r#"<h3 style="margin:0;font-size:17px;line-height:26px">{}</h3>"#, escaped(text))
+    format!(r#"<h3 style="margin:0;font-size:17px;line-height:26px">{}</h3>"#, escape_html(text))
 }
 
 fn table(
@@ -151,7 +152,7 @@ fn table(
 ) -> String {
     let line = |cell: &str, style: &str, name: &str, votes: &str| {
         let (style, name, votes) =
-            (format!("padding:6px 0;border-bottom:1px solid #dddddd;{FONT};{style}"), escaped(name), escaped(votes));
+            (format!("padding:6px 0;border-bottom:1px solid #dddddd;{FONT};{style}"), escape_html(name), escape_html(votes));
         format!(
             "<tr><{cell} align=\"left\" style=\"{style}\">{name}</{cell}>\
              <{cell} align=\"right\" style=\"{style};padding-left:12px;white-space:nowrap\">{votes}</{cell}></tr>\n"
@@ -172,7 +173,7 @@ fn table(
         content += &format!(r#"<div style="padding-top:6px">{}</div>"#, lines(&explanations.join("\n")));
     }
     let below: Vec<_> =
-        [note, rule].into_iter().chain(own_rules).filter(|text| !text.is_empty()).map(|text| escaped(text)).collect();
+        [note, rule].into_iter().chain(own_rules).filter(|text| !text.is_empty()).map(|text| escape_html(text)).collect();
     row(TEXT, &format!(r#"{content}<div style="{SMALL};padding-top:4px">{}</div>"#, below.join("<br>\n")))
 }
 
@@ -190,9 +191,5 @@ pub(super) fn size_of_text(text: &str) -> usize {
 }
 
 fn lines(text: &str) -> String {
-    escaped(text).replace('\n', "<br>\n")
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
+    escape_html(text).replace('\n', "<br>\n")
 }
