@@ -21,8 +21,8 @@ use parking_lot::Mutex;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tracing::info;
+use voting_cluster::{durable, private};
 use voting_core::Timestamp;
-use voting_gateway_backup::durable::replace;
 use voting_gateway_base::secrets::sha256_hex;
 use voting_gateway_settings::HttpsSettings;
 
@@ -147,12 +147,14 @@ impl Acme {
 
     fn keep(&self, pem: &str, now: Timestamp) -> Result<(), Failure> {
         let certificate = Certificate::from_pem(pem.as_bytes(), &self.host).map_err(Failure::Answer)?;
-        replace(&self.folder.join(CERTIFICATE_FILE), pem.as_bytes())?;
+        private::create_folder(&self.folder)?;
+        durable::replace(&self.folder.join(CERTIFICATE_FILE), pem.as_bytes())?;
         if certificate.is_due(now) { Err(Failure::Clock) } else { Ok(()) }
     }
 
     fn write(&self, name: &str, value: &impl Serialize) -> std::io::Result<()> {
-        replace(&self.folder.join(name), &serde_json::to_vec(value)?)
+        private::create_folder(&self.folder)?;
+        durable::replace(&self.folder.join(name), &serde_json::to_vec(value)?)
     }
 }
 

@@ -4,8 +4,8 @@ use std::io;
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
+use voting_cluster::{durable, private};
 use voting_core::Timestamp;
-use voting_gateway_backup::durable::replace;
 
 /// The folder for everything about HTTPS, within the data folder.
 pub(super) const FOLDER: &str = "https";
@@ -31,7 +31,9 @@ impl CertificateStatus {
     }
 
     pub(super) fn write(&self, data: &Path) -> io::Result<()> {
-        replace(&data.join(FOLDER).join(FILE), &serde_json::to_vec(self)?)
+        let folder = data.join(FOLDER);
+        private::create_folder(&folder)?;
+        durable::replace(&folder.join(FILE), &serde_json::to_vec(self)?)
     }
 }
 

@@ -17,7 +17,7 @@ use std::{fs, io};
 
 use tokio::sync::watch;
 use tracing::warn;
-use voting_cluster::{private, projection, shutdown};
+use voting_cluster::{durable, private, projection, shutdown};
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::{Digest, ElectionId};
@@ -93,12 +93,8 @@ impl Erased {
         for (kind, id) in elections.chain(all.keys.into_iter().map(|key| ("key", key))) {
             let _ = writeln!(text, "{kind} {id}");
         }
-        // A crash must leave the old list or the new one.
-        let partial = path.with_extension("erased-new");
-        let written = private::create_folder(folder)
-            .and_then(|()| private::write(&partial, text.as_bytes()))
-            .and_then(|()| fs::rename(&partial, &path))
-            .and_then(|()| sync_folder(folder));
+        let written =
+            private::create_folder(folder).and_then(|()| durable::swap(&path, text.as_bytes())).and_then(|()| sync_folder(folder));
         written.map_err(BackupError::file(&path))
     }
 

@@ -28,6 +28,7 @@ use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use tempfile::NamedTempFile;
+use voting_cluster::durable::folder_of;
 use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical as _;
 use voting_core::epoch::Genesis;
@@ -183,10 +184,6 @@ pub(super) struct Writer<W: Write = NamedTempFile> {
     to: PathBuf,
     metadata: Metadata,
     totals: Totals,
-}
-
-fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
 impl Writer {

@@ -8,7 +8,7 @@
 mod check;
 pub mod copy;
 mod create;
-pub mod durable;
+mod durable;
 pub mod erased;
 mod error;
 pub mod expected;

@@ -89,6 +89,11 @@ fn is_public_v6(address: Ipv6Addr) -> bool {
     }
 }
 
+/// Returns the innermost cause of a failed request: "connection refused" helps more than "error sending request".
+pub fn root_cause(error: &dyn std::error::Error) -> String {
+    error.source().map_or_else(|| error.to_string(), root_cause)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,6 +1,5 @@
 //! A copy in an S3-compatible bucket. It uses only the four requests that every provider has: put, get, list and delete.
 
-use std::error::Error as _;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -9,6 +8,7 @@ use futures_util::TryStreamExt as _;
 use object_store::aws::{AmazonS3, AmazonS3Builder, Checksum};
 use object_store::path::Path;
 use object_store::{ClientOptions, ObjectStore as _, ObjectStoreExt as _, PutOptions, PutPayload, PutResult, RetryConfig};
+use voting_gateway_base::outbound::root_cause;
 use voting_gateway_settings::{BucketAddress, CopySettings};
 
 use super::{Place, PlaceError};
@@ -123,10 +123,6 @@ impl Bucket {
         let reason = reason.chars().filter(|letter| !letter.is_control()).take(MAX_REASON_CHARS).collect();
         PlaceError { place: self.name.clone(), reason }
     }
-}
-
-fn root_cause(error: &object_store::Error) -> String {
-    std::iter::successors(error.source(), |cause| (*cause).source()).last().unwrap_or(error).to_string()
 }
 
 /// Returns the region in a host name such as `s3.eu-central-1.amazonaws.com`.

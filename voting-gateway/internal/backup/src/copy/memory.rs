@@ -8,10 +8,9 @@ use std::time::SystemTime;
 
 use serde::{Deserialize, Serialize};
 use voting_cluster::deploy::CopySettings;
-use voting_cluster::private;
+use voting_cluster::{durable, private};
 use voting_core::time::Timestamp;
 
-use crate::durable;
 use crate::{BackupError, IDENTITY_FILE};
 
 const MEMORY_FILE: &str = "owner.json";

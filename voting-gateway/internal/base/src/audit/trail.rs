@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 use thiserror::Error;
-use voting_cluster::private;
+use voting_cluster::{durable, private};
 use voting_core::board::SignedCheckpoint;
 use voting_core::crypto::SigningKey;
 use voting_core::ids::Digest;
@@ -150,12 +150,8 @@ impl Trail {
             None if length > 0 => return Err(damaged(ChainError::Unsigned)),
             None => {
                 let head = named.head(&key).map_err(damaged)?;
-                replace(&head_path, &head.to_string()).map_err(failed(&head_path))?;
                 // A power cut must not leave lines without any head.
-                #[cfg(unix)]
-                File::open(Path::new(".").join(path).with_file_name(""))
-                    .and_then(|folder| folder.sync_all())
-                    .map_err(failed(path))?;
+                durable::replace(&head_path, head.to_string().as_bytes()).map_err(failed(&head_path))?;
                 head
             }
         };
@@ -233,7 +229,7 @@ impl Storage {
     fn sign(&self, head: &str) -> Result<(), TrailError> {
         let Self::File { path, .. } = self else { return Ok(()) };
         let place = head_of(path);
-        replace(&place, head).map_err(|source| TrailError::File { path: place, source })
+        durable::swap(&place, head.as_bytes()).map_err(|source| TrailError::File { path: place, source })
     }
 
     fn read(&self, after: u64, limit: usize, size: u64) -> Result<Vec<String>, TrailError> {
@@ -263,15 +259,6 @@ pub fn head_of(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".head");
     name.into()
-}
-
-/// Replaces a small file atomically.
-fn replace(path: &Path, text: &str) -> io::Result<()> {
-    let fresh = path.with_extension("new");
-    let mut file = private::create_file(&fresh)?;
-    file.write_all(text.as_bytes())?;
-    file.sync_data()?;
-    fs::rename(&fresh, path)
 }
 
 /// The length of a file up to the end of its last whole line.

@@ -1,11 +1,11 @@
 //! Remembers who was told of which trouble, so that neither a restart nor another gateway repeats the mail.
 
 use std::collections::BTreeMap;
-use std::fs::OpenOptions;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use voting_cluster::private;
 use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
@@ -108,10 +108,7 @@ fn read_or_reserve(path: &Path) -> Option<Vec<u8>> {
 }
 
 fn overwrite(path: &Path, mut bytes: Vec<u8>) -> io::Result<()> {
-    let mut options = OpenOptions::new();
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let mut file = options.write(true).create(true).truncate(false).open(path)?;
+    let mut file = private::options().write(true).create(true).truncate(false).open(path)?;
     let before = usize::try_from(file.metadata()?.len()).unwrap_or_default();
     bytes.resize(bytes.len().max(before).max(FILE_BYTES), b' ');
     file.write_all(&bytes)

@@ -53,8 +53,3 @@ impl ProviderError {
 pub(super) fn ensure(holds: bool, reason: &str) -> Result<(), ProviderError> {
     if holds { Ok(()) } else { Err(ProviderError::invalid(reason)) }
 }
-
-/// Returns the innermost cause, which is the most specific one.
-pub(super) fn root_cause(error: &dyn std::error::Error) -> String {
-    error.source().map_or_else(|| error.to_string(), root_cause)
-}

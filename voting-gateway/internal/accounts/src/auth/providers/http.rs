@@ -7,8 +7,9 @@ use reqwest::{Certificate, Client, Request, StatusCode};
 use serde::de::DeserializeOwned;
 use url::{Host, Url};
 use voting_gateway_base::limits::{MAX_PROVIDER_RESPONSE_BYTES, PROVIDER_TIMEOUT};
+use voting_gateway_base::outbound::root_cause;
 
-use super::error::{ProviderError, root_cause};
+use super::error::ProviderError;
 
 #[derive(Debug, Clone)]
 pub(super) struct Http(Client);

@@ -12,9 +12,10 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use voting_core::seams::Clock;
 use voting_core::time::Timestamp;
+use voting_gateway_base::outbound::root_cause;
 
 use super::claims::{list, text, time};
-use super::error::{ProviderError, ensure, root_cause};
+use super::error::{ProviderError, ensure};
 use super::provider::Provider;
 
 /// How far the clocks of provider and gateway may differ.

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 
 use parking_lot::Mutex;
 use tracing::warn;
-use voting_cluster::private;
+use voting_cluster::{durable, private};
 use voting_core::ids::ElectionId;
 
 use super::revision::Revision;
@@ -132,7 +132,5 @@ fn write_page(path: &Path, page: &Page) -> io::Result<()> {
     if let Some(folder) = path.parent() {
         private::create_folder(folder)?;
     }
-    let partial = path.with_extension("new");
-    private::write(&partial, &serde_json::to_vec(page)?)?;
-    fs::rename(&partial, path)
+    durable::swap(path, &serde_json::to_vec(page)?)
 }
