@@ -3,6 +3,7 @@
 use voting_client::api::full;
 use voting_core::count::Edition;
 use voting_core::count::bylaws::{BallotKind, Bylaws, Labelled};
+use voting_core::count::internal::QuestionRules;
 use voting_core::election::{BallotForm, Contest, CountMethodId, Precedence, Presentation, ProxyRules, Question, Terms};
 
 use crate::decision::{ABSTAIN, BY_HEAD, rules};
@@ -42,19 +43,13 @@ pub(crate) fn describe(
 /// Reads a question's own rules back.
 pub(crate) fn own_rules(contest: &Contest, terms: &Terms, at: usize, edition: Edition) -> Vec<String> {
     let is_first_in_vote = terms.vote().is_some() && at == 0;
-    rule_sentences(contest, terms.bylaws(at), edition, terms.question(at).is_by_head, is_first_in_vote)
+    rule_sentences(terms.rules_for(at, contest), edition, is_first_in_vote)
 }
 
 /// Like [`own_rules`], without the terms. On the first question of a meeting's vote, `one_office` is about the other votes.
-pub(crate) fn rule_sentences(
-    contest: &Contest,
-    bylaws: &Bylaws,
-    edition: Edition,
-    is_by_head: bool,
-    is_first_in_vote: bool,
-) -> Vec<String> {
+pub(crate) fn rule_sentences(question: QuestionRules<'_>, edition: Edition, is_first_in_vote: bool) -> Vec<String> {
     let mut rules = Vec::new();
-    for sentence in bylaws.sentences_in(edition, contest, is_by_head) {
+    for sentence in question.sentences(edition) {
         if is_first_in_vote && sentence.id() == "one-office" {
             rules.push("Anyone who has been elected in an earlier vote of this meeting is left out.".to_owned());
         } else {

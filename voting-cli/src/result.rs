@@ -82,7 +82,7 @@ fn with_corrections(mut result: ElectionResult, contests: &[Contest], correction
 fn findings_in_words(account: &ResultAccount, contest: Option<&Contest>) -> Vec<String> {
     let Some((findings, contest)) = account.findings().zip(contest) else { return Vec::new() };
     let bylaws = account.bylaws().unwrap_or_default();
-    findings.sentences(&bylaws, contest, account.scale().decimals(), account.by_head).iter().map(ToString::to_string).collect()
+    account.rules_for(contest, &bylaws).explain(&findings, account.scale().decimals()).iter().map(ToString::to_string).collect()
 }
 
 /// What a meeting has yet to do that bears on the result of one of its votes. Only a hint: the result stands without it.
@@ -191,7 +191,7 @@ fn names<'a>(contest: &'a ContestResult, places: &[u16]) -> Vec<&'a str> {
 /// Formats the own rules of the question that an account is about, for the lines below its title.
 pub(crate) fn rules_of(account: &ResultAccount, contests: &[Contest], is_in_meeting: bool) -> String {
     let Some((bylaws, contest)) = account.bylaws().zip(contests.get(usize::from(account.contest))) else { return String::new() };
-    indented(rule_sentences(contest, &bylaws, account.edition(), account.by_head, is_in_meeting && account.contest == 0))
+    indented(rule_sentences(account.rules_for(contest, &bylaws), account.edition(), is_in_meeting && account.contest == 0))
 }
 
 /// Formats the options with their votes. Rankings also show the final totals, and lists the people who get their seats.

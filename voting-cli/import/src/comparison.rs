@@ -9,7 +9,7 @@ use voting_core::election::Contest;
 use voting_core::tally::{ContestReport, ContestTally};
 use voting_core::{Digest, ElectionId};
 use voting_count::bylaws::Bylaws;
-use voting_count::internal::{Crowd, Figures, Question};
+use voting_count::internal::{Crowd, Figures, Question, QuestionRules};
 use voting_count::{Edition, Lot, Participation, Roll};
 
 use crate::casting::CastStats;
@@ -147,19 +147,6 @@ fn report_of(edition: Edition, rules: &Contest, tally: &ContestTally, roll: Roll
         weight: Crowd { voted: tally.weight, present: roll_weight, entitled: roll_weight, ahead: 0 },
         ..tally.figures(rules, Bylaws::none())
     };
-    let counted = Question {
-        edition,
-        contest: rules,
-        settings: &rules.settings(),
-        bylaws: Bylaws::none(),
-        is_by_head: false,
-        draws_list_ties: false,
-        figures: &figures,
-        views: &[],
-        office_holders: &[],
-        decisions: &[],
-        lot,
-    }
-    .count();
+    let counted = Question::new(QuestionRules::plain(rules), edition, &rules.settings(), &figures, lot).count();
     ContestReport::of(rules, tally, &counted.outcome, counted.verdict)
 }

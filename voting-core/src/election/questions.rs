@@ -2,9 +2,11 @@
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
+use voting_count::internal::QuestionRules;
 
 use super::limits::{MAX_ATTACHMENTS, MAX_AUDIENCES, MAX_TEXT_BYTES, MAX_TITLE_BYTES};
 use super::{Contest, DefinitionError};
+use crate::count::bylaws::Bylaws;
 use crate::count::{BallotForm, CountMethodId, MajorityBase, RequiredMajority, Thresholds, Ties};
 use crate::ids::Digest;
 use crate::text::{TextError, check_line, check_paragraph};
@@ -143,6 +145,13 @@ impl Question {
         let thresholds = self.majority.map_or(thresholds, |majority| thresholds.with_required(majority));
         let thresholds = self.reopen.map_or(thresholds, |option| thresholds.with_reopen(option));
         if self.is_motion { thresholds.as_motion() } else { thresholds }
+    }
+
+    /// Joins it with its contest and its bylaws. Unless the contest is [complete](Self::complete), it may lack its majority.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn rules_for<'a>(&self, contest: &'a Contest, bylaws: &'a Bylaws) -> QuestionRules<'a> {
+        QuestionRules { contest, bylaws, is_by_head: self.is_by_head }
     }
 
     fn check(&self, contest: &Contest, index: usize, audiences: &[String]) -> Result<(), DefinitionError> {

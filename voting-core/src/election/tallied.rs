@@ -57,11 +57,11 @@ impl Terms {
         Weighing { audience, is_by_head }
     }
 
-    /// Joins the contest at this index with its other rules. Without [its clauses](super::Charter::rules) it may lack its majority.
+    /// [Joins](super::Question::rules_for) the contest at this index with its other rules.
     #[doc(hidden)]
     #[must_use]
     pub fn rules_for<'a>(&'a self, at: usize, contest: &'a Contest) -> QuestionRules<'a> {
-        QuestionRules { contest, bylaws: self.bylaws(at), is_by_head: self.question(at).is_by_head }
+        self.question(at).rules_for(contest, self.bylaws(at))
     }
 
     /// Whether weights count in any question whose ballots are rankings.

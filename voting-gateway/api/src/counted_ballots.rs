@@ -28,10 +28,10 @@ pub fn is_mixed(election: &ElectionState, contest: usize) -> bool {
 /// If the bundle cannot be read.
 pub fn cast(bundle: impl Read, election: &ElectionState, contest: usize) -> Result<Vec<(Selection, u64)>, ReadBundleError> {
     let mut chosen = Vec::new();
-    let is_by_head = election.terms().question(contest).is_by_head;
+    let weighing = election.terms().weighing(contest);
     let take = |ballot: Ballot, weight| {
         let answer = ballot.selections.into_iter().nth(contest).filter(|selection| !selection.is_absent());
-        chosen.extend(answer.map(|selection| (selection, if is_by_head { 1 } else { weight })));
+        chosen.extend(answer.map(|selection| (selection, weighing.weigh(1, weight))));
     };
     ballots_that_count(BundleReader::open(bundle)?, election, take)?;
     Ok(chosen)

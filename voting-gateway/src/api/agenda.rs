@@ -7,7 +7,7 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{MeetingVote, NewContest, NewElection, NewVote};
-use voting_core::election::{Charter, Phase, Secrecy};
+use voting_core::election::{Charter, Phase, Question, Secrecy};
 use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::state::ElectionState;
 use voting_gateway_accounts::auth::caller::Caller;
@@ -174,7 +174,10 @@ impl AgendaApi {
         let vote = vote.as_deref().map(|vote| self.vote_of(&meeting, vote)).transpose()?;
         let planned = match vote.as_deref() {
             Some(vote) => Planned::Vote(vote),
-            None => Planned::Motion { audience: audience.as_deref(), is_by_head: by_head.unwrap_or(false) },
+            None => {
+                let question = Question { is_by_head: by_head.unwrap_or(false), ..Question::default() };
+                Planned::Motion { audience: audience.as_deref(), question }
+            }
         };
         Ok(Json(self.0.meetings.warning_before(&meeting, planned).await?))
     }

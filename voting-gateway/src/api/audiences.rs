@@ -10,7 +10,6 @@ use voting_core::election::{Entitlement, Secrecy};
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_elections::agenda::audience_name;
 use voting_gateway_elections::elections::disclosure::MIN_ANONYMOUS_BALLOTS;
 use voting_gateway_elections::elections::few_people::is_group_at_risk;
 use voting_gateway_ledger::ledger::members::roll_id;
@@ -39,10 +38,11 @@ impl AudiencesApi {
             Some(contest_audience(&home, contest, audiences.iter().find(|counted| counted.audience.name == name)?))
         };
         let mut list = AudienceList::default();
-        for (contest, _) in (0_u16..).zip(&election.definition().contests) {
-            list.contests.extend(audience_name(&election, contest.into()).and_then(|name| describe(contest, name)));
-            let groups = election.terms().bylaws(contest.into()).groups().into_iter().filter_map(|name| describe(contest, name));
-            let views = election.terms().bylaws(contest.into()).views(election.terms().question(contest.into()).is_by_head);
+        for (contest, asked) in (0_u16..).zip(&election.rules().contests) {
+            let rules = election.terms().rules_for(contest.into(), asked);
+            list.contests.extend(election.terms().audience_name(contest.into()).and_then(|name| describe(contest, name)));
+            let groups = rules.bylaws.groups().into_iter().filter_map(|name| describe(contest, name));
+            let views = rules.views();
             list.groups.extend(groups.map(|group| {
                 // A quorum only counts who voted, which is public anyway.
                 let has_sums = views.iter().any(|view| view.has_sums && view.among.as_ref() == Some(&group.name));

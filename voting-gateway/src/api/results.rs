@@ -350,7 +350,7 @@ fn contest(election: &ElectionState, place: usize, report: &ContestReport, outco
     result.motion = question.is_motion.then_some(true);
     result.reopen = question.reopen;
     result.by_head = question.is_by_head.then_some(true);
-    result.audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned());
+    result.audience = terms.audience_name(place).map(str::to_owned);
     result.withheld = election.is_withheld(place).then_some(true);
     result.paper = PaperShare::of(election, place);
     result

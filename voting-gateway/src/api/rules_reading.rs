@@ -7,6 +7,7 @@ use base64::engine::general_purpose::STANDARD;
 use voting_api::codes::Code;
 use voting_api::full::{NewContest, RulesToRead};
 use voting_api::{RulesDocument, RulesReading, awaits_nominations, is_kept_place};
+use voting_core::count::Edition;
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::election::{Contest, CountMethodId};
 use voting_core::formats::rules::{MethodName, RulesFile, read_labels_with_notes};
@@ -39,7 +40,7 @@ pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     let names: Vec<String> = contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect();
     let given = if names.is_empty() { None } else { file.bylaws_for(&names).ok() };
     let bylaws = bylaws.unwrap_or_else(|_| as_written(file));
-    reading.sentences = in_words(&bylaws.sentences(&contest, question.is_by_head), language);
+    reading.sentences = in_words(&question.rules_for(&contest, &bylaws).sentences(Edition::LATEST), language);
     // The labels as they were given, so that a misspelt value is pointed out before it is dropped.
     let mut labelled = bylaws;
     if let Some(given) = &given {

@@ -37,6 +37,6 @@ pub(super) fn amendment_rules(motion: &ElectionState) -> Vec<String> {
 }
 
 fn group(vote: &ElectionState, at: usize) -> Option<String> {
-    let name = vote.terms().audiences().get(usize::from(vote.terms().question(at).audience?))?;
+    let name = vote.terms().audience_name(at)?;
     Some(format!("only for: {name}"))
 }

@@ -380,7 +380,7 @@ fn introduce(election: &ParsedElection, questions: &[OwnQuestion], terms: &Terms
     if terms.paper() == Some(Precedence::PaperWins) {
         out.note("if you also vote on paper, the paper ballot counts instead of this one");
     }
-    let has_weights = questions.iter().any(|(at, _)| !terms.question(*at).is_by_head);
+    let has_weights = questions.iter().any(|(at, _)| terms.weighing(*at).is_weighted());
     if let Some(votes) = votes.filter(|_| has_weights) {
         out.note(format!("your votes: {votes}"));
     }

@@ -109,7 +109,6 @@ fn as_counted(command: &str, election: &ElectionState, at: usize) -> String {
 }
 
 fn refers_to(election: &ElectionState, at: usize, bases: &[Base]) -> bool {
-    let terms = election.terms();
-    let own = election.rules().contests[at].thresholds.conditions(terms.question(at).is_by_head);
-    own.iter().chain(&terms.bylaws(at).conditions).filter_map(Condition::base).any(|base| bases.contains(&base))
+    let rules = election.terms().rules_for(at, &election.rules().contests[at]);
+    rules.conditions().iter().filter_map(Condition::base).any(|base| bases.contains(&base))
 }

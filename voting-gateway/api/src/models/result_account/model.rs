@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 use voting_core::count::Edition;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::count::findings::Findings;
+use voting_core::count::internal::QuestionRules;
+use voting_core::election::Contest;
 
 use super::{CorrectedName, EarlierCountAccount, MisleadingSides, OtherResultAccount};
 use crate::{
@@ -163,6 +165,13 @@ impl ResultAccount {
     #[must_use]
     pub fn bylaws(&self) -> Option<Bylaws> {
         self.rules.as_ref()?.bylaws().ok()
+    }
+
+    /// Returns the rules by which it was counted, given its contest and its parsed [`bylaws`](Self::bylaws).
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn rules_for<'a>(&self, contest: &'a Contest, bylaws: &'a Bylaws) -> QuestionRules<'a> {
+        QuestionRules { contest, bylaws, is_by_head: self.by_head }
     }
 
     /// Whether it is withheld because the sums that its conditions need would have been those of too few voters: in one of their

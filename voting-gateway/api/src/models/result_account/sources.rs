@@ -128,7 +128,7 @@ fn circumstances(election: &ElectionState, place: usize) -> Circumstances {
     Circumstances {
         contest: place as u16,
         entitled: Some(election.entitled_in(place)),
-        audience: question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned()),
+        audience: terms.audience_name(place).map(str::to_owned),
         is_by_head: question.is_by_head,
         is_in_meeting: election.vote().is_some(),
         is_withheld: election.is_withheld(place),

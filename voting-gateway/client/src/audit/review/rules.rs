@@ -61,8 +61,8 @@ fn quorum(round: Round<'_>) -> Option<(u8, QuorumOf)> {
     if thresholds.quorum_percent == 0 { None } else { Some((thresholds.quorum_percent, thresholds.quorum_of())) }
 }
 
-fn group(round: Round<'_>) -> Option<&String> {
-    round.vote.terms().audiences().get(usize::from(round.question().audience?))
+fn group(round: Round<'_>) -> Option<&str> {
+    round.vote.terms().audience_name(round.index.into())
 }
 
 /// Whether everybody who stands again has the same conditions to meet.

@@ -2,6 +2,7 @@
 
 use voting_api::motions::is_proposal;
 use voting_api::{DecisionModel, UncheckedBecause};
+use voting_core::count::internal::QuestionRules;
 use voting_core::count::{Edition, RequiredMajority};
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template::own_rules::{Place, read_back};
@@ -31,12 +32,12 @@ fn special_rules(vote: &ElectionState, words: Language) -> Vec<String> {
     let charter = standing(vote);
     let completed = charter.rules();
     let Some(contest) = completed.contests.first() else { return Vec::new() };
-    let is_by_head = charter.terms.question(0).is_by_head;
-    let mut bylaws = charter.terms.bylaws(0).clone();
+    let rules = charter.terms.rules_for(0, contest);
+    let mut bylaws = rules.bylaws.clone();
     let is_usual = bylaws.is_empty() && is_proposal(contest) && contest.thresholds.required() == Some(RequiredMajority::SIMPLE);
     if !is_usual {
-        bylaws.conditions = [contest.thresholds.conditions(is_by_head), bylaws.conditions].concat();
+        bylaws.conditions = rules.conditions();
     }
     // Early voters count for nothing here, as the latest edition says of the attendance.
-    read_back(Edition::LATEST, &bylaws, contest, is_by_head, Place::FirstInVote, words)
+    read_back(Edition::LATEST, QuestionRules { bylaws: &bylaws, ..rules }, Place::FirstInVote, words)
 }

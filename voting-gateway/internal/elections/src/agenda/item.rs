@@ -76,11 +76,6 @@ pub(crate) fn corrected_wording(vote: &ElectionState) -> &str {
     vote.wording(&place).unwrap_or_default()
 }
 
-/// Returns the name of those who may answer a contest, unless that is everyone.
-pub fn audience_name(election: &ElectionState, contest: usize) -> Option<&String> {
-    election.terms().audiences().get(usize::from(election.terms().question(contest).audience?))
-}
-
 /// Returns the names of those who can be elected.
 pub(crate) fn candidates(rules: &Contest) -> Vec<String> {
     let mut names = Vec::new();

@@ -101,21 +101,18 @@ fn question(meeting: &ElectionState, vote: &ElectionState, terms: &Terms, at: us
             model.rules.entry(language.tag().to_owned()).or_default().push(language.say(id, &[("title", &rules.title)]));
         }
     }
-    model.audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned());
+    model.audience = terms.audience_name(at).map(str::to_owned);
     model
 }
 
 /// Words a question's own rules in every language, because one notice serves all readers.
 fn own_rules(vote: &ElectionState, at: usize, rules: &Contest) -> BTreeMap<String, Vec<String>> {
-    let (bylaws, is_by_head) = (vote.terms().bylaws(at), vote.terms().question(at).is_by_head);
+    let edition = crate::edition::expected_edition(vote);
     let worded = |language: Language| {
         let contest = as_shown(rules, at as u16, vote, language);
-        (
-            language.tag().to_owned(),
-            read_back(crate::edition::expected_edition(vote), bylaws, &contest, is_by_head, Place::of(true, at), *language),
-        )
+        (language.tag().to_owned(), read_back(edition, vote.terms().rules_for(at, &contest), Place::of(true, at), *language))
     };
-    Language::all().filter(|_| !bylaws.is_empty()).map(worded).collect()
+    Language::all().filter(|_| !vote.terms().bylaws(at).is_empty()).map(worded).collect()
 }
 
 fn is_described(candidate: &NoticeCandidate) -> bool {

@@ -2,7 +2,7 @@
 
 use voting_core::Digest;
 use voting_core::count::bylaws::Bylaws;
-use voting_core::count::internal::{Crowd, Figures, Question};
+use voting_core::count::internal::{Crowd, Figures, Question, QuestionRules};
 use voting_core::count::{Edition, Lot, Outcome, Roll};
 use voting_core::election::Contest;
 use voting_core::tally::{ContestReport, ContestTally};
@@ -20,17 +20,6 @@ pub(crate) fn counted(rules: &Contest, tally: &ContestTally) -> (ContestReport, 
 pub(crate) fn asked<T>(rules: &Contest, tally: &ContestTally, ask: impl FnOnce(&Question<'_>) -> T) -> T {
     let crowd = Crowd { voted: tally.ballots, present: ROLL.weight, entitled: ROLL.weight, ahead: 0 };
     let figures = Figures { heads: crowd, weight: crowd, ..tally.figures(rules, Bylaws::none()) };
-    ask(&Question {
-        edition: Edition::LATEST,
-        contest: rules,
-        settings: &rules.settings(),
-        bylaws: Bylaws::none(),
-        is_by_head: false,
-        draws_list_ties: false,
-        figures: &figures,
-        views: &[],
-        office_holders: &[],
-        decisions: &[],
-        lot: Lot { seed: Digest::ZERO, contest: 0 },
-    })
+    let lot = Lot { seed: Digest::ZERO, contest: 0 };
+    ask(&Question::new(QuestionRules::plain(rules), Edition::LATEST, &rules.settings(), &figures, lot))
 }

@@ -45,10 +45,9 @@ pub fn small_sums(
         let may_answer = |voter: Entitlement| terms.may_answer(at, voter);
         let size: u64 = voters.iter().filter(|(voter, _)| may_answer(*voter)).map(|(_, count)| *count).sum();
         let Some(people) = people_in(size, &may_answer) else { continue };
-        let audience = terms.question(at).audience.and_then(|audience| terms.audiences().get(usize::from(audience)));
-        match audience {
+        match terms.audience_name(at) {
             Some(name) if people < MIN_ANONYMOUS_BALLOTS => {
-                let mut group = GroupDisclosure::new(at as u16, vec![name.clone()], Vec::new(), GroupRisk::Few);
+                let mut group = GroupDisclosure::new(at as u16, vec![name.to_owned()], Vec::new(), GroupRisk::Few);
                 group.people = Some(people);
                 warning.groups.push(group);
             }

@@ -27,14 +27,7 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
         rules.contest = at as u16;
         if !bylaws.is_empty() {
             let edition = crate::edition::expected_edition(election);
-            rules.rules = read_back(
-                edition,
-                bylaws,
-                &contest,
-                terms.question(at).is_by_head,
-                Place::of(election.vote().is_some(), at),
-                language,
-            );
+            rules.rules = read_back(edition, terms.rules_for(at, &contest), Place::of(election.vote().is_some(), at), language);
         }
         if let Some(((account, working), scale)) = accounts.iter().find(|(account, _)| account.contest == rules.contest).zip(scale)
         {
@@ -50,7 +43,7 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
 /// Words an account's explanations. `contest` has the names that the reader sees.
 fn explain(account: &ResultAccount, working: &Working, contest: &Contest, scale: Scale, language: Language) -> Vec<String> {
     let bylaws = account.bylaws().unwrap_or_default();
-    let found = account.findings().map(|findings| findings.sentences(&bylaws, contest, scale.decimals(), account.by_head));
+    let found = account.findings().map(|findings| account.rules_for(contest, &bylaws).explain(&findings, scale.decimals()));
     let mut sentences = found.unwrap_or_default();
     sentences.extend(working.sentences(contest, &bylaws));
     in_language(&sentences, language)

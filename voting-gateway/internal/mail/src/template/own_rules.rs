@@ -3,7 +3,8 @@
 use voting_api::{
     CorrectedName, DecidingFigure, OptionAccount, OptionMark, OtherWinnerAccount, PlainVerdict, QuestionKind, ResultAccount, Scale,
 };
-use voting_core::count::bylaws::{Base, Bylaws, Measure};
+use voting_core::count::bylaws::{Base, Measure};
+use voting_core::count::internal::QuestionRules;
 use voting_core::count::working::Working;
 use voting_core::count::{CountMethodId, Edition};
 use voting_core::election::Contest;
@@ -38,7 +39,7 @@ impl OwnRules<'_> {
     pub fn rules(&self) -> Vec<String> {
         let Some(bylaws) = self.account.bylaws() else { return Vec::new() };
         let place = Place::of(self.is_in_meeting, self.account.contest.into());
-        read_back(self.edition, &bylaws, self.contest, self.account.by_head, place, self.language)
+        read_back(self.edition, self.account.rules_for(self.contest, &bylaws), place, self.language)
     }
 
     /// Explains the result with its figures and ties, so it is only for readers who may see those.
@@ -46,7 +47,7 @@ impl OwnRules<'_> {
         let bylaws = self.account.bylaws().unwrap_or_default();
         let mut sentences = Vec::new();
         if let Some(findings) = self.account.findings() {
-            sentences = findings.sentences(&bylaws, self.contest, self.scale.decimals(), self.account.by_head);
+            sentences = self.account.rules_for(self.contest, &bylaws).explain(&findings, self.scale.decimals());
         }
         // The verdict and its vacancies say these already.
         sentences.retain(|sentence| !matches!(sentence.id(), "left-vacant" | "no-quorum"));
@@ -103,7 +104,7 @@ impl OwnRules<'_> {
         if findings.missed_quorum().is_none() {
             return Vec::new();
         }
-        let mut sentences = findings.sentences(&bylaws, self.contest, self.scale.decimals(), self.account.by_head);
+        let mut sentences = self.account.rules_for(self.contest, &bylaws).explain(&findings, self.scale.decimals());
         sentences.retain(|sentence| sentence.id() != "no-quorum");
         in_language(&sentences, self.language)
     }
@@ -206,15 +207,9 @@ impl Place {
 }
 
 /// Reads the rules of a question back, with what they mean in this edition of the count.
-pub fn read_back(
-    edition: Edition,
-    bylaws: &Bylaws,
-    contest: &Contest,
-    is_by_head: bool,
-    place: Place,
-    language: Language,
-) -> Vec<String> {
-    let mut sentences = bylaws.sentences_in(edition, contest, is_by_head);
+pub fn read_back(edition: Edition, question: QuestionRules<'_>, place: Place, language: Language) -> Vec<String> {
+    let bylaws = question.bylaws;
+    let mut sentences = question.sentences(edition);
     // The count speaks of earlier questions on the ballot, and there are none.
     let covers_other_votes = bylaws.one_office && place == Place::FirstInVote;
     if covers_other_votes {

@@ -169,7 +169,7 @@ impl Report<'_> {
                     let is_own =
                         item.kind == AgendaKind::Topic && !decision.wording.is_empty() && decision.wording != decision.title;
                     let wording = caption.wording.or(is_own.then_some(("mail-figures-wording", decision.wording.as_str())));
-                    let group = self.single_question(item).and_then(|vote| agenda::audience_name(vote, 0));
+                    let group = self.single_question(item).and_then(|vote| vote.terms().audience_name(0));
                     let remark = with_remark(group.map(|group| format!("{}.", language.only_for(group))), caption.remark);
                     let caption = Caption { wording, remark: remark.as_deref(), ..caption };
                     results.add_declared(&decision.title, &self.declaration(decision), caption);

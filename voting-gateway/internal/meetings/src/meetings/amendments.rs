@@ -198,7 +198,7 @@ fn amendment_charter(
     title: String,
     ballot: AmendmentBallot,
 ) -> Charter {
-    let of_motion = charter.terms.question(0).clone();
+    let voters_of_motion = charter.terms.weighing(0);
     let audiences = charter.terms.audiences().to_vec();
     let paper = ballot.paper.map(Into::into).or(charter.terms.paper());
     let is_secret = ballot.secret.unwrap_or(charter.definition.secrecy != Secrecy::Open);
@@ -211,9 +211,7 @@ fn amendment_charter(
         is_motion: true,
         text: amendment.wording.clone(),
         majority: Some(RequiredMajority::SIMPLE),
-        audience: of_motion.audience,
-        is_by_head: of_motion.is_by_head,
-        ..Question::default()
+        ..Question::from(voters_of_motion)
     };
     charter.with_questions(audiences, vec![question]).with_bylaws(Vec::new())
 }

@@ -13,7 +13,6 @@ use voting_core::election::{Charter, Phase, Question};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_elections::agenda::audience_name;
 use voting_gateway_rolls::roll::{Audience, AudienceBuilder};
 
 use super::service::Meetings;
@@ -76,7 +75,7 @@ impl Meetings {
         for vote in self.ledgers.votes_of(meeting) {
             if vote.phase() != Phase::Cancelled && Some(vote.id()) != ignored {
                 let contests = 0..vote.definition().contests.len();
-                names.extend(contests.filter_map(|contest| audience_name(&vote, contest).cloned()));
+                names.extend(contests.filter_map(|contest| vote.terms().audience_name(contest).map(str::to_owned)));
                 names.extend(vote.terms().all_bylaws().iter().flat_map(Bylaws::groups).map(str::to_owned));
             }
         }
@@ -86,8 +85,8 @@ impl Meetings {
 
 /// Refuses an edit that omits a group which is still to be chosen. It has no rule, so a form would show it as everybody.
 fn check_stays_limited(vote: &ElectionState, known: &[Audience], requested: &[NewAudience]) -> Result<(), Problem> {
-    let limited: Vec<_> = (0..vote.definition().contests.len()).filter_map(|contest| audience_name(vote, contest)).collect();
-    match known.iter().find(|audience| audience.is_unchosen() && limited.contains(&&audience.name)) {
+    let limited: Vec<_> = (0..vote.definition().contests.len()).filter_map(|contest| vote.terms().audience_name(contest)).collect();
+    match known.iter().find(|audience| audience.is_unchosen() && limited.contains(&audience.name.as_str())) {
         Some(unchosen) if requested.len() < limited.len() => {
             let detail =
                 format!("this vote is for the group `{}`: choose who is in it, or set up a new vote for everybody", unchosen.name);

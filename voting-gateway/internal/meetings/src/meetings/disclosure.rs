@@ -2,7 +2,7 @@
 
 use voting_api::SecrecyWarning;
 use voting_api::codes::Code;
-use voting_core::election::Phase;
+use voting_core::election::{Phase, Question};
 use voting_core::state::{ElectionState, Record};
 use voting_gateway_base::problem::Problem;
 
@@ -15,8 +15,8 @@ use super::withheld;
 pub enum Planned<'a> {
     /// One that is on the agenda or open ahead, or else the repeat of one that has been called.
     Vote(&'a ElectionState),
-    /// A motion from the floor, for everybody or for one of the meeting's audiences.
-    Motion { audience: Option<&'a str>, is_by_head: bool },
+    /// A motion from the floor, for everybody or for one of the meeting's audiences. `question` has its other terms.
+    Motion { audience: Option<&'a str>, question: Question },
 }
 
 impl Meetings {
@@ -25,7 +25,7 @@ impl Meetings {
         let (charter, vote) = match planned {
             // Those who have voted early on an amended motion will not be entitled.
             Planned::Vote(vote) => (vote.charter(), Some(vote.id()).filter(|_| !self.is_superseded(meeting, vote))),
-            Planned::Motion { audience, is_by_head } => (motion(meeting, audience, is_by_head)?, None),
+            Planned::Motion { audience, question } => (motion(meeting, audience, question)?, None),
         };
         let (id, state) = (meeting.id(), self.ledgers.chains().of(meeting.id()).replica.state());
         let examined = tokio::task::spawn_blocking(move || {

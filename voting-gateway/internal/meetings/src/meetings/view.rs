@@ -6,7 +6,7 @@ use voting_core::election::{Phase, Secrecy, SecrecyLevel};
 use voting_core::entry::{Determination, Proceeding};
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, VoteState};
-use voting_gateway_elections::agenda::{self, audience_name, quorum_status};
+use voting_gateway_elections::agenda::{self, quorum_status};
 use voting_gateway_elections::elections::corrections::corrections;
 use voting_gateway_ledger::ledger::visibility::{counted_voters, is_visible};
 
@@ -78,7 +78,7 @@ pub(crate) fn vote_model(vote: &ElectionState) -> MeetingVote {
     model.present = call.map(|call| call.present.into());
     model.represented = call.map(|call| call.represented.into());
     model.voted_ahead = call.map(|call| call.ahead.into());
-    model.audience = sole_audience(vote).cloned();
+    model.audience = sole_audience(vote).map(str::to_owned);
     model.entitled = call.map(|_| entitled(vote));
     model.quorum = call.map(|call| quorum_status(call.quorum));
     model.voted = if vote.phase() == Phase::Cancelled { 0 } else { counted_voters(vote) + marked_so_far(vote) };
@@ -161,9 +161,9 @@ pub(super) fn call_of(vote: &ElectionState) -> Option<&Call> {
 }
 
 /// Returns the name of the audience that every question of a vote is limited to.
-fn sole_audience(vote: &ElectionState) -> Option<&String> {
-    let name = audience_name(vote, 0)?;
-    (1..vote.definition().contests.len()).all(|contest| audience_name(vote, contest) == Some(name)).then_some(name)
+fn sole_audience(vote: &ElectionState) -> Option<&str> {
+    let name = vote.terms().audience_name(0)?;
+    (1..vote.definition().contests.len()).all(|contest| vote.terms().audience_name(contest) == Some(name)).then_some(name)
 }
 
 fn entitled(vote: &ElectionState) -> HeadcountModel {

@@ -63,13 +63,13 @@ fn drop_instructed(voices: &mut Vec<Voice>, outline: &Outline<'_>, earlier: &Ele
 }
 
 /// Returns a charter that is like a motion's in all that the policy looks at.
-pub(super) fn motion(meeting: &ElectionState, audience: Option<&str>, is_by_head: bool) -> Result<Charter, Problem> {
+pub(super) fn motion(meeting: &ElectionState, audience: Option<&str>, question: Question) -> Result<Charter, Problem> {
     let names = meeting.terms().audiences();
     let index_of = |wanted: &str| {
         let found = (0..).zip(names).find_map(|(index, name)| (name == wanted).then_some(index));
         found.ok_or_else(|| Problem::invalid_field("audience", "the meeting has no group with this name"))
     };
-    let question = Question { audience: audience.map(index_of).transpose()?, is_by_head, ..Question::default() };
+    let question = Question { audience: audience.map(index_of).transpose()?, ..question };
     let mut definition = ElectionDefinition::clone(meeting.definition());
     definition.contests = vec![Contest::new("Motion", CountMethodId::Plurality, ["For", "Against"])];
     Ok(meeting.vote_charter(Charter::from(definition).with_questions(names.to_vec(), vec![question])))

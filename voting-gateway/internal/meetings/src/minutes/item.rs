@@ -5,7 +5,7 @@ use voting_core::election::{Attachment, Phase};
 use voting_core::entry::Proceeding;
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
-use voting_gateway_elections::agenda::{audience_name, casting_votes, corrected_wording, decision_rules, wording_of};
+use voting_gateway_elections::agenda::{casting_votes, corrected_wording, decision_rules, wording_of};
 use voting_gateway_elections::decision_words::{chairs_word, changes, sentence};
 use voting_minutes::proceedings::{Amendment, Ballot, Declaration, Entry, Item, Note};
 use voting_minutes::{End, Meeting};
@@ -29,7 +29,7 @@ impl Course<'_> {
             heading.attachments = attachments.iter().map(|file| (file.name.clone(), file.sha256.to_string())).collect();
             heading.is_from_floor = item.from_floor;
             let vote = self.vote(&item.id).filter(|_| item.kind != AgendaKind::Ballot);
-            heading.audience = vote.and_then(|vote| audience_name(vote, 0)).cloned();
+            heading.audience = vote.and_then(|vote| vote.terms().audience_name(0)).map(str::to_owned);
         }
         let mut entries = vec![Entry::Item(heading)];
         entries.extend(outcome::entries(&item.outcomes, item.outcomes.len() > 1, self.reader));

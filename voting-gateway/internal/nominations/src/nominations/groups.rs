@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use voting_api::{Nomination, NominationList, NominationParty};
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_elections::agenda::audience_name;
 use voting_gateway_rolls::roll::{Audience, ListedGroups};
 
 use super::book::{Book, Member};
@@ -39,7 +38,7 @@ impl Nominations {
         let post = book.call.post(post)?;
         let ballot = self.ledgers.chains().election(post.vote.unwrap_or(book.election))?;
         let contest = ballot.definition().contests.iter().position(|contest| contest.title == post.title)?;
-        audience_name(&ballot, contest).cloned()
+        ballot.terms().audience_name(contest).map(str::to_owned)
     }
 }
 

@@ -99,12 +99,11 @@ impl Rolls {
 /// Returns the indexes of the first condition whose bar is a figure in the ledger's units, and of its contest. The ledger does not
 /// know that 2500 of those may be 25 votes.
 fn first_in_plain_votes(charter: &Charter) -> Option<(usize, usize)> {
-    charter.terms.all_bylaws().iter().enumerate().find_map(|(contest, bylaws)| {
-        let is_in_units = |condition: &Condition| {
-            !condition.counts_heads(charter.terms.question(contest).is_by_head)
-                && matches!(condition.base(), None | Some(Base::RootOfEntitled))
-        };
-        Some((contest, bylaws.conditions.iter().position(is_in_units)?))
+    charter.definition.contests.iter().enumerate().find_map(|(at, contest)| {
+        let rules = charter.terms.rules_for(at, contest);
+        let is_in_units =
+            |condition: &Condition| !rules.counts_heads(condition) && matches!(condition.base(), None | Some(Base::RootOfEntitled));
+        Some((at, rules.bylaws.conditions.iter().position(is_in_units)?))
     })
 }
 

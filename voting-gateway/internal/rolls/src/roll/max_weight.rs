@@ -2,7 +2,7 @@
 
 use voting_api::codes::Code;
 use voting_api::{PartnerName, Scale};
-use voting_core::election::{BallotForm, ElectionDefinition};
+use voting_core::election::ElectionDefinition;
 use voting_core::sealed::MAX_TOTAL;
 use voting_core::sealed::mix::MAX_MIXED_BALLOTS;
 use voting_core::state::ElectionState;
@@ -51,10 +51,7 @@ pub(crate) fn check_mixable(election: &ElectionState, roll: Size) -> Result<(), 
             format!("rankings can be secret for up to {MAX_MIXED_BALLOTS} voters, and this roll has {}: {advice}", roll.voters);
         return Err(Problem::new(Code::MixRoll, detail));
     }
-    let mut contests = definition.contests.iter().enumerate();
-    let is_weighted =
-        contests.any(|(at, contest)| contest.method.form() == BallotForm::Ranking && !election.terms().question(at).is_by_head);
-    if is_weighted && roll.weight != roll.voters {
+    if election.terms().weigh_rankings(definition) && roll.weight != roll.voters {
         let reason =
             "rankings cannot be secret if votes have different weights, because a ballot's weight would identify its voter";
         return Err(Problem::new(

@@ -104,8 +104,8 @@ pub fn are_weights_telling(voters: &Entitlements, charter: &Charter) -> bool {
 /// Examines each audience with the contests in which its weights count, and then each contest's further sums.
 pub(super) fn examine(voters: &Entitlements, Charter { definition, terms }: &Charter) -> Exposure {
     let (cells, mut by_audience) = (terms.cells(definition), BTreeMap::new());
-    for (at, contest) in cells.contests.iter().enumerate().filter(|(at, _)| !terms.question(*at).is_by_head) {
-        by_audience.entry(terms.question(at).audience).or_insert((at, Vec::new())).1.push(contest.clone());
+    for (at, contest) in cells.contests.iter().enumerate().filter(|(at, _)| terms.weighing(*at).is_weighted()) {
+        by_audience.entry(terms.weighing(at)).or_insert((at, Vec::new())).1.push(contest.clone());
     }
     let entitlements = || voters.iter().map(|(&(weight, audiences), &voters)| (Entitlement { weight, audiences }, voters));
     let weights = |weigh: &dyn Fn(Entitlement) -> u64| -> Weights {

@@ -253,7 +253,7 @@ fn rules_of(sheet: &Sheet) -> Vec<VoteDifference> {
     }
     let contest = sheet.counted();
     let read = |language: Language| {
-        read_back(Edition::LATEST, &sheet.bylaws, &contest, sheet.question.is_by_head, Place::Election, language)
+        read_back(Edition::LATEST, sheet.question.rules_for(&contest, &sheet.bylaws), Place::Election, language)
     };
     let mut rules = Vec::new();
     for at in 0..read(Language::ENGLISH).len() {

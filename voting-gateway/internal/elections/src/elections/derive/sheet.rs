@@ -23,8 +23,8 @@ impl Sheet {
     pub(super) fn all(Charter { definition, terms }: &Charter) -> Vec<Self> {
         let mut sheets = Vec::new();
         for (at, contest) in definition.contests.iter().enumerate() {
-            let mut question = terms.question(at).clone();
-            let audience = question.audience.take().and_then(|index| terms.audiences().get(usize::from(index))).cloned();
+            let question = Question { audience: None, ..terms.question(at).clone() };
+            let audience = terms.audience_name(at).map(str::to_owned);
             let mut texts = BTreeMap::new();
             for translation in terms.languages().into_iter().flat_map(|languages| &languages.translations) {
                 texts.insert(translation.language.clone(), translation.contests.get(at).cloned().unwrap_or_default());

@@ -140,11 +140,10 @@ impl<'a> Answers<'a> {
 fn findings<'a>(election: &ElectionState, answers: impl Iterator<Item = Answers<'a>>) -> BTreeMap<usize, Finding> {
     let mut by_voters: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for answers in answers {
-        let question = election.terms().question(answers.contest);
-        by_voters.entry((question.audience, question.is_by_head, answers.is_on_paper)).or_default().push(answers);
+        by_voters.entry((election.terms().weighing(answers.contest), answers.is_on_paper)).or_default().push(answers);
     }
     let mut findings: BTreeMap<usize, Finding> = BTreeMap::new();
-    for ((.., is_on_paper), same) in by_voters {
+    for ((_, is_on_paper), same) in by_voters {
         // Tellers have seen their figures already, so nobody needs a second look at a small or unanimous count.
         let threshold = if is_on_paper { Threshold::SinglesOut } else { Threshold::of(election) };
         let (people, exposures) = weigh(election, &same);

@@ -189,8 +189,8 @@ impl Elections {
         let (contest, question) = narrowed(whole, asked.question(at), run_off.seats, &run_off.options);
         let counted = Contest { thresholds: earlier.rules().contests.get(at).ok_or(Code::NoRunOff)?.thresholds, ..contest.clone() };
         let bylaws = own_rules::carried(asked.bylaws(at), whole, &run_off.sitting, &counted)?;
-        let audience = asked.question(at).audience.and_then(|index| asked.audiences().get(usize::from(index)));
-        let audiences = audience.map(String::as_str).into_iter().chain(bylaws.groups()).map(str::to_owned).collect();
+        let audience = asked.audience_name(at);
+        let audiences = audience.into_iter().chain(bylaws.groups()).map(str::to_owned).collect();
         let languages = earlier.terms().languages().map(|all| translations::narrowed(all, (at, whole), &contest));
         let (opens_at, closes_at) = match before.timing {
             Timing::Officer => (NO_START, NO_END),

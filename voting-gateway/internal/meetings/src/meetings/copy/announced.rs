@@ -9,7 +9,7 @@ use voting_core::election::Phase;
 use voting_core::entry::{Proceeding, Topic};
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
-use voting_gateway_elections::agenda::{audience_name, is_vacant_post};
+use voting_gateway_elections::agenda::is_vacant_post;
 
 /// A meeting before its session. One that has not opened is taken as it is now.
 pub(super) struct Announced {
@@ -94,7 +94,7 @@ impl Item {
 
 /// Whether one of a vote's questions is limited to the audience with this name.
 pub(super) fn is_limited_to(vote: &ElectionState, audience: &str) -> bool {
-    (0..vote.definition().contests.len()).any(|contest| audience_name(vote, contest).is_some_and(|name| name == audience))
+    (0..vote.definition().contests.len()).any(|contest| vote.terms().audience_name(contest) == Some(audience))
 }
 
 fn entered(election: &ElectionState, phase: Phase) -> Option<Position> {

@@ -89,9 +89,8 @@ pub(crate) fn risks_of_withdrawal(election: &ElectionState, contest: u16, option
     let mut risks = new_or_worse(&examine(&before, &nobody), examine(&after, &nobody));
     let rules = after.rules();
     let Some(asked) = rules.contests.get(at) else { return risks };
-    let own = asked.thresholds.conditions(after.terms.question(at).is_by_head);
-    let mut conditions = own.iter().chain(&after.terms.bylaws(at).conditions);
-    let has_fixed_base = conditions.any(|condition| {
+    let conditions = after.terms.rules_for(at, asked).conditions();
+    let has_fixed_base = conditions.iter().any(|condition| {
         condition.measure == Measure::Votes && !matches!(condition.base(), Some(Base::Cast | Base::ForAndAgainst))
     });
     if has_fixed_base && person.is_none() && election.turnout_of(at).voters > 0 {

@@ -2,6 +2,7 @@
 
 use voting_api::{ChangeRisk, RiskKind};
 use voting_core::count::bylaws::{Base, Condition, Measure};
+use voting_core::count::internal::QuestionRules;
 use voting_core::election::{Charter, Contest};
 use voting_core::text::{join_with_and, pluralize};
 
@@ -30,18 +31,15 @@ pub(crate) fn examine(charter: &Charter, electorate: &Electorate) -> Vec<ChangeR
         }
         risks.extend(question.voters_in_no_group());
         risks.extend(question.out_of_reach());
-        risks.extend(shortages(question.contest, charter.terms.bylaws(question.at)));
+        risks.extend(shortages(question.rules.contest, question.rules.bylaws));
     }
     risks
 }
 
 /// One question, and those who may answer it.
 struct Question<'a> {
-    charter: &'a Charter,
+    rules: QuestionRules<'a>,
     electorate: &'a Electorate,
-    at: usize,
-    contest: &'a Contest,
-    is_by_head: bool,
     /// The bit of its audience, or 0 if everybody may answer.
     audience: u32,
 }
@@ -49,17 +47,15 @@ struct Question<'a> {
 /// `contests` are the charter's, as the count sees them.
 fn questions<'a>(charter: &'a Charter, contests: &'a [Contest], electorate: &'a Electorate) -> impl Iterator<Item = Question<'a>> {
     contests.iter().enumerate().map(move |(at, contest)| {
-        let asked = charter.terms.question(at);
         // A vote on the agenda may number its audiences differently from its meeting.
-        let name = asked.audience.and_then(|index| charter.terms.audiences().get(usize::from(index)));
-        let audience = name.map_or(0, |name| electorate.bit(name));
-        Question { charter, electorate, at, contest, is_by_head: asked.is_by_head, audience }
+        let audience = charter.terms.audience_name(at).map_or(0, |name| electorate.bit(name));
+        Question { rules: charter.terms.rules_for(at, contest), electorate, audience }
     })
 }
 
 impl Question<'_> {
     fn risk(&self, kind: RiskKind, groups: u32, (left, needed): (u64, u64), what: &str) -> ChangeRisk {
-        let title = &self.contest.title;
+        let title = &self.rules.contest.title;
         let mut risk = ChangeRisk::new(kind, title.clone(), format!("`{title}` {what}"));
         risk.groups = self.electorate.names(groups);
         risk.left = left;
@@ -94,7 +90,7 @@ impl Question<'_> {
     /// ballots in each combination of its groups are none or enough.
     fn small_groups(&self, least: u64) -> Vec<ChangeRisk> {
         let mut groups = 0;
-        for view in self.charter.terms.bylaws(self.at).views(self.is_by_head).iter().filter(|view| view.has_sums) {
+        for view in self.rules.views().iter().filter(|view| view.has_sums) {
             groups |= view.among.as_deref().map_or(0, |name| self.electorate.bit(name));
         }
         if groups == 0 {
@@ -137,7 +133,7 @@ impl Question<'_> {
 
     fn voters_in_no_group(&self) -> Option<ChangeRisk> {
         let mut groups = 0;
-        for name in self.charter.terms.bylaws(self.at).groups() {
+        for name in self.rules.bylaws.groups() {
             groups |= self.electorate.bit(name);
         }
         let voters = self.electorate.classes(self.audience, groups).get(&0)?.voters;
@@ -151,9 +147,8 @@ impl Question<'_> {
 
     /// Returns the quorums and majorities that are missed even if all who still can vote do so, and vote alike.
     fn out_of_reach(&self) -> Vec<ChangeRisk> {
-        let own = self.contest.thresholds.conditions(self.is_by_head);
         let mut risks = Vec::new();
-        for condition in own.iter().chain(&self.charter.terms.bylaws(self.at).conditions) {
+        for condition in &self.rules.conditions() {
             let group = condition.among.as_deref().map_or(0, |name| self.electorate.bit(name));
             let (most, needed) = self.reach(condition, self.audience | group);
             if most < needed {
@@ -168,8 +163,8 @@ impl Question<'_> {
 
     /// Returns the most that a condition's figure can still be among the voters in these audiences, and the least that it needs.
     fn reach(&self, condition: &Condition, audiences: u32) -> (u64, u64) {
-        let each = if condition.measure == Measure::Votes { u64::from(self.contest.max_score.max(1)) } else { 1 };
-        let counts_heads = condition.counts_heads(self.is_by_head);
+        let each = if condition.measure == Measure::Votes { u64::from(self.rules.contest.max_score.max(1)) } else { 1 };
+        let counts_heads = self.rules.counts_heads(condition);
         let mut entitled = 0_u64;
         let mut most = 0_u64;
         for (voter, turnout) in self.electorate.within(audiences) {
