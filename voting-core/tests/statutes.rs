@@ -281,6 +281,22 @@ fn an_invalid_question_is_refused_with_the_name_of_its_field() {
 }
 
 #[test]
+fn the_terms_say_who_answers_a_question_and_with_what_weight() {
+    let charter = charter(1, false, PaperWins);
+    let terms = &charter.terms;
+    assert_eq!([0, 1, 2, 3].map(|at| terms.audience_name(at)), [None, Some("Youth"), None, Some("Wardens")]);
+    assert_eq!([0, 1, 2, 3].map(|at| terms.weighing(at).weigh(2, 70)), [70, 2, 2, 2]);
+    assert_eq!(Question::from(terms.weighing(3)), *terms.question(3));
+    assert!(!terms.weigh_rankings(&charter.definition));
+
+    let rules = charter.rules();
+    let motion = terms.rules_for(0, &rules.contests[0]);
+    let majority = motion.conditions().pop().unwrap();
+    assert!(!motion.counts_heads(&majority));
+    assert!(terms.rules_for(1, &rules.contests[1]).counts_heads(&majority));
+}
+
+#[test]
 fn a_majority_of_version_1_stays_in_version_1() {
     let with = |majority: &str| {
         let question = Question { majority: majority.parse().ok(), ..Question::default() };

@@ -56,7 +56,7 @@ function Question({ id, contest, part, isWeighted }: { id: string; contest: Cont
       {text && <Wording text={text} />}
       {shown.length > 0 && (
         <>
-          <Lead id={id} contest={contest} isByHead={isWeighted && contest.by_head === true} />
+          <Lead id={id} contest={contest} isWeighted={isWeighted} />
           <Options choices={shown} columns={columns} />
         </>
       )}

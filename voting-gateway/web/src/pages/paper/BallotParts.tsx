@@ -112,10 +112,11 @@ function hasFurtherRules(contest: Contest): boolean {
   return rules.ballot === 'yes-no-by-share' || Object.keys(rules).some((key) => !SHOWN_RULES.includes(key));
 }
 
-/** Says how to answer a question, and how it is decided. `id` is the election's. */
-export function Lead({ id, contest, isByHead }: { id: string; contest: CurrentContest; isByHead: boolean }) {
+/** Says how to answer a question, and how it is decided. `id` is the election's. The paper states a weight if it `isWeighted`. */
+export function Lead({ id, contest, isWeighted }: { id: string; contest: CurrentContest; isWeighted: boolean }) {
   const t = useTranslations('paper.ballot');
   const rule = useRule(contest);
+  const isByHead = isWeighted && contest.by_head === true;
   const { attachments = [], method, motion, max, options, withdrawn } = contest;
   const form = formOf(method);
   const ranks = [

@@ -68,7 +68,7 @@ export function BallotRuler({ election, children }: { election: Election; childr
                 ))}
               </div>
               <div data-lead>
-                <Lead id={election.id} contest={contest} isByHead={contest.by_head === true} />
+                <Lead id={election.id} contest={contest} isWeighted />
               </div>
               <div data-options>
                 <Options {...choicesOf(contest)} />

@@ -61,7 +61,7 @@ it('counts sitting members towards a cap', async () => {
 
 it('prints a cap and the address of the rules, but not for plain yes and no', async () => {
   await show(
-    [CAPPED, YES_NO].map((contest) => <Lead key={JSON.stringify(contest)} id="e1" contest={contest} isByHead={false} />),
+    [CAPPED, YES_NO].map((contest) => <Lead key={JSON.stringify(contest)} id="e1" contest={contest} isWeighted={false} />),
     ['paper'],
   );
   await screen.findByText(/At most one seat/);

@@ -14,7 +14,7 @@ import type { RollFacts } from '../sealable';
 import { useAudiences } from '../useAudiences';
 import type { DraftState } from '../useDraft';
 import { AudienceRule } from './AudienceRule';
-import { AudienceWords } from './AudienceWords';
+import { AudienceWords, hasOwnTerms } from './AudienceWords';
 
 interface AudiencesProps {
   id: string;
@@ -28,7 +28,7 @@ export function Audiences(props: AudiencesProps) {
   const counted = useAudiences(props.state);
   const wanted = useWantedField();
   const isWanted = (place: number): boolean => wanted?.startsWith(contestField(place, 'audience')) === true;
-  const isUsed = questions.some(({ audience, isByHead }, place) => isRestricted(audience) || isByHead || isWanted(place));
+  const isUsed = questions.some((question, place) => hasOwnTerms(question) || isWanted(place));
   return (
     <Fold title={t(props.roll.isWeighted ? 'titleWeighted' : 'title')} isUsed={isUsed}>
       <div className="card checklist">
