@@ -200,6 +200,28 @@ impl Client {
         self.request(Method::GET, path).auth(Auth::Required).fetch().await
     }
 
+    /// Fetches all pages of a list. `split` returns a page's items, and where the next page begins if there is one.
+    pub(crate) async fn get_pages<P: DeserializeOwned, T>(
+        &self,
+        path: &str,
+        query: &[(&str, Option<&str>)],
+        split: fn(P) -> (Vec<T>, Option<String>),
+    ) -> Result<Vec<T>> {
+        let mut all = Vec::new();
+        let mut after: Option<String> = None;
+        loop {
+            let mut parameters = query.to_vec();
+            parameters.push(("after", after.as_deref()));
+            let page_path = with_query(path, &parameters);
+            let (items, next) = split(self.get_private(page_path).await?);
+            all.extend(items);
+            if next.is_none() {
+                return Ok(all);
+            }
+            after = next;
+        }
+    }
+
     /// Posts to a route that takes no parameters.
     pub(crate) async fn act<T: DeserializeOwned>(&self, path: impl Into<String>) -> Result<T> {
         self.request(Method::POST, path).bytes("application/json", "{}").fetch().await

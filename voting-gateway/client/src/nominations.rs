@@ -162,16 +162,7 @@ impl Nominations {
 
     /// Fetches the call as letters, for the members whom mail does not reach. Each has a member's link.
     pub async fn letters(&self) -> Result<Vec<NominationLetter>> {
-        let (mut letters, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let path = with_query(&self.path("/letters"), &[("after", after.as_deref())]);
-            let page: NominationLetters = self.client.get_private(path).await?;
-            letters.extend(page.letters);
-            after = page.next;
-            if after.is_none() {
-                return Ok(letters);
-            }
-        }
+        self.client.get_pages(&self.path("/letters"), &[], |page: NominationLetters| (page.letters, page.next)).await
     }
 
     /// Admits a nomination to the ballot, or refuses it.

@@ -3,7 +3,7 @@
 use http::Method;
 use voting_api::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 
-use crate::client::{Client, with_query};
+use crate::client::Client;
 use crate::error::Result;
 
 /// The most accounts that a gateway returns at a time.
@@ -24,16 +24,8 @@ impl Client {
 impl People {
     /// Returns everybody whose name or address contains `text`, in order of name.
     pub async fn search(&self, text: &str) -> Result<Vec<Person>> {
-        let (mut people, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let path = with_query("/people", &[("search", Some(text)), ("limit", Some(PAGE_LEN)), ("after", after.as_deref())]);
-            let page: PersonPage = self.0.get_private(path).await?;
-            people.extend(page.people);
-            after = page.next;
-            if after.is_none() {
-                return Ok(people);
-            }
-        }
+        let query = [("search", Some(text)), ("limit", Some(PAGE_LEN))];
+        self.0.get_pages("/people", &query, |page: PersonPage| (page.people, page.next)).await
     }
 
     /// Finds the person with this e-mail address or id.

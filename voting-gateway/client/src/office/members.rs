@@ -5,7 +5,7 @@ use voting_api::full::{self, MemberChanges, MemberReview};
 use voting_api::{MemberGroup, MemberItem, MemberPage, MemberSummary, RollSource, VoterLabels, VotersRemoved};
 
 use super::{Election, Member, Office, VoterList};
-use crate::client::{Client, Request, with_query};
+use crate::client::{Client, Request};
 use crate::error::Result;
 
 /// Attempts to synchronise the list while others change it too.
@@ -71,17 +71,9 @@ impl Members {
     /// Returns the members who are in these groups and have all words of `search`, sorted by name. Both may be empty.
     pub async fn list(&self, groups: &[MemberGroup], search: &str) -> Result<Vec<MemberItem>> {
         let groups: Vec<_> = groups.iter().map(MemberGroup::to_string).collect();
-        let (mut members, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let mut query = vec![("search", Some(search)), ("after", after.as_deref())];
-            query.extend(groups.iter().map(|group| ("group", Some(group.as_str()))));
-            let page: MemberPage = self.client.get_private(with_query("/members", &query)).await?;
-            members.extend(page.members);
-            if page.next.is_none() {
-                return Ok(members);
-            }
-            after = page.next;
-        }
+        let mut query = vec![("search", Some(search))];
+        query.extend(groups.iter().map(|group| ("group", Some(group.as_str()))));
+        self.client.get_pages("/members", &query, |page: MemberPage| (page.members, page.next)).await
     }
 
     /// Shows how the gateway reads a file, and who would join, change and leave. Changes nothing.

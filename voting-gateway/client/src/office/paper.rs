@@ -8,7 +8,6 @@ use voting_api::{
 };
 
 use super::Election;
-use crate::client::with_query;
 use crate::error::Result;
 
 /// The longest page that needs no confirmation with a second factor.
@@ -27,17 +26,8 @@ impl Election {
             PaperFilter::Marked => "marked",
             PaperFilter::SetAside => "set-aside",
         };
-        let (mut all, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let query = [("show", Some(show)), ("search", search), ("limit", Some(PAGE_LEN)), ("after", after.as_deref())];
-            let PaperVoterPage { voters, next, .. } =
-                self.client().get_private(with_query(&self.path("/paper/voters"), &query)).await?;
-            all.extend(voters);
-            if next.is_none() {
-                return Ok(all);
-            }
-            after = next;
-        }
+        let query = [("show", Some(show)), ("search", search), ("limit", Some(PAGE_LEN))];
+        self.client().get_pages(&self.path("/paper/voters"), &query, |page: PaperVoterPage| (page.voters, page.next)).await
     }
 
     /// Lists the versions of the ballot paper: one for each combination of questions that voters have.

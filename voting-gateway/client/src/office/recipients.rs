@@ -5,7 +5,6 @@ use voting_api::{MailDraft, MailKind, MailPreview, MailTested, MailedVoter};
 
 use super::voters::PAGE_LEN;
 use super::{Election, MailState, Mailing, RollEntry};
-use crate::client::with_query;
 use crate::error::Result;
 use crate::system::now;
 
@@ -47,16 +46,7 @@ impl Election {
 
     /// Returns what the mailing with this number has done for each voter whom it has come to, in no particular order.
     pub async fn mailed_voters(&self, number: u32) -> Result<Vec<MailedVoter>> {
-        let (mut all, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let query = [("limit", Some(PAGE_LEN)), ("after", after.as_deref())];
-            let path = with_query(&self.path(&format!("/mailings/{number}")), &query);
-            let page: MailingPage = self.client().get_private(path).await?;
-            all.extend(page.voters);
-            if page.next.is_none() {
-                return Ok(all);
-            }
-            after = page.next;
-        }
+        let path = self.path(&format!("/mailings/{number}"));
+        self.client().get_pages(&path, &[("limit", Some(PAGE_LEN))], |page: MailingPage| (page.voters, page.next)).await
     }
 }

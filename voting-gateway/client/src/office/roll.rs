@@ -11,7 +11,6 @@ use voting_core::crypto::PublicKey;
 use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
 
 use super::{Election, Member};
-use crate::client::with_query;
 use crate::error::Result;
 
 /// The most links that a gateway returns at a time.
@@ -127,16 +126,9 @@ impl Election {
 
     /// Returns the link of everybody on the roll, except those who have a key of their own. The order is not that of enrolment.
     pub async fn invitations(&self) -> Result<Vec<Invitation>> {
-        let (mut invitations, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let path = with_query(&self.path("/links"), &[("limit", Some(PAGE_LEN)), ("after", after.as_deref())]);
-            let VotingLinkPage { links, next } = self.client().get(&path).await?;
-            invitations.extend(links.into_iter().map(|link| self.invitation_of(link)));
-            if next.is_none() {
-                return Ok(invitations);
-            }
-            after = next;
-        }
+        let query = [("limit", Some(PAGE_LEN))];
+        let links = self.client().get_pages(&self.path("/links"), &query, |page: VotingLinkPage| (page.links, page.next)).await?;
+        Ok(links.into_iter().map(|link| self.invitation_of(link)).collect())
     }
 
     /// Returns the link and the access code of the voter with this number or address, to show or to print. It stays the same, and

@@ -3,7 +3,7 @@
 use voting_api::{AddedWebhook, NewWebhook, Webhook, WebhookDeliveries, WebhookDelivery, WebhookList};
 
 use super::Office;
-use crate::client::{Client, with_query};
+use crate::client::Client;
 use crate::error::Result;
 use crate::webhook::Secret;
 
@@ -53,16 +53,8 @@ impl Webhooks {
 
     /// Fetches the deliveries that an endpoint keeps, the newest first.
     pub async fn deliveries(&self, id: &str) -> Result<Vec<WebhookDelivery>> {
-        let (mut deliveries, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let path = with_query(&format!("/webhooks/{id}/deliveries"), &[("after", after.as_deref())]);
-            let page: WebhookDeliveries = self.0.get_private(path).await?;
-            deliveries.extend(page.deliveries);
-            after = page.next;
-            if after.is_none() {
-                return Ok(deliveries);
-            }
-        }
+        let path = format!("/webhooks/{id}/deliveries");
+        self.0.get_pages(&path, &[], |page: WebhookDeliveries| (page.deliveries, page.next)).await
     }
 
     /// Has a test event sent once. A receiver that fails is no error here: look at the delivery's `last_attempt`.
