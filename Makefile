@@ -306,7 +306,7 @@ sdk: node-modules ## Pack the TypeScript package into target/packages
 	npm pack --loglevel warn --pack-destination target/packages ./$(WEB)/sdk
 
 .PHONY: generate
-generate: tools ## Rewrite the files that are generated from Rust: openapi.json, the web client, the built web application, the manual's reference
+generate: tools english ## Rewrite the files that are generated from Rust: openapi.json, the web client, the built web application, the manual's reference
 	REGENERATE_OPENAPI=1 $(TESTED) --test it -- openapi::generated::
 	$(MAKE) web-dist reference
 
@@ -314,8 +314,12 @@ generate: tools ## Rewrite the files that are generated from Rust: openapi.json,
 reference: tools ## Rewrite the manual's reference of commands, settings and error codes
 	REGENERATE_DOCS=1 $(TESTED) --test it -- reference::
 
+.PHONY: english
+english: node-modules ## Compile the English messages that the counting crates use into them
+	node $(WEB)/scripts/english.mjs
+
 .PHONY: web-dist
-web-dist: node-modules counter mixer recounter ## Build the web application that the gateway carries, and the client of its API
+web-dist: node-modules english counter mixer recounter ## Build the web application that the gateway carries, and the client of its API
 	cd $(WEB) && npm run generate && npm run build
 
 # The built programs are committed, so most work needs no WebAssembly tools. A digest shows whether their code has changed.

@@ -207,7 +207,7 @@ fn a_report_is_what_a_returning_officer_signs() {
 file        board.blt
 format      BLT
 SHA-256     {digest}
-method      Single transferable vote, Scottish rules (scottish-stv)
+method      Single transferable vote (Scottish rules) (scottish-stv)
 seats       2
 candidates  3
 ballots     108
@@ -327,8 +327,8 @@ fn lots_follow_from_the_file_unless_a_seed_is_given() {
     let winners: BTreeSet<String> = (0..20).map(|seed| elected(&by(&["--seed", &seed.to_string()]))[0].to_owned()).collect();
     assert_eq!(winners.len(), 3, "twenty seeds favour everyone");
     let text = person.run(&["count", &file, "--method", "instant-runoff", "--seed", "x"]).exits(0).stdout;
-    assert!(text.contains("Stage 1: Ada, Bob, Cyd were tied for exclusion; "), "{text}");
-    assert!(text.contains("was picked by lot.") && text.contains("the seed “x”"), "{text}");
+    assert!(text.contains("Stage 1: Ada, Bob and Cyd were tied. The tie was decided by lot, and "), "{text}");
+    assert!(text.contains(" left the count.") && text.contains("the seed “x”"), "{text}");
 }
 
 #[test]
@@ -352,7 +352,8 @@ fn motions_and_lists_and_scores() {
     assert!(passes(&["--majority", "absolute", "--roll", "39"]) && !passes(&["--majority", "absolute", "--roll", "40"]));
     assert!(passes(&["--quorum", "50", "--roll", "66"]) && !passes(&["--quorum", "50", "--roll", "67"]));
     let text = person.run(&["count", &motion, "--method", "plurality", "--quorum", "50", "--roll", "67"]).exits(0).stdout;
-    assert!(text.contains("Nothing is decided.") && text.contains("34 ballots needed, 33 cast. It is missed"), "{text}");
+    assert!(text.contains("Nothing is decided, because the quorum was not met."), "{text}");
+    assert!(text.contains("The turnout was 33, which falls short of the quorum of 34 (50%)."), "{text}");
 
     let lists = write(&person, "lists.blt", "4 1\n100000 1 0\n80000 2 0\n30000 3 0\n20000 4 0\n0\nA\nB\nC\nD\n");
     let seats = |method: &str| report(&person, &lists, &["--method", method, "--seats", "8"])["outcome"]["seats"].clone();
@@ -395,7 +396,7 @@ fn any_majority_is_applied_at_its_boundary_and_named() {
     assert_eq!(report("--majority 75%")["verdict"]["required_majority"], required);
     for output in ["table", "html"] {
         let shown = count(&format!("--majority 3/4 --output {output}")).exits(0).says("The motion is carried.");
-        shown.says("Majority of at least 3/4 of the votes cast: 30 votes needed to carry the motion.");
+        shown.says("Majority of at least 3/4 of the votes cast: the motion needs 30 votes.");
     }
     count("--majority 4/5").exits(0).says("The motion is rejected.");
     count("--majority 5/4").exits(2).says("above 0 and up to 1");
@@ -431,7 +432,7 @@ fn the_seats_of_reopened_nominations_are_vacant_in_every_report() {
         assert!(counted["command"].as_str().unwrap().contains("--reopen RON"), "{counted}");
         for output in ["table", "html"] {
             let shown = person.run(&["count", &file, "--method", method, "--reopen", "RON", "--output", output]).exits(0);
-            shown.says("2 seats stay vacant: nominations are re-opened.");
+            shown.says("2 seats stay vacant, and nominations re-open.");
         }
     }
     person
@@ -465,7 +466,7 @@ fn weighted_ballots_are_judged_by_their_weight() {
     assert_eq!([of_weight("200"), of_weight("201")], ["elected", "no_quorum"]);
     let args = ["--quorum", "50", "--quorum-of", "weight", "--roll-weight", "201"];
     let text = person.run(&[&["count", &shares], &weighted[..], &args].concat()).exits(0).stdout;
-    for said in ["The quorum was missed.", "101 needed, the ballots weigh 100. It is missed", "they weigh"] {
+    for said in ["the quorum was not met.", "100 (counted by weight), which falls short of the quorum of 101", "they weigh"] {
         assert!(text.contains(said), "{said}: {text}");
     }
     assert!(text.contains("--quorum 50 --quorum-of weight --roll-weight 201 --weighted"), "{text}");
@@ -484,7 +485,7 @@ fn a_tied_motion_fails_and_people_draw_lots() {
         assert_eq!(by(&people, &["--ties", "fail"])["decision"], "tied", "{method}");
     }
     let text = person.run(&["count", &motion, "--method", "plurality"]).exits(0).stdout;
-    assert!(text.contains("It is a tie, and a tie fails.") && text.contains("no lot is drawn"), "{text}");
+    assert!(text.contains("The motion fails, because the vote is tied.") && text.contains("The rules allow no lot"), "{text}");
     assert!(text.contains("50.0 %"), "{text}");
 }
 

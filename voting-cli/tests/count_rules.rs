@@ -114,10 +114,10 @@ fn one_seat_is_filled_and_an_answer_is_not_elected() {
     let person = Person::at(&nobody());
     let file = person.write("board.txt", "2: Ada\n0: Bob\n");
     let count = format!("count {file} --method plurality --seats 2 --majority absolute --roll 3");
-    person.line(&count).exits(0).says("1 of 2 seats is filled.");
+    person.line(&count).exits(0).says("1 seat is not filled.");
     let file = person.write("question.txt", "4: Yes\n2: No\n");
     let count = format!("count {file} --method plurality --majority simple");
-    let report = person.line(&count).exits(0).says("66.7 %   chosen").says("Simple majority: 4 votes needed to win.");
+    let report = person.line(&count).exits(0).says("66.7 %   chosen").says("Simple majority: an answer needs 4 votes.");
     assert!(!report.stdout.contains("elected"), "{report:?}");
 }
 

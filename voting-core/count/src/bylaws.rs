@@ -7,9 +7,9 @@
 //! Bylaws refer to candidates and groups by name, so the same value serves a rules file, the API and the ledger. The order of all
 //! fields and variants in this module is part of the ledger's encoding.
 
-mod bar;
+pub(crate) mod bar;
 mod cells;
-mod check;
+pub(crate) mod check;
 mod condition;
 mod contradictions;
 mod flaw;
@@ -30,6 +30,7 @@ pub use self::flaw::Flaw;
 pub use self::limit::{IfTooFew, Limit, StvLimits};
 pub use self::lists::{IfExhausted, ListOrder, Lists, Quota};
 pub use self::tie_step::{TieDecision, TieStep};
+use crate::english::message;
 use crate::thresholds::is_default;
 use crate::{Contest, CountMethodId};
 
@@ -171,9 +172,9 @@ impl FurtherMethod {
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
-            Self::Ers97 => "Single transferable vote, ERS97 rules",
-            Self::Debian => "Schulze's method, Debian's rules",
-            Self::LargestRemainder => "Lists in proportion, largest remainders",
+            Self::Ers97 => message!("result-method-ers97"),
+            Self::Debian => message!("result-method-debian"),
+            Self::LargestRemainder => message!("result-method-largest-remainder"),
             Self::Dhondt => CountMethodId::Dhondt.title(),
             Self::SainteLague => CountMethodId::SainteLague.title(),
         }

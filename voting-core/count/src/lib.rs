@@ -46,6 +46,7 @@ mod decision;
 mod deprecated;
 mod digest;
 mod edition;
+mod english;
 mod error;
 pub mod findings;
 mod former;
@@ -115,9 +116,11 @@ pub use tabulate::{Seats, count};
 pub use thresholds::{FlaggedMajority, Majority, QuorumOf, Thresholds, Ties};
 pub use traits::{Method, RankedMethod, SumMethod, Sums};
 
-/// For `voting-core` and `voting-ballot-files` only. It may change in any release.
+/// For the project's own crates only. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::bylaws::bar::MAX_TERM;
+    pub use crate::bylaws::check::MAX_ITEMS;
     #[allow(deprecated, reason = "voting-core exports it under its released path")]
     pub use crate::deprecated::CountError;
     pub use crate::digest::tag_prefix;
@@ -128,6 +131,7 @@ pub mod internal {
     pub use crate::pipeline::{
         Choice, Contender, Counted, Crowd, Figures, OfficeHolder, Question, QuestionRules, Seating, TieOutlook,
     };
+    pub use crate::question::{ABSTAINING, ABSTENTIONS, NO, NONE_OF_THESE, YES};
     pub use crate::sides::Sides;
 }
 

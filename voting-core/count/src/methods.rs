@@ -31,6 +31,7 @@ pub use self::most_votes::MostVotes;
 pub use self::ranked_pairs::RankedPairs;
 pub use self::schulze::Schulze;
 use super::{Method, Setting, Ties, asks_a_question};
+use crate::english::message;
 
 /// The way in which a voter fills in a contest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -119,13 +120,13 @@ macro_rules! count_methods {
     ($make:ident) => {
         $make! {
             /// A voter marks one option, or several if the question lets them; the most votes win.
-            Plurality = Spec { name: "plurality", title: "Plurality: the most votes win", is_single_choice: true, ..MARKS };
+            Plurality = Spec { name: "plurality", title: message!("result-method-plurality"), is_single_choice: true, ..MARKS };
             /// A voter marks every option they approve of; the most approvals win.
-            Approval = Spec { name: "approval", title: "Approval: the most approvals win", decides_by: "approvals", ..MARKS };
+            Approval = Spec { name: "approval", title: message!("result-method-approval"), decides_by: "approvals", ..MARKS };
             /// A voter gives every option a score; the highest sums win.
             Score = Spec {
                 name: "score",
-                title: "Score: the highest sums of scores win",
+                title: message!("result-method-score"),
                 form: BallotForm::Scores,
                 decides_by: "score",
                 ..MARKS
@@ -133,7 +134,7 @@ macro_rules! count_methods {
             /// A voter ranks options; the last is excluded until one has a majority.
             InstantRunoff = Spec {
                 name: "instant-runoff",
-                title: "Instant runoff",
+                title: message!("result-method-instant-runoff"),
                 fills_one_seat: true,
                 implementation: Method::Ranked(&InstantRunoff),
                 ..TRANSFERS
@@ -141,44 +142,59 @@ macro_rules! count_methods {
             /// A voter ranks options; single transferable vote by the rules of Scottish local elections.
             ScottishStv = Spec {
                 name: "scottish-stv",
-                title: "Single transferable vote, Scottish rules",
+                title: message!("result-method-scottish-stv"),
                 implementation: Method::Ranked(&ScottishStv),
                 ..TRANSFERS
             };
             /// A voter ranks options; single transferable vote by the weighted inclusive Gregory method.
             WigmStv = Spec {
                 name: "wigm-stv",
-                title: "Single transferable vote, weighted inclusive Gregory",
+                title: message!("result-method-wigm-stv"),
                 implementation: Method::Ranked(&WigmStv),
                 ..TRANSFERS
             };
             /// A voter ranks options; single transferable vote by Meek's method.
             MeekStv = Spec {
                 name: "meek-stv",
-                title: "Single transferable vote, Meek's method",
+                title: message!("result-method-meek-stv"),
                 settings: &[Setting::Overvote, Setting::SkippedRanks, Setting::TieOrder],
                 implementation: Method::Ranked(&MeekStv),
                 ..TRANSFERS
             };
             /// A voter ranks options; the strongest paths of victories in pairs decide.
-            Schulze = Spec { name: "schulze", title: "Schulze's method", implementation: Method::Ranked(&Schulze), ..PAIRS };
+            Schulze = Spec {
+                name: "schulze",
+                title: message!("result-method-schulze"),
+                implementation: Method::Ranked(&Schulze),
+                ..PAIRS
+            };
             /// A voter ranks options; victories in pairs are locked in, the strongest first.
-            RankedPairs = Spec { name: "ranked-pairs", title: "Ranked pairs", implementation: Method::Ranked(&RankedPairs), ..PAIRS };
+            RankedPairs = Spec {
+                name: "ranked-pairs",
+                title: message!("result-method-ranked-pairs"),
+                implementation: Method::Ranked(&RankedPairs),
+                ..PAIRS
+            };
             /// A voter ranks options; points by rank decide.
             Borda = Spec {
                 name: "borda",
-                title: "Borda count",
+                title: message!("result-method-borda"),
                 takes_no_opinion: false,
                 decides_by: "points",
                 implementation: Method::Ranked(&Borda),
                 ..PAIRS
             };
             /// A voter marks a list; seats go to lists in proportion, by D'Hondt's highest averages.
-            Dhondt = Spec { name: "dhondt", title: "Lists in proportion, D'Hondt", implementation: Method::Sums(&DHondt), ..LISTS };
+            Dhondt = Spec {
+                name: "dhondt",
+                title: message!("result-method-dhondt"),
+                implementation: Method::Sums(&DHondt),
+                ..LISTS
+            };
             /// A voter marks a list; seats go to lists in proportion, by Sainte-Laguë's highest averages.
             SainteLague = Spec {
                 name: "sainte-lague",
-                title: "Lists in proportion, Sainte-Laguë",
+                title: message!("result-method-sainte-lague"),
                 implementation: Method::Sums(&SainteLague),
                 ..LISTS
             };

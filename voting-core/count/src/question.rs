@@ -1,9 +1,9 @@
 //! The names that are answers, not candidates. The [roles](crate::Role) of options follow from them, and certified results from the
 //! roles. So another word needs another [edition](crate::Edition).
 
-// English, German, French, Spanish, Italian and Welsh, in lower case.
+/// The names of a yes in English, German, French, Spanish, Italian and Welsh, in lower case.
 #[rustfmt::skip]
-const YES: &[&str] = &[
+pub const YES: &[&str] = &[
     "yes", "aye", "for", "in favour", "in favor", "approve", "accept", "agree",
     "ja", "dafür", "zustimmung", "ich stimme zu", "annehmen",
     "oui", "pour", "d'accord",
@@ -11,8 +11,9 @@ const YES: &[&str] = &[
     "sì", "a favore", "favorevole",
     "ie", "ydw", "o blaid", "cytuno",
 ];
+/// The names of a no.
 #[rustfmt::skip]
-const NO: &[&str] = &[
+pub const NO: &[&str] = &[
     "no", "nay", "against", "opposed", "reject", "disagree",
     "nein", "dagegen", "ablehnung", "ich lehne ab", "ablehnen",
     "non", "contre", "pas d'accord",
@@ -20,8 +21,9 @@ const NO: &[&str] = &[
     "contro", "contrario",
     "na", "nage", "nac ydw", "yn erbyn", "anghytuno",
 ];
+/// The names of an abstention.
 #[rustfmt::skip]
-const ABSTENTIONS: &[&str] = &[
+pub const ABSTENTIONS: &[&str] = &[
     "abstain", "abstention", "i abstain",
     "enthaltung", "ich enthalte mich",
     "je m'abstiens",
@@ -31,7 +33,7 @@ const ABSTENTIONS: &[&str] = &[
 ];
 /// How the names begin that reject all candidates.
 #[rustfmt::skip]
-const NONE_OF_THESE: &[&str] = &[
+pub const NONE_OF_THESE: &[&str] = &[
     "none of ", "neither of ", "re-open nominations", "reopen nominations",
     "keine der ", "keiner der ", "keine von ", "keiner von ",
     "aucun de ", "aucun des ", "aucune de ", "aucune des ", "aucun d'entre ", "aucune d'entre ",
@@ -39,7 +41,7 @@ const NONE_OF_THESE: &[&str] = &[
     "nessuno dei ", "nessuno degli ", "nessuna delle ", "nessuno di ", "nessuna di ",
 ];
 /// How longer names of an abstention begin.
-const ABSTAINING: &[&str] = &["abstain", "abstention", "enthaltung", "ich enthalte mich"];
+pub const ABSTAINING: &[&str] = &["abstain", "abstention", "enthaltung", "ich enthalte mich"];
 
 /// What the name of an answer says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

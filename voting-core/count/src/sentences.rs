@@ -35,9 +35,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::english::ENGLISH;
 use self::phrases::Context;
 use crate::bylaws::Bylaws;
+pub use crate::english::ENGLISH;
 use crate::findings::Findings;
 use crate::pipeline::QuestionRules;
 use crate::text::sanitize;

@@ -87,15 +87,20 @@ fn a_report_names_only_those_whom_the_lot_chose_between() {
     // After Dan's exclusion, Ada, Bob and Cyd have four votes each. Cyd had more than the other two before.
     let ballots = "5 1\n3 1 0\n3 2 0\n4 3 0\n1 4 1 0\n1 4 2 0\n7 5 0\n0\nAda\nBob\nCyd\nDan\nEve\n";
     let text = |rules| source(ballots).count(&rules).unwrap().text();
-    let (tied, irv) = ("Stage 2: Ada, Bob, Cyd were tied for exclusion; ", CountMethodId::InstantRunoff);
+    let (tied, irv) = ("Stage 2: Ada, Bob and Cyd were tied. ", CountMethodId::InstantRunoff);
     let narrowed = text(Rules::of(irv));
-    let picked = |name| format!("{tied}earlier stages narrowed the tie to Ada, Bob; {name} was picked by lot.");
+    let picked = |name| {
+        format!("{tied}Earlier stages narrowed the tie to Ada and Bob. The tie was decided by lot, and {name} left the count.")
+    };
     assert!(narrowed.contains(&picked("Ada")) || narrowed.contains(&picked("Bob")), "{narrowed}");
     for all_in_the_lot in [by("maine"), Rules::of(CountMethodId::MeekStv)].map(text) {
-        assert!(all_in_the_lot.contains(tied) && !all_in_the_lot.contains("narrowed"), "{all_in_the_lot}");
+        assert!(
+            all_in_the_lot.contains(&format!("{tied}The tie was decided by lot, and ")) && !all_in_the_lot.contains("narrowed"),
+            "{all_in_the_lot}"
+        );
     }
     let level = source("2 1\n1 1 0\n1 2 0\n0\nAda\nBob\n").count(&Rules::of(CountMethodId::Schulze)).unwrap().text();
-    assert!(level.contains("Ada, Bob were tied for election; Bob was picked by lot."), "{level}");
+    assert!(level.contains("Ada and Bob were tied. The tie was decided by lot, in favour of Bob."), "{level}");
 }
 
 #[test]
@@ -106,7 +111,7 @@ fn reports_tell_what_was_set_and_the_command_says_it_again() {
         "rules           Maine, state and federal offices: 21-A M.R.S. §723-A\n",
         "skipped ranks   passed over; more than 1 in a row end the ballot\n",
         "order for ties  Bob, Cyd, Ada, Dan\n",
-        "Stage 2: Bob, Cyd were tied for exclusion; Bob was picked by the order drawn before the count.",
+        "Stage 2: Bob and Cyd were tied. The tie was decided by the order drawn beforehand, and Bob left the count.",
     ] {
         assert!(text.contains(line), "{line}{text}");
     }

@@ -166,7 +166,7 @@ fn a_negative_number_is_not_read_without_its_sign() {
 fn no_lot_decides_between_support_and_opposition() {
     let count =
         |ties| read(&form("Motion", &["Support", "Oppose"]), Plurality).count(&Rules { ties, ..Rules::of(Plurality) }).unwrap();
-    assert!(count(None).text().contains("The motion has failed. It is a tie"));
+    assert!(count(None).text().contains("The motion fails, because the vote is tied."));
     assert!(count(Some(Ties::Lot)).text().contains("--ties lot"));
 }
 
@@ -211,12 +211,11 @@ fn blt_follows_the_rule_for_repeated_candidates() {
 fn a_tie_between_lists_is_in_every_report() {
     let count = |seats| read("list,votes\nA,60\nB,30\n", Dhondt).count(&Rules { seats: Some(seats), ..Rules::of(Dhondt) }).unwrap();
     for report in [count(2).text(), count(2).page()] {
-        assert!(
-            report.contains("Seat 2: A and B were tied with the same average; more votes come first, so the last seat went to A.")
-        );
+        assert!(report.contains("Seat 2: A and B had the same claim to the last seat (the same average after division). "));
+        assert!(report.contains("The tie was decided by the number of votes, in favour of A."));
     }
     assert!(count(2).to_json().unwrap().contains("\"decides_a_seat\": true"));
-    assert!(count(3).text().contains("each got a seat") && !count(1).text().contains("tied"));
+    assert!(count(3).text().contains("each got a seat") && !count(1).text().contains("same average"));
 }
 
 #[test]
@@ -232,20 +231,27 @@ fn a_lot_or_an_order_settles_a_tie_between_lists_on_request() {
     }
     let drawn = count(Some(Ties::Lot), &[]);
     let text = drawn.text();
-    assert!(text.contains("a lot decided that the last seat went to") && text.contains("--seats 2 --ties lot"), "{text}");
-    assert!(drawn.outcome.list_ties(Dhondt).is_empty() && !text.contains("more votes"), "{text}");
+    assert!(
+        text.contains("last seat (the same average after division). The tie was decided by lot, in favour of")
+            && text.contains("--seats 2 --ties lot"),
+        "{text}"
+    );
+    assert!(
+        drawn.outcome.list_ties(Dhondt).is_empty() && !text.contains("more votes") && !text.contains("number of votes"),
+        "{text}"
+    );
 }
 
 #[test]
 fn a_tie_between_lists_is_explained_once() {
     for (lists, seats, said) in [
-        ("A,90\nB,30\nC,30", 3, "more votes come first, and a lot decided between B and C, so the last seats went to A and "),
-        ("A,90\nB,30\nC,30", 4, "Seat 2: A, B and C were tied with the same average; each got a seat for it."),
-        ("A,30\nB,30\nC,30", 2, "a lot decided that the last seats went to "),
+        ("A,90\nB,30\nC,30", 3, "by the number of votes, then by lot between B and C, in favour of A and "),
+        ("A,90\nB,30\nC,30", 4, "Seat 2: A, B and C were tied with the same average, and each got a seat for it."),
+        ("A,30\nB,30\nC,30", 2, "the last 2 seats (the same average after division). The tie was decided by lot, in favour of "),
     ] {
         let rules = Rules { seats: Some(seats), ..Rules::of(SainteLague) };
         let text = read(&format!("list,votes\n{lists}\n"), SainteLague).count(&rules).unwrap().text();
-        assert!(text.contains(said) && text.matches("were tied").count() == 1, "{text}");
+        assert!(text.contains(said) && text.matches("same average").count() == 1, "{text}");
     }
 }
 

@@ -42,8 +42,8 @@ fn each_count_has_its_own_table_and_quota() {
         let counted = count_with(counter, STV).unwrap();
         let text = counted.text();
         for report in [&text, &counted.page()] {
-            assert!(report.contains("Nobody is left out of this count. The quota is 34"), "{report}");
-            assert!(report.contains("This count leaves out Bob. The quota is 34"), "{report}");
+            assert!(report.contains("Nobody is left out of this count. The quota was 34"), "{report}");
+            assert!(report.contains("This count leaves out Bob. The quota was 34"), "{report}");
         }
         assert_eq!(row(&text, "Votes: count 1 of 2", "Bob")[1], "35.00000");
         assert_eq!(row(&text, "Votes: count 1 of 2", "Dan")[1], "10.00000");
@@ -98,7 +98,7 @@ fn none_of_the_above_is_never_elected() {
         assert_eq!(counted.elected_line(), "elected: Ada; 2 seats stay vacant");
         assert!(counted.text().contains("2 seats stay vacant: the voters chose “None of the above”."));
         assert!(!counted.text().contains("The count left") && !counted.page().contains("The count left"));
-        assert!(!counted.text().contains("unfilled"));
+        assert!(!counted.text().contains("not filled"));
         let report = json(&counted);
         assert_eq!(report["vacant_seats"], 2);
         assert_eq!(report["options"][1]["elected"], false);
@@ -210,6 +210,6 @@ fn a_seat_that_a_limit_leaves_unfilled_is_told_from_a_chosen_vacancy() {
     let rules = "method = 'plurality'\nseats = 3\nlimits = [{ label = 'firm', at_most = 1 }]\n\
                  candidates = [{ name = 'Ada', firm = 'X' }, { name = 'Bob', firm = 'X' }]";
     let text = count(rules, "5: Ada\n4: Bob\n3: None of the above\n").text();
-    assert!(text.contains("1 seat stays vacant: the voters chose “None of the above”. 1 other seat is unfilled.\n"), "{text}");
+    assert!(text.contains("1 seat stays vacant: the voters chose “None of the above”. 1 seat is not filled.\n"), "{text}");
     assert!(!text.contains("The count left"), "{text}");
 }

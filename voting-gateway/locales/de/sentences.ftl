@@ -1,4 +1,4 @@
-### An organisation’s own rules, and what they led to. The English is in voting-core/count/src/sentences/english.rs.
+### An organisation’s own rules, and what they led to.
 
 ## Joints
 

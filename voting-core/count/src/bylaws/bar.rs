@@ -11,7 +11,7 @@ use crate::share_text::{comparison, fraction};
 use crate::{Comparison, RequiredMajority};
 
 /// The largest numerator or denominator: enough for a percentage with four decimals.
-const MAX_TERM: u32 = 1_000_000;
+pub const MAX_TERM: u32 = 1_000_000;
 
 /// *More than* or *at least* a number or a fraction. It is written as text, such as `at least 1/3`, `more than 50%` or `25`.
 ///

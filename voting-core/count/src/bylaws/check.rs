@@ -7,7 +7,7 @@ use crate::text::check_line;
 use crate::{BallotForm, Contest, CountMethodId, MAX_OPTIONS, MAX_RANKED_OPTIONS, MAX_TITLE_BYTES, Ties};
 
 /// The most conditions, limits, steps for ties, names of seats, or labels of one candidate. No statute that we know has half as many.
-const MAX_ITEMS: usize = 16;
+pub const MAX_ITEMS: usize = 16;
 
 impl Bylaws {
     /// Checks that a count can apply them to a contest, whose thresholds must have their clauses. [`Bylaws::check`] demands more.

@@ -3,6 +3,7 @@
 use voting_count::text::join_with_and;
 use voting_count::{Amount, Outcome};
 
+use super::english::message;
 use super::file_count::FileCount;
 
 /// One count of the ballots, from the first preferences to the last seat.
@@ -64,11 +65,12 @@ impl OneCount<'_> {
         }
         let names: Vec<&str> = self.left_out.iter().map(|option| counted.name(*option)).collect();
         let mut text = match names.as_slice() {
-            [] => "Nobody is left out of this count.".to_owned(),
-            names => format!("This count leaves out {}.", join_with_and(names)),
+            [] => message!("report-count-of-all").to_owned(),
+            names => message!("report-count-without", names = join_with_and(names)),
         };
         if let Some(quota) = self.fixed_quota() {
-            text.push_str(&format!(" The quota is {quota}."));
+            text.push(' ');
+            text.push_str(&message!("sentence-quota-was", quota = quota));
         }
         Some(text)
     }

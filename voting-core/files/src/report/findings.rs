@@ -7,17 +7,14 @@ use voting_count::text::join_with_and;
 use voting_count::{BallotForm, Round, share};
 
 use super::counts::OneCount;
+use super::english::message;
 use super::file_count::FileCount;
 use crate::sheet::Standing;
 
 impl FileCount {
     /// The heading of the method that has really counted.
     pub(super) fn method_title(&self) -> &'static str {
-        match self.bylaws.ballot {
-            BallotKind::YesNo => "Yes or no for each: the most yes votes win",
-            BallotKind::YesNoByShare => "Yes or no for each: the highest shares of yes win",
-            _ => self.bylaws.method_title(self.method),
-        }
+        if self.bylaws.ballot.is_yes_no() { message!("result-method-yes-no") } else { self.bylaws.method_title(self.method) }
     }
 
     /// Whether there are rounds that give the seats to lists, and the rules have not moved one of those seats.
@@ -105,14 +102,15 @@ impl FileCount {
             if !self.keeps_seat(option) {
                 overruled.push(self.name(option));
             } else if self.leaves_vacant(option) {
-                remark.push_str(&format!("; {} wins a seat, which stays vacant", self.name(option)));
+                remark.push_str("; ");
+                remark.push_str(&message!("report-step-vacant", name = self.name(option)));
             } else {
                 elected.push(option);
             }
         }
         if !overruled.is_empty() {
-            let names = join_with_and(&overruled);
-            remark.push_str(&format!("; {names} would have a seat, but the rules do not allow it (see the result)"));
+            remark.push_str("; ");
+            remark.push_str(&message!("report-step-overruled", names = join_with_and(&overruled)));
         }
         (elected, remark)
     }

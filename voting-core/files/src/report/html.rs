@@ -5,11 +5,12 @@ use std::fmt::Write as _;
 use voting_count::Step;
 
 use super::counts::OneCount;
+use super::english::message;
 use super::explained::Person;
 use super::file_count::FileCount;
 use super::flow::{self, float};
 use super::markup::{colour, escape};
-use super::{command, phrases};
+use super::{command, phrases, ties};
 use crate::sheet::{Cell, Change, Stage, Standing, stages};
 
 const STYLE: &str = include_str!("page.css");
@@ -84,7 +85,11 @@ fn winners(counted: &FileCount, stages: &[Stage<'_>]) -> String {
         Some(conclusion) => format!("<p>{conclusion}</p>\n"),
         None => format!("<ol class=\"winners\">\n{winners}</ol>\n"),
     };
-    let heading = if counted.thresholds.is_motion() || counted.is_question() { "Decision" } else { "Elected" };
+    let heading = if counted.thresholds.is_motion() || counted.is_question() {
+        message!("result-answer")
+    } else {
+        message!("result-elected")
+    };
     format!("<h2>{heading}</h2>\n{body}{sentences}")
 }
 
@@ -397,7 +402,7 @@ fn matrix(counted: &FileCount, title: &str, values: &[u64]) -> String {
 }
 
 fn ties(counted: &FileCount) -> String {
-    let ties: String = phrases::ties(counted).iter().map(|tie| format!("<li>{}</li>\n", escape(tie))).collect();
+    let ties: String = ties::describe(counted).iter().map(|tie| format!("<li>{}</li>\n", escape(tie))).collect();
     let body = if ties.is_empty() { "<p>There was none.</p>\n".to_owned() } else { format!("<ul>\n{ties}</ul>\n") };
     format!("<h2>Ties</h2>\n{body}")
 }

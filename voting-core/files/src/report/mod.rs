@@ -17,6 +17,7 @@ mod contest;
 mod counter;
 mod counts;
 mod doubts;
+mod english;
 mod error;
 mod explained;
 mod file_count;
@@ -28,6 +29,7 @@ mod markup;
 mod phrases;
 mod rounds;
 mod text;
+mod ties;
 
 use voting_count::{Rules, Seed};
 

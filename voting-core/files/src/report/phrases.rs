@@ -1,12 +1,13 @@
-//! Labels and sentences that the text and HTML reports share.
+//! The labels that the text and HTML reports share, and their choice of sentences from the catalogue.
 
-use voting_count::text::{join_with_and, pluralize};
+use voting_count::text::pluralize;
 use voting_count::{
-    Amount, CountMethodId, Decision, EarlierStages, Edition, ListTie, Majority, Overvote, QuorumOf, Role, Settings, SkippedRanks,
-    Step, Tie, TieBreak, TiePurpose, Totals, Unranked,
+    Amount, CountMethodId, Decision, EarlierStages, Edition, Majority, Overvote, QuorumOf, Role, Settings, SkippedRanks, Step,
+    Totals, Unranked, Verdict,
 };
 
 use super::Seed;
+use super::english::message;
 use super::file_count::FileCount;
 use crate::ballots::Setting;
 use crate::sheet::Standing;
@@ -107,43 +108,44 @@ pub(super) fn ballots_cast(numbers: Totals) -> String {
 
 /// States the fate of a motion, or explains why nobody is elected. Returns `None` if there are winners to list.
 pub(super) fn conclusion(counted: &FileCount) -> Option<String> {
-    let decision = counted.decision();
-    let why = match decision {
-        Decision::Elected if counted.is_carried() == Some(true) => return Some("The motion is carried.".to_owned()),
-        Decision::Elected if counted.is_carried() == Some(false) => return Some("The motion is rejected.".to_owned()),
-        Decision::Elected if counted.winners().next().is_none() => return Some("Nobody is elected.".to_owned()),
-        Decision::Elected => return None,
-        Decision::NoQuorum => "The quorum was missed.",
-        // The explanations say which rule stood in the way.
-        Decision::NoMajority | Decision::Tied if counted.findings.is_some() => "",
-        Decision::NoMajority => "The majority was missed.",
-        Decision::Tied => "It is a tie, and a tie fails.",
-        Decision::NoVotes => "There are no votes.",
+    let is_motion = counted.thresholds.is_motion();
+    let is_question = counted.is_question();
+    // The explanations then say which rule stood in the way.
+    let is_explained = counted.findings.is_some();
+    let text = match counted.decision() {
+        Decision::NoQuorum => message!("result-no-quorum"),
+        Decision::NoVotes => message!("result-no-votes"),
+        Decision::Elected if counted.is_carried() == Some(true) => message!("result-carried"),
+        Decision::Tied if is_motion && !is_explained => {
+            return Some([message!("result-rejected"), message!("sentence-motion-ties-fail")].join(" "));
+        }
+        _ if is_motion => message!("result-rejected"),
+        Decision::Elected if counted.winners().next().is_some() => return None,
+        Decision::Elected => message!("result-nobody"),
+        _ if is_explained && is_question => message!("result-outcome-no-answer"),
+        _ if is_explained => message!("result-nobody"),
+        Decision::NoMajority if is_question => message!("result-failed-no-majority"),
+        Decision::NoMajority => message!("result-no-majority"),
+        Decision::Tied if is_question => message!("result-failed-tied"),
+        Decision::Tied => message!("result-tied"),
     };
-    let outcome = match decision {
-        _ if !counted.is_question() => "Nobody is elected.",
-        Decision::NoQuorum => "Nothing is decided.",
-        _ if counted.thresholds.is_motion() => "The motion is rejected.",
-        _ => "The motion has failed.",
-    };
-    Some(format!("{outcome} {why}").trim_end().to_owned())
+    Some(text.to_owned())
 }
 
 /// Says how many seats stay vacant because *Re-open nominations* or *None of the above* has won them.
 pub(super) fn vacancies(counted: &FileCount) -> Option<String> {
     let won: Vec<u16> = counted.outcome.elected().filter(|option| counted.leaves_vacant(*option)).collect();
     let first = *won.first()?;
-    let seats = pluralize(counted.vacant_seats(), "seat stays", "seats stay");
-    let mut text = if counted.thresholds.reopen().is_some_and(|reopen| won.contains(&reopen)) {
-        format!("{seats} vacant: nominations are re-opened.")
+    let text = if counted.thresholds.reopen().is_some_and(|reopen| won.contains(&reopen)) {
+        message!("result-reopened", count = counted.vacant_seats())
     } else {
-        format!("{seats} vacant: the voters chose “{}”.", counted.name(first))
+        let vacant = message!("report-vacant", count = counted.vacant_seats());
+        message!("report-vacant-by-choice", vacant = vacant, name = counted.name(first))
     };
-    let others = other_vacancies(counted);
-    if others > 0 {
-        text.push_str(&format!(" {} unfilled.", pluralize(others, "other seat is", "other seats are")));
+    match other_vacancies(counted) {
+        0 => Some(text),
+        others => Some([text, message!("result-unfilled", count = others)].join(" ")),
     }
-    Some(text)
 }
 
 /// The number of seats that an organisation's own rules have given to no option at all.
@@ -175,12 +177,12 @@ pub(super) fn elected_line(counted: &FileCount) -> String {
         None => counted.winners().map(won).collect(),
     };
     let line = match counted.is_carried() {
-        Some(true) => "the motion is carried".to_owned(),
-        Some(false) => "the motion is not carried".to_owned(),
-        None if elected.is_empty() && counted.is_question() => "no answer has won".to_owned(),
-        None if elected.is_empty() => "nobody is elected".to_owned(),
-        None if counted.has_answer() => format!("answer: {}", elected.join(", ")),
-        None => format!("elected: {}", elected.join(", ")),
+        Some(true) => message!("report-line-carried").to_owned(),
+        Some(false) => message!("report-line-rejected").to_owned(),
+        None if elected.is_empty() && counted.is_question() => message!("report-line-no-answer").to_owned(),
+        None if elected.is_empty() => message!("report-line-nobody").to_owned(),
+        None if counted.has_answer() => message!("report-line-answer", names = elected.join(", ")),
+        None => message!("report-line-elected", names = elected.join(", ")),
     };
     let mut vacant = counted.vacant_seats();
     if let Some(findings) = counted.findings.as_ref().filter(|_| counted.is_carried().is_none()) {
@@ -191,20 +193,20 @@ pub(super) fn elected_line(counted: &FileCount) -> String {
     }
     match vacant {
         0 => line,
-        seats => format!("{line}; {} vacant", pluralize(seats, "seat stays", "seats stay")),
+        seats => [line, message!("report-vacant", count = seats)].join("; "),
     }
 }
 
 /// Describes the step of a round.
 pub(super) fn step(counted: &FileCount, step: &Step) -> String {
     match step {
-        Step::First => "First preferences".to_owned(),
-        Step::Surplus { option, value } => format!("Surplus of {}: each vote goes on with {value}", counted.name(*option)),
-        Step::Exclude { options } if options.len() == 1 => format!("{} is excluded", names(counted, options)),
-        Step::Exclude { options } => format!("{} are excluded", names(counted, options)),
-        Step::Adjust => "Surpluses go on: the shares that the elected keep are adjusted".to_owned(),
-        Step::Fill => "As many are left as there are seats".to_owned(),
-        Step::Seat { option, .. } => format!("A seat for {}", counted.name(*option)),
+        Step::First => message!("result-first-preferences").to_owned(),
+        Step::Surplus { option, value } => message!("report-step-surplus", name = counted.name(*option), value = value),
+        Step::Exclude { options } if options.len() == 1 => message!("report-step-exclude-one", names = names(counted, options)),
+        Step::Exclude { options } => message!("report-step-exclude", names = names(counted, options)),
+        Step::Adjust => message!("report-step-adjust").to_owned(),
+        Step::Fill => message!("report-step-fill").to_owned(),
+        Step::Seat { option, .. } => message!("report-step-seat", name = counted.name(*option)),
     }
 }
 
@@ -217,74 +219,6 @@ pub(super) const fn step_short(step: &Step) -> &'static str {
         Step::Adjust => "surpluses",
         Step::Fill => "last seats",
         Step::Seat { .. } => "seat",
-    }
-}
-
-/// Describes every tie and how it was broken, in the order of the count.
-pub(super) fn ties(counted: &FileCount) -> Vec<String> {
-    if counted.findings.is_some() {
-        return counted.explained.ties.clone();
-    }
-    if counted.method.is_list_method() {
-        return counted.outcome.equal_averages(counted.method).iter().map(|found| list_tie(counted, found)).collect();
-    }
-    counted.outcome.ties.iter().map(|found| tie(counted, found)).collect()
-}
-
-/// Describes lists with the same average once, although their tie may last for several seats.
-fn list_tie(counted: &FileCount, tie: &ListTie) -> String {
-    let in_words = |lists: &[u16]| join_with_and(&lists.iter().map(|list| counted.name(*list)).collect::<Vec<_>>());
-    let tied = format!("Seat {}: {} were tied with the same average", tie.round + 1, in_words(&tie.options));
-    if !tie.decides_a_seat() {
-        return format!("{tied}; each got a seat for it.");
-    }
-    let seats = if tie.picked.len() == 1 { "seat" } else { "seats" };
-    let outcome = format!("the last {seats} went to {}", in_words(&tie.picked));
-    let has_loser = |drawn: &&Tie| drawn.round >= tie.round && drawn.options.iter().any(|list| !tie.picked.contains(list));
-    let draw = |drawn: &Tie| if drawn.by == TieBreak::Order { "the order drawn before the count" } else { "a lot" };
-    let advice = "If your rules do not put more votes first, count again with `--ties lot`.";
-    match counted.outcome.ties.iter().find(has_loser) {
-        Some(drawn) if drawn.options == tie.options => format!("{tied}; {} decided that {outcome}.", draw(drawn)),
-        Some(drawn) => {
-            format!(
-                "{tied}; more votes come first, and {} decided between {}, so {outcome}. {advice}",
-                draw(drawn),
-                in_words(&drawn.options)
-            )
-        }
-        None => format!("{tied}; more votes come first, so {outcome}. {advice}"),
-    }
-}
-
-fn tie(counted: &FileCount, tie: &Tie) -> String {
-    let votes = |option: u16| counted.outcome.totals.get(usize::from(option)).map_or(0, |total| total.units);
-    let mattered = counted.method.lot_mattered(tie.options.iter().map(|option| (votes(*option), counted.won(*option))));
-    if !mattered && tie.by != TieBreak::Fails {
-        return format!("{} were tied, but no seat depends on it.", names(counted, &tie.options));
-    }
-    let place = if counted.has_transfers() { format!("Stage {}: ", tie.round + 1) } else { String::new() };
-    let what = match tie.purpose {
-        TiePurpose::Election => "for election",
-        TiePurpose::Exclusion => "for exclusion",
-        TiePurpose::Surplus => "for whose surplus goes on first",
-        TiePurpose::Order => "for the order, which decides no seat",
-    };
-    let mut tied = format!("{place}{} were tied {what}", names(counted, &tie.options));
-    let left = tie.after_earlier_stages(&counted.outcome.rounds, counted.method, &counted.settings);
-    if (2..tie.options.len()).contains(&left.len()) {
-        tied.push_str(&format!("; earlier stages narrowed the tie to {}", names(counted, &left)));
-    }
-    let by = match tie.by {
-        TieBreak::Fails => return format!("{tied}; no lot is drawn, a tie fails."),
-        TieBreak::Lot => "by lot".to_owned(),
-        TieBreak::Order => "by the order drawn before the count".to_owned(),
-        TieBreak::EarlierRound(round) => format!("by how they stood in stage {}", round + 1),
-    };
-    let picked = names(counted, &tie.picked);
-    match tie.picked.len() {
-        1 => format!("{tied}; {picked} was picked {by}."),
-        all if all == tie.options.len() => format!("{tied}; they were ranked {by}: {picked}."),
-        _ => format!("{tied}; {picked} were picked {by}."),
     }
 }
 
@@ -333,8 +267,11 @@ fn answer(counted: &FileCount) -> Option<String> {
     }
     let option = counted.winners().next()?;
     let winner = counted.name(option);
-    let fate = if counted.roles.get(usize::from(option)) == Some(&Role::For) { "accepted" } else { "rejected" };
-    Some(format!("The answer is “{winner}”, so the proposal is {fate}."))
+    if counted.roles.get(usize::from(option)) == Some(&Role::For) {
+        Some(message!("report-answer-accepts", name = winner))
+    } else {
+        Some(message!("report-answer-rejects", name = winner))
+    }
 }
 
 /// Describes the winning answer, the quorum, the majority and whatever else the rules have led to, in one sentence each.
@@ -345,38 +282,54 @@ pub(super) fn verdict(counted: &FileCount) -> Vec<String> {
     sentences.extend(counted.explained.result.iter().filter(|sentence| Some(*sentence) != repeated).cloned());
     let Some(verdict) = counted.verdict.filter(|_| counted.findings.is_none()) else { return sentences };
     if counted.thresholds.quorum_percent > 0 {
-        let reached = if verdict.is_quorate() { "reached" } else { "missed: nobody is elected" };
-        let (percent, cast) = (counted.thresholds.quorum_percent, verdict.ballots);
-        sentences.push(match counted.thresholds.quorum_of() {
-            QuorumOf::Voters => {
-                let needed = pluralize(verdict.quorum, "ballot", "ballots");
-                format!("Quorum of {percent} %: {needed} needed, {cast} cast. It is {reached}.")
-            }
-            QuorumOf::Weight => {
-                let needed = verdict.quorum;
-                format!("Quorum of {percent} % of the weight: {needed} needed, the ballots weigh {cast}. It is {reached}.")
-            }
-        });
+        sentences.push(quorum(counted, verdict));
     }
-    let Some(required) = counted.thresholds.required() else { return sentences };
-    let rule = match counted.thresholds.majority() {
-        Majority::Simple => "Simple majority".to_owned(),
-        Majority::TwoThirds => "Majority of two thirds".to_owned(),
-        Majority::Absolute => "Absolute majority".to_owned(),
-        Majority::MostVotes | Majority::With(_) => format!("Majority of {required}"),
-    };
-    let goal = if counted.thresholds.is_motion() {
-        "carry the motion"
-    } else if counted.is_question() {
-        "win"
-    } else {
-        "be elected"
-    };
-    match verdict.needed {
-        Some(needed) => sentences.push(format!("{rule}: {needed} {} needed to {goal}.", counted.method.decides_by())),
-        None => sentences.push(format!("{rule}: voters weigh differently, so nobody can reach it.")),
-    }
+    sentences.extend(majority(counted, verdict));
     sentences
+}
+
+fn quorum(counted: &FileCount, verdict: Verdict) -> String {
+    let unit = match counted.thresholds.quorum_of() {
+        QuorumOf::Voters => "",
+        QuorumOf::Weight => message!("sentence-by-weight"),
+    };
+    let turnout = message!("sentence-turnout-was", figure = verdict.ballots);
+    let percent = message!("format-percent", number = counted.thresholds.quorum_percent);
+    let needed = message!("sentence-detailed", name = verdict.quorum, detail = percent);
+    let mut text = if verdict.is_quorate() {
+        message!("sentence-quorum-met", among = "", measured = turnout, unit = unit, needed = needed)
+    } else {
+        message!("sentence-quorum-missed", among = "", measured = turnout, unit = unit, needed = needed)
+    };
+    if let Some(first_letter) = text.get_mut(..1) {
+        first_letter.make_ascii_uppercase();
+    }
+    text
+}
+
+fn majority(counted: &FileCount, verdict: Verdict) -> Option<String> {
+    let required = counted.thresholds.required()?;
+    let rule = match counted.thresholds.majority() {
+        Majority::Simple => message!("report-majority-simple").to_owned(),
+        Majority::TwoThirds => message!("report-majority-two-thirds").to_owned(),
+        Majority::Absolute => message!("report-majority-absolute").to_owned(),
+        Majority::MostVotes | Majority::With(_) => message!("report-majority-other", required = required),
+    };
+    let who = if counted.thresholds.is_motion() {
+        message!("sentence-the-motion")
+    } else if counted.is_question() {
+        message!("sentence-an-answer")
+    } else {
+        message!("sentence-a-candidate")
+    };
+    let needs = match verdict.needed {
+        Some(needed) => {
+            let bar = format!("{needed} {}", counted.method.decides_by());
+            message!("sentence-needs", among = "", who = who, bar = bar, unit = "")
+        }
+        None => message!("report-majority-unreachable").to_owned(),
+    };
+    Some(message!("format-labelled", label = rule, value = needs))
 }
 
 /// Formats `votes / divisor`, truncated to three decimals.

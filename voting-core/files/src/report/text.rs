@@ -4,9 +4,10 @@ use voting_count::Step;
 
 use super::columns::{fields, grid, table};
 use super::counts::OneCount;
+use super::english::message;
 use super::explained::Person;
 use super::file_count::FileCount;
-use super::{command, phrases};
+use super::{command, phrases, ties};
 use crate::sheet::{Cell, Stage, Standing, stages};
 
 /// Most stages in one table, to fit the width of a page.
@@ -32,7 +33,7 @@ pub(super) fn text(counted: &FileCount) -> String {
         section(&mut text, "Seats", &seats(counted));
     }
     section(&mut text, "Comparisons in pairs", &pairs(counted));
-    let ties = phrases::ties(counted);
+    let ties = ties::describe(counted);
     section(&mut text, "Ties", if ties.is_empty() { "None.".to_owned() } else { ties.join("\n") }.as_str());
     section(&mut text, "Count it again", &command::to_repeat(counted));
     let line = "_".repeat(30);
@@ -72,13 +73,14 @@ fn result(counted: &FileCount, standing: Option<&[Standing]>) -> String {
     headings.extend(counted.share_base.map(|_| "share".to_owned()));
     headings.push(String::new());
     let mut text = grid(headings, rows);
-    let filled: u64 = counted.winners().map(|option| u64::from(counted.won(option))).sum();
+    let won: u64 = counted.outcome.elected().map(|option| u64::from(counted.won(option))).sum();
+    let unfilled = u64::from(counted.seats).saturating_sub(won);
     text.push('\n');
     if let Some(conclusion) = phrases::conclusion(counted) {
         text.push_str(&format!("\n{conclusion}"));
-    } else if filled < u64::from(counted.seats) && counted.findings.is_none() {
-        let verb = if filled == 1 { "is" } else { "are" };
-        text.push_str(&format!("\n{filled} of {} seats {verb} filled.", counted.seats));
+    } else if unfilled > 0 && counted.findings.is_none() {
+        text.push('\n');
+        text.push_str(&message!("result-unfilled", count = unfilled));
     }
     for sentence in phrases::vacancies(counted).into_iter().chain(phrases::verdict(counted)) {
         text.push_str(&format!("\n{sentence}"));

@@ -1,16 +1,20 @@
-//! Writes the sentences about an organisation's own rules in a reader's language. `voting-count` chooses them, and has their English.
+//! Joins `voting-count`, which chooses the sentences about an organisation's own rules, to `voting-wording`, which has their words.
 
 use voting_core::count::sentences::{Sentence, Vocabulary};
 use voting_wording::Language;
 
 /// A sentence that the language cannot word entirely appears in English.
 pub fn in_language(sentences: &[Sentence], language: Language) -> Vec<String> {
-    sentences.iter().map(|sentence| sentence.worded(&Translation(language)).unwrap_or_else(|| sentence.to_string())).collect()
+    let word = |sentence: &Sentence| {
+        let worded = [language, Language::ENGLISH].into_iter().find_map(|language| sentence.worded(&Phrases(language)));
+        worded.unwrap_or_else(|| sentence.id().to_owned())
+    };
+    sentences.iter().map(word).collect()
 }
 
-struct Translation(Language);
+struct Phrases(Language);
 
-impl Vocabulary for Translation {
+impl Vocabulary for Phrases {
     fn phrase(&self, id: &str, values: &[(&str, &str)]) -> Option<String> {
         self.0.phrase(id, values)
     }
@@ -31,23 +35,9 @@ impl Vocabulary for Translation {
 #[cfg(test)]
 mod tests {
     use voting_core::count::bylaws::{Bylaws, FurtherMethod};
-    use voting_core::count::sentences::ENGLISH;
     use voting_core::election::{Contest, CountMethodId};
 
     use super::*;
-
-    #[test]
-    fn every_phrase_exists_in_every_complete_language_with_the_same_gaps() {
-        for language in ["de", "es", "fr"].map(|tag| Language::find(tag).unwrap()) {
-            for (id, english) in ENGLISH {
-                let gaps = english.split('{').filter_map(|piece| Some(piece.split_once('}')?.0));
-                let marks: Vec<_> = gaps.map(|gap| (gap, format!("<{gap}>"))).collect();
-                let values: Vec<_> = marks.iter().map(|(gap, mark)| (*gap, mark.as_str())).collect();
-                let phrase = language.phrase(id, &values).unwrap_or_else(|| panic!("{language:?} lacks {id}, or has other gaps"));
-                assert!(values.iter().all(|(_, mark)| phrase.contains(*mark)), "{language:?}, {id}: {phrase}");
-            }
-        }
-    }
 
     #[test]
     fn every_further_method_has_a_name() {

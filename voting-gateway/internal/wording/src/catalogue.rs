@@ -109,8 +109,8 @@ mod tests {
         }
         // Only some languages have these.
         messages.retain(|id, _| *id != "language-translated-by" && !id.starts_with("format-zone-"));
-        // Their English is in `voting-count`, and `voting-gateway-mail` compares the others with it.
-        messages.retain(|id, _| !id.starts_with("sentence-"));
+        // The reports of `voting count` are in English only.
+        messages.retain(|id, _| !id.starts_with("report-"));
         messages
     }
 
@@ -128,7 +128,9 @@ mod tests {
                 assert_eq!(Some(variables), english.get(id), "the variables of {id} in locales/{tag}, and in English");
                 assert!(catalogue.format(id, Values::Template(&[])).is_some(), "{id} in locales/{tag} refers to something unknown");
             }
-            let missing: Vec<_> = english.keys().filter(|id| !own.contains_key(*id)).collect();
+            // Only organisers read the refusals, and their pages are complete only in English and German.
+            let is_needed = |id: &str| *tag == "de" || !id.starts_with("refusal-");
+            let missing: Vec<_> = english.keys().filter(|id| is_needed(id) && !own.contains_key(*id)).collect();
             assert!(missing.is_empty() || !COMPLETE.contains(tag), "locales/{tag} lacks {missing:?}");
         }
     }

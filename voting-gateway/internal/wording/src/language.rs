@@ -41,6 +41,12 @@ impl Language {
         self.own("language-translated-by", Values::Texts(&[])).is_some_and(|by| by == "model")
     }
 
+    /// Whether it has this message itself, so that English need not stand in.
+    #[must_use]
+    pub fn has(self, id: &str) -> bool {
+        self.own(id, Values::Template(&[])).is_some()
+    }
+
     /// Returns a message that has no variables.
     #[must_use]
     pub fn text(self, id: &str) -> String {
@@ -53,7 +59,7 @@ impl Language {
         self.format(id, Values::Texts(&[]))
     }
 
-    /// Returns its translation of a phrase of `voting_count::sentences`. That crate has the English, so none stands in here.
+    /// Returns its own words for a phrase of `voting_count::sentences`. English does not stand in, because a sentence would mix languages.
     #[must_use]
     pub fn phrase(self, id: &str, values: &[(&str, &str)]) -> Option<String> {
         self.own(&format!("sentence-{id}"), Values::Texts(values))
