@@ -7,7 +7,9 @@ use sha2::{Digest as _, Sha256};
 use subtle::ConstantTimeEq as _;
 use thiserror::Error;
 use unicode_normalization::UnicodeNormalization as _;
+use voting_core::crypto::SigningKey;
 use voting_core::ids::{CROCKFORD, Digest, ElectionId, Pseudonym, crockford_value};
+use zeroize::Zeroizing;
 
 /// The operating system's random number generator failed.
 #[derive(Debug, Error)]
@@ -55,6 +57,20 @@ pub fn decrypt(secret: &[u8; 32], purpose: &str, text: &str) -> Option<Vec<u8>> 
     let bytes = BASE64URL_NOPAD.decode(text.as_bytes()).ok()?;
     let (nonce, ciphertext) = bytes.split_first_chunk::<NONCE_BYTES>()?;
     cipher(secret, purpose).decrypt(&(*nonce).into(), ciphertext).ok()
+}
+
+pub fn random_key() -> Result<SigningKey, RandomnessError> {
+    let seed = Zeroizing::new(random_bytes()?);
+    Ok(SigningKey::from_seed(*seed))
+}
+
+pub fn encrypt_key(secret: &[u8; 32], purpose: &str, key: &SigningKey) -> Result<String, String> {
+    encrypt(secret, purpose, Zeroizing::new(key.to_seed()).as_slice())
+}
+
+pub fn decrypt_key(secret: &[u8; 32], purpose: &str, text: &str) -> Option<SigningKey> {
+    let seed = Zeroizing::new(decrypt(secret, purpose, text)?);
+    seed.as_slice().try_into().ok().map(SigningKey::from_seed)
 }
 
 pub fn constant_time_eq(a: &[u8], b: &[u8]) -> bool {

@@ -11,9 +11,8 @@ use voting_core::election::{ElectionDefinition, SERVER_TRUSTEE};
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, Store, StoreError};
 use voting_gateway_base::problem::Problem;
-use voting_gateway_base::secrets::{decrypt, encrypt, random_bytes};
+use voting_gateway_base::secrets::{decrypt_key, encrypt_key, random_key};
 use voting_gateway_base::store::{RecordKind, Stored, to_json};
-use zeroize::Zeroizing;
 
 /// An organiser's request to close an election, which the server may need longer than the request to carry out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,9 +36,9 @@ impl Custody {
 
     /// Makes a key, and returns once it is stored.
     pub(super) async fn new_key(&self) -> Result<PublicKey, Problem> {
-        let seed = Zeroizing::new(random_bytes::<32>().map_err(Problem::internal)?);
-        let public = SigningKey::from_seed(*seed).public();
-        let encrypted = encrypt(&self.secret, &purpose(&public), seed.as_slice()).map_err(Problem::internal)?;
+        let key = random_key().map_err(Problem::internal)?;
+        let public = key.public();
+        let encrypted = encrypt_key(&self.secret, &purpose(&public), &key).map_err(Problem::internal)?;
         self.store.put(RecordKind::TrusteeKey.key(&[&public])?, encrypted.into_bytes(), Condition::Absent, None).await?;
         Ok(public)
     }
@@ -47,8 +46,7 @@ impl Custody {
     /// Returns the private half of a key, if the server has it.
     pub(super) async fn key(&self, public: &PublicKey) -> Result<Option<SigningKey>, StoreError> {
         let Some(found) = self.store.get(&RecordKind::TrusteeKey.key(&[&public])?).await? else { return Ok(None) };
-        let seed = std::str::from_utf8(&found.value).ok().and_then(|text| decrypt(&self.secret, &purpose(public), text));
-        Ok(seed.map(Zeroizing::new).and_then(|seed| seed.as_slice().try_into().ok()).map(SigningKey::from_seed))
+        Ok(std::str::from_utf8(&found.value).ok().and_then(|text| decrypt_key(&self.secret, &purpose(public), text)))
     }
 
     pub(super) async fn destroy_key(&self, public: &PublicKey) -> Result<(), StoreError> {

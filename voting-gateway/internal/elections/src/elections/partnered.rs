@@ -16,10 +16,8 @@ use voting_gateway_base::problem::Problem;
 
 use super::few_people::{check_enough_people, check_marks_leave_enough_people, question_with_too_few_people};
 use super::service::Elections;
-use crate::partner::{MAX_HISTORY_BYTES, PairingRecord, Stop, refusal};
+use crate::partner::{MAX_HISTORY_BYTES, PARTNER, PairingRecord, Stop, refusal};
 
-/// The partner's number as a trustee.
-const PARTNER: u16 = 2;
 /// A ballot's signature, the certification of its key, and a block of its own.
 const BYTES_AROUND_BALLOT: u64 = 1_500;
 /// The proofs of two mixes, apart from the ciphertexts.

@@ -17,5 +17,8 @@ pub use stop::{Remedy, Stop, Stopped};
 pub use storage::{GUARD_TAG, guards_others};
 pub use trouble::{PartnerTrouble, Patience, Reliance};
 
+/// The numbers of the two trustees: the server that runs the election, and its partner.
+pub const HOME: u16 = 1;
+pub const PARTNER: u16 = 2;
 /// The most that a partner keeps of one election or meeting.
 pub const MAX_HISTORY_BYTES: u64 = 1 << 30;

@@ -28,4 +28,4 @@ pub mod visibility;
 pub use ballot_name::BallotName;
 pub use ensure::{Ending, Plan};
 pub use goals::{ActCheck, has_reached};
-pub use service::{Ledgers, Signers, Waits};
+pub use service::{Ledgers, Signers, Waits, is_over};

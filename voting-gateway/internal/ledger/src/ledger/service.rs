@@ -119,13 +119,9 @@ impl Ledgers {
         self.chains.of(meeting.id()).replica.state().votes_of(meeting).cloned().collect()
     }
 
-    /// Whether an election needs its voters no longer. That includes a closed meeting whose votes are all over, which the ledger
-    /// cannot finish while the figures of one are held, and whatever a restore has brought back after its erasure.
+    /// Whether an election needs its voters no longer: it [is over](is_over), or a restore has brought it back after its erasure.
     pub fn is_concluded(&self, election: &ElectionState) -> bool {
-        let is_over = |vote: &Arc<ElectionState>| vote.phase() == Phase::Tallied || vote.phase().is_finished();
-        election.phase().is_finished()
-            || (election.is_meeting() && election.phase() == Phase::Closed && self.votes_of(election).iter().all(is_over))
-            || self.erased_at(election.id()).is_some()
+        is_over(election, || self.votes_of(election)) || self.erased_at(election.id()).is_some()
     }
 
     /// Looks up an election. Whether a caller may see drafts is for `Access` to decide.
@@ -134,4 +130,13 @@ impl Ledgers {
         let election = self.chains.election(known).ok_or_else(|| unknown_election(id))?;
         if is_visible(&election, sees_drafts) { Ok(election) } else { Err(unknown_election(id)) }
     }
+}
+
+/// Whether nothing is left to count. That includes a closed meeting whose `votes` are all counted or cancelled, which the ledger
+/// cannot finish while the figures of one are held.
+pub fn is_over(election: &ElectionState, votes: impl FnOnce() -> Vec<Arc<ElectionState>>) -> bool {
+    if election.is_meeting() && election.phase() == Phase::Closed {
+        return votes().iter().all(|vote| vote.phase() == Phase::Tallied || vote.phase().is_finished());
+    }
+    election.phase().is_finished()
 }

@@ -8,7 +8,6 @@ use voting_core::block::{BlockHeader, EntryBytes};
 use voting_core::board::BoardTree;
 use voting_core::bundle::{BundleBlock, BundleItem, Closing, Opening, StatePath};
 use voting_core::codec::Canonical as _;
-use voting_core::election::Phase;
 use voting_core::entry::{Act, Determination, Entry, PaperStep};
 use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
 use voting_core::state::{BallotOrigins, ElectionState, LedgerState, Position};
@@ -17,6 +16,7 @@ use voting_core::verify::{Follower, Options};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::secrets::random_bytes;
 use voting_gateway_elections::partner::MAX_HISTORY_BYTES;
+use voting_gateway_ledger::ledger::is_over;
 
 use super::fork::Mark;
 use super::notices::Deeds;
@@ -225,10 +225,8 @@ impl Replayed {
         std::iter::once(&self.election).chain(&self.votes)
     }
 
-    /// Whether nothing is left to decrypt. A meeting stays closed for as long as the figures of one vote are held.
+    /// Whether nothing is left to decrypt.
     pub(super) fn is_over(&self) -> bool {
-        let is_counted = |vote: &Arc<ElectionState>| vote.phase() == Phase::Tallied || vote.phase().is_finished();
-        let phase = self.election.phase();
-        phase.is_finished() || (self.election.is_meeting() && phase == Phase::Closed && self.votes.iter().all(is_counted))
+        is_over(&self.election, || self.votes.clone())
     }
 }

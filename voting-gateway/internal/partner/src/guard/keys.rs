@@ -4,8 +4,7 @@ use tracing::info;
 use voting_core::crypto::SigningKey;
 use voting_core::ids::ElectionId;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_base::secrets::{decrypt, encrypt, random_bytes};
-use zeroize::Zeroizing;
+use voting_gateway_base::secrets::{decrypt_key, encrypt_key, random_key};
 
 use super::Guard;
 use super::record::{Guarded, HomeRecord};
@@ -24,18 +23,13 @@ const MAX_ELECTIONS: usize = 2_000;
 const NO_COPY: &str = "its continuous copy is not working, and it guards nothing without one";
 
 impl Guard {
-    pub(super) fn new_key() -> Result<SigningKey, Problem> {
-        Ok(SigningKey::from_seed(random_bytes().map_err(Problem::internal)?))
-    }
-
     /// Encrypts a key for the record of a pairing or an election, which `owner` names.
     pub(super) fn seal_key(&self, owner: &str, key: &SigningKey) -> Result<String, Problem> {
-        encrypt(&self.secret, &purpose(owner), Zeroizing::new(key.to_seed()).as_slice()).map_err(Problem::internal)
+        encrypt_key(&self.secret, &purpose(owner), key).map_err(Problem::internal)
     }
 
     pub(super) fn open_key(&self, owner: &str, sealed: &str) -> Option<SigningKey> {
-        let seed = Zeroizing::new(decrypt(&self.secret, &purpose(owner), sealed)?);
-        seed.as_slice().try_into().ok().map(SigningKey::from_seed)
+        decrypt_key(&self.secret, &purpose(owner), sealed)
     }
 
     pub(super) fn key_of(&self, record: &Guarded) -> Option<SigningKey> {
@@ -114,7 +108,7 @@ impl Guard {
     }
 
     async fn make_key(&self, home: &HomeRecord, id: ElectionId) -> Result<Guarded, Problem> {
-        let key = Self::new_key()?;
+        let key = random_key().map_err(Problem::internal)?;
         let sealed_key = Some(self.seal_key(&id.to_string(), &key)?);
         let record = Guarded {
             key: Some(key.public()),

@@ -15,6 +15,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_base::secrets::random_bytes;
 use voting_gateway_elections::elections::ballots_fixed_at;
 use voting_gateway_elections::elections::partnered::partner_decrypts_first;
+use voting_gateway_elections::partner::{HOME, PARTNER};
 
 use super::alarms::Alarm;
 use super::follow::Following;
@@ -22,10 +23,6 @@ use super::history::Replayed;
 use super::history::{own_entries, read_page};
 use super::record::{Decrypted, Guarded, history_name};
 use crate::wire::Bytes;
-
-/// The trustees' numbers.
-const HOME: u16 = 1;
-const PARTNER: u16 = 2;
 
 impl Following {
     /// Puts the steps that are due into the outbox. Returns what a count waits for, and adds to `found` what keeps one from happening.

@@ -16,6 +16,7 @@ use voting_core::entry::{Act, Entry};
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::partner::HOME;
 
 use super::Home;
 use super::report::covers;
@@ -27,8 +28,6 @@ const GATHER: Duration = Duration::from_millis(200);
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 /// The partner can do nothing before this server's step. Waiting for it saves a round trip, so this is about as long as one.
 const STEP_WAIT: Duration = Duration::from_millis(50);
-/// This server's number as a trustee.
-const OWN_NUMBER: u16 = 1;
 
 impl Home {
     /// Waits until there is news for a partner that has every entry up to `head`, or until its request is too old.
@@ -101,5 +100,5 @@ fn is_routine(entry: &Entry) -> bool {
 fn owes_step(state: &LedgerState, id: ElectionId) -> bool {
     let Some(root) = state.election(id) else { return false };
     let mut closed = state.votes_of(root).chain([root]).filter(|one| one.phase() == Phase::Closed);
-    closed.any(|one| one.duties().iter().any(|(trustee, _)| *trustee == OWN_NUMBER))
+    closed.any(|one| one.duties().iter().any(|(trustee, _)| *trustee == HOME))
 }
