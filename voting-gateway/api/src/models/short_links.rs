@@ -44,13 +44,20 @@ impl AsRef<str> for ShortLink {
 }
 
 /// The short link whose return address is wanted.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ShortLinkCode {
     /// The part of the link after the `#`, or the access token that it was exchanged for. Either may have expired.
     pub code: String,
+}
+
+/// Leaves the code out, because it is a credential.
+impl fmt::Debug for ShortLinkCode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("ShortLinkCode").finish_non_exhaustive()
+    }
 }
 
 /// The way back to the application that made a short link.
@@ -61,4 +68,15 @@ pub struct ReturnAddress {
     /// The address. Omitted if the link has none, or is not one of this server's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub return_to: Option<String>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_short_links_code_is_never_printed() {
+        let body = ShortLinkCode { code: "short.secret".to_owned() };
+        assert_eq!(format!("{body:?}"), "ShortLinkCode { .. }");
+    }
 }
