@@ -1,11 +1,8 @@
 /** Sorts a meeting's votes by what the chair can do with them. */
-import { isCancelled, isOver } from 'voting-sdk/api/phases';
+import { isCancelled } from 'voting-sdk/api/phases';
 import type { Meeting, MeetingVote } from '../../meeting/api';
 
 const isCalled = (vote: MeetingVote): boolean => vote.called_at !== undefined;
-
-/** The votes that are still to be called. */
-export const agendaOf = ({ votes }: Meeting): MeetingVote[] => votes.filter((vote) => !isCalled(vote) && !isOver(vote.phase));
 
 /** The votes that have been called, the latest first. */
 export const heldOf = ({ votes }: Meeting): MeetingVote[] =>
