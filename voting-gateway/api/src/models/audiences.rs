@@ -59,17 +59,6 @@ pub struct AudienceModel {
     pub weight: u64,
 }
 
-/// The questions that not everyone may answer.
-///
-/// Deprecated: use [`full::AudienceList`](crate::full::AudienceList), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct AudienceList {
-    /// One item for each such contest.
-    pub contests: Vec<ContestAudience>,
-}
-
 /// A question's audience, as its organisers see it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]

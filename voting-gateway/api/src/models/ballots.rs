@@ -4,10 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::entry::Entry;
-use voting_core::receipt::Receipt;
-use voting_core::{BallotHash, ElectionId, Timestamp};
 
-use super::fields::{InvalidField, decode, encode, parse, valid};
+use super::fields::{InvalidField, encode, parse};
 
 /// A request to cast a ballot.
 #[derive(Debug, Clone, Serialize)]
@@ -33,39 +31,6 @@ impl From<&SignedBallot> for CastBallot {
     }
 }
 
-/// Proof that a ballot is recorded.
-///
-/// Deprecated: use [`full::ReceiptModel`](crate::full::ReceiptModel), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-pub struct ReceiptModel {
-    /// The election.
-    #[serde(deserialize_with = "valid::<ElectionId, _>")]
-    pub election_id: String,
-    /// The ballot's hash.
-    #[serde(deserialize_with = "valid::<BallotHash, _>")]
-    pub ballot_hash: String,
-    /// The ballot code: a readable form of the hash.
-    #[serde(default)]
-    pub code: String,
-    /// Height of its block.
-    pub height: u64,
-    /// Index in the block, from 0.
-    pub index: u32,
-    /// Time of the block.
-    #[serde(deserialize_with = "valid::<Timestamp, _>")]
-    pub recorded_at: String,
-    /// Base64 of the canonical receipt: verifiable offline (docs/SPEC.md).
-    pub proof: String,
-}
-
-impl ReceiptModel {
-    /// Decodes the receipt without verifying it.
-    pub fn receipt(&self) -> Result<Receipt, InvalidField> {
-        decode("proof", &self.proof)
-    }
-}
-
 /// A ballot that is submitted but not yet recorded.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
@@ -78,40 +43,7 @@ pub struct PendingBallot {
     pub status_url: String,
 }
 
-/// The status of a ballot.
-///
-/// Deprecated: use [`full::BallotStatus`](crate::full::BallotStatus), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct BallotStatus {
-    /// The ballot's hash.
-    #[serde(default)]
-    pub ballot_hash: String,
-    /// The ballot code: a readable form of the hash.
-    #[serde(default)]
-    pub code: String,
-    /// unknown, pending, final or refused.
-    pub status: String,
-    /// Height of its block.
-    pub height: Option<u64>,
-    /// Index in the block, from 0.
-    pub index: Option<u32>,
-    /// Stable code of the refusal.
-    pub reason_code: Option<String>,
-    /// A readable explanation of the refusal.
-    pub reason: Option<String>,
-    /// The URL of the receipt.
-    pub receipt_url: Option<String>,
-}
-
-impl BallotStatus {
-    /// Parses the status.
-    pub fn stage(&self) -> Result<BallotStage, InvalidField> {
-        parse("status", &self.status)
-    }
-}
-
-/// The values of [`BallotStatus::status`].
+/// The values of [`BallotStatus::status`](crate::BallotStatus::status).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum BallotStage {

@@ -5,8 +5,8 @@ use serde::ser::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Value, json};
 
-use super::elections::NewElection;
 use super::fields::{is_default, merged};
+use super::full::released::{NewElection, NewVote};
 use super::languages::LanguagesModel;
 use super::meetings::ProxyRulesModel;
 use super::questions::{NewQuestion, PaperRule, take_questions};
@@ -81,6 +81,55 @@ impl<'de> Deserialize<'de> for NewCharter {
         Ok(Self {
             election: NewElection::deserialize(election).map_err(D::Error::custom)?,
             notes: NewElectionNotes::deserialize(notes).map_err(D::Error::custom)?,
+        })
+    }
+}
+
+/// The fields of a new vote's contests that [`NewContest`](crate::NewContest) lacks.
+///
+/// Deprecated: use [`full::NewVote`](crate::full::NewVote), which has every field.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+pub struct NewVoteNotes {
+    /// The further fields of each contest, in the same order. Later contests may be left out.
+    pub contests: Vec<NewQuestion>,
+}
+
+/// The whole request for a new vote. In JSON, its two parts are one object.
+///
+/// Deprecated: use [`full::NewVote`](crate::full::NewVote), which has every field.
+#[derive(Debug, Clone, Default)]
+pub struct NewVoteCharter {
+    /// The vote.
+    pub vote: NewVote,
+    /// The further fields of its contests.
+    pub notes: NewVoteNotes,
+}
+
+impl NewVoteCharter {
+    /// Splits a request's JSON into that of the vote and that of its notes. Parsing them reports whatever is malformed.
+    #[must_use]
+    pub fn split(mut request: Value) -> (Value, Value) {
+        let questions = take_questions(&mut request);
+        (request, json!({"contests": questions}))
+    }
+}
+
+impl Serialize for NewVoteCharter {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if self.notes.contests.len() > self.vote.contests.len() {
+            return Err(S::Error::custom("there are notes on more questions than the vote has"));
+        }
+        merged(&self.vote, &self.notes).map_err(S::Error::custom)?.serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for NewVoteCharter {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let (vote, notes) = Self::split(Value::deserialize(deserializer)?);
+        Ok(Self {
+            vote: NewVote::deserialize(vote).map_err(D::Error::custom)?,
+            notes: NewVoteNotes::deserialize(notes).map_err(D::Error::custom)?,
         })
     }
 }

@@ -5,27 +5,6 @@ use serde::{Deserialize, Serialize};
 use super::mail::MailKind;
 use super::members::MemberItem;
 
-/// Whether an election's personal data is erased. Only those who run the election see more than `erased_at`.
-///
-/// Deprecated: use [`full::ErasureStatus`](crate::full::ErasureStatus), which has every field.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct ErasureStatus {
-    /// When the ledger recorded the erasure.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub erased_at: Option<String>,
-    /// When the retention period will erase it. Omitted during a hold.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub due_at: Option<String>,
-    /// The hold that keeps it from being erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub hold: Option<ErasureHold>,
-    /// What was erased. Omitted until the erasure is complete.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub report: Option<ErasureReport>,
-}
-
 /// A hold on an election's personal data, for a dispute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
@@ -98,22 +77,6 @@ pub struct MemberLookup {
     pub member: String,
 }
 
-/// What the server stores about one member. It never says how they voted.
-///
-/// Deprecated: use [`full::MemberExport`](crate::full::MemberExport), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct MemberExport {
-    /// When the export was made.
-    pub exported_at: String,
-    /// Their entry in the member list.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub member_list: Option<MemberItem>,
-    /// Their entries on the rolls of elections and meetings.
-    pub rolls: Vec<RollEntry>,
-}
-
 /// A member's entry on one roll.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
@@ -152,17 +115,4 @@ pub struct MailRecord {
     pub reason: Option<String>,
     /// When this state was reached.
     pub at: String,
-}
-
-/// The outcome of erasing one member from the member list.
-///
-/// Deprecated: use [`full::MemberErased`](crate::full::MemberErased), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct MemberErased {
-    /// The titles of the elections and meetings whose rolls still have them.
-    pub still_on: Vec<String>,
-    /// What else the server could not erase.
-    pub remains: Vec<Remainder>,
 }

@@ -36,18 +36,6 @@ pub struct CopyPlace {
     pub access_key_id: Option<String>,
 }
 
-/// A request to set up the continuous copy.
-///
-/// Deprecated: use [`full::NewCopySetup`](crate::full::NewCopySetup), which has every field.
-#[derive(Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
-pub struct NewCopySetup {
-    /// Where it goes.
-    pub place: CopyPlace,
-    /// The bucket's secret key. No response contains it. It can be left out while the place stays the same.
-    pub secret_key: Option<String>,
-}
-
 /// Who has said where the continuous copy goes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "lowercase"))]
@@ -64,22 +52,6 @@ pub enum CopySetupSource {
     Unavailable,
 }
 
-/// How the continuous copy is set up.
-///
-/// Deprecated: use [`full::CopySetupState`](crate::full::CopySetupState), which has every field.
-#[derive(Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct CopySetupState {
-    /// Who has set it up.
-    pub source: CopySetupSource,
-    /// The place that an administrator has chosen. With the source `nowhere`, it came back with a backup and must be saved again.
-    pub place: Option<CopyPlace>,
-    /// Whether that place is a folder on the disk of the server's data, and would be lost with it.
-    pub is_on_same_disk: bool,
-    /// The key that opens the copy. Only the response to the server's first set-up has it.
-    pub recovery_key: Option<String>,
-}
-
 /// Implements `Debug` without the fields, which hold secrets.
 macro_rules! debug_without_fields {
     ($($model:ident),+) => {$(
@@ -93,4 +65,4 @@ macro_rules! debug_without_fields {
 
 pub(super) use debug_without_fields;
 
-debug_without_fields!(NewFirstAdministrator, FirstAdministrator, NewCopySetup, CopySetupState);
+debug_without_fields!(NewFirstAdministrator, FirstAdministrator);

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::roll::{ListPreview, ListProblem};
+use super::roll::ListProblem;
 
 /// The content type of a [`ListUpload`].
 pub const LIST_UPLOAD_TYPE: &str = "application/vnd.voting.list+json";
@@ -136,23 +136,6 @@ pub struct RowWindow {
     pub offset: Option<u64>,
     /// The number of rows to return: at most 1,000, which is also the default.
     pub limit: Option<u64>,
-}
-
-/// The changes that a voter list would make to the roll, and how the list was read.
-///
-/// Deprecated: use [`full::ListReview`](crate::full::ListReview), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-// Generated clients know the response by this name.
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "ListPreview"))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct ListReview {
-    /// The changes.
-    #[serde(flatten)]
-    #[cfg_attr(feature = "openapi", oai(flatten))]
-    pub preview: ListPreview,
-    /// How the list was read.
-    #[serde(default)]
-    pub reading: ListReading,
 }
 
 /// How a list was read. It says nothing of what the list is for.

@@ -157,30 +157,6 @@ pub struct MailCounts {
     pub others: u64,
 }
 
-/// A mailing.
-///
-/// Deprecated: use [`full::MailingModel`](crate::full::MailingModel), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct MailingModel {
-    /// Its number in the election.
-    pub number: u32,
-    /// The purpose.
-    pub kind: MailKind,
-    /// `planned`, `going`, `stopped` or `done`.
-    pub state: String,
-    /// The person who started the mailing.
-    pub by: String,
-    /// When it was queued.
-    pub created_at: String,
-    /// The mailing starts this many hours before the election closes.
-    pub hours_before_end: Option<u32>,
-    /// The number of voters in each delivery state.
-    pub counts: MailCounts,
-    /// The reason why sending is stalled. A mailing that is `going` resumes by itself.
-    pub trouble: Option<String>,
-}
-
 /// A voter who cannot be reached by e-mail.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
@@ -193,26 +169,6 @@ pub struct Unreached {
     pub email: Option<String>,
     /// The reason why delivery fails.
     pub reason: Option<String>,
-}
-
-/// The mailings of an election.
-///
-/// Deprecated: use [`full::Mailings`](crate::full::Mailings), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct Mailings {
-    /// Whether this server can send mail.
-    pub can_send: bool,
-    /// Whether e-mails go to the demo outbox instead of being sent.
-    pub keeps_mail: bool,
-    /// All mailings, the newest first.
-    pub mailings: Vec<MailingModel>,
-    /// The settings for automatic e-mails.
-    pub settings: MailSettingsModel,
-    /// Number of voters who cannot be reached by e-mail.
-    pub unreached: u64,
-    /// The first of these voters.
-    pub unreached_voters: Vec<Unreached>,
 }
 
 /// The settings for an election's automatic e-mails.
@@ -258,20 +214,6 @@ pub struct MailedVoter {
     pub next_try: Option<String>,
 }
 
-/// A mailing with one page of its recipients.
-///
-/// Deprecated: use [`full::MailingPage`](crate::full::MailingPage), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct MailingPage {
-    /// The mailing.
-    pub mailing: MailingModel,
-    /// Voters that the mailing has processed.
-    pub voters: Vec<MailedVoter>,
-    /// Pass this as `after` to get the next page. Omitted on the last page.
-    pub next: Option<String>,
-}
-
 /// A request to restart a mailing.
 #[derive(Debug, Clone, Default, Serialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
@@ -305,28 +247,6 @@ pub struct OutboxList {
     pub total: u64,
     /// The newest e-mails.
     pub mails: Vec<OutboxItem>,
-}
-
-/// An e-mail in the demo outbox.
-///
-/// Deprecated: use [`full::OutboxMail`](crate::full::OutboxMail), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct OutboxMail {
-    /// When it would have been sent.
-    pub at: String,
-    /// Name of the recipient.
-    pub name: String,
-    /// Address of the recipient.
-    pub to: String,
-    /// The address for replies.
-    pub reply_to: Option<String>,
-    /// Subject.
-    pub subject: String,
-    /// The text.
-    pub text: String,
-    /// The text as HTML.
-    pub html: String,
 }
 
 /// A text file that is attached to an e-mail.

@@ -5,8 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::lists::{ListFinding, ListReading};
-use super::roll::{FactCorrection, ListProblem};
+use super::roll::FactCorrection;
 
 /// The members who have one value in one column, such as `Rowing` in `Section`. Letter case is ignored.
 ///
@@ -124,43 +123,6 @@ pub struct MemberPage {
     pub next: Option<String>,
 }
 
-/// How a file was read, and what importing it as the member list would change.
-///
-/// Deprecated: use [`full::MemberReview`](crate::full::MemberReview), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct MemberReview {
-    /// How the file was read.
-    pub reading: ListReading,
-    /// The changes. Omitted while the file has problems, or nobody in it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub changes: Option<MemberChanges>,
-}
-
-/// How a new member list differs from the one before it.
-///
-/// Deprecated: use [`full::MemberChanges`](crate::full::MemberChanges), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct MemberChanges {
-    /// The version of the earlier list. Send it as `If-Match` to import exactly what a preview has shown.
-    pub replaces: String,
-    /// Those who are only on the new list.
-    pub joined: ChangedMembers,
-    /// Those whose details or groups differ.
-    pub changed: ChangedMembers,
-    /// Those who are only on the earlier list.
-    pub left: ChangedMembers,
-    /// Number of members on the new list.
-    pub total: u64,
-    /// The new list's groups.
-    pub columns: Vec<GroupColumn>,
-    /// The earlier list's group columns that the new one does not have.
-    pub dropped_columns: Vec<String>,
-}
-
 /// The people whom one kind of change affects.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
@@ -219,54 +181,10 @@ impl RollSource {
     }
 }
 
-/// What filling a roll does, or would do.
-///
-/// Deprecated: use [`full::RollFilled`](crate::full::RollFilled), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct RollFilled {
-    /// Number of new voters.
-    pub added: u64,
-    /// Number of voters whose details are corrected.
-    pub corrected: u64,
-    /// Number of voters who are already on the roll with the same details.
-    pub already: u64,
-    /// Number of voters on the roll who are not in the source. They stay, unless `replace` is set.
-    pub others: u64,
-    /// Number of voters who are removed.
-    pub removed: u64,
-    /// Number of the other election's voters who are not taken, because they have a pre-registered key.
-    pub skipped: u64,
-    /// Number of voters on the roll afterwards.
-    pub total: u64,
-    /// In a preview, the first 1,000 reasons why the roll cannot be filled.
-    pub errors: Vec<ListProblem>,
-}
-
 /// Voters to remove from a roll.
 #[derive(Debug, Clone, Serialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 pub struct VoterLabels {
     /// Their member numbers, or the e-mail addresses of those who have none.
     pub labels: Vec<String>,
-}
-
-/// The outcome of removing several voters.
-///
-/// Deprecated: use [`full::VotersRemoved`](crate::full::VotersRemoved), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct VotersRemoved {
-    /// Number of voters who were removed.
-    pub removed: u64,
-    /// Number of labels that were not on the roll.
-    pub absent: u64,
-    /// The first 1,000 of those labels.
-    pub absent_labels: Vec<String>,
-    /// Number of voters now on the roll.
-    pub total: u64,
-    /// The parts of a file that were not read, such as hidden rows.
-    pub findings: Vec<ListFinding>,
 }

@@ -11,7 +11,7 @@
 //! The serde side must work with gateways of other versions. Responses ignore unknown fields, and a field that an older gateway
 //! omits needs `#[serde(default)]` or an `Option`. `skip_serializing` marks the fields that `--output json` does not print.
 //!
-//! Released models cannot gain fields. Those whose JSON has grown are views of the complete models in [`full`].
+//! Released models cannot gain fields. Those whose JSON has grown are views, which [`full`] declares with their complete models.
 //!
 //! Ids, keys and times are strings here. Their conversions to the types of `voting_core` return [`InvalidField`] on bad input.
 
@@ -128,6 +128,7 @@ pub use fate::BallotFate;
 pub use fields::{InvalidField, merge_notes, merged};
 pub use files::*;
 pub use first_run::*;
+pub use full::released::*;
 pub use group_disclosure::*;
 pub use holders::*;
 pub use ignored::*;

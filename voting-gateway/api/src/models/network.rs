@@ -3,10 +3,8 @@
 use serde::{Deserialize, Serialize};
 use voting_core::entry::Entry;
 use voting_core::epoch::change::{ApprovedChange, Handover};
-use voting_core::{ChainId, Digest};
 
-use super::fields::{InvalidField, decode, encode, invalid_as_default, parse, valid};
-use super::sealing::NewSealing;
+use super::fields::{InvalidField, decode, encode};
 
 /// One authority.
 #[derive(Debug, Clone, Deserialize)]
@@ -124,58 +122,6 @@ pub struct DemoAccount {
     pub password: String,
     /// The account's role.
     pub role: String,
-}
-
-/// The network.
-///
-/// Deprecated: use [`full::Network`](crate::full::Network), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct Network {
-    /// Name.
-    pub network: String,
-    /// Name of this gateway.
-    #[serde(default)]
-    pub gateway: String,
-    /// Id of the main chain.
-    #[serde(deserialize_with = "valid::<ChainId, _>")]
-    pub chain: String,
-    /// Digest of the genesis. Clients should pin it.
-    pub genesis: String,
-    /// Number of the current epoch. It grows with each change of the authorities.
-    #[serde(default)]
-    pub epoch: u32,
-    /// The authorities.
-    #[serde(default)]
-    pub authorities: Vec<AuthorityModel>,
-    /// Number of authorities that form a quorum.
-    pub quorum: u16,
-    /// Number of dishonest authorities that the network tolerates safely.
-    #[serde(default)]
-    pub byzantine_safe: u16,
-    /// Number of authorities that may be down without stopping the network.
-    #[serde(default)]
-    pub down_tolerated: u16,
-    /// Height of the last finalized block.
-    #[serde(default)]
-    pub height: u64,
-    /// Hash of that block.
-    pub head: Option<String>,
-    /// View of that block.
-    pub view: Option<u64>,
-    /// The default trustees for elections that name none, if any are configured.
-    #[serde(default, deserialize_with = "invalid_as_default")]
-    pub trustees: Option<NewSealing>,
-    /// The demo accounts. Present only in demo mode.
-    #[serde(default, deserialize_with = "invalid_as_default")]
-    pub demo: Option<Vec<DemoAccount>>,
-}
-
-impl Network {
-    /// Parses the digest of the genesis.
-    pub fn genesis(&self) -> Result<Digest, InvalidField> {
-        parse("genesis", &self.genesis)
-    }
 }
 
 /// The body of `POST /board/{id}/cosignatures`.

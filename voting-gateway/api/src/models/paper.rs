@@ -3,8 +3,6 @@
 use serde::{Deserialize, Serialize};
 use voting_core::state::ElectionState;
 
-use super::questions::PaperRule;
-
 /// The most voters that one request may mark or unmark.
 pub const MAX_PAPER_VOTERS: usize = 5_000;
 /// The largest ballot file that a teller may send. It holds far more rankings than fit on the ledger.
@@ -28,30 +26,6 @@ impl AwaitedPaper {
         let paper = election.paper().filter(|_| election.awaits_paper())?;
         Some(if paper.is_settled() { Self::Figures } else { Self::Settlement })
     }
-}
-
-/// The state of an election's paper ballots, as the caller may see it.
-///
-/// Deprecated: use [`full::PaperStatus`](crate::full::PaperStatus), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct PaperStatus {
-    /// Which vote counts if somebody votes both ways.
-    pub precedence: PaperRule,
-    /// What is to be done now.
-    pub stage: PaperStage,
-    /// The number of voters who are marked as having voted on paper.
-    pub marked: u64,
-    /// How many of them have voted online too.
-    pub both_ways: u64,
-    /// The number of online ballots that count, or that would if the paper were settled now.
-    pub online: u64,
-    /// The caller's name as a teller, which becomes public with their figures. Omitted if the caller is not a person.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub teller: Option<String>,
-    /// The count of each question. Empty until the paper is settled.
-    pub contests: Vec<PaperCount>,
 }
 
 /// The step that an election's paper ballots are at.

@@ -10,9 +10,9 @@ use voting_core::sealed::SealedElection;
 use voting_core::sealed::ceremony::CeremonyPhase;
 use voting_core::{ChainId, Digest, ElectionId, Timestamp};
 
-use super::elections::{Election, ElectionListItem};
 use super::fields::{InvalidField, parse};
 use super::full;
+use super::full::released::{Election, ElectionListItem};
 use super::rules::SecrecyRule;
 use super::voter_standing::VoterStanding;
 

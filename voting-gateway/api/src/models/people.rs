@@ -141,27 +141,3 @@ pub enum HelperDuty {
     /// Enters the figures of the paper ballots.
     Teller,
 }
-
-/// The people who run an election, apart from administrators.
-///
-/// Deprecated: use [`full::Team`](crate::full::Team), which has every field.
-#[derive(Debug, Clone, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct Team {
-    /// The election's creator. Omitted if the office created it or the account no longer exists.
-    pub organiser: Option<TeamMember>,
-    /// The organisers who were added to the team.
-    pub helpers: Vec<TeamMember>,
-    /// The value for `If-Match`. It changes with every update.
-    pub version: String,
-}
-
-/// A request to set the helpers of an election.
-///
-/// Deprecated: use [`full::Helpers`](crate::full::Helpers), which has every field.
-#[derive(Debug, Clone, Serialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
-pub struct Helpers {
-    /// The complete new list of helpers: e-mail addresses of accounts with the role `organiser`.
-    pub helpers: Vec<String>,
-}

@@ -3,14 +3,10 @@
 use std::num::TryFromIntError;
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 use voting_core::count::{Roll, Verdict};
-use voting_core::election::Phase;
-use voting_core::{Digest, ElectionId, tally};
+use voting_core::tally;
 
-use super::fields::{InvalidField, is_default, mirror, parse, sorted_keys, valid, valid_option};
-use super::rules::Method;
-use super::withdrawals::WithdrawalModel;
+use super::fields::mirror;
 
 /// A candidate with votes.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -115,65 +111,6 @@ pub struct PairsModel {
     pub locked: Vec<Vec<u16>>,
 }
 
-/// Result of one contest.
-///
-/// Deprecated: use [`full::ContestResult`](crate::full::ContestResult), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct ContestResult {
-    /// The question.
-    pub title: String,
-    /// The count method.
-    pub method: Method,
-    /// Number of seats to fill.
-    pub seats: u16,
-    /// The options, best first. Withdrawn options come last.
-    pub options: Vec<CandidateResult>,
-    /// Number of ballots counted.
-    pub ballots: u64,
-    /// Total weight of the ballots.
-    pub weight: u64,
-    /// Weight of the blank ballots.
-    pub blank: u64,
-    /// Weight of the ballots that select fewer options than allowed.
-    #[serde(default, skip_serializing)]
-    pub undervotes: u64,
-    /// Indexes of the options between which a lot decided.
-    #[serde(default)]
-    pub decided_by_lot: Vec<u16>,
-    /// The steps of the count. Empty unless the method has rounds and the result is final.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub rounds: Vec<RoundModel>,
-    /// Pairwise comparisons, if the method uses them.
-    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "sorted_keys")]
-    pub pairs: Option<PairsModel>,
-    /// Every tie.
-    #[serde(default, skip_serializing_if = "Vec::is_empty", serialize_with = "sorted_keys")]
-    pub ties: Vec<TieModel>,
-    /// The thresholds in figures: the votes `needed` to win, the turnout `quorum`, and the actual turnout, `cast`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub verdict: Option<Value>,
-    /// The outcome of the contest. Omitted until the result is final.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub decision: Option<Decision>,
-    /// The number of votes that equals 100 % under the majority rule. Omitted if shares do not apply, as with rankings.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub share_of: Option<u64>,
-    /// The voters who may answer this question, with their weight in it. The turnout quorum refers to them.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub roll: RollModel,
-}
-
-impl ContestResult {
-    /// Returns the thresholds in figures, if they are present and well formed.
-    #[must_use]
-    pub fn verdict(&self) -> Option<Verdict> {
-        let number = |field: &str| self.verdict.as_ref()?.get(field)?.as_u64();
-        let ballots = number("cast").or_else(|| number("ballots"))?; // older gateways send only `ballots`
-        Some(Verdict { needed: number("needed").map(u128::from), quorum: number("quorum")?, ballots })
-    }
-}
-
 /// The thresholds of a contest in figures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
@@ -251,57 +188,4 @@ pub struct VoteRecord {
     pub rank: Option<u16>,
     /// The score given.
     pub score: Option<u16>,
-}
-
-/// Result of an election.
-///
-/// Deprecated: use [`full::ElectionResult`](crate::full::ElectionResult), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct ElectionResult {
-    /// The election.
-    #[serde(deserialize_with = "valid::<ElectionId, _>")]
-    pub election_id: String,
-    /// All candidates, most votes first within each contest.
-    #[serde(default, skip_serializing)]
-    pub candidates: Vec<CandidateResult>,
-    /// The votes of the requested number of counted ballots, one for each mark.
-    #[serde(default, skip_serializing)]
-    pub votes: Vec<VoteRecord>,
-    /// Pass this as `votes_after` to get the next votes.
-    #[serde(skip_serializing)]
-    pub votes_next: Option<String>,
-    /// The election's phase.
-    #[serde(deserialize_with = "valid::<Phase, _>")]
-    pub phase: String,
-    /// Whether the authorities have certified the count.
-    #[cfg_attr(feature = "openapi", oai(rename = "final"))]
-    #[serde(rename = "final", default)]
-    pub is_final: bool,
-    /// Number of voters whose ballot counts, online or on paper.
-    #[serde(default)]
-    pub total_votes: u64,
-    /// Digest of the certified report.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "valid_option::<Digest, _>")]
-    pub report: Option<String>,
-    /// The seed for breaking ties by lot: the hash of the block that closed the election.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "valid_option::<Digest, _>")]
-    pub lot_seed: Option<String>,
-    /// One result per contest.
-    pub contests: Vec<ContestResult>,
-    /// Options withdrawn after the election was published. Votes for them count for nobody.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub withdrawals: Vec<WithdrawalModel>,
-}
-
-impl ElectionResult {
-    /// Parses the phase.
-    pub fn phase(&self) -> Result<Phase, InvalidField> {
-        parse("phase", &self.phase)
-    }
-
-    /// Parses the seed for lots.
-    pub fn lot_seed(&self) -> Result<Option<Digest>, InvalidField> {
-        parse("lot_seed", &self.lot_seed)
-    }
 }

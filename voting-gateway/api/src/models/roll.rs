@@ -5,7 +5,6 @@ use voting_core::Timestamp;
 use voting_core::state::RollExtension;
 
 use super::fields::valid;
-use super::voters::VoterItem;
 
 /// The changes that a voter list would make to the roll. A preview changes nothing.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -175,42 +174,4 @@ impl From<&RollExtension> for RollExtensionModel {
     fn from(RollExtension { voters, weight, reason, timestamp, .. }: &RollExtension) -> Self {
         Self { at: timestamp.to_string(), voters: *voters, weight: *weight, reason: reason.clone() }
     }
-}
-
-/// A request to add voters after the election was published.
-///
-/// Deprecated: use [`full::LateRequest`](crate::full::LateRequest), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct LateRequest {
-    /// Its number, from 1.
-    pub number: u32,
-    /// asked, agreed (but not on the roll yet), added or declined.
-    pub state: String,
-    /// The reason why they were not on the roll. It is public.
-    pub reason: String,
-    /// The voters.
-    pub voters: Vec<VoterItem>,
-    /// The person who made the request.
-    pub asked_by: String,
-    /// When the request was made.
-    pub asked_at: String,
-    /// The person who agreed or declined.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub answered_by: Option<String>,
-    /// When they agreed or declined.
-    #[serde(skip_serializing)]
-    pub answered_at: Option<String>,
-    /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
-    pub may_agree: bool,
-}
-
-/// All requests to add late voters to an election.
-///
-/// Deprecated: use [`full::LateRequests`](crate::full::LateRequests), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-pub struct LateRequests {
-    /// The requests, oldest first.
-    pub requests: Vec<LateRequest>,
 }

@@ -132,21 +132,6 @@ pub struct TrusteeModel {
     pub link: Option<String>,
 }
 
-/// The ways in which the result of a sealed election would reveal how individuals voted.
-///
-/// Deprecated: use [`full::DisclosureModel`](crate::full::DisclosureModel), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct DisclosureModel {
-    /// The number of people who voted. Present if it is so small that each learns much about the others. A holder of proxies is
-    /// one person.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub few: Option<u64>,
-    /// Indexes of the contests in which all ballots agree, from 0.
-    #[serde(default)]
-    pub alike: Vec<u16>,
-}
-
 /// The code from a trustee's invitation link.
 #[derive(Debug, Clone, Serialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]

@@ -53,29 +53,6 @@ impl TrusteeDuty {
     }
 }
 
-/// An election's level of secrecy, its terms, and the progress of its trustees.
-///
-/// Deprecated: use [`full::SecrecyModel`](crate::full::SecrecyModel), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
-pub struct SecrecyModel {
-    /// Who could read the ballots.
-    pub level: LevelOfSecrecy,
-    /// The version of the format that clients and verifiers must understand, from 1.
-    pub format: u8,
-    /// Whether the key ceremony needs only two steps from each trustee.
-    pub short_ceremony: bool,
-    /// Whether the election uses the key of an earlier one, and so has no ceremony.
-    pub shared_key: bool,
-    /// The most visits that a trustee needs before the election if they come one at a time, including the one to make their key.
-    pub visits: u8,
-    /// The trustees who can act now.
-    pub due: Vec<DueModel>,
-    /// The ranked contests of a closed election.
-    pub mixes: Vec<MixModel>,
-}
-
 /// A trustee who can act now.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]

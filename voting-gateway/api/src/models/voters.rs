@@ -14,33 +14,6 @@ pub struct NewVoter {
     pub weight: Option<u64>,
 }
 
-/// Voters to add to the roll.
-///
-/// Deprecated: use [`full::NewVoters`](crate::full::NewVoters), which has every field.
-#[derive(Debug, Clone, Serialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
-pub struct NewVoters {
-    /// The voters.
-    pub voters: Vec<NewVoter>,
-}
-
-/// The outcome of adding voters to the roll.
-///
-/// Deprecated: use [`full::VotersAdded`](crate::full::VotersAdded), which has every field.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-pub struct VotersAdded {
-    /// Number of new voters.
-    pub added: u64,
-    /// Number of voters who were already on the roll with the same name and weight.
-    pub already: u64,
-    /// Number of voters whose name or weight was corrected. Omitted if 0.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub corrected: Option<u64>,
-    /// Number of voters now on the roll.
-    pub total: u64,
-}
-
 /// A voter on the roll.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]

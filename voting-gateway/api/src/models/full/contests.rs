@@ -6,6 +6,7 @@ use voting_core::count::{RequiredMajority, Settings};
 use voting_core::election::{Charter, Contest, Question};
 use voting_core::state::ElectionState;
 
+use super::declare::with_views;
 use crate::models::contests::lenient_options;
 use crate::models::fields::{InvalidField, is_default, null_as_default, parse};
 use crate::models::{
@@ -13,101 +14,103 @@ use crate::models::{
     RulesDocument, ThresholdsModel, UnrankedRule, WithdrawalModel, awaits_nominations, is_kept_place, takes_all,
 };
 
-/// A question on the ballot.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct ContestModel {
-    /// The question.
-    pub title: String,
-    /// The count method.
-    pub method: Method,
-    /// Number of seats to fill.
-    pub seats: u16,
-    /// Minimum number of options on a ballot that is not blank.
-    pub min: u16,
-    /// Maximum number of options on a ballot.
-    pub max: u16,
-    /// Whether voters may leave the contest blank.
-    pub allow_blank: bool,
-    /// The highest score, or 0 if the method uses no scores.
-    #[serde(default)]
-    pub max_score: u16,
-    /// The conditions for winning.
-    #[serde(default)]
-    pub thresholds: ThresholdsModel,
-    /// The order in which voters see the options. Ballots and results always use the indexes in `options`.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub order: OptionOrder,
-    /// The rule for options that a ballot does not rank. Omitted if it is the default.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub unranked: Option<UnrankedRule>,
-    /// Whether earlier stages of the count break a tie. Omitted if it is the default.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub earlier_stages: Option<EarlierStagesRule>,
-    /// The names of the options in listed order. Present only if that order breaks ties.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub tie_order: Option<Vec<String>>,
-    /// Indexes of withdrawn options, from 0.
-    #[serde(default)]
-    pub withdrawn: Vec<u16>,
-    /// The options. Ballots refer to them by index, from 0.
-    #[serde(deserialize_with = "lenient_options")]
-    pub options: Vec<OptionModel>,
-    /// The majority that a winner needs. Present only if `thresholds.majority` cannot express it.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub required_majority: Option<MajorityModel>,
-    /// Present if this is a motion. The first option is then for it, the second is against it, and a blank ballot abstains.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub motion: Option<bool>,
-    /// The full wording.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub text: Option<String>,
-    /// The documents. Check a file's hash before showing it.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
-    pub attachments: Vec<AttachmentModel>,
-    /// Index of the option that means "re-open nominations", from 0.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub reopen: Option<u16>,
-    /// The candidates' photos and statements, in the order of the options.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
-    pub presentations: Vec<PresentationModel>,
-    /// Present if every voter has one vote here, whatever their weight.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub by_head: Option<bool>,
-    /// Who may answer. Omitted if everyone may. The election's terms list the audiences in the order in which they first appear:
-    /// each contest's `audience`, and then its `groups`.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub audience: Option<AudienceModel>,
-    /// Present while it waits for nominations. `options` has the candidates so far, and `max` is 0 if voters may choose them all.
-    /// With `motion`, it only keeps a place for members' motions.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub nominated: Option<bool>,
-    /// Its own rules, exactly as the ledger has them. If they name a `method`, that counts in place of the one above. Omitted if it
-    /// has none.
-    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub rules: Option<RulesDocument>,
-    /// The groups that its conditions name in `among`, in the order in which they first do.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
-    pub groups: Vec<AudienceModel>,
-    /// The people who have left its closed lists since the announcement. `rules` still has them.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
-    pub withdrawn_people: Vec<WithdrawalModel>,
+with_views! {
+    /// A question on the ballot.
+    #[derive(Debug, Clone, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    added #[derive(PartialEq, Eq)]
+    pub struct ContestModel: FromView {
+        /// The question.
+        pub title: String,
+        /// The count method.
+        pub method: Method,
+        /// Number of seats to fill.
+        pub seats: u16,
+        /// Minimum number of options on a ballot that is not blank.
+        pub min: u16,
+        /// Maximum number of options on a ballot.
+        pub max: u16,
+        /// Whether voters may leave the contest blank.
+        pub allow_blank: bool,
+        /// The highest score, or 0 if the method uses no scores.
+        #[serde(default)]
+        pub max_score: u16,
+        /// The conditions for winning.
+        #[serde(default)]
+        pub thresholds: ThresholdsModel,
+        /// The order in which voters see the options. Ballots and results always use the indexes in `options`.
+        #[serde(default, skip_serializing_if = "is_default")]
+        pub order: OptionOrder,
+        /// The rule for options that a ballot does not rank. Omitted if it is the default.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub unranked: Option<UnrankedRule>,
+        /// Whether earlier stages of the count break a tie. Omitted if it is the default.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub earlier_stages: Option<EarlierStagesRule>,
+        /// The names of the options in listed order. Present only if that order breaks ties.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub tie_order: Option<Vec<String>>,
+        /// Indexes of withdrawn options, from 0.
+        #[serde(default)]
+        pub withdrawn: Vec<u16>,
+        /// The options. Ballots refer to them by index, from 0.
+        #[serde(deserialize_with = "lenient_options")]
+        pub options: Vec<OptionModel>,
+        /// The majority that a winner needs. Present only if `thresholds.majority` cannot express it.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub required_majority: Option<MajorityModel>,
+        /// Present if this is a motion. The first option is then for it, the second is against it, and a blank ballot abstains.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub motion: Option<bool>,
+        /// The full wording.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub text: Option<String>,
+        /// The documents. Check a file's hash before showing it.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
+        added pub attachments: Vec<AttachmentModel>,
+        /// Index of the option that means "re-open nominations", from 0.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub reopen: Option<u16>,
+        /// The candidates' photos and statements, in the order of the options.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
+        added pub presentations: Vec<PresentationModel>,
+        /// Present if every voter has one vote here, whatever their weight.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub by_head: Option<bool>,
+        /// Who may answer. Omitted if everyone may. The election's terms list the audiences in the order in which they first appear:
+        /// each contest's `audience`, and then its `groups`.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub audience: Option<AudienceModel>,
+        /// Present while it waits for nominations. `options` has the candidates so far, and `max` is 0 if voters may choose them all.
+        /// With `motion`, it only keeps a place for members' motions.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub nominated: Option<bool>,
+        /// Its own rules, exactly as the ledger has them. If they name a `method`, that counts in place of the one above. Omitted if it
+        /// has none.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub rules: Option<RulesDocument>,
+        /// The groups that its conditions name in `among`, in the order in which they first do.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
+        added pub groups: Vec<AudienceModel>,
+        /// The people who have left its closed lists since the announcement. `rules` still has them.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
+        added pub withdrawn_people: Vec<WithdrawalModel>,
+    }
 }
 
 impl ContestModel {

@@ -3,26 +3,28 @@
 use serde::{Deserialize, Serialize};
 
 use super::contests::ContestModel;
+use super::declare::complete;
 use crate::models::{LanguagesModel, NewAudience, VoteDifference};
 
-/// The texts and the questions that a copy of an election starts with. Its other settings are the election's own.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct ElectionTemplate {
-    /// The title, with its typos corrected.
-    pub title: String,
-    /// The description, without what the close of nominations added to it.
-    pub description: String,
-    /// The questions. Their audiences and groups have a name, and no size.
-    pub contests: Vec<ContestModel>,
-    /// The texts in further languages.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub languages: Option<LanguagesModel>,
-    /// Who is in the audiences and groups that the questions name. One is missing if the server no longer knows.
-    pub audiences: Vec<NewAudience>,
-    /// How this differs from the election.
-    pub differences: Vec<VoteDifference>,
+complete! {
+    /// The texts and the questions that a copy of an election starts with. Its other settings are the election's own.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct ElectionTemplate {
+        /// The title, with its typos corrected.
+        pub title: String,
+        /// The description, without what the close of nominations added to it.
+        pub description: String,
+        /// The questions. Their audiences and groups have a name, and no size.
+        pub contests: Vec<ContestModel>,
+        /// The texts in further languages.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub languages: Option<LanguagesModel>,
+        /// Who is in the audiences and groups that the questions name. One is missing if the server no longer knows.
+        pub audiences: Vec<NewAudience>,
+        /// How this differs from the election.
+        pub differences: Vec<VoteDifference>,
+    }
 }
 
 /// A step of the chair that makes a new vote from one of the meeting's.
@@ -42,43 +44,42 @@ pub enum NextVote {
     Open,
 }
 
-/// How a new vote would differ from the one that it is made from.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct VoteDifferences {
-    /// Each difference, those in the ballot first.
-    pub differences: Vec<VoteDifference>,
-}
+complete! {
+    /// How a new vote would differ from the one that it is made from.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct VoteDifferences {
+        /// Each difference, those in the ballot first.
+        pub differences: Vec<VoteDifference>,
+    }
 
-/// The posts of a finished election or meeting.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct Vacancies {
-    /// Each post, even if all its seats are filled.
-    pub posts: Vec<PostHolders>,
-}
+    /// The posts of a finished election or meeting.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct Vacancies {
+        /// Each post, even if all its seats are filled.
+        pub posts: Vec<PostHolders>,
+    }
 
-/// Who holds a post after all its rounds.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct PostHolders {
-    /// Identifies the post in a request.
-    pub key: String,
-    /// The post.
-    pub title: String,
-    /// The seats that nobody has won, and that have not gone to one of the `elections`.
-    pub vacant: u16,
-    /// The winners. The server does not record resignations.
-    pub holders: Vec<String>,
-    /// The substitutes, in order, if the post's rules name any.
-    pub substitutes: Vec<String>,
-    /// The ids of the elections that were set up for its vacancies, unless they were deleted or cancelled.
-    pub elections: Vec<String>,
-    /// How many of the `holders` have resigned, and had their seats go to those elections.
-    pub replaced: u16,
+    /// Who holds a post after all its rounds.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct PostHolders {
+        /// Identifies the post in a request.
+        pub key: String,
+        /// The post.
+        pub title: String,
+        /// The seats that nobody has won, and that have not gone to one of the `elections`.
+        pub vacant: u16,
+        /// The winners. The server does not record resignations.
+        pub holders: Vec<String>,
+        /// The substitutes, in order, if the post's rules name any.
+        pub substitutes: Vec<String>,
+        /// The ids of the elections that were set up for its vacancies, unless they were deleted or cancelled.
+        pub elections: Vec<String>,
+        /// How many of the `holders` have resigned, and had their seats go to those elections.
+        pub replaced: u16,
+    }
 }
 
 /// Asks for a new election for the vacant seats of a post.
@@ -102,13 +103,14 @@ impl NewVacancyElection {
     }
 }
 
-/// The draft of an election for vacant seats.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct VacancyElection {
-    /// The id of the draft.
-    pub id: String,
-    /// How it differs from the earlier vote, and what its organiser has to see to.
-    pub differences: Vec<VoteDifference>,
+complete! {
+    /// The draft of an election for vacant seats.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct VacancyElection {
+        /// The id of the draft.
+        pub id: String,
+        /// How it differs from the earlier vote, and what its organiser has to see to.
+        pub differences: Vec<VoteDifference>,
+    }
 }

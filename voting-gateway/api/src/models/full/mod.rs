@@ -22,6 +22,7 @@ mod attendance;
 mod audiences;
 mod ballots;
 mod contests;
+mod declare;
 mod derived;
 mod election_proof;
 mod elections;
@@ -45,6 +46,8 @@ pub use attendance::*;
 pub use audiences::*;
 pub use ballots::*;
 pub use contests::*;
+#[doc(hidden)]
+pub use declare::{Complete, Fields};
 pub use derived::*;
 pub use election_proof::*;
 pub use elections::*;
@@ -60,3 +63,25 @@ pub use run_off::*;
 pub use server::*;
 pub use teams::*;
 pub use withdrawals::*;
+
+/// The views, which the crate's root exports.
+pub(super) mod released {
+    pub use super::attendance::released::*;
+    pub use super::audiences::released::*;
+    pub use super::ballots::released::*;
+    pub use super::contests::released::*;
+    pub use super::election_proof::released::*;
+    pub use super::elections::released::*;
+    pub use super::events::released::*;
+    pub use super::mail::released::*;
+    pub use super::meetings::released::*;
+    pub use super::members::released::*;
+    pub use super::privacy::released::*;
+    pub use super::requests::released::*;
+    pub use super::results::released::*;
+    pub use super::roll::released::*;
+    pub use super::run_off::released::*;
+    pub use super::server::released::*;
+    pub use super::teams::released::*;
+    pub use super::withdrawals::released::*;
+}
