@@ -11,6 +11,10 @@ use crate::output::sanitize;
 pub(crate) const NO_BACKUP: &str = "no backup has its keys and roll yet. If Redis lost its data now, nobody could vote, and secret \
 ballots could not be counted. Ask whoever runs the network to check the backups with `voting doctor --config FILE`";
 
+pub(crate) const fn is_meeting(election: &ParsedElection) -> bool {
+    election.full.quorum_rule.is_some()
+}
+
 /// What a [weak threshold](voting_core::election::Secrecy::has_weak_threshold) means.
 pub(crate) const WEAK_THRESHOLD: &str =
     "so few trustees are needed that whoever operates the server could obtain two results, and work out votes by comparing them";

@@ -12,6 +12,7 @@ use voting_client::office::Election;
 use voting_core::election::{Phase, Timing};
 
 use crate::decisions::awaited_step;
+use crate::election::is_meeting;
 use crate::exit::CliError;
 use crate::output::Output;
 use crate::partner;
@@ -99,10 +100,6 @@ pub(crate) fn missing_step(election: &ParsedElection) -> String {
         Phase::Tallied => format!("publish its result first: voting elections publish-result {id}"),
         _ => format!("see where it stands: voting {noun} show {id}"),
     }
-}
-
-pub(crate) const fn is_meeting(election: &ParsedElection) -> bool {
-    election.full.quorum_rule.is_some()
 }
 
 /// The commands of its meeting have their own hints.

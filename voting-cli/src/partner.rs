@@ -12,6 +12,7 @@ use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
 use voting_gateway::{Remedy, Stop, Stopped};
 
+use crate::election::is_meeting;
 use crate::local_time::format_relative;
 use crate::output::{Output, join_with_and, pluralize};
 
@@ -220,7 +221,7 @@ pub(crate) fn obstacle(status: &Status, id: &str) -> Option<String> {
 pub(crate) fn way_out(status: &Status, election: &ParsedElection) -> Option<String> {
     let id = election.id.to_string();
     let stopped = match election.full.meeting.as_deref() {
-        _ if election.full.quorum_rule.is_some() => Stopped::Meeting(&id),
+        _ if is_meeting(election) => Stopped::Meeting(&id),
         // A vote by name is counted without the partner.
         Some(_) if election.partner().is_none() => return None,
         Some(meeting) => Stopped::Vote { meeting, vote: &id },
@@ -234,7 +235,7 @@ pub(crate) async fn warn_of_proxy_risks(handle: &Election, election: &ParsedElec
     if election.partner().is_none() || election.full.proxies.is_none() {
         return;
     }
-    let (held_up, safer) = if election.full.quorum_rule.is_some() {
+    let (held_up, safer) = if is_meeting(election) {
         ("that vote", "take it by name")
     } else {
         ("the whole election, with all its questions", "put this question in an election of its own")

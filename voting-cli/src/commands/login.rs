@@ -9,7 +9,7 @@ use voting_client::sign_in::SignIn;
 
 use crate::client::Client;
 use crate::context::Context;
-use crate::election::vote_options;
+use crate::election::{is_meeting, vote_options};
 use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
 use crate::session::account_name;
@@ -139,7 +139,7 @@ async fn sign_in_with_link(link: &Link, context: &Context) -> Result<()> {
         Err(_) => None,
     };
     // A meeting has no questions of its own.
-    let shown = shown.filter(|shown| shown.election.full.quorum_rule.is_none());
+    let shown = shown.filter(|shown| !is_meeting(&shown.election));
     let how = shown.map_or("--choice NAME", |shown| vote_options(&shown.election));
     context.out.result(&user, || {
         let voter = if user.name.is_empty() { "a voter".to_owned() } else { user.name.clone() };

@@ -11,7 +11,7 @@ use super::{ElectionArg, format_time};
 use crate::context::Context;
 use crate::decision::describe_audience;
 use crate::decisions::{awaited_step, describe_strikes};
-use crate::election::{describe_secrecy, vote_options};
+use crate::election::{describe_secrecy, is_meeting, vote_options};
 use crate::exit::{CliError, Result};
 use crate::mistakes;
 use crate::naming::readable;
@@ -26,7 +26,7 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     let (client, id) = readable(context, &which.election).await?;
     let client = &client;
     let election = &client.election(id).await?.election;
-    if election.full.quorum_rule.is_some() {
+    if is_meeting(election) {
         return Err(CliError::usage(
             format!("`{}` is a meeting", election.full.title),
             format!("voting meetings show {}", election.id),

@@ -15,6 +15,7 @@ use voting_core::election::Phase;
 use super::outcome::Outcome;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::election::is_meeting;
 use crate::exit::{CliError, Exit, Result};
 use crate::local_time::format_field;
 use crate::naming::managed;
@@ -126,7 +127,7 @@ impl Purpose {
 
     /// Refuses a phase that does not suit the email, so that nobody is asked to confirm what cannot be done.
     fn check(self, election: &ParsedElection) -> Result<()> {
-        let is_meeting = journey::is_meeting(election);
+        let is_meeting = is_meeting(election);
         let (first, last, too_early) = match self {
             Self::Result if is_meeting => (Phase::Closed, Phase::Published, "is not over yet"),
             Self::Result => (Phase::Published, Phase::Published, "has no published result yet"),
@@ -193,7 +194,7 @@ pub(super) async fn run(args: &MailArgs, purpose: Purpose, context: &Context) ->
     match purpose.check(&election) {
         Err(error) if args.dry_run => out.warn(format!("{error}, so this cannot be sent now")),
         Err(error) => return Err(error),
-        Ok(()) if purpose == Purpose::Result => journey::warn_of_held_results(&handle, journey::is_meeting(&election), out).await,
+        Ok(()) if purpose == Purpose::Result => journey::warn_of_held_results(&handle, is_meeting(&election), out).await,
         Ok(()) => {}
     }
     if purpose == Purpose::Reminder && !all.mailings.iter().any(|earlier| earlier.kind == MailKind::Invitation) {
