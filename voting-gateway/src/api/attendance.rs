@@ -9,7 +9,7 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Json, PlainText};
 use poem_openapi::{ApiResponse, Enum, OpenApi, ResponseContent};
 use voting_api::codes::Code;
-use voting_api::full::{Holder, Holders, MeetingMember, MeetingMembers, Standing};
+use voting_api::full::{Fields, Holder, Holders, MeetingMember, MeetingMembers, Standing};
 use voting_core::crypto::Signature;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::ids::Pseudonym;
@@ -214,9 +214,8 @@ impl AttendanceApi {
     ) -> Result<Json<Holders>, Problem> {
         let (election, member) = self.participant(headers, &id).await?;
         election.terms().proxies().ok_or(Code::NoProxies)?;
-        let mut found = Holders::default();
-        found.members = self.0.door.holders(&election, &member, q.as_deref()).await?;
-        Ok(Json(found))
+        let members = self.0.door.holders(&election, &member, q.as_deref()).await?;
+        Ok(Json(Fields::<Holders> { members }.build()))
     }
 
     /// Name somebody who is not a member as one's holder
@@ -338,9 +337,8 @@ pub(super) async fn participant_in(
 }
 
 fn listed(members: Vec<MeetingMember>) -> MeetingMembers {
-    let mut list = MeetingMembers::default();
-    list.members = members;
-    list
+    let list = Fields::<MeetingMembers> { members, representatives: Vec::new(), warnings: Vec::new() };
+    list.build()
 }
 
 fn parse_step(member: Pseudonym, step: &SignedStep) -> Result<AttendanceStep, Problem> {

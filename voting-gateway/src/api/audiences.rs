@@ -5,7 +5,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
-use voting_api::full::AudienceList;
+use voting_api::full::{AudienceList, Fields};
 use voting_core::election::{Entitlement, Secrecy};
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
@@ -37,13 +37,14 @@ impl AudiencesApi {
         let describe = |contest: u16, name: &str| {
             Some(contest_audience(&home, contest, audiences.iter().find(|counted| counted.audience.name == name)?))
         };
-        let mut list = AudienceList::default();
+        let mut contests: Vec<ContestAudience> = Vec::new();
+        let mut groups = Vec::new();
         for (contest, asked) in (0_u16..).zip(&election.rules().contests) {
             let rules = election.terms().rules_for(contest.into(), asked);
-            list.contests.extend(election.terms().audience_name(contest.into()).and_then(|name| describe(contest, name)));
-            let groups = rules.bylaws.groups().into_iter().filter_map(|name| describe(contest, name));
+            contests.extend(election.terms().audience_name(contest.into()).and_then(|name| describe(contest, name)));
+            let named = rules.bylaws.groups().into_iter().filter_map(|name| describe(contest, name));
             let views = rules.views();
-            list.groups.extend(groups.map(|group| {
+            groups.extend(named.map(|group| {
                 // A quorum only counts who voted, which is public anyway.
                 let has_sums = views.iter().any(|view| view.has_sums && view.among.as_ref() == Some(&group.name));
                 let size = if group.size == AudienceSize::Small && !has_sums { AudienceSize::Fine } else { group.size };
@@ -51,15 +52,16 @@ impl AudiencesApi {
                 ContestAudience { exposes_others: None, size, ..group }
             }));
         }
+        let mut proxy_risks = Vec::new();
         for counted in &audiences {
             let name = &counted.audience.name;
-            let limits_a_question = election.is_meeting() || list.contests.iter().any(|limited| limited.name == *name);
+            let limits_a_question = election.is_meeting() || contests.iter().any(|limited| limited.name == *name);
             if limits_a_question && is_group_at_risk(&election, &home, counted.size.voters) {
-                list.proxy_risks.push(name.clone());
+                proxy_risks.push(name.clone());
             }
         }
-        list.at_risk = self.0.rolls.small_classes(&home, &election, MIN_ANONYMOUS_BALLOTS).await?;
-        Ok(Json(list))
+        let at_risk = self.0.rolls.small_classes(&home, &election, MIN_ANONYMOUS_BALLOTS).await?;
+        Ok(Json(Fields::<AudienceList> { contests, groups, at_risk, proxy_risks }.build()))
     }
 
     /// List a meeting's audiences

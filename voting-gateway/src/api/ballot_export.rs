@@ -11,7 +11,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::timeout;
 use voting_api::codes::Code;
 use voting_api::counted_ballots;
-use voting_api::full::BallotExport;
+use voting_api::full::{BallotExport, Fields};
 use voting_core::election::Phase;
 use voting_core::formats::ballots::BallotFile;
 use voting_core::formats::rules::RulesFile;
@@ -96,32 +96,31 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
         let options = contest.withdrawn.iter().filter_map(|option| contest.options.get(usize::from(*option)));
         unmarked.extend(options.map(|option| option.name.as_str()));
     }
-    let mut export = BallotExport::default();
-    export.ballots = ballots;
-    format.clone_into(&mut export.format);
-    export.withdrawn = unmarked.into_iter().map(str::to_owned).collect();
     // The comment is for a reader who was handed the files and has never seen the page.
     let mut comment = Vec::new();
-    if let Some(reason) = counted_ballots::not_in_file(election, at, is_weighted) {
+    let caveat = if let Some(reason) = counted_ballots::not_in_file(election, at, is_weighted) {
         let caveat = format!("There is no command to recount these ballots: {reason}.");
         comment.push(caveat.clone());
-        export.caveat = Some(caveat);
+        Some(caveat)
     } else {
         comment.push("Count with this command. Without its options, the result may differ:".to_owned());
         comment.push(counted_ballots::command(election, at, ("BALLOTS", "RULES"), is_weighted));
-        export.caveat = doubt(election, at, is_weighted);
-        if let Some(caveat) = &export.caveat {
+        let caveat = doubt(election, at, is_weighted);
+        if let Some(caveat) = &caveat {
             comment.push(format!("Even so, it may differ from the certified result. {caveat}"));
         }
-    }
+        caveat
+    };
     if let Some(names) = counted_ballots::corrected_names(election, at) {
         comment.push(format!("{names}."));
     }
+    let mut rules = String::new();
     for line in comment {
-        export.rules.extend(["# ", line.replace(char::is_control, " ").as_str(), "\n"]);
+        rules.extend(["# ", line.replace(char::is_control, " ").as_str(), "\n"]);
     }
-    export.rules.push_str(&RulesFile::of(contest, bylaws).to_toml());
-    Ok(export)
+    rules.push_str(&RulesFile::of(contest, bylaws).to_toml());
+    let withdrawn = unmarked.into_iter().map(str::to_owned).collect();
+    Ok(Fields::<BallotExport> { ballots, format: format.to_owned(), rules, withdrawn, caveat }.build())
 }
 
 /// Says why the command may miss the certified result. Unlike the command line, the gateway does not try it out.

@@ -6,7 +6,7 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
-use voting_api::full::{ElectionTemplate, NewVacancyElection, NextVote, Vacancies, VacancyElection, VoteDifferences};
+use voting_api::full::{ElectionTemplate, Fields, NewVacancyElection, NextVote, Vacancies, VacancyElection, VoteDifferences};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_gateway_base::audit::note_about;
@@ -51,9 +51,8 @@ impl DerivedApi {
     #[oai(path = "/elections/:id/vacancies", method = "get", operation_id = "listVacancies")]
     async fn vacancies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Vacancies>, Problem> {
         let earlier = self.with_all_posts(headers, &id).await?;
-        let mut all = Vacancies::default();
-        all.posts = self.0.meetings.posts(&earlier).await?.iter().map(Post::model).collect();
-        Ok(Json(all))
+        let posts = self.0.meetings.posts(&earlier).await?.iter().map(Post::model).collect();
+        Ok(Json(Fields::<Vacancies> { posts }.build()))
     }
 
     /// Fill a vacancy
@@ -92,10 +91,8 @@ impl DerivedApi {
         note_about(&format!("election {id}"));
         // The draft may have been deleted, or its team changed, since the first attempt.
         self.0.access.require_manager(headers, &id.to_string()).await?;
-        let mut created = VacancyElection::default();
-        created.id = id.to_string();
-        created.differences = derived.differences.into_sentences();
-        Ok(Json(created))
+        let created = Fields::<VacancyElection> { id: id.to_string(), differences: derived.differences.into_sentences() };
+        Ok(Json(created.build()))
     }
 
     /// See how the next vote would differ
@@ -132,10 +129,9 @@ impl DerivedApi {
             }
         };
         let charter = next.as_ref().map_or_else(|| vote.charter(), |next| next.charter.clone());
-        let mut found = VoteDifferences::default();
-        found.differences = next.map(|next| next.differences.into_sentences()).unwrap_or_default();
-        found.differences.extend(meetings.notes_before_call(&meeting, &charter));
-        Ok(Json(found))
+        let mut differences = next.map(|next| next.differences.into_sentences()).unwrap_or_default();
+        differences.extend(meetings.notes_before_call(&meeting, &charter));
+        Ok(Json(Fields::<VoteDifferences> { differences }.build()))
     }
 }
 

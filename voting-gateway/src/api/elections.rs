@@ -10,9 +10,11 @@ use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
-use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest, NewElection};
+use voting_api::full::{
+    ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, Fields, NewContest, NewElection,
+};
 use voting_api::motions::put_in_order;
-use voting_api::{AnnouncementCheck, AnnouncementRefusal, SecrecyWarning, ServerReason, VotingStatus};
+use voting_api::{AnnouncementCheck, AnnouncementRefusal, RollUnits, SecrecyWarning, ServerReason, VotingStatus};
 use voting_core::codec::Canonical as _;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::crypto::PublicKey;
@@ -189,18 +191,18 @@ impl ElectionsApi {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.access.election_for(caller.as_ref(), &id).await?;
         let proof = self.0.ledgers.election_proof(election.id()).await?;
-        let mut shown = ElectionProofModel::default();
-        shown.election_id = election.id().to_string();
-        shown.proof = STANDARD.encode(proof.to_canonical());
+        let mut genesis = None;
+        let mut handovers = None;
         if trust_root.0 == Some(true) {
             // This state is no older than the proof's, so its handovers reach the authorities that signed.
             let chain = self.0.ledgers.chains().of(election.id());
             let state = chain.replica.state();
-            let handovers = self.0.ledgers.chains().handovers(&chain, &state).await?;
-            shown.genesis = Some(STANDARD.encode(self.0.ledgers.genesis().to_canonical()));
-            shown.handovers = Some(handovers.iter().map(|handover| STANDARD.encode(handover.to_canonical())).collect());
+            let signed = self.0.ledgers.chains().handovers(&chain, &state).await?;
+            genesis = Some(STANDARD.encode(self.0.ledgers.genesis().to_canonical()));
+            handovers = Some(signed.iter().map(|handover| STANDARD.encode(handover.to_canonical())).collect());
         }
-        Ok(Json(shown))
+        let proof = STANDARD.encode(proof.to_canonical());
+        Ok(Json(Fields::<ElectionProofModel> { election_id: election.id().to_string(), proof, genesis, handovers }.build()))
     }
 
     /// Replace a draft
@@ -478,6 +480,7 @@ fn refusal_model(problem: &Problem) -> AnnouncementRefusal {
     problem.code().clone_into(&mut refusal.code);
     problem.detail().clone_into(&mut refusal.detail);
     refusal.field = problem.field_path().map(str::to_owned);
+    refusal.translations = problem.translations().cloned();
     refusal
 }
 
@@ -813,82 +816,117 @@ impl ElectionsApi {
 /// Describes an election for a list, without what depends on other elections or on who runs it.
 fn list_item(election: &ElectionState, status: VoterStatus) -> ElectionListItem {
     let definition = election.definition();
-    let mut item = ElectionListItem::default();
-    item.id = election.id().to_string();
-    item.title = definition.title.clone();
-    item.description = definition.description.clone();
-    item.start_date = definition.opens_at.to_string();
-    item.end_date = election.closes_at().to_string();
-    item.has_voted = status.standing.online;
-    item.phase = election.phase().to_string();
-    item.eligible = status.is_eligible();
-    item.roll_size = election.roll().voters;
-    item.voted = Turnout::with_paper(election);
-    item.secrecy = secrecy_word(&definition.secrecy).to_owned();
-    item.timing = Some(word(definition.timing));
-    item.titles = election.terms().languages().map(translations::titles);
-    item.standing = Some(status.standing);
-    item
+    let item = Fields::<ElectionListItem> {
+        id: election.id().to_string(),
+        title: definition.title.clone(),
+        description: definition.description.clone(),
+        start_date: definition.opens_at.to_string(),
+        end_date: election.closes_at().to_string(),
+        has_voted: status.standing.online,
+        phase: election.phase().to_string(),
+        eligible: status.is_eligible(),
+        roll_size: election.roll().voters,
+        voted: Turnout::with_paper(election),
+        secrecy: secrecy_word(&definition.secrecy).to_owned(),
+        timing: Some(word(definition.timing)),
+        titles: election.terms().languages().map(translations::titles),
+        standing: Some(status.standing),
+        // These need more than the election's state, and are filled in later.
+        managed: false,
+        duty: None,
+        replaced_by: None,
+        erased: None,
+    };
+    item.build()
 }
 
 /// Describes what an election's state says, the same for every caller.
 pub(super) fn public_model(election: &ElectionState) -> Election {
     let (id, definition, terms, turnout) = (election.id(), election.definition(), election.terms(), Turnout::of(election));
-    let mut shown = Election::default();
-    shown.id = id.to_string();
-    shown.title = definition.title.clone();
-    shown.description = definition.description.clone();
-    shown.start_date = definition.opens_at.to_string();
-    shown.end_date = definition.closes_at.to_string();
-    shown.closes_at = election.closes_at().to_string();
-    shown.opened_at = entered_at(election, Phase::Open).map(|at| at.to_string());
-    shown.closed_at = entered_at(election, Phase::Closed).map(|at| at.to_string());
-    shown.created_by = definition.created_by.clone();
-    shown.contests = ContestModel::all(election);
-    shown.phase = election.phase().to_string();
-    shown.timing = word(definition.timing);
-    shown.revote = word(definition.revote);
-    shown.results = word(definition.results);
-    shown.secrecy = secrecy_word(&definition.secrecy).to_owned();
-    shown.roll_size = election.roll().voters;
-    shown.roll_weight = election.roll().weight;
-    shown.struck = StruckModel::of(election);
-    shown.frozen_roll = election.frozen_roll().map(|root| root.to_string());
-    shown.roll_extensions = election.roll_extensions().iter().map(RollExtensionModel::from).collect();
-    shown.withdrawals = WithdrawalModel::of_options(election);
-    shown.certified = election.certified();
-    shown.voted = turnout.voted;
-    shown.ballots = turnout.ballots;
-    shown.cancel_reason = election.cancel_reason().map(str::to_owned);
-    shown.registrar = definition.registrar.to_string();
-    shown.context = election.context().to_string();
-    shown.ballot_context = election.ballot_context().to_string();
-    shown.restores = election.restores().iter().map(RestoreModel::of_election).collect();
-    shown.least_sequence = restores::least_sequence(election);
-    shown.paper = terms.paper().map(Into::into);
-    shown.striking = terms.allow_striking().then_some(true);
-    shown.awaits_paper = AwaitedPaper::of(election);
-    shown.awaits = election.awaits_final_roll().then_some(AwaitedDecision::FinalRoll);
     let is_earlier = election.was_announced() && terms.have_bylaws() && election.edition() < voting_core::count::Edition::LATEST;
-    shown.earlier_edition = is_earlier.then(|| election.edition().number());
-    shown.proxies = terms.proxies().map(Into::into);
-    shown.meeting = election.meeting_id().or_else(|| election.is_meeting().then_some(id)).map(|id| id.to_string());
-    shown.meeting_audiences = if is_listed(election) { Vec::new() } else { terms.audiences().to_vec() };
-    shown.quorum_rule = terms.quorum().map(Into::into);
-    shown.languages =
-        terms.languages().map(|languages| translations::shown(languages, &definition.contests)).as_ref().map(Into::into);
-    shown.nominations_hash = terms.nominations().map(|record| record.to_string());
-    shown.follows = terms.vote().and_then(|vote| vote.follows).map(|id| id.to_string());
-    shown
+    let shown = Fields::<Election> {
+        id: id.to_string(),
+        title: definition.title.clone(),
+        description: definition.description.clone(),
+        start_date: definition.opens_at.to_string(),
+        end_date: definition.closes_at.to_string(),
+        closes_at: election.closes_at().to_string(),
+        opened_at: entered_at(election, Phase::Open).map(|at| at.to_string()),
+        closed_at: entered_at(election, Phase::Closed).map(|at| at.to_string()),
+        created_by: definition.created_by.clone(),
+        contests: ContestModel::all(election),
+        phase: election.phase().to_string(),
+        timing: word(definition.timing),
+        revote: word(definition.revote),
+        results: word(definition.results),
+        secrecy: secrecy_word(&definition.secrecy).to_owned(),
+        roll_size: election.roll().voters,
+        roll_weight: election.roll().weight,
+        struck: StruckModel::of(election),
+        frozen_roll: election.frozen_roll().map(|root| root.to_string()),
+        roll_extensions: election.roll_extensions().iter().map(RollExtensionModel::from).collect(),
+        withdrawals: WithdrawalModel::of_options(election),
+        certified: election.certified(),
+        voted: turnout.voted,
+        ballots: turnout.ballots,
+        cancel_reason: election.cancel_reason().map(str::to_owned),
+        registrar: definition.registrar.to_string(),
+        context: election.context().to_string(),
+        ballot_context: election.ballot_context().to_string(),
+        restores: election.restores().iter().map(RestoreModel::of_election).collect(),
+        least_sequence: restores::least_sequence(election),
+        paper: terms.paper().map(Into::into),
+        striking: terms.allow_striking().then_some(true),
+        awaits_paper: AwaitedPaper::of(election),
+        awaits: election.awaits_final_roll().then_some(AwaitedDecision::FinalRoll),
+        earlier_edition: is_earlier.then(|| election.edition().number()),
+        proxies: terms.proxies().map(Into::into),
+        meeting: election.meeting_id().or_else(|| election.is_meeting().then_some(id)).map(|id| id.to_string()),
+        meeting_audiences: if is_listed(election) { Vec::new() } else { terms.audiences().to_vec() },
+        quorum_rule: terms.quorum().map(Into::into),
+        languages: terms.languages().map(|languages| translations::shown(languages, &definition.contests)).as_ref().map(Into::into),
+        nominations_hash: terms.nominations().map(|record| record.to_string()),
+        follows: terms.vote().and_then(|vote| vote.follows).map(|id| id.to_string()),
+        // These need more than the election's state, and are filled in later.
+        eligible_voters: Vec::new(),
+        sealing: None,
+        discloses: None,
+        chain: String::new(),
+        has_voted: false,
+        eligible: false,
+        managed: false,
+        duty: None,
+        my_key: None,
+        my_weight: None,
+        my_sequence: None,
+        reason: None,
+        standing: None,
+        roll_outdated: None,
+        roll_repairs: Vec::new(),
+        weights_may_reveal: None,
+        small_sums: None,
+        lacks_voters: None,
+        partner_can_accept: None,
+        lacks_backup: None,
+        dropped_labels: None,
+        corrections: Vec::new(),
+        replaces: None,
+        replaced_by: None,
+        replacement_draft: None,
+        differences: Vec::new(),
+        units: RollUnits::default(),
+    };
+    shown.build()
 }
 
 fn disclosure_model(found: Disclosure) -> DisclosureModel {
-    let mut model = DisclosureModel::default();
-    model.few = found.few;
-    model.few_in = found.few_in;
-    model.alike = found.alike;
-    model.weights = found.weights;
-    model.weights_undecided = found.weights_undecided;
-    model.groups = found.groups;
-    model
+    let model = Fields::<DisclosureModel> {
+        few: found.few,
+        few_in: found.few_in,
+        alike: found.alike,
+        weights: found.weights,
+        weights_undecided: found.weights_undecided,
+        groups: found.groups,
+    };
+    model.build()
 }

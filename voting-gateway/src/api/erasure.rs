@@ -5,7 +5,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
-use voting_api::full::{ErasureStatus, MemberErased, MemberExport};
+use voting_api::full::{ErasureStatus, Fields, MemberErased, MemberExport};
 use voting_gateway_base::audit::note_about;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_office::erasure::{Dossier, Listing};
@@ -106,18 +106,19 @@ impl ErasureApi {
     async fn export(&self, headers: &HeaderMap, body: Json<MemberLookup>) -> Result<Json<MemberExport>, Problem> {
         self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
         let Dossier { member, listings, nominations } = self.0.erasures.dossier(&body.member).await?;
-        let mut export = MemberExport::default();
-        (export.exported_at, export.member_list, export.nominations) = (self.0.clock.now().to_string(), member, nominations);
+        let exported_at = self.0.clock.now().to_string();
+        let mut rolls = Vec::new();
+        let mut struck_from = Vec::new();
         for listing in listings {
             let (election, label) = (listing.election.clone(), listing.voter.label.clone());
             let entry = self.roll_entry(listing).await?;
             // Without the election's secret, nothing links them to a strike.
             if entry.audit_id.is_some() && self.0.rolls.is_struck(&election, &label).await? {
-                export.struck_from.push(entry.election.clone());
+                struck_from.push(entry.election.clone());
             }
-            export.rolls.push(entry);
+            rolls.push(entry);
         }
-        Ok(Json(export))
+        Ok(Json(Fields::<MemberExport> { exported_at, member_list: member, rolls, nominations, struck_from }.build()))
     }
 
     /// Erase one member from the member list

@@ -11,8 +11,8 @@ use voting_gateway_base::problem::{LineError, Problem};
 use voting_gateway_lists::columns::one_line;
 use voting_gateway_rolls::roll::{Difference, List, Unlisted, or_too_late};
 
-use super::models::full::{RollFilled, VotersRemoved};
-use super::models::{ListProblem, ListUpload, RollSource, VoterLabels};
+use super::models::full::{Fields, RollFilled, VotersRemoved};
+use super::models::{Ignored, ListFinding, ListProblem, ListUpload, RollSource, VoterLabels};
 use super::upload::{VoterList, blocking, read_list};
 use crate::state::GatewayState;
 
@@ -100,13 +100,13 @@ impl FillApi {
         body: Removal,
     ) -> Result<Json<VotersRemoved>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
-        let (labels, mut done) = self.labels(election.id(), body, headers, columns.0.as_deref()).await?;
+        let (labels, findings, ignored) = self.labels(election.id(), body, headers, columns.0.as_deref()).await?;
         let (Difference { removed, mut absent, .. }, total) = self.0.rolls.remove(&election, &labels).await?;
         note_about(&format!("{removed} removed"));
-        (done.removed, done.absent, done.total) = (removed, absent.len() as u64, total);
+        let all_absent = absent.len() as u64;
         absent.truncate(MAX_REPORTED);
-        done.absent_labels = absent;
-        Ok(Json(done))
+        let done = Fields::<VotersRemoved> { removed, absent: all_absent, absent_labels: absent, total, findings, ignored };
+        Ok(Json(done.build()))
     }
 }
 
@@ -118,12 +118,12 @@ impl FillApi {
         body: Removal,
         headers: &HeaderMap,
         columns: Option<&str>,
-    ) -> Result<(Vec<String>, VotersRemoved), Problem> {
+    ) -> Result<(Vec<String>, Vec<ListFinding>, Option<Ignored>), Problem> {
         let file = match body {
-            Removal::Labels(Json(VoterLabels { labels })) => return Ok((labels, VotersRemoved::default())),
+            Removal::Labels(Json(VoterLabels { labels })) => return Ok((labels, Vec::new(), None)),
             Removal::Upload(upload) => VoterList::Upload(upload),
             Removal::File(bytes) | Removal::Csv(bytes) | Removal::Text(bytes) => match one_per_line(&bytes) {
-                Some(labels) if columns.is_none() => return Ok((labels, VotersRemoved::default())),
+                Some(labels) if columns.is_none() => return Ok((labels, Vec::new(), None)),
                 _ => VoterList::File(bytes),
             },
         };
@@ -132,11 +132,9 @@ impl FillApi {
             let refusal = Problem::new(Code::InvalidVoters, "the list has invalid lines; nobody was removed");
             return Err(refusal.with_lines(file.issues.iter().map(LineError::from).collect()));
         }
-        let mut done = VotersRemoved::default();
-        done.findings = file.findings().filter(|finding| UNREAD_PARTS.contains(&finding.code.as_str())).collect();
+        let findings = file.findings().filter(|finding| UNREAD_PARTS.contains(&finding.code.as_str())).collect();
         let (ignored, file) = blocking(move || (file.ignored(), file)).await?;
-        done.ignored = ignored;
-        Ok((self.0.rolls.labels_on_roll(election, file.list).await?, done))
+        Ok((self.0.rolls.labels_on_roll(election, file.list).await?, findings, ignored))
     }
 
     async fn source(&self, headers: &HeaderMap, filled: ElectionId, source: RollSource) -> Result<Source, Problem> {
@@ -170,15 +168,16 @@ fn one_per_line(bytes: &[u8]) -> Option<Vec<String>> {
 
 fn filled(source: &Source, difference: &Difference, total: u64) -> RollFilled {
     let Difference { added, corrected, renewed, removed, unlisted, ref issues, .. } = *difference;
-    let mut filled = RollFilled::default();
-    filled.added = added;
-    filled.corrected = corrected;
-    filled.already = (source.list.voters.len() as u64).saturating_sub(added + corrected + issues.len() as u64);
-    filled.others = unlisted;
-    filled.removed = removed;
-    filled.skipped = source.skipped;
-    filled.total = total;
-    filled.errors = issues.iter().take(MAX_REPORTED).map(ListProblem::from).collect();
-    filled.renewed = (renewed > 0).then_some(renewed);
-    filled
+    let filled = Fields::<RollFilled> {
+        added,
+        corrected,
+        already: (source.list.voters.len() as u64).saturating_sub(added + corrected + issues.len() as u64),
+        others: unlisted,
+        removed,
+        skipped: source.skipped,
+        total,
+        errors: issues.iter().take(MAX_REPORTED).map(ListProblem::from).collect(),
+        renewed: (renewed > 0).then_some(renewed),
+    };
+    filled.build()
 }

@@ -6,7 +6,7 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
-use voting_api::full::{CopySetupState, NewCopySetup};
+use voting_api::full::{CopySetupState, Fields, NewCopySetup};
 use voting_gateway_base::problem::Problem;
 
 use super::models::{CopySetupSource, FirstAdministrator, NewFirstAdministrator};
@@ -42,7 +42,8 @@ impl FirstRunApi {
         }
         let is_configured = self.0.ledgers.copy_report().is_some();
         let source = if is_configured { CopySetupSource::Configuration } else { CopySetupSource::Unavailable };
-        Ok(Json(CopySetupState::new(source)))
+        let state = Fields::<CopySetupState> { source, place: None, is_on_same_disk: false, recovery_key: None, wait: None };
+        Ok(Json(state.build()))
     }
 
     /// Set up the continuous copy

@@ -5,7 +5,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
-use voting_api::full::{Helpers, Team};
+use voting_api::full::{Fields, Helpers, Team};
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_lists::search::plain_spelling;
@@ -107,13 +107,12 @@ impl HelpersApi {
     }
 
     async fn show(&self, team: teams::Team) -> Result<Json<Team>, Problem> {
-        let mut shown = Team::default();
-        shown.version = team.version();
-        shown.door = self.members(team.on_duty(HelperDuty::Door)).await?;
-        shown.tellers = self.members(team.on_duty(HelperDuty::Teller)).await?;
-        shown.helpers = self.members(Vec::from_iter(team.helpers)).await?;
-        shown.organiser = self.members(Vec::from_iter(team.organiser)).await?.pop();
-        Ok(Json(shown))
+        let version = team.version();
+        let door = self.members(team.on_duty(HelperDuty::Door)).await?;
+        let tellers = self.members(team.on_duty(HelperDuty::Teller)).await?;
+        let helpers = self.members(Vec::from_iter(team.helpers)).await?;
+        let organiser = self.members(Vec::from_iter(team.organiser)).await?.pop();
+        Ok(Json(Fields::<Team> { organiser, helpers, door, tellers, version }.build()))
     }
 
     /// Describes people in the order of their names, omitting those whose accounts were removed.

@@ -11,7 +11,7 @@ use voting_gateway_rolls::proposals::Request;
 use voting_gateway_rolls::roll::{LateVoters, Voter};
 
 use super::models::LateVoterGroups;
-use super::models::full::{LateRequest, LateRequests};
+use super::models::full::{Fields, LateRequest, LateRequests};
 use super::upload::{VoterList, blocking, read_list};
 use super::voters::voter_model;
 use crate::accounts::Account;
@@ -67,7 +67,7 @@ impl LateApi {
         for request in self.0.rolls.late_requests(election.id()).await? {
             shown.push(self.show(&election, &caller.account, request).await?);
         }
-        Ok(Json(LateRequests::new(shown)))
+        Ok(Json(Fields::<LateRequests> { requests: shown }.build()))
     }
 
     /// Approve a request to add late voters
@@ -102,19 +102,29 @@ impl LateApi {
     ) -> Result<LateRequest, Problem> {
         let (is_awaited, state) = (request.awaits(account), request.state("added"));
         let Request { number, proposal: LateVoters { voters, reason, .. }, asked, answer } = request;
-        let mut shown = LateRequest::default();
-        (shown.number, shown.state, shown.reason, shown.may_agree) = (number, state.to_owned(), reason, is_awaited);
+        let mut risks = Vec::new();
         if answer.is_none() && election.phase() <= Phase::Open {
-            shown.risks = self.0.rolls.risks_of_adding(election, &voters).await?;
+            risks = self.0.rolls.risks_of_adding(election, &voters).await?;
         }
+        let mut groups = Vec::new();
         if !election.terms().audiences().is_empty() {
-            shown.groups = voters.iter().map(|voter| groups_of(election, voter)).collect();
+            groups = voters.iter().map(|voter| groups_of(election, voter)).collect();
         }
-        shown.voters = voters.into_iter().map(|voter| voter_model(&self.0, election, voter)).collect::<Result<_, _>>()?;
-        (shown.asked_by, shown.asked_at) = (asked.name, asked.at.to_string());
-        shown.answered_at = answer.as_ref().map(|answer| answer.said.at.to_string());
-        shown.answered_by = answer.map(|answer| answer.said.name);
-        Ok(shown)
+        let shown = Fields::<LateRequest> {
+            number,
+            state: state.to_owned(),
+            reason,
+            may_agree: is_awaited,
+            risks,
+            groups,
+            voters: voters.into_iter().map(|voter| voter_model(&self.0, election, voter)).collect::<Result<_, _>>()?,
+            asked_by: asked.name,
+            asked_at: asked.at.to_string(),
+            answered_at: answer.as_ref().map(|answer| answer.said.at.to_string()),
+            answered_by: answer.map(|answer| answer.said.name),
+            ignored: None,
+        };
+        Ok(shown.build())
     }
 }
 

@@ -22,7 +22,7 @@ use voting_gateway_mailings::mail::queue::{Delivery, DeliveryStatus, Mailing, Ma
 use voting_gateway_mailings::mail::{MailSettings, Pause, Retry, Templates, sample, wording};
 use voting_gateway_rolls::roll::Voter;
 
-use super::models::full::{MailingModel, MailingPage, Mailings, OutboxMail};
+use super::models::full::{Fields, MailingModel, MailingPage, Mailings, OutboxMail};
 use super::models::{
     Bounce, BounceNoted, ElectionNews, MailAttachment, MailCounts, MailDraft, MailKind, MailLanguage, MailLanguages, MailPreview,
     MailSettingsModel, MailTested, MailWords, MailedVoter, MeetingNews, NewMailLanguage, NewMailing, NewsMailing, OutboxItem,
@@ -65,16 +65,20 @@ impl MailApi {
             Unreached { label: voter.label, name: voter.name, email, reason: voter.undeliverable }
         });
         let (mailings, pause) = (self.0.mail.mailings(id).await?, self.0.mail.pause().await?);
-        let mut list = Mailings::new(settings_model(self.0.mail.mail_settings(id).await?));
-        list.can_send = self.0.mail.can_send().await?;
-        list.keeps_mail = self.0.mail.outbox().is_some();
+        let settings = settings_model(self.0.mail.mail_settings(id).await?);
+        let can_send = self.0.mail.can_send().await?;
         // Released clients would take a call for nominations for an invitation.
         let listed = mailings.into_iter().rev().filter(|mailing| mailing.kind != Kind::Nominations);
         let unreached = directory.unreached().count() as u64;
-        list.mailings = listed.map(|mailing| show(mailing, voters, unreached, pause.as_ref())).collect();
-        list.unreached = unreached;
-        list.unreached_voters = first.collect();
-        Ok(Json(list))
+        let list = Fields::<Mailings> {
+            settings,
+            can_send,
+            keeps_mail: self.0.mail.outbox().is_some(),
+            mailings: listed.map(|mailing| show(mailing, voters, unreached, pause.as_ref())).collect(),
+            unreached,
+            unreached_voters: first.collect(),
+        };
+        Ok(Json(list.build()))
     }
 
     /// Start a mailing
@@ -262,7 +266,7 @@ impl MailApi {
             }
         }
         let mailing = self.model(id, mailing).await?;
-        Ok(Json(MailingPage::new(mailing, voters, next)))
+        Ok(Json(Fields::<MailingPage> { mailing, voters, next }.build()))
     }
 
     /// Stop a mailing
@@ -340,11 +344,17 @@ impl MailApi {
         let stored = found.ok_or(Code::UnknownMail)?;
         note_links("an email, which may have a link");
         let Letter { name, address: to, reply_to, subject, text, html, .. } = stored.letter;
-        let mut mail = OutboxMail::default();
-        (mail.name, mail.to, mail.reply_to, mail.subject, mail.text, mail.html) = (name, to, reply_to, subject, text, html);
-        mail.at = stored.at.to_string();
-        mail.calendar = stored.calendar.map(|text| MailAttachment::new(CalendarEntry::FILE_NAME.to_owned(), text));
-        Ok(Json(mail))
+        let mail = Fields::<OutboxMail> {
+            name,
+            to,
+            reply_to,
+            subject,
+            text,
+            html,
+            at: stored.at.to_string(),
+            calendar: stored.calendar.map(|text| MailAttachment::new(CalendarEntry::FILE_NAME.to_owned(), text)),
+        };
+        Ok(Json(mail.build()))
     }
 }
 
@@ -420,19 +430,23 @@ fn show(mailing: Mailing, voters: u64, unreached: u64, pause: Option<&Pause>) ->
         MailingState::Stopped => "stopped",
         MailingState::Done => "done",
     };
-    let mut model = MailingModel::new(mailing.number, mailing.kind.into(), counts);
-    model.news = mailing.change.map(|change| if change.is_adjournment { MeetingNews::Adjourned } else { MeetingNews::Moved });
-    model.tells = match mailing.kind {
-        Kind::Corrected => Some(ElectionNews::Corrected),
-        Kind::Cancelled => Some(ElectionNews::Cancelled),
-        _ => None,
+    let model = Fields::<MailingModel> {
+        number: mailing.number,
+        kind: mailing.kind.into(),
+        counts,
+        news: mailing.change.map(|change| if change.is_adjournment { MeetingNews::Adjourned } else { MeetingNews::Moved }),
+        tells: match mailing.kind {
+            Kind::Corrected => Some(ElectionNews::Corrected),
+            Kind::Cancelled => Some(ElectionNews::Cancelled),
+            _ => None,
+        },
+        state: state.to_owned(),
+        by: mailing.by,
+        created_at: mailing.created_at.to_string(),
+        hours_before_end: mailing.hours_before_end,
+        trouble: pause.filter(|_| state == "going").map(Pause::to_string).or(mailing.trouble),
     };
-    model.state = state.to_owned();
-    model.by = mailing.by;
-    model.created_at = mailing.created_at.to_string();
-    model.hours_before_end = mailing.hours_before_end;
-    model.trouble = pause.filter(|_| state == "going").map(Pause::to_string).or(mailing.trouble);
-    model
+    model.build()
 }
 
 pub(super) fn address_of(caller: &Caller) -> Option<String> {

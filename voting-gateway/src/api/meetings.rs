@@ -14,7 +14,7 @@ use poem_openapi::registry::{MetaSchemaRef, Registry};
 use poem_openapi::types::{ToJSON as _, Type as _};
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
-use voting_api::full::{Meeting, MeetingList, NewElection, NewMeeting};
+use voting_api::full::{Fields, Meeting, MeetingList, NewElection, NewMeeting};
 use voting_core::election::Charter;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -87,9 +87,7 @@ impl MeetingsApi {
             let meeting = self.0.meetings.current(model.id.parse().map_err(Problem::internal)?)?;
             model.units = self.0.rolls.units(&meeting).await;
         }
-        let mut list = MeetingList::default();
-        (list.meetings, list.next) = (meetings, next);
-        Ok(Json(list))
+        Ok(Json(Fields::<MeetingList> { meetings, next }.build()))
     }
 
     /// Create a meeting

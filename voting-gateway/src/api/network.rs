@@ -7,7 +7,7 @@ use poem_openapi::param::Query;
 use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
-use voting_api::full::Network;
+use voting_api::full::{Fields, Network};
 use voting_core::codec::Canonical;
 use voting_core::election::{Trustee, Trustees};
 use voting_core::epoch::Authority;
@@ -42,23 +42,24 @@ impl NetworkApi {
         let state = backend.replica.state();
         let epoch = state.epoch();
         let head = backend.replica.head();
-        let mut network = Network::default();
-        network.network = backend.genesis.network.clone();
-        network.gateway = self.0.config.name.clone();
-        network.chain = backend.genesis.chain_id(backend.partition).to_string();
-        network.genesis = backend.genesis.digest().to_string();
-        network.epoch = epoch.number;
-        network.authorities = epoch.authorities.iter().map(authority).collect();
-        network.quorum = epoch.quorum;
-        network.byzantine_safe = epoch.byzantine_safe() as u16;
-        network.down_tolerated = epoch.down_tolerated() as u16;
-        network.height = head.map_or(0, |head| head.height.0);
-        network.head = head.map(|head| head.hash.to_string());
-        network.view = head.map(|head| head.view.0);
-        network.trustees = self.0.config.trustees.as_ref().map(office_trustees);
-        network.demo = self.0.config.is_demo.then(demo_accounts);
-        network.single_server = backend.network.is_one_process();
-        Json(network)
+        let network = Fields::<Network> {
+            network: backend.genesis.network.clone(),
+            gateway: self.0.config.name.clone(),
+            chain: backend.genesis.chain_id(backend.partition).to_string(),
+            genesis: backend.genesis.digest().to_string(),
+            epoch: epoch.number,
+            authorities: epoch.authorities.iter().map(authority).collect(),
+            quorum: epoch.quorum,
+            byzantine_safe: epoch.byzantine_safe() as u16,
+            down_tolerated: epoch.down_tolerated() as u16,
+            height: head.map_or(0, |head| head.height.0),
+            head: head.map(|head| head.hash.to_string()),
+            view: head.map(|head| head.view.0),
+            trustees: self.0.config.trustees.as_ref().map(office_trustees),
+            demo: self.0.config.is_demo.then(demo_accounts),
+            single_server: backend.network.is_one_process(),
+        };
+        Json(network.build())
     }
 
     /// Get the network's status

@@ -7,7 +7,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
-use voting_api::full::PaperStatus;
+use voting_api::full::{Fields, PaperStatus};
 use voting_core::election::{Phase, Precedence};
 use voting_core::state::{ElectionState, PaperContest, PaperState};
 use voting_gateway_accounts::auth::caller::Caller;
@@ -157,21 +157,25 @@ impl PaperApi {
         let teller = self.teller(caller, election, paper);
         let both_ways = both_ways(election, paper);
         let will_replace = !paper.is_settled() && paper.precedence() == Precedence::PaperWins;
-        let mut status = PaperStatus::new(paper.precedence().into(), stage(election));
-        status.marked = paper.marked();
-        status.both_ways = both_ways;
-        status.online = election.voted().saturating_sub(if will_replace { both_ways } else { 0 });
-        status.contests =
+        let mut contests: Vec<_> =
             (0..).zip(paper.contests()).map(|(contest, count)| count_model(contest, count, teller.as_ref())).collect();
         // The paper may be the whole result, or one member's vote.
-        for count in &mut status.contests {
+        for count in &mut contests {
             if !sees_all && count.mine.is_none() {
                 count.agreed = None;
             }
         }
-        status.teller = teller.map(|teller| teller.name().to_owned());
-        status.unopened = UnopenedBallots::all(election);
-        Ok(Json(status))
+        let status = Fields::<PaperStatus> {
+            precedence: paper.precedence().into(),
+            stage: stage(election),
+            marked: paper.marked(),
+            both_ways,
+            online: election.voted().saturating_sub(if will_replace { both_ways } else { 0 }),
+            contests,
+            teller: teller.map(|teller| teller.name().to_owned()),
+            unopened: UnopenedBallots::all(election),
+        };
+        Ok(Json(status.build()))
     }
 }
 

@@ -9,8 +9,8 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Attachment, AttachmentType, Json};
 use serde_json::Value;
-use voting_api::full::{BallotExport, ContestResult, ElectionResult, Event, Events};
-use voting_api::{QuestionOutcome, Scale};
+use voting_api::full::{BallotExport, ContestResult, ElectionResult, Event, Events, Fields};
+use voting_api::{QuestionOutcome, RollUnits, Scale};
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
 use voting_core::count::{Outcome, Tie, TieBreak, TiePurpose, Verdict, share};
@@ -300,20 +300,27 @@ pub(crate) fn result_model(election: &ElectionState, meeting: &ElectionState, sc
         seats: option.seats,
         share: option.share.clone(),
     });
-    let mut result = ElectionResult::default();
-    result.election_id = election.id().to_string();
-    result.candidates = candidates.collect();
-    result.total_votes = counted_voters(election);
-    result.phase = election.phase().to_string();
-    result.is_final = certified.is_some();
-    result.report = certified.map(|report| report.digest().to_string());
-    result.lot_seed = certified.map(|report| report.seed.to_string());
-    result.contests = contests;
-    result.withdrawals = WithdrawalModel::all(election);
-    result.unopened = UnopenedBallots::all(election);
-    result.accounts = accounts;
-    result.casting_votes = casting_votes(meeting, election);
-    result
+    let result = Fields::<ElectionResult> {
+        election_id: election.id().to_string(),
+        candidates: candidates.collect(),
+        total_votes: counted_voters(election),
+        phase: election.phase().to_string(),
+        is_final: certified.is_some(),
+        report: certified.map(|report| report.digest().to_string()),
+        lot_seed: certified.map(|report| report.seed.to_string()),
+        contests,
+        withdrawals: WithdrawalModel::all(election),
+        unopened: UnopenedBallots::all(election),
+        accounts,
+        casting_votes: casting_votes(meeting, election),
+        votes: Vec::new(),
+        votes_next: None,
+        outcomes: Vec::new(),
+        posts_without_vote: Vec::new(),
+        replaced_elsewhere: None,
+        units: RollUnits::default(),
+    };
+    result.build()
 }
 
 fn contest(election: &ElectionState, place: usize, report: &ContestReport, outcome: Option<&Outcome>) -> ContestResult {
@@ -330,30 +337,34 @@ fn contest(election: &ElectionState, place: usize, report: &ContestReport, outco
         seats: option.seats,
         share: share_of.filter(|_| stands(option.option)).map(|base| share(option.votes.into(), base)),
     });
-    let mut result = ContestResult::new(report.title.clone(), report.method.into());
-    result.seats = report.seats;
-    result.options = options.collect();
-    result.ballots = report.counts.ballots;
-    result.weight = report.counts.weight;
-    result.blank = report.counts.blank;
-    result.undervotes = report.counts.undervotes;
-    result.decided_by_lot = report.decided_by_lot.clone();
-    result.rounds = outcome.iter().flat_map(|outcome| &outcome.rounds).map(RoundModel::of).collect();
-    result.pairs = outcome.and_then(PairsModel::of);
-    result.ties = outcome.map(|outcome| ties(outcome, report)).unwrap_or_default();
-    result.verdict = report.verdict.as_ref().and_then(verdict);
-    result.decision = outcome.map(|_| report.decision().into());
-    result.share_of = share_of.and_then(|base| base.try_into().ok());
-    result.roll = RollModel { voters: roll.voters, weight: roll.weight };
     let (terms, question) = (election.terms(), election.terms().question(place));
-    result.required_majority = rules.and_then(|rules| rules.thresholds.required()).map(Into::into);
-    result.motion = question.is_motion.then_some(true);
-    result.reopen = question.reopen;
-    result.by_head = question.is_by_head.then_some(true);
-    result.audience = terms.audience_name(place).map(str::to_owned);
-    result.withheld = election.is_withheld(place).then_some(true);
-    result.paper = PaperShare::of(election, place);
-    result
+    let result = Fields::<ContestResult> {
+        title: report.title.clone(),
+        method: report.method.into(),
+        seats: report.seats,
+        options: options.collect(),
+        ballots: report.counts.ballots,
+        weight: report.counts.weight,
+        blank: report.counts.blank,
+        undervotes: report.counts.undervotes,
+        decided_by_lot: report.decided_by_lot.clone(),
+        rounds: outcome.iter().flat_map(|outcome| &outcome.rounds).map(RoundModel::of).collect(),
+        pairs: outcome.and_then(PairsModel::of),
+        ties: outcome.map(|outcome| ties(outcome, report)).unwrap_or_default(),
+        verdict: report.verdict.as_ref().and_then(verdict),
+        decision: outcome.map(|_| report.decision().into()),
+        share_of: share_of.and_then(|base| base.try_into().ok()),
+        roll: RollModel { voters: roll.voters, weight: roll.weight },
+        required_majority: rules.and_then(|rules| rules.thresholds.required()).map(Into::into),
+        motion: question.is_motion.then_some(true),
+        reopen: question.reopen,
+        by_head: question.is_by_head.then_some(true),
+        audience: terms.audience_name(place).map(str::to_owned),
+        withheld: election.is_withheld(place).then_some(true),
+        paper: PaperShare::of(election, place),
+        counted_by: None,
+    };
+    result.build()
 }
 
 /// Under a contest's own rules, only the account knows which shares, thresholds and ties are true.

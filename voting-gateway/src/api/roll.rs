@@ -11,7 +11,7 @@ use voting_gateway_lists::columns::ParsedList;
 use voting_gateway_rolls::roll::{Correction, Difference, Progress};
 
 use super::links::link_model;
-use super::models::full::ListReview;
+use super::models::full::{Fields, ListReview};
 use super::models::{
     AddressCheck, FactCorrection, ImportProgress, ListColumn, ListFinding, ListNote, ListPreview, RowWindow, Scale,
     VoterCorrection, VoterFacts, VoterItem, VoterStruckOut, VotingLink,
@@ -162,7 +162,7 @@ async fn review(
         errors: reading.errors.clone(),
         notes: notes.map(|ListFinding { code, value, message, .. }| ListNote { code, value, message }).collect(),
     };
-    Ok(ListReview::new(preview, reading, ignored))
+    Ok(Fields::<ListReview> { preview, reading, ignored }.build())
 }
 
 fn weights_in_parts(decimals: u8) -> ListFinding {

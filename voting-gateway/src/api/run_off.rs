@@ -5,8 +5,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
-use voting_api::full::Election;
-use voting_api::full::{RunOffOffer, RunOffOffers};
+use voting_api::full::{Election, Fields, RunOffOffer, RunOffOffers};
 use voting_core::election::MAX_TITLE_BYTES;
 use voting_core::entry::Wording;
 use voting_gateway_base::audit::note_about;
@@ -41,14 +40,17 @@ impl RunOffApi {
                 |(keep, options): (_, Vec<u16>)| RunOffChoice { keep, options: options.into_iter().filter_map(name).collect() };
             let run_off = self.0.elections.run_off_of(election.id(), contest).map(|run_off| run_off.id().to_string());
             let barred = offer.barred.iter().filter_map(|(option, bar)| Some(BarredCandidate::new(name(*option)?, *bar))).collect();
-            let mut model = RunOffOffer::default();
-            (model.contest, model.seats, model.choices) = (contest, offer.seats, offer.choices().map(choice).collect());
-            (model.run_off, model.barred) = (run_off, barred);
-            model
+            let model = Fields::<RunOffOffer> {
+                contest,
+                seats: offer.seats,
+                choices: offer.choices().map(choice).collect(),
+                run_off,
+                barred,
+            };
+            model.build()
         };
-        let mut all = RunOffOffers::default();
-        all.contests = self.0.meetings.offers(&election).into_iter().map(model).collect();
-        Ok(Json(all))
+        let all = Fields::<RunOffOffers> { contests: self.0.meetings.offers(&election).into_iter().map(model).collect() };
+        Ok(Json(all.build()))
     }
 
     /// Set up a run-off
@@ -77,8 +79,7 @@ impl RunOffApi {
             if let Some(cancelled) = self.0.elections.cancelled_with_roll(earlier.id(), contest).await?
                 && !self.0.access.runs(&caller, cancelled.id()).await?
             {
-                let detail = "a new run-off takes the roll of the cancelled one, so somebody who runs that one must set it up";
-                return Err(Problem::new(Code::NoRunOff, detail));
+                return Err(Problem::worded(Code::NoRunOff, "refusal-run-off-needs-team", &[]));
             }
             self.0.access.copy_team(earlier.id(), run_off.id).await?;
         }

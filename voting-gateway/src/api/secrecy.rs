@@ -4,7 +4,7 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::payload::Json;
-use voting_api::full::SecrecyModel;
+use voting_api::full::{Fields, SecrecyModel};
 use voting_core::election::Phase;
 use voting_core::state::{ElectionState, SealedState};
 use voting_gateway_base::problem::Problem;
@@ -80,26 +80,29 @@ fn secrecy_model(election: &ElectionState) -> SecrecyModel {
     let mixes = election.sealed().map_or(&[][..], SealedState::mixes);
     let published = election.tally().filter(|_| election.phase() == Phase::Published);
     let invalid = |contest: u16| Some(published?.0.get(usize::from(contest))?.overvotes);
-    let mut model = SecrecyModel::new(election.definition().secrecy.level().into(), election.format());
-    model.short_ceremony = election.terms().has_short_ceremony();
-    model.shared_key = election.terms().key_record().is_some();
-    model.visits = visits(election);
-    model.due = election
-        .duties()
-        .into_iter()
-        .filter_map(|(trustee, duty)| Some(DueModel { trustee, duty: TrusteeDuty::of(duty)? }))
-        .collect();
-    model.mixes = mixes
-        .iter()
-        .map(|mix| MixModel {
-            contest: mix.contest(),
-            rows: mix.rows(),
-            mixers: mix.mixers().to_vec(),
-            invalid: invalid(mix.contest()),
-        })
-        .collect();
-    model.weak_threshold = election.definition().secrecy.has_weak_threshold().then_some(true);
-    model
+    let model = Fields::<SecrecyModel> {
+        level: election.definition().secrecy.level().into(),
+        format: election.format(),
+        short_ceremony: election.terms().has_short_ceremony(),
+        shared_key: election.terms().key_record().is_some(),
+        visits: visits(election),
+        due: election
+            .duties()
+            .into_iter()
+            .filter_map(|(trustee, duty)| Some(DueModel { trustee, duty: TrusteeDuty::of(duty)? }))
+            .collect(),
+        mixes: mixes
+            .iter()
+            .map(|mix| MixModel {
+                contest: mix.contest(),
+                rows: mix.rows(),
+                mixers: mix.mixers().to_vec(),
+                invalid: invalid(mix.contest()),
+            })
+            .collect(),
+        weak_threshold: election.definition().secrecy.has_weak_threshold().then_some(true),
+    };
+    model.build()
 }
 
 /// Returns the visits of a trustee who is always the first to come: one for their key, and one for each step.

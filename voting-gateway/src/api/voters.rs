@@ -18,7 +18,7 @@ use voting_gateway_ledger::ledger::members::{own_key, roll_id};
 use voting_gateway_lists::columns::{Weight, display_address};
 use voting_gateway_rolls::roll::{self, ImportSummary, ListedVoter, Voter, or_too_late};
 
-use super::models::full::VotersAdded;
+use super::models::full::{Fields, VotersAdded};
 use super::models::{
     CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, RollPage, RollVoter, VoterItem, VoterStanding,
 };
@@ -69,10 +69,9 @@ impl VotersApi {
         let (ignored, reading) = blocking(move || (reading.ignored(), reading)).await?;
         let ImportSummary { added, corrected, already, total } =
             self.0.rolls.enrol(election.id(), &reading.list).await.map_err(refusal)?;
-        let mut done = VotersAdded::default();
-        (done.added, done.already, done.total, done.ignored) = (added, already, total, ignored);
-        done.corrected = Some(corrected).filter(|corrected| *corrected > 0);
-        Ok(Json(done))
+        let done =
+            Fields::<VotersAdded> { added, already, total, ignored, corrected: Some(corrected).filter(|corrected| *corrected > 0) };
+        Ok(Json(done.build()))
     }
 
     /// List the roll

@@ -9,7 +9,7 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
-use voting_api::full::{BallotStatus, ReceiptModel};
+use voting_api::full::{BallotStatus, Fields, ReceiptModel};
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::codec::Canonical;
@@ -92,30 +92,46 @@ impl VotesApi {
     #[oai(path = "/ballots/:hash", method = "get", operation_id = "getBallot")]
     async fn status(&self, hash: Path<String>) -> Result<Json<BallotStatus>, Problem> {
         let hash = self.0.ledgers.resolve_ballot(&hash)?;
-        let mut status = BallotStatus::default();
-        (status.ballot_hash, status.code) = (hash.to_string(), hash.code());
+        let mut position: Option<Position> = None;
+        let mut reason_code = None;
+        let mut reason = None;
         let stage = match self.0.ledgers.review_ballot(hash).await {
-            EntryStatus::Final(position) => {
-                (status.height, status.index) = (Some(position.height.0), Some(position.index));
-                status.receipt_url = Some(format!("{}/ballots/{hash}/receipt", self.0.path));
+            EntryStatus::Final(recorded) => {
+                position = Some(recorded);
                 "final"
             }
-            EntryStatus::Refused { code, reason } => {
-                (status.reason_code, status.reason) = (Some(code.into_owned()), Some(reason));
+            EntryStatus::Refused { code, reason: why } => {
+                reason_code = Some(code.into_owned());
+                reason = Some(why);
                 "refused"
             }
             EntryStatus::Pending => "pending",
             EntryStatus::Unknown => "unknown",
         };
-        status.status = stage.to_owned();
+        let mut replaced_by_paper = None;
+        let mut struck = None;
+        let mut fate = None;
         if let Some((election, position)) = self.0.ledgers.chains().find_ballot(hash) {
-            (status.replaced_by_paper, status.struck) = self.paper_and_strike(election, position).await?;
+            (replaced_by_paper, struck) = self.paper_and_strike(election, position).await?;
             // A ballot that still waits for the continuous copy must not look like a success.
             if stage == "final" {
-                status.fate = Some(self.fate(election, position).await?);
+                fate = Some(self.fate(election, position).await?);
             }
         }
-        Ok(Json(status))
+        let status = Fields::<BallotStatus> {
+            ballot_hash: hash.to_string(),
+            code: hash.code(),
+            status: stage.to_owned(),
+            height: position.map(|position| position.height.0),
+            index: position.map(|position| position.index),
+            reason_code,
+            reason,
+            receipt_url: position.map(|_| format!("{}/ballots/{hash}/receipt", self.0.path)),
+            fate,
+            replaced_by_paper,
+            struck,
+        };
+        Ok(Json(status.build()))
     }
 
     /// Get a recorded ballot's receipt
@@ -232,16 +248,19 @@ impl VotesApi {
 
     async fn receipt_of(&self, election: ElectionId, hash: BallotHash, position: Position) -> Result<Json<ReceiptModel>, Problem> {
         let (receipt, recorded_at) = self.0.ledgers.receipt(election, position).await?;
-        let mut model = ReceiptModel::default();
-        model.election_id = receipt.election.to_string();
-        model.ballot_hash = hash.to_string();
-        model.code = hash.code();
-        model.height = position.height.0;
-        model.index = position.index;
-        model.recorded_at = recorded_at.to_string();
-        model.proof = STANDARD.encode(receipt.to_canonical());
-        (model.replaced_by_paper, model.struck) = self.paper_and_strike(election, position).await?;
-        Ok(Json(model))
+        let (replaced_by_paper, struck) = self.paper_and_strike(election, position).await?;
+        let model = Fields::<ReceiptModel> {
+            election_id: receipt.election.to_string(),
+            ballot_hash: hash.to_string(),
+            code: hash.code(),
+            height: position.height.0,
+            index: position.index,
+            recorded_at: recorded_at.to_string(),
+            proof: STANDARD.encode(receipt.to_canonical()),
+            replaced_by_paper,
+            struck,
+        };
+        Ok(Json(model.build()))
     }
 
     async fn fate(&self, id: ElectionId, ballot: Position) -> Result<BallotFate, Problem> {

@@ -11,7 +11,7 @@ use voting_gateway_rolls::proposals::Request;
 
 use super::elections::refuse_meeting;
 use super::models::NewWithdrawal;
-use super::models::full::{WithdrawalRequest, WithdrawalRequests};
+use super::models::full::{Fields, WithdrawalRequest, WithdrawalRequests};
 use crate::accounts::Account;
 use crate::state::GatewayState;
 
@@ -48,9 +48,10 @@ impl WithdrawalsApi {
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<WithdrawalRequests>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         let requests = self.0.elections.withdrawal_requests(election.id()).await?;
-        let mut shown = WithdrawalRequests::default();
-        shown.requests = requests.into_iter().map(|request| show(&election, &caller.account, request)).collect();
-        Ok(Json(shown))
+        let shown = Fields::<WithdrawalRequests> {
+            requests: requests.into_iter().map(|request| show(&election, &caller.account, request)).collect(),
+        };
+        Ok(Json(shown.build()))
     }
 
     /// Approve a withdrawal request
@@ -79,21 +80,22 @@ impl WithdrawalsApi {
 }
 
 fn show(election: &ElectionState, account: &Account, request: Request<Withdrawal>) -> WithdrawalRequest {
-    let mut shown = WithdrawalRequest::default();
-    shown.may_agree = request.awaits(account);
-    shown.state = request.state("left-out").to_owned();
+    let may_agree = request.awaits(account);
+    let state = request.state("left-out").to_owned();
     let Request { number, proposal, asked, answer } = request;
-    if answer.is_none() {
-        shown.risks = proposal.risks(election);
-    }
-    shown.number = number;
-    shown.contest = proposal.contest;
-    shown.option = proposal.option;
-    shown.name = proposal.name(election).unwrap_or_default().to_owned();
-    shown.reason = proposal.reason;
-    shown.asked_by = asked.name;
-    shown.asked_at = asked.at.to_string();
-    shown.answered_at = answer.as_ref().map(|answer| answer.said.at.to_string());
-    shown.answered_by = answer.map(|answer| answer.said.name);
-    shown
+    let shown = Fields::<WithdrawalRequest> {
+        number,
+        state,
+        may_agree,
+        risks: if answer.is_none() { proposal.risks(election) } else { Vec::new() },
+        contest: proposal.contest,
+        option: proposal.option,
+        name: proposal.name(election).unwrap_or_default().to_owned(),
+        reason: proposal.reason,
+        asked_by: asked.name,
+        asked_at: asked.at.to_string(),
+        answered_at: answer.as_ref().map(|answer| answer.said.at.to_string()),
+        answered_by: answer.map(|answer| answer.said.name),
+    };
+    shown.build()
 }

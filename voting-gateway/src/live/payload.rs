@@ -2,7 +2,7 @@
 
 use poem_openapi::types::ToJSON;
 use serde_json::Value;
-use voting_api::full::LiveTally;
+use voting_api::full::{Fields, LiveTally};
 use voting_api::{ResultAccount, Scale};
 use voting_core::election::{Contest, Phase};
 use voting_core::ids::BallotHash;
@@ -94,13 +94,19 @@ pub(super) fn tally(election: &ElectionState, scale: Scale, at: Timestamp) -> Va
         undervotes: tally.undervotes,
         votes: tally.options.iter().take(contest.options.len()).copied().collect(),
     };
-    let mut model = LiveTally::default();
-    model.at = at.to_string();
-    model.total_votes = counted_voters(election);
-    model.contests =
-        election.tally().into_iter().flat_map(|tally| &tally.0).zip(&election.definition().contests).map(contest).collect();
-    model.accounts = ResultAccount::of_election(election, scale);
-    json(&model)
+    let model = Fields::<LiveTally> {
+        at: at.to_string(),
+        total_votes: counted_voters(election),
+        contests: election
+            .tally()
+            .into_iter()
+            .flat_map(|tally| &tally.0)
+            .zip(&election.definition().contests)
+            .map(contest)
+            .collect(),
+        accounts: ResultAccount::of_election(election, scale),
+    };
+    json(&model.build())
 }
 
 pub(super) fn result(state: &Snapshot, elections: Option<&Elections>, election: &ElectionState, scale: Scale) -> Value {

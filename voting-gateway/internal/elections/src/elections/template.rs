@@ -1,6 +1,6 @@
 //! Next year's election from this one. Pages and draft files turn it into a new draft.
 
-use voting_api::full::{ContestModel, ElectionTemplate};
+use voting_api::full::{ContestModel, ElectionTemplate, Fields};
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 
@@ -14,13 +14,15 @@ impl Elections {
         let history = self.history(election).await?;
         let Derived { charter, differences } = derive(election, Start::NextYear(&history), Ok)?;
         let languages = charter.terms.languages().map(|all| translations::shown(all, &charter.definition.contests));
-        let mut template = ElectionTemplate::default();
-        template.contests = ContestModel::of_charter(&charter);
-        template.languages = languages.as_ref().map(Into::into);
-        template.audiences = self.rolls.rules_of_audiences(election, charter.terms.audiences()).await?;
-        template.title = charter.definition.title;
-        template.description = charter.definition.description;
-        template.differences = differences.into_sentences();
-        Ok(template)
+        let audiences = self.rolls.rules_of_audiences(election, charter.terms.audiences()).await?;
+        let template = Fields::<ElectionTemplate> {
+            contests: ContestModel::of_charter(&charter),
+            languages: languages.as_ref().map(Into::into),
+            audiences,
+            title: charter.definition.title,
+            description: charter.definition.description,
+            differences: differences.into_sentences(),
+        };
+        Ok(template.build())
     }
 }

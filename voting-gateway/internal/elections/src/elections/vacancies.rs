@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use voting_api::codes::Code;
-use voting_api::full::PostHolders;
+use voting_api::full::{Fields, PostHolders};
 use voting_api::{QuestionKind, QuestionOutcome, RoundStatus};
 use voting_core::election::{Charter, Phase, Trustees};
 use voting_core::entry::Wording;
@@ -37,17 +37,18 @@ pub struct Post {
 
 impl Post {
     pub fn model(&self) -> PostHolders {
-        let mut model = PostHolders::default();
-        model.key.clone_from(&self.key);
-        model.title.clone_from(&self.called.contest().title);
         let unwon = self.seats_beside(self.holders.len());
         let handed_over = seats_of(&self.by_elections);
-        model.vacant = unwon.saturating_sub(handed_over);
-        model.replaced = handed_over.saturating_sub(unwon);
-        model.elections = self.by_elections.iter().map(|(one, _)| one.current.id().to_string()).collect();
-        model.holders = self.holders.iter().map(|holder| holder.name.clone()).collect();
-        model.substitutes.clone_from(&self.substitutes);
-        model
+        let model = Fields::<PostHolders> {
+            key: self.key.clone(),
+            title: self.called.contest().title.clone(),
+            vacant: unwon.saturating_sub(handed_over),
+            replaced: handed_over.saturating_sub(unwon),
+            elections: self.by_elections.iter().map(|(one, _)| one.current.id().to_string()).collect(),
+            holders: self.holders.iter().map(|holder| holder.name.clone()).collect(),
+            substitutes: self.substitutes.clone(),
+        };
+        model.build()
     }
 
     /// Returns the id for its next by-election. Two organisers who ask at the same time get the same, and so only one draft.

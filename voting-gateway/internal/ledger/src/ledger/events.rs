@@ -1,7 +1,7 @@
 //! The events of an election. They are read from final blocks, so every gateway gives the same ones.
 
 pub use voting_api::BallotEvent;
-use voting_api::full::{self, Event, Events};
+use voting_api::full::{self, Event, Events, Fields};
 use voting_api::{CertifiedEvent, PhaseEvent};
 use voting_core::codec::Canonical;
 use voting_core::election::Phase;
@@ -72,10 +72,7 @@ impl Ledgers {
     /// Returns at most `limit` events of an election after a position.
     pub async fn events(&self, election: &ElectionState, after: Option<Position>, limit: usize) -> Result<Events, Problem> {
         let Scan { found, until } = self.scan(election, after, limit, event).await?;
-        let mut page = Events::default();
-        page.events = found;
-        page.next = cursor::format(until);
-        Ok(page)
+        Ok(Fields::<Events> { events: found, next: cursor::format(until) }.build())
     }
 }
 

@@ -1,7 +1,7 @@
 //! What everybody may know about a meeting.
 
-use voting_api::full::{Meeting, MeetingVote};
-use voting_api::{HeadcountModel, MeetingRules, VoteObstacle, WithdrawalModel};
+use voting_api::full::{Fields, Meeting, MeetingVote};
+use voting_api::{HeadcountModel, MeetingRules, RollUnits, VoteObstacle, WithdrawalModel};
 use voting_core::election::{Phase, Secrecy, SecrecyLevel};
 use voting_core::entry::{Determination, Proceeding};
 use voting_core::ids::{ElectionId, Height};
@@ -36,56 +36,67 @@ pub(super) fn without_agenda(
     let (definition, attendance, venue) = (meeting.definition(), meeting.attendance(), agenda::venue(meeting));
     let votes = || state.votes_of(meeting).filter(|vote| is_visible(vote, true));
     let current = votes().filter_map(|vote| Some((call_of(vote)?.position, vote.id()))).max();
-    let mut model = Meeting::default();
-    model.id = meeting.id().to_string();
-    model.title = definition.title.clone();
-    model.description = definition.description.clone();
-    model.starts_at = venue.starts_at.map(|at| at.to_string());
-    model.place = venue.place;
-    model.notice_changed_at = venue.changed_at.map(|at| at.to_string());
-    model.opened_at = entered_at(meeting, Phase::Open);
-    model.closed_at = entered_at(meeting, Phase::Closed);
-    model.phase = meeting.phase().to_string();
-    model.can_be_secret = definition.secrecy != Secrecy::Open;
-    model.proxies = meeting.terms().proxies().map(Into::into);
-    model.quorum_rule = meeting.terms().quorum().unwrap_or_default().into();
-    model.rules = Some(agenda::rules(meeting)).filter(|rules| *rules != MeetingRules::default());
-    model.second_call = meeting.proceedings().second_call().map(|_| true);
-    model.roll = roll_of(meeting);
-    model.present = attendance.present().into();
-    model.represented = attendance.represented().into();
-    model.quorum = meeting.quorum().map(quorum_status).unwrap_or_default();
-    model.current = current.map(|(_, id)| id.to_string());
-    model.votes = votes().map(|vote| describe(vote)).collect();
-    model.adjournments = agenda::adjournments(meeting);
-    model.height = state.height().0;
-    model
+    let model = Fields::<Meeting> {
+        id: meeting.id().to_string(),
+        title: definition.title.clone(),
+        description: definition.description.clone(),
+        starts_at: venue.starts_at.map(|at| at.to_string()),
+        place: venue.place,
+        notice_changed_at: venue.changed_at.map(|at| at.to_string()),
+        opened_at: entered_at(meeting, Phase::Open),
+        closed_at: entered_at(meeting, Phase::Closed),
+        phase: meeting.phase().to_string(),
+        can_be_secret: definition.secrecy != Secrecy::Open,
+        proxies: meeting.terms().proxies().map(Into::into),
+        quorum_rule: meeting.terms().quorum().unwrap_or_default().into(),
+        rules: Some(agenda::rules(meeting)).filter(|rules| *rules != MeetingRules::default()),
+        second_call: meeting.proceedings().second_call().map(|_| true),
+        roll: roll_of(meeting),
+        present: attendance.present().into(),
+        represented: attendance.represented().into(),
+        quorum: meeting.quorum().map(quorum_status).unwrap_or_default(),
+        current: current.map(|(_, id)| id.to_string()),
+        votes: votes().map(|vote| describe(vote)).collect(),
+        adjournments: agenda::adjournments(meeting),
+        height: state.height().0,
+        agenda: Vec::new(),
+        floor: None,
+        corrections: Vec::new(),
+        question: None,
+        units: RollUnits::default(),
+    };
+    model.build()
 }
 
 /// Describes a vote, without its result.
 pub(crate) fn vote_model(vote: &ElectionState) -> MeetingVote {
     let call = call_of(vote);
-    let mut model = MeetingVote::default();
-    model.id = vote.id().to_string();
-    model.title = vote.definition().title.clone();
-    model.phase = vote.phase().to_string();
-    model.secret = vote.definition().secrecy != Secrecy::Open;
-    model.prepared = vote.vote().is_some_and(VoteState::is_prepared);
-    model.follows = vote.terms().vote().and_then(|term| term.follows).map(|id| id.to_string());
-    model.ahead = vote.phase() == Phase::Open && call.is_none();
-    model.called_at = call.map(|call| call.timestamp.to_string());
-    model.closed_at = entered_at(vote, Phase::Closed);
-    model.present = call.map(|call| call.present.into());
-    model.represented = call.map(|call| call.represented.into());
-    model.voted_ahead = call.map(|call| call.ahead.into());
-    model.audience = sole_audience(vote).map(str::to_owned);
-    model.entitled = call.map(|_| entitled(vote));
-    model.quorum = call.map(|call| quorum_status(call.quorum));
-    model.voted = if vote.phase() == Phase::Cancelled { 0 } else { counted_voters(vote) + marked_so_far(vote) };
-    model.waiting_for = obstacle(vote);
-    model.cancel_reason = vote.cancel_reason().map(str::to_owned);
-    model.withdrawals = WithdrawalModel::all(vote);
-    model
+    let model = Fields::<MeetingVote> {
+        id: vote.id().to_string(),
+        title: vote.definition().title.clone(),
+        phase: vote.phase().to_string(),
+        secret: vote.definition().secrecy != Secrecy::Open,
+        prepared: vote.vote().is_some_and(VoteState::is_prepared),
+        follows: vote.terms().vote().and_then(|term| term.follows).map(|id| id.to_string()),
+        ahead: vote.phase() == Phase::Open && call.is_none(),
+        called_at: call.map(|call| call.timestamp.to_string()),
+        closed_at: entered_at(vote, Phase::Closed),
+        present: call.map(|call| call.present.into()),
+        represented: call.map(|call| call.represented.into()),
+        voted_ahead: call.map(|call| call.ahead.into()),
+        audience: sole_audience(vote).map(str::to_owned),
+        entitled: call.map(|_| entitled(vote)),
+        quorum: call.map(|call| quorum_status(call.quorum)),
+        voted: if vote.phase() == Phase::Cancelled { 0 } else { counted_voters(vote) + marked_so_far(vote) },
+        waiting_for: obstacle(vote),
+        cancel_reason: vote.cancel_reason().map(str::to_owned),
+        withdrawals: WithdrawalModel::all(vote),
+        warning: None,
+        missed_quorum: None,
+        held: None,
+        verdicts: None,
+    };
+    model.build()
 }
 
 /// Like [`vote_model`], with what the vote may reveal and whether it is held. That takes longer to work out.

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use voting_api::NewRepresentative;
 use voting_api::codes::Code;
-use voting_api::full::Holder;
+use voting_api::full::{Fields, Holder};
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_lists::search::{Search, Searchable};
@@ -100,11 +100,12 @@ impl Door {
 
 fn holder_model(company: &Company, person: &Participant) -> Holder {
     let ShownName { name, distinction } = company.shown(person);
-    let mut holder = Holder::default();
-    holder.name = name;
-    holder.distinction = distinction;
-    holder.pseudonym = company.pseudonym(person).to_string();
-    holder.chair = company.is_chair(person).then_some(true);
-    holder.representative = person.is_representative().then_some(true);
-    holder
+    let holder = Fields::<Holder> {
+        name,
+        distinction,
+        pseudonym: company.pseudonym(person).to_string(),
+        chair: company.is_chair(person).then_some(true),
+        representative: person.is_representative().then_some(true),
+    };
+    holder.build()
 }

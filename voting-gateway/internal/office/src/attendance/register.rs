@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use voting_api::full::MeetingMember;
+use voting_api::full::{Fields, MeetingMember};
 use voting_api::{ListedHolder, MemberName, MemberStep, Presence, StepChange};
 use voting_core::entry::{AttendanceChange, Proceeding};
 use voting_core::ids::Pseudonym;
@@ -80,23 +80,31 @@ impl Door {
             (false, false) => Presence::Absent,
         };
         let (MemberName { label, name }, steps) = (person.listed(), steps_of(election, &pseudonym));
-        let mut model = MeetingMember::new(label, status);
-        model.name = name;
-        model.weight = if let Participant::Member(voter) = person { voter.weight } else { 0 };
-        model.attended = election.is_meeting().then(|| attended(election, &pseudonym));
-        model.representative = person.is_representative().then_some(true);
-        model.holds = attendance.member(&pseudonym).map_or(0, |attendee| attendee.holds.len() as u32);
-        model.steps = steps.iter().filter_map(step_model).collect();
+        let mut current = None;
+        let mut holders = Vec::new();
         for mandate in mandates(steps) {
             let Some(holder) = self.find(company, &mandate.holder).await? else { continue };
             if mandate.span.until.is_none() {
-                model.holder = Some(holder.listed());
+                current = Some(holder.listed());
             }
             let mut listed = listed_holder(&holder, &mandate);
             listed.declined = self.was_declined(company, &pseudonym, &mandate).await?.then_some(true);
-            model.holders.push(listed);
+            holders.push(listed);
         }
-        Ok(model)
+        let model = Fields::<MeetingMember> {
+            label,
+            status,
+            name,
+            weight: if let Participant::Member(voter) = person { voter.weight } else { 0 },
+            attended: election.is_meeting().then(|| attended(election, &pseudonym)),
+            representative: person.is_representative().then_some(true),
+            holds: attendance.member(&pseudonym).map_or(0, |attendee| attendee.holds.len() as u32),
+            steps: steps.iter().filter_map(step_model).collect(),
+            holder: current,
+            holders,
+            warnings: Vec::new(),
+        };
+        Ok(model.build())
     }
 
     pub(super) async fn was_declined(&self, company: &Company, member: &Pseudonym, mandate: &Mandate) -> Result<bool, Problem> {

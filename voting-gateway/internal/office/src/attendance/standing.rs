@@ -1,7 +1,7 @@
 //! Tells a member or a representative where they stand: whether they attend, whose proxies they hold, and which ballots they may cast.
 
 use voting_api::codes::Code;
-use voting_api::full::{HeldProxy, Standing, StandingBallot, StandingVote};
+use voting_api::full::{Fields, HeldProxy, Standing, StandingBallot, StandingVote};
 use voting_api::{DeclinedProxy, RollPlace, VoterStanding, VotingStatus};
 use voting_core::ballot::split_sequence;
 use voting_core::election::Phase;
@@ -43,25 +43,35 @@ impl Door {
         let company = self.company(election).await?;
         let (attendance, pseudonym) = (election.attendance(), company.pseudonym(person));
         let seats = self.seats(election, &company, person).await?;
-        let mut standing = Standing::default();
         let own = company.shown(person);
-        (standing.name, standing.distinction) = (own.name, own.distinction);
-        standing.representative = person.is_representative().then_some(true);
-        standing.pseudonym = pseudonym.to_string();
-        standing.key = own_key(election, &pseudonym).map(|key| key.to_string());
-        standing.next_sequence = attendance.next_sequence(&pseudonym);
-        standing.present = attendance.is_present(&pseudonym);
+        let mut holder = None;
+        let mut holder_distinction = None;
         if let Some(proxy) = proxy_of(election, &pseudonym) {
-            let holder = self.name_of(&company, &proxy.holder).await?;
-            (standing.holder, standing.holder_distinction) = (Some(holder.name), holder.distinction);
+            let shown = self.name_of(&company, &proxy.holder).await?;
+            holder = Some(shown.name);
+            holder_distinction = shown.distinction;
         }
-        standing.declined = self.declined(election, &company, &pseudonym).await?;
-        standing.warnings = self.warnings_for(election, &company, person).await?;
+        let declined = self.declined(election, &company, &pseudonym).await?;
+        let warnings = self.warnings_for(election, &company, person).await?;
         let open = state.votes_of(election).chain([election]).filter(|vote| !vote.is_meeting() && vote.phase() == Phase::Open);
-        standing.votes = open.map(|vote| self.ballots_in(&state, vote, election, &seats)).collect();
-        standing.holds =
-            seats.into_iter().filter_map(|seat| if let Seat::Held(_, proxy) = seat { Some(proxy) } else { None }).collect();
-        Ok(standing)
+        let votes = open.map(|vote| self.ballots_in(&state, vote, election, &seats)).collect();
+        let holds = seats.into_iter().filter_map(|seat| if let Seat::Held(_, proxy) = seat { Some(proxy) } else { None }).collect();
+        let standing = Fields::<Standing> {
+            name: own.name,
+            distinction: own.distinction,
+            representative: person.is_representative().then_some(true),
+            pseudonym: pseudonym.to_string(),
+            key: own_key(election, &pseudonym).map(|key| key.to_string()),
+            next_sequence: attendance.next_sequence(&pseudonym),
+            present: attendance.is_present(&pseudonym),
+            holder,
+            holder_distinction,
+            declined,
+            holds,
+            votes,
+            warnings,
+        };
+        Ok(standing.build())
     }
 
     async fn seats(&self, election: &ElectionState, company: &Company, person: &Participant) -> Result<Vec<Seat>, Problem> {
@@ -72,9 +82,7 @@ impl Door {
         for member in held_by(election, &pseudonym) {
             let Some(granted) = proxy_of(election, member) else { continue };
             let ShownName { name, distinction } = self.name_of(company, member).await?;
-            let mut proxy = HeldProxy::default();
-            (proxy.name, proxy.distinction, proxy.number) = (name, distinction, granted.number);
-            seats.push(Seat::Held(*member, proxy));
+            seats.push(Seat::Held(*member, Fields::<HeldProxy> { name, distinction, number: granted.number }.build()));
         }
         Ok(seats)
     }
@@ -104,13 +112,16 @@ impl Door {
             Seat::Held(..) => true,
         });
         let instructions = if has_proxies { Instructions::in_vote(state, vote) } else { None };
-        let ballots = seats.iter().filter_map(|seat| self.ballot(vote, meeting, seat, instructions.as_ref()));
-        let mut model = StandingVote::new(vote.id().to_string(), ballots.collect());
-        let own = model.ballots.iter().find(|ballot| ballot.proxy == 0).and_then(|ballot| ballot.standing.as_ref());
+        let ballots: Vec<_> = seats.iter().filter_map(|seat| self.ballot(vote, meeting, seat, instructions.as_ref())).collect();
+        let own = ballots.iter().find(|ballot| ballot.proxy == 0).and_then(|ballot| ballot.standing.as_ref());
         let can_instruct =
             own.is_some_and(|own| own.represented && matches!(own.status, VotingStatus::CanVote | VotingStatus::CanVoteAgain));
-        model.can_instruct = (can_instruct && !vote.is_called()).then_some(true);
-        model
+        let model = Fields::<StandingVote> {
+            id: vote.id().to_string(),
+            ballots,
+            can_instruct: (can_instruct && !vote.is_called()).then_some(true),
+        };
+        model.build()
     }
 
     /// Returns the ballot for a seat in an open vote or election, unless the call has left the seat out.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use voting_api::codes::Code;
-use voting_api::full::MemberErased;
+use voting_api::full::{Fields, MemberErased};
 use voting_api::{MemberItem, MemberNomination, Remainder};
 use voting_core::state::ElectionState;
 use voting_gateway_base::kept_responses::forget_responses;
@@ -61,10 +61,14 @@ impl Erasures {
         self.erase_deleted_drafts().await?;
         forget_responses(self.store.as_ref()).await?;
         let in_files = (!self.store.purge().await?).then_some(Remainder::StoreFiles);
-        let mut erased = MemberErased::default();
-        erased.still_on = self.listings(&labels).await?.iter().map(|listing| listing.election.definition().title.clone()).collect();
-        erased.remains = in_files.into_iter().chain([Remainder::Backups]).collect();
-        Ok(erased)
+        let listings = self.listings(&labels).await?;
+        let erased = Fields::<MemberErased> {
+            still_on: listings.iter().map(|listing| listing.election.definition().title.clone()).collect(),
+            remains: in_files.into_iter().chain([Remainder::Backups]).collect(),
+            former_copies: Vec::new(),
+            buckets: Vec::new(),
+        };
+        Ok(erased.build())
     }
 
     /// Erases what somebody has proposed, stood for and supported, except in elections that are on hold.

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use voting_api::ErasureHold;
 use voting_api::codes::Code;
-use voting_api::full::ErasureStatus;
+use voting_api::full::{ErasureStatus, Fields};
 use voting_core::election::Phase;
 use voting_core::entry::MAX_REASON_BYTES;
 use voting_core::ids::ElectionId;
@@ -29,7 +29,7 @@ use super::copies;
 use super::storage::{self, Period, Stage};
 
 /// Ten years. For longer, leave the period off.
-const MAX_DAYS: u32 = 3_660;
+pub const MAX_RETENTION_DAYS: u32 = 3_660;
 const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// A new period erases nothing for this long, so that a typing error can be corrected, and holds can be placed. A restore starts
 /// it again, because the backup may lack the newest holds.
@@ -63,9 +63,16 @@ impl Period {
 impl Erasures {
     /// Returns what everybody may know of an election's erasure.
     pub fn public_status(&self, election: ElectionId) -> ErasureStatus {
-        let mut status = ErasureStatus::default();
-        status.erased_at = self.ledgers.erased_at(election).map(|at| at.to_string());
-        status
+        let status = Fields::<ErasureStatus> {
+            erased_at: self.ledgers.erased_at(election).map(|at| at.to_string()),
+            due_at: None,
+            hold: None,
+            report: None,
+            former_copies: Vec::new(),
+            buckets: Vec::new(),
+            awaited_partner: None,
+        };
+        status.build()
     }
 
     /// Returns what those who run an election may know.
@@ -147,11 +154,13 @@ impl Erasures {
         let key = RecordKind::RetentionPeriod.key(&[])?;
         match days {
             None => Ok(self.store.delete(key, Condition::Any).await?),
-            Some(1..=MAX_DAYS) if days == self.retention().await? => Ok(()), // the grace does not start again
-            Some(days @ 1..=MAX_DAYS) => {
+            Some(1..=MAX_RETENTION_DAYS) if days == self.retention().await? => Ok(()), // the grace does not start again
+            Some(days @ 1..=MAX_RETENTION_DAYS) => {
                 Ok(self.store.put(key, to_json(&Period { days, set_at: self.clock.now() })?, Condition::Any, None).await?)
             }
-            Some(_) => Err(Problem::invalid_at("days", format!("the retention period must be between 1 and {MAX_DAYS} days"))),
+            Some(_) => {
+                Err(Problem::invalid_at("days", format!("the retention period must be between 1 and {MAX_RETENTION_DAYS} days")))
+            }
         }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use voting_api::codes::Code;
-use voting_api::full::MemberChanges;
+use voting_api::full::{Fields, MemberChanges};
 use voting_api::{ChangedMember, ChangedMembers, FactCorrection};
 use voting_gateway_base::problem::Problem;
 
@@ -48,13 +48,18 @@ pub(super) fn compare(old: &MemberList, new: &MemberList, replaces: String) -> M
             note(&mut undone, member, Vec::new(), Vec::new());
         }
     }
-    let mut changes = MemberChanges::default();
-    (changes.replaces, changes.total, changes.columns) = (replaces, new.members.len() as u64, new.groups.model());
-    (changes.joined, changes.changed, changes.left) = (joined, changed, left);
-    changes.undone = Some(undone).filter(|undone| undone.count > 0);
-    changes.dropped_columns =
-        old.groups.column_names().filter(|name| new.groups.column(name).is_none()).map(str::to_owned).collect();
-    changes
+    let changes = Fields::<MemberChanges> {
+        replaces,
+        total: new.members.len() as u64,
+        columns: new.groups.model(),
+        joined,
+        changed,
+        left,
+        undone: Some(undone).filter(|undone| undone.count > 0),
+        dropped_columns: old.groups.column_names().filter(|name| new.groups.column(name).is_none()).map(str::to_owned).collect(),
+        ignored: None,
+    };
+    changes.build()
 }
 
 /// Whether storing `new` in place of `old` would make no difference. `changes` are those between them.

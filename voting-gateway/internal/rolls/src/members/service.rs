@@ -7,7 +7,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use parking_lot::Mutex;
 use voting_api::codes::Code;
-use voting_api::full::{MemberChanges, MemberReview};
+use voting_api::full::{Fields, MemberChanges, MemberReview};
 use voting_api::{MemberGroup, MemberItem, MemberPage, MemberRecord, MemberSummary, RowWindow};
 use voting_core::seams::{Clock, StoreError};
 use voting_gateway_base::jobs;
@@ -114,9 +114,12 @@ impl Members {
             let is_acceptable = file.issues.is_empty() && !file.list.voters.is_empty();
             let group_by = GroupBy::of(group_by, &file, &old);
             let new = is_acceptable.then(|| successor(&old, &file, &group_by)).transpose()?;
-            let mut review = MemberReview::new(reading, new.map(|new| compare(&old, &new, version)));
-            review.ignored = file.ignored_beside(group_by.headings());
-            Ok(review)
+            let review = Fields::<MemberReview> {
+                reading,
+                changes: new.map(|new| compare(&old, &new, version)),
+                ignored: file.ignored_beside(group_by.headings()),
+            };
+            Ok(review.build())
         })
         .await?
     }

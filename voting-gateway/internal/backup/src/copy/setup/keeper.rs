@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use tokio::sync::{Mutex, watch};
 use tokio::task::JoinHandle;
 use voting_api::codes::Code;
-use voting_api::full::{self, CopySetupState};
+use voting_api::full::{self, CopySetupState, Fields};
 use voting_api::{CopySetupSource, NewCopySetup};
 use voting_cluster::deploy::{Overrides, PortableSettings};
 use voting_gateway_base::problem::Problem;
@@ -181,9 +181,8 @@ impl CopyControl for Keeper {
         let (place, wait) = self.record().await?.and_then(|record| Some((record.setup?.place, record.wait))).unzip();
         let source = if self.is_copying.load(Ordering::Relaxed) { CopySetupSource::Stored } else { CopySetupSource::Nowhere };
         let is_on_same_disk = place.as_ref().is_some_and(|place| trial::is_on_disk_of(place, &self.data));
-        let mut state = CopySetupState::new(source);
-        (state.place, state.is_on_same_disk, state.wait) = (place, is_on_same_disk, wait);
-        Ok(state)
+        let state = Fields::<CopySetupState> { source, place, is_on_same_disk, wait, recovery_key: None };
+        Ok(state.build())
     }
 
     async fn change(self: Arc<Self>, setup: Option<full::NewCopySetup>) -> Result<CopySetupState, Problem> {
