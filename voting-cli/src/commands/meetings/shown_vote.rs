@@ -61,6 +61,15 @@ impl<'a> Succession<'a> {
     }
 }
 
+/// A hall's view of a vote says nothing of a tie, which may be part of a held result. So this asks the gateway.
+pub(super) async fn has_open_tie(meeting: &Meeting, vote: &full::MeetingVote) -> bool {
+    if vote.phase() != Ok(Phase::Closed) || vote.waiting_for.is_some() {
+        return false;
+    }
+    let Ok(id) = vote.id.parse() else { return false };
+    meeting.vote(id).election().tie().await.is_ok_and(|tie| tie.is_some())
+}
+
 /// Prints a vote, its result once it has one, and the next step.
 pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::MeetingVote, context: &Context) -> Result<()> {
     let handle = meeting.vote(client.parse_id(&vote.id)?);
@@ -98,9 +107,7 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
             }
         }
         let news = succession.filter(|_| vote.phase() == Ok(Phase::Open)).map(Succession::describe).unwrap_or_default();
-        // A hall's view of a vote says nothing of a tie, which may be part of a held result.
-        let may_be_tied = vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none();
-        let next = if may_be_tied && handle.election().tie().await.is_ok_and(|tie| tie.is_some()) {
+        let next = if has_open_tie(meeting, vote).await {
             format!(
                 "\nNext:\n  the count is waiting for a tie to be decided: voting meetings decide-tie {} {}\n",
                 meeting.id(),

@@ -2,10 +2,11 @@
 
 use voting_client::api::NewAdjournment;
 use voting_client::api::full::Meeting;
+use voting_core::Timestamp;
 use voting_core::election::Phase;
-use voting_core::{ElectionId, Timestamp};
 
 use super::groups::warn_of_proxy_risks;
+use super::shown_vote::has_open_tie;
 use super::{MeetingArg, StepArgs};
 use crate::consent::Consent;
 use crate::context::Context;
@@ -50,10 +51,9 @@ pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting>
         warn_of_lost_casting_votes(shown, &context.out);
     }
     let votes = shown.map(|shown| shown.votes).unwrap_or_default();
-    for vote in votes.iter().filter(|vote| vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none()) {
-        let Ok(id) = vote.id.parse::<ElectionId>() else { continue };
-        if meeting.vote(id).election().tie().await.is_ok_and(|tie| tie.is_some()) {
-            let command = format!("voting meetings decide-tie {} {id}", meeting.id());
+    for vote in &votes {
+        if has_open_tie(&meeting, vote).await {
+            let command = format!("voting meetings decide-tie {} {}", meeting.id(), vote.id);
             context.out.warn(format!("a vote has no result until its tie is decided: {command}"));
         }
     }

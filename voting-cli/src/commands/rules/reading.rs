@@ -2,9 +2,10 @@
 
 use serde::Serialize;
 use voting_ballot_files::rules::{RulesFile, check_labels};
+use voting_client::api::fitting::decided_by;
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::count::{BallotForm, Thresholds, Ties};
-use voting_core::election::{Contest, CountMethodId, MAX_SCORE};
+use voting_core::election::{Contest, CountMethodId};
 
 use crate::output::fields;
 
@@ -71,7 +72,7 @@ impl<'a> Reading<'a> {
 
 fn contest(rules: &RulesFile, method: CountMethodId, options: &[String]) -> Contest {
     let usual = Contest::new("", method, options);
-    let points = rules.points.or(rules.bylaws.total_points.map(|total| total.min(MAX_SCORE)));
+    let points = decided_by(rules, Some(method)).max_score;
     Contest {
         seats: rules.seats.unwrap_or(usual.seats),
         max: rules.marks.unwrap_or(usual.max),
