@@ -20,9 +20,9 @@ use voting_core::time::Timestamp;
 use voting_gateway_accounts::accounts::restore_identities;
 use voting_gateway_base::store::revisions::Subject;
 use voting_gateway_base::store::{BUCKETS, was_written};
+use voting_gateway_elections::partner::{GUARD_TAG, note_guards_restore};
 use voting_gateway_mailings::mail::backup as mail;
 use voting_gateway_office::erasure;
-use voting_gateway_partner::guard::storage as guard;
 use voting_gateway_rolls::members::storage as members;
 use voting_gateway_rolls::roll;
 
@@ -173,9 +173,9 @@ fn write_all<'a>(
                     continue;
                 }
             }
-            if scope != Scope::Server && key.tag() == guard::TAG {
+            if scope != Scope::Server && key.tag() == GUARD_TAG {
                 if !std::mem::replace(&mut has_guarded, true) && !options.dry_run {
-                    guard::note_restore(store, SystemClock::new().now()).await?;
+                    note_guards_restore(store, SystemClock::new().now()).await?;
                 }
                 if classify(key.tag(), key.path()) == Some(RecordKind::GuardRestore) {
                     continue;

@@ -1,5 +1,8 @@
 //! Helpers for secrets: random bytes, codes that people type, hashing, encryption and constant-time comparison.
 
+use std::io;
+use std::path::Path;
+
 use chacha20poly1305::XChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead as _, KeyInit as _};
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
@@ -7,6 +10,7 @@ use sha2::{Digest as _, Sha256};
 use subtle::ConstantTimeEq as _;
 use thiserror::Error;
 use unicode_normalization::UnicodeNormalization as _;
+use voting_cluster::durable;
 use voting_core::crypto::SigningKey;
 use voting_core::ids::{CROCKFORD, Digest, ElectionId, Pseudonym, crockford_value};
 use zeroize::Zeroizing;
@@ -71,6 +75,20 @@ pub fn encrypt_key(secret: &[u8; 32], purpose: &str, key: &SigningKey) -> Result
 pub fn decrypt_key(secret: &[u8; 32], purpose: &str, text: &str) -> Option<SigningKey> {
     let seed = Zeroizing::new(decrypt(secret, purpose, text)?);
     seed.as_slice().try_into().ok().map(SigningKey::from_seed)
+}
+
+/// Replaces a file that holds a secret, and keeps its owner.
+pub fn replace_secret_file(path: &Path, secret: &[u8]) -> io::Result<()> {
+    #[cfg(unix)]
+    let before = std::fs::metadata(path);
+    durable::replace(path, secret)?;
+    // A check that runs as root must not take the file from the server. For anybody else this changes nothing, or fails.
+    #[cfg(unix)]
+    if let Ok(before) = before {
+        use std::os::unix::fs::{MetadataExt as _, chown};
+        let _ = chown(path, Some(before.uid()), Some(before.gid()));
+    }
+    Ok(())
 }
 
 pub fn constant_time_eq(a: &[u8], b: &[u8]) -> bool {

@@ -16,9 +16,9 @@ use tokio::sync::Mutex;
 use tokio::time::Instant;
 use tracing::warn;
 use url::{Url, form_urlencoded};
-use voting_cluster::durable;
 use voting_gateway_base::limits::{MAX_PROVIDER_RESPONSE_BYTES, PROVIDER_TIMEOUT};
 use voting_gateway_base::outbound::root_cause;
+use voting_gateway_base::secrets::replace_secret_file;
 use zeroize::Zeroizing;
 
 use super::one_line;
@@ -145,16 +145,7 @@ impl Keeper for TokenFile {
     }
 
     async fn replace(&self, token: &str) -> Result<(), String> {
-        #[cfg(unix)]
-        let before = std::fs::metadata(&self.0);
-        durable::replace(&self.0, token.as_bytes()).map_err(|error| format!("cannot write {}: {error}", self.0.display()))?;
-        // A check that runs as root must not take the file from the server. For anybody else this changes nothing, or fails.
-        #[cfg(unix)]
-        if let Ok(before) = before {
-            use std::os::unix::fs::{MetadataExt as _, chown};
-            let _ = chown(&self.0, Some(before.uid()), Some(before.gid()));
-        }
-        Ok(())
+        replace_secret_file(&self.0, token.as_bytes()).map_err(|error| format!("cannot write {}: {error}", self.0.display()))
     }
 }
 

@@ -14,7 +14,7 @@ pub use records::{Guarding, PairingRecord};
 pub use service::Partners;
 pub(crate) use service::{away, refusal};
 pub use stop::{Remedy, Stop, Stopped};
-pub use storage::{GUARD_TAG, guards_others};
+pub use storage::{GUARD_TAG, guards_others, note_guards_restore};
 pub use trouble::{PartnerTrouble, Patience, Reliance};
 
 /// The numbers of the two trustees: the server that runs the election, and its partner.

@@ -24,7 +24,7 @@ mod remote;
 mod replayed;
 mod retention;
 mod roll;
-pub mod storage;
+pub(crate) mod storage;
 mod sums;
 mod trustee;
 

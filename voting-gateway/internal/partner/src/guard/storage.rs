@@ -13,18 +13,13 @@ use voting_gateway_base::store::{Pager, RecordKind, Stored, delete_all, delete_w
 
 use super::record::{Guarded, HomeRecord};
 
-pub const TAG: &str = RecordKind::GuardedData.tag();
+pub(crate) const TAG: &str = RecordKind::GuardedData.tag();
 /// Whatever else belongs to an election: `data:ELECTION:NAME`.
 const DATA_PREFIX: &str = RecordKind::GuardedData.prefix();
 /// The size of the parts of a large value.
 const PART_BYTES: usize = 256 * 1024;
 /// Parts that are written or read at a time.
 const PARTS_AT_ONCE: usize = 16;
-
-/// Notes that older records are about to be put back. The partner then decrypts nothing until its administrator agrees.
-pub async fn note_restore(store: &dyn Store, at: Timestamp) -> Result<(), StoreError> {
-    store.put(RecordKind::GuardRestore.key(&[])?, to_json(&at)?, Condition::Any, None).await
-}
 
 /// Returns the path of something that belongs to an election, or the beginning of several such paths.
 pub(crate) fn data_path(election: ElectionId, name: &str) -> String {
