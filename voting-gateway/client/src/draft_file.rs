@@ -139,8 +139,8 @@ impl DraftFile {
             Code::SecrecyUnsaid | Code::NominationsOpen => Some("contests".to_owned()),
             _ => None,
         });
-        if let Error::Refused(problem) = &mut error {
-            problem.body.detail = refusal::reworded(&problem.body.detail, &self.reading);
+        if let (Error::Refused(problem), Some(field)) = (&mut error, &field) {
+            problem.body.detail = refusal::reworded(&problem.body.detail, field, &self.reading);
         }
         DraftError::from(error).at(field.and_then(|field| self.source.place_of_field(&field, request)))
     }

@@ -1,35 +1,46 @@
-//! Says a gateway's refusal in the terms of the file.
+//! Says a gateway's refusal in the terms of the file. It goes by the field that the refusal names, and by what the file has there.
 
 use voting_api::full::NewElection;
 use voting_core::Timestamp;
+use voting_core::election::CountMethodId;
 
 use super::read::Reading;
 use crate::system::now;
 
-/// How the gateway begins if the dates are in the wrong order. It goes on to name fields that no file has.
-const WRONG_ORDER: &str = "the election must open before it closes";
-/// The gateway's advice for a ranking with several seats.
-const CHOOSE_STV: &str = "choose a single transferable vote";
+/// Returns the explanation of a refusal about `field`. One about any other field stays as it is.
+pub(super) fn reworded(detail: &str, field: &str, reading: &Reading) -> String {
+    let reworded = if field == "end_date" { about_end(reading) } else { about_question(detail, field, &reading.setup.request) };
+    reworded.unwrap_or_else(|| detail.to_owned())
+}
 
-/// Returns a refusal's explanation. One that it does not know stays as it is.
-pub(super) fn reworded(detail: &str, reading: &Reading) -> String {
+/// The gateway's own words for dates in the wrong order name fields that no file has.
+fn about_end(reading: &Reading) -> Option<String> {
     let request = &reading.setup.request;
-    if !detail.starts_with(WRONG_ORDER) {
-        let detail = with_title(detail, request).unwrap_or_else(|| detail.to_owned());
-        return detail.replace(CHOOSE_STV, &format!("{CHOOSE_STV}, such as method = \"scottish-stv\""));
+    let end = request.end_date.parse::<Timestamp>().ok()?;
+    if end <= now() {
+        return Some(format!("end_date {} has passed", request.end_date));
     }
-    if request.end_date.parse::<Timestamp>().is_ok_and(|end| end <= now()) {
-        return format!("end_date {} has passed", request.end_date);
+    if request.start_date.parse::<Timestamp>().ok()? < end {
+        return None;
     }
     let is_usual = reading.relative.iter().any(|(key, typed)| *key == "end_date" && typed == "+7d");
     let usual = if is_usual { "; by default, it is seven days from now" } else { "" };
-    format!("end_date must be later than start_date{usual}")
+    Some(format!("end_date must be later than start_date{usual}"))
 }
 
-/// Names the question, if an explanation begins with its index.
-fn with_title(detail: &str, request: &NewElection) -> Option<String> {
-    let (index, rest) = detail.strip_prefix("contests[")?.split_once(']')?;
-    let title = &request.contests.as_ref()?.get(index.parse::<usize>().ok()?)?.title;
-    let rest = rest.strip_prefix('.').map_or_else(|| rest.to_owned(), |field| format!(": {field}"));
-    (!title.is_empty()).then(|| format!("the question `{title:.60}`{rest}"))
+/// Puts the question's title in the place of its path, and shows how a file chooses a method for several seats.
+fn about_question(detail: &str, field: &str, request: &NewElection) -> Option<String> {
+    let (path, key) = field.split_once('.').unwrap_or((field, ""));
+    let (_, contest) = request.contests.iter().flatten().enumerate().find(|(at, _)| path == format!("contests[{at}]"))?;
+    let mut detail = detail.to_owned();
+    if !contest.title.is_empty() {
+        let named = format!("the question `{:.60}`", contest.title);
+        detail = detail.replace(&format!("{path}."), &format!("{path}: ")).replace(path, &named);
+    }
+    // With more seats than options, the refusal may be about that instead.
+    let has_several_seats = contest.seats.is_some_and(|seats| (2..=contest.options.len()).contains(&usize::from(seats)));
+    if key == "seats" && has_several_seats && CountMethodId::from(contest.method).fills_one_seat() {
+        detail.push_str(", such as method = \"scottish-stv\"");
+    }
+    Some(detail)
 }

@@ -318,16 +318,25 @@ fn changes_name_questions_and_options() {
 
 #[test]
 fn a_refusal_is_said_in_the_terms_of_the_file() {
-    let said =
-        |line: &str, detail: &str| refusal::reworded(detail, &parse(&format!("title = 'A'\ncandidates = ['B']\n{line}")).reading);
-    let (opens_at, closes_at) = (voting_api::NO_END, voting_api::NO_START);
-    let order = voting_core::election::DefinitionError::Times { opens_at, closes_at }.to_string();
-    assert_eq!(said("end_date = 2020-01-15T18:00:00Z", &order), "end_date 2020-01-15T18:00:00Z has passed");
-    assert!(said("start_date = '+9d'", &order).ends_with("later than start_date; by default, it is seven days from now"));
-    assert_eq!(said("", "contests[0] has two options"), "the question `A` has two options");
-    assert_eq!(said("", "contests[0].text is too long"), "the question `A`: text is too long");
-    assert_eq!(said("", "contests[1] is unknown"), "contests[1] is unknown");
-    assert!(said("", voting_core::election::Misfit::SeveralSeats.reason()).ends_with("method = \"scottish-stv\""));
+    let said = |line: &str, field: &str, detail: &str| {
+        refusal::reworded(detail, field, &parse(&format!("title = 'A'\ncandidates = ['B']\n{line}")).reading)
+    };
+    let order = "whatever the gateway says";
+    assert_eq!(said("end_date = 2020-01-15T18:00:00Z", "end_date", order), "end_date 2020-01-15T18:00:00Z has passed");
+    assert!(
+        said("start_date = '+9d'", "end_date", order).ends_with("later than start_date; by default, it is seven days from now")
+    );
+    assert_eq!(said("end_date = '+9d'", "end_date", order), order);
+    assert_eq!(said("", "contests[0].options", "contests[0] has two options"), "the question `A` has two options");
+    assert_eq!(said("", "contests[0].text", "contests[0].text is too long"), "the question `A`: text is too long");
+    assert_eq!(said("", "contests[1]", "contests[1] is unknown"), "contests[1] is unknown");
+    let misfit = voting_core::election::Misfit::SeveralSeats.reason();
+    let seats = |number: u16| {
+        let file = format!("title = 'A'\n[[contests]]\noptions = ['B', 'C']\nmethod = 'instant-runoff'\nseats = {number}");
+        refusal::reworded(misfit, "contests[0].seats", &parse(&file).reading)
+    };
+    assert!(seats(2).ends_with("method = \"scottish-stv\""));
+    assert_eq!(seats(3), misfit);
 }
 
 #[test]
