@@ -33,7 +33,11 @@ pub(crate) fn any_methods() -> impl TypedValueParser<Value = MethodName> {
 
 /// Writes a share as one word.
 pub(super) fn share_text(bar: Bar) -> String {
-    bar.to_string().trim_start_matches("at least ").replace(' ', "-")
+    let comparison = if bar.comparison() == Comparison::MoreThan { "more-than-" } else { "" };
+    match bar.denominator() {
+        Some(denominator) => format!("{comparison}{}/{denominator}", bar.numerator()),
+        None => format!("{comparison}{}", bar.numerator()),
+    }
 }
 
 /// The value of `--quorum`: a share, or a bare number of percent.
