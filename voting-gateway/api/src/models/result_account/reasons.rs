@@ -23,7 +23,8 @@ pub enum ServerReason {
 }
 
 impl ServerReason {
-    const ALL: [Self; 8] = [
+    #[doc(hidden)]
+    pub const ALL: [Self; 8] = [
         Self::NobodyVoted,
         Self::TooFewBallots,
         Self::NotCalled,

@@ -15,4 +15,4 @@ mod service;
 pub mod storage;
 
 pub use member::{Dossier, Listing};
-pub use service::{Erasures, note_restore};
+pub use service::{Erasures, MAX_RETENTION_DAYS, note_restore};

@@ -5,18 +5,18 @@ export const METHODS = ['plurality', 'approval', 'score', 'instant-runoff', 'sco
 
 /** The English title of each method. */
 export const TITLES = {
-  'plurality': 'Plurality: the most votes win',
-  'approval': 'Approval: the most approvals win',
-  'score': 'Score: the highest sums of scores win',
+  'plurality': 'Most votes win',
+  'approval': 'Approval voting',
+  'score': 'Score voting',
   'instant-runoff': 'Instant runoff',
-  'scottish-stv': 'Single transferable vote, Scottish rules',
-  'wigm-stv': 'Single transferable vote, weighted inclusive Gregory',
-  'meek-stv': 'Single transferable vote, Meek\'s method',
-  'schulze': 'Schulze\'s method',
-  'ranked-pairs': 'Ranked pairs',
+  'scottish-stv': 'Single transferable vote (Scottish rules)',
+  'wigm-stv': 'Single transferable vote (weighted Gregory)',
+  'meek-stv': 'Single transferable vote (Meek)',
+  'schulze': 'Condorcet (Schulze)',
+  'ranked-pairs': 'Condorcet (ranked pairs)',
   'borda': 'Borda count',
-  'dhondt': 'Lists in proportion, D\'Hondt',
-  'sainte-lague': 'Lists in proportion, Sainte-Laguë',
+  'dhondt': 'Party lists (D’Hondt)',
+  'sainte-lague': 'Party lists (Sainte-Laguë)',
 } as const;
 
 /** Each method in one English sentence. */
@@ -78,4 +78,13 @@ export const STATUTES = {
   'new-york-city': 'instant-runoff',
   'san-francisco': 'instant-runoff',
   'scotland': 'scottish-stv',
+} as const;
+
+/** Each method that only own rules can choose, and the method whose ballot it uses. */
+export const CARRIERS = {
+  'ers97': 'wigm-stv',
+  'debian': 'schulze',
+  'largest-remainder': 'dhondt',
+  'dhondt': 'dhondt',
+  'sainte-lague': 'sainte-lague',
 } as const;

@@ -1,4 +1,5 @@
 /** What a ledger demands of a contest's own rules (docs/SPEC.md, section 30), except for the limits on texts, which do not affect the count. */
+import { CARRIERS } from '../api/counting.js';
 import { formOf, isPartyList } from '../ballot/form.js';
 import { type AskedContest, majorityOf } from './asked.js';
 import { termsOfBar } from './bar.js';
@@ -11,7 +12,6 @@ const MAX_OPTIONS = 1_000;
 /** The most seats of a ranking, and the most options beside a minimum. */
 const MAX_RANKED_OPTIONS = 200;
 const MAX_TERM = 1_000_000;
-const CARRIERS = { ers97: 'wigm-stv', debian: 'schulze', 'largest-remainder': 'dhondt', dhondt: null, 'sainte-lague': null };
 
 export function isApplicable(contest: AskedContest): boolean {
   const { conditions = [], limits, named_seats: named, ties } = contest.rules;
@@ -51,8 +51,8 @@ function fitsBallot({ method, options, rules }: AskedContest): boolean {
 function fitsMethod(contest: AskedContest): boolean {
   const { method, quota } = contest.rules;
   const fits = isForPeopleOnLists(contest.rules)
-    ? method !== undefined && method !== 'ers97' && method !== 'debian'
-    : !method || CARRIERS[method] === contest.method;
+    ? method !== undefined && isPartyList(CARRIERS[method])
+    : !method || (method !== contest.method && CARRIERS[method] === contest.method);
   const isPlain = !majorityOf(contest) && contest.thresholds.quorum_percent === 0 && contest.reopen === null;
   return fits && (!quota || method === 'largest-remainder') && (isPlain || !apportions(contest));
 }

@@ -2,12 +2,13 @@
  * A contest's own rules, and what a count under them found, as the API's JSON has them (docs/SPEC.md, section 30). In the rules, a key
  * that has its default is left out.
  */
+import type { CARRIERS } from '../api/counting.js';
 
 /** *More than* or *at least* a number or a fraction, such as `at least 25` or `more than 1/2`. */
 export type Bar = string;
 
 export type BallotKind = 'usual' | 'yes-no' | 'yes-no-by-share' | 'people' | 'strike-outs';
-export type FurtherMethod = 'ers97' | 'debian' | 'largest-remainder' | 'dhondt' | 'sainte-lague';
+export type FurtherMethod = keyof typeof CARRIERS;
 export type Measure = 'turnout' | 'valid-ballots' | 'attendance' | 'votes' | 'above-default';
 export type Base = 'cast' | 'with-abstentions' | 'entitled' | 'present' | 'for-and-against' | 'root-of-entitled';
 export type TiePurpose = 'election' | 'exclusion' | 'surplus' | 'order';

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_TOKEN_DAYS } from 'voting-sdk/api/limits';
 import type { Account, Schemas } from 'voting-sdk/api/types';
 import { mayOpen } from '../../app/Guard';
 import type { Access } from '../../routes';
@@ -21,7 +22,6 @@ type Scope = Schemas['TokenScope'];
 
 /** Who can use each scope. A token never exceeds the roles of its owner. */
 const SCOPES: Record<Scope, Access> = { read: 'member', drafts: 'organiser', rolls: 'organiser', links: 'organiser', mail: 'organiser', run: 'organiser', audit: 'auditor', members: 'organiser', webhooks: 'admin' };
-const MAX_DAYS = 366;
 const BLANK = { name: '', days: '30', scopes: ['read'] as Scope[] };
 
 export function Tokens({ account }: { account: Account }) {
@@ -58,10 +58,10 @@ function NewToken({ offered }: { offered: Scope[] }) {
         <NameField hint={t('nameHint')} value={form.name} onChange={(name) => setForm({ ...form, name })} />
         <Field
           label={t('days')}
-          hint={t('daysHint', { most: MAX_DAYS })}
+          hint={t('daysHint', { most: MAX_TOKEN_DAYS })}
           type="number"
           min={1}
-          max={MAX_DAYS}
+          max={MAX_TOKEN_DAYS}
           required
           value={form.days}
           onChange={(event) => setForm({ ...form, days: event.target.value })}

@@ -1,4 +1,5 @@
 /** Validates a draft for saving and for publication. */
+import { MAX_DENOMINATOR, MAX_DESCRIPTION_BYTES, MAX_TEXT_BYTES, MAX_TITLE_BYTES } from 'voting-sdk/api/limits';
 import type { Schemas } from 'voting-sdk/api/types';
 import { usesScores } from 'voting-sdk/ballot/form';
 import { distinctPart } from 'voting-sdk/ballot/text';
@@ -6,7 +7,7 @@ import { type Audience, isRestricted, isSameRule } from './audience';
 import { contestOf, optionsOf, placesOf } from './draft';
 import { contestField } from './fieldPath';
 import { asShown } from './kinds';
-import { fillsSeats, MAX_DENOMINATOR, requiredOf } from './majority';
+import { fillsSeats, requiredOf } from './majority';
 import { MAX_SEATS, maxOptions, supportedRules } from './methods';
 import type { Draft, QuestionDraft } from './model';
 import { utcOf } from './moment';
@@ -83,10 +84,6 @@ export interface Issue {
 
 /** An issue whose field is named within its question. */
 type FieldIssue = Pick<Issue, 'code' | 'item' | 'value'> & { field: string };
-
-const MAX_TITLE_BYTES = 300;
-const MAX_DESCRIPTION_BYTES = 4_000;
-const MAX_TEXT_BYTES = 20_000;
 
 const bytes = (text: string): number => new TextEncoder().encode(text.trim()).length;
 const isWhole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most;

@@ -1,8 +1,7 @@
 /** The majorities that the wizard offers, and their arithmetic (docs/SPEC.md, 22.3). */
+import { MAX_DENOMINATOR } from 'voting-sdk/api/limits';
 import type { Contest, Majority } from 'voting-sdk/api/types';
 import type { FractionDraft, MajorityChoice, QuestionDraft, RequiredMajority } from './model';
-
-export const MAX_DENOMINATOR = 10_000;
 
 /** The majorities that have a name, in display order. */
 const NAMED = {

@@ -1,4 +1,5 @@
 /** The rules and limits that each count method supports. */
+import { MAX_OPTIONS, MAX_RANKED_OPTIONS } from 'voting-sdk/api/limits';
 import type { Method } from 'voting-sdk/api/types';
 import { factsOf, formOf, hasThresholds, isPartyList, usesScores } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
@@ -31,10 +32,10 @@ export const defaultMax = (method: Method, options: number): number =>
   factsOf(method).singleChoice ? 1 : Math.max(1, options);
 
 /** Returns the maximum number of options in a contest. */
-export const maxOptions = (method: Method): number => (formOf(method) === 'ranking' ? 200 : 1_000);
+export const maxOptions = (method: Method): number => (formOf(method) === 'ranking' ? MAX_RANKED_OPTIONS : MAX_OPTIONS);
 
 /** The ledger's limit. Seats for which there are no candidates stay vacant. */
-export const MAX_SEATS = 1_000;
+export const MAX_SEATS = MAX_OPTIONS;
 
 /** Returns the most seats that can all be filled. A party list can win several. */
 export const maxSeats = (method: Method, options: number): number => (isPartyList(method) ? MAX_SEATS : options);

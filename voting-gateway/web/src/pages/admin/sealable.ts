@@ -1,12 +1,9 @@
 /** The limits of secret ballots (docs/SPEC.md, 20.2, 21.4 and 30). The wizard reports them while the user can still choose what to give up. */
+import { MAX_MIXED_BALLOTS, MAX_MIXED_OPTIONS, MAX_SEALED_BALLOT_BYTES } from 'voting-sdk/api/limits';
 import type { Contest } from 'voting-sdk/api/types';
 import { formOf } from 'voting-sdk/ballot/form';
 import { bounds, cells, rulesOf } from 'voting-sdk/bylaws/cells';
 import { limitOf, maxValue, numCiphertexts, type SealedContest, contestOf as sealedContestOf } from 'voting-sdk/sealing/contest';
-
-export const MAX_RANKED_OPTIONS = 100;
-export const MAX_RANKING_VOTERS = 100_000;
-const MAX_BALLOT_BYTES = 55_296;
 
 export type SecrecyLimit = 'secretRanked' | 'secretScored' | 'secretLarge' | 'secretWeights' | 'secretRoll';
 
@@ -49,10 +46,10 @@ export function ballotExcesses(contests: readonly Contest[]): Excess[] {
   for (const [place, contest] of contests.entries()) {
     const sealed = sealedOf(contest);
     if (sealed) bytes += bytesOf(sealed);
-    else if (isRanking(contest)) found.push({ code: 'secretRanked', question: place + 1, value: MAX_RANKED_OPTIONS });
+    else if (isRanking(contest)) found.push({ code: 'secretRanked', question: place + 1, value: MAX_MIXED_OPTIONS });
     else found.push({ code: 'secretScored', question: place + 1 });
   }
-  return bytes > MAX_BALLOT_BYTES ? [...found, { code: 'secretLarge' }] : found;
+  return bytes > MAX_SEALED_BALLOT_BYTES ? [...found, { code: 'secretLarge' }] : found;
 }
 
 /** Returns what keeps rankings from being secret on this roll. */
@@ -63,5 +60,5 @@ export function rollExcesses(
   const rankings = contests.filter(isRanking);
   if (rankings.length === 0) return [];
   const found: Excess[] = isWeighted && !rankings.every(({ by_head }) => by_head) ? [{ code: 'secretWeights' }] : [];
-  return onRoll > MAX_RANKING_VOTERS ? [...found, { code: 'secretRoll', value: MAX_RANKING_VOTERS }] : found;
+  return onRoll > MAX_MIXED_BALLOTS ? [...found, { code: 'secretRoll', value: MAX_MIXED_BALLOTS }] : found;
 }

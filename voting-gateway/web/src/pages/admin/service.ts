@@ -1,5 +1,6 @@
 /** API calls for organisers. */
 import { queryOptions } from '@tanstack/react-query';
+import { MAX_PAGE_LEN } from 'voting-sdk/api/limits';
 import { api, confirmedAtFirst } from '../../api/client';
 import { responseBody, expectSuccess } from '../../api/http';
 import { repeatable } from 'voting-sdk/api/repeatable';
@@ -126,15 +127,12 @@ export const votersQuery = (id: string, after: string | null, search = '') =>
     ),
   });
 
-/** The API's largest page size. */
-const PAGE_MAX = 1_000;
-
 /** The whole roll, in order of name. */
 export async function getAllVoters(id: string): Promise<VoterItem[]> {
   const all: VoterItem[] = [];
   let after: string | undefined;
   do {
-    const { voters, next } = await responseBody(api.GET('/elections/{id}/voters', { params: { path: { id }, query: { limit: PAGE_MAX, after } } }));
+    const { voters, next } = await responseBody(api.GET('/elections/{id}/voters', { params: { path: { id }, query: { limit: MAX_PAGE_LEN, after } } }));
     all.push(...voters);
     after = next;
   } while (after !== undefined);

@@ -1,4 +1,5 @@
 /** Converts and validates the trustees of a draft. */
+import { DEFAULT_MIN_BALLOTS, MAX_TRUSTEES } from 'voting-sdk/api/limits';
 import { SERVER_TRUSTEE, safeThreshold } from 'voting-sdk/api/secrecy';
 import type { Network, Schemas, Trustee } from 'voting-sdk/api/types';
 import { distinctPart } from 'voting-sdk/ballot/text';
@@ -14,11 +15,6 @@ let lines = 0;
 export const newTrustee = (name = '', publicKey = ''): TrusteeDraft => ({ key: `t${++lines}`, name, publicKey });
 
 export const isServer = ({ name }: { name: string }): boolean => name.trim() === SERVER_TRUSTEE;
-
-export const MAX_TRUSTEES = 50;
-
-/** With only two ballots in the sums, each voter would learn the other's choice. */
-const DEFAULT_MIN_BALLOTS = 3;
 
 /** Where the server alone holds the key, it counts any number of ballots, and holds back a result that reveals votes. */
 export const defaultMinBallots = (level: Draft['secrecy']): number => (level === 'secret' ? 1 : DEFAULT_MIN_BALLOTS);

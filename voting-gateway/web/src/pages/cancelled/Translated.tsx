@@ -1,26 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Sections } from '../../i18n/messages';
+import { SERVER_REASONS } from 'voting-sdk/api/reasons';
 import type { ReasonProps } from '.';
 
-/** The sentences that the server writes on the ledger (`ServerReason`). They never change. */
-export const SERVER_REASONS = new Map<string, keyof Sections['cancelled']>([
-  ['The meeting was cancelled.', 'meeting-cancelled'],
-  ['Nobody voted.', 'nobody-voted'],
-  ['Too few members voted for the ballots to be counted in secret.', 'too-few-ballots'],
-  ['The meeting ended before this vote was called.', 'not-called'],
-  ['This vote was called again, with one vote for each member.', 'called-again'],
-  ['The motion was amended. Ballots on its original wording do not count.', 'amended'],
-  ['The meeting decided this without a ballot.', 'decided-without-ballot'],
-  [
-    'The server was restored from a backup made before this election ended. Its personal data has since been erased.',
-    'erased-later',
-  ],
-]);
+const KEYS = Object.keys(SERVER_REASONS) as (keyof typeof SERVER_REASONS)[];
 
 /** Somebody's own words stay as they are. */
 export default function Translated({ of, children }: ReasonProps): ReactNode {
   const t = useTranslations('cancelled');
-  const key = SERVER_REASONS.get(of);
+  const key = KEYS.find((known) => SERVER_REASONS[known] === of);
   return children(key ? t(key) : of);
 }

@@ -1,19 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ANSWERS, meaningOfBeginning, meaningOfWord } from 'voting-sdk/ballot/answers';
+import { NAMES } from 'voting-sdk/api/words';
+import { meaningOfBeginning, meaningOfWord } from 'voting-sdk/ballot/answers';
 import { isProposal, rolesOf, rolesOfNames } from './roles';
 
-function listed(name: string): string[] {
-  const source = readFileSync('../../voting-core/count/src/question.rs', 'utf8');
-  const list = new RegExp(`const ${name}: [^=]*= &\\[([^\\]]*)\\]`).exec(source)?.[1] ?? '';
-  return [...list.matchAll(/"([^"]*)"/g)].map(([, word = '']) => word);
-}
-
 it('reads names as the library does', () => {
-  expect(ANSWERS).toEqual(['YES', 'NO', 'ABSTENTIONS'].flatMap(listed));
-  const meanings = (list: string, read: (name: string) => unknown) => [...new Set(listed(list).map(read))];
-  expect(['YES', 'NO', 'ABSTENTIONS'].flatMap((list) => meanings(list, meaningOfWord))).toEqual(['yes', 'no', 'abstention']);
-  expect(['NONE_OF_THESE', 'ABSTAINING'].flatMap((list) => meanings(list, meaningOfBeginning))).toEqual(['none', 'abstention']);
+  const meanings = NAMES.map((words) => [...new Set(words.split('|').map(meaningOfWord))]);
+  expect(meanings).toEqual([['yes'], ['no'], ['abstention']]);
+  const names = ['Re-open nominations', 'Aucune d’entre elles', "Aucun d'entre eux", 'Abstaining', 'Nonesuch'];
+  expect(names.map(meaningOfBeginning)).toEqual(['none', 'none', 'none', 'abstention', undefined]);
 });
 
 it('goes by what an option says, and not by its place', () => {

@@ -1,15 +1,13 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_RETENTION_DAYS } from 'voting-sdk/api/limits';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
 import { ActionDialog } from '../admin/ActionDialog';
 import { AdminProblem } from '../admin/AdminProblem';
 import { retentionQuery, setRetention } from './service';
-
-/** The gateway's limit. */
-const MAX_DAYS = 3_660;
 
 /** The organisation's retention period, for administrators. */
 export function Retention(): ReactElement {
@@ -34,7 +32,7 @@ function Form({ current }: { current: number | undefined }): ReactElement {
   const turningOff = useMutation({ mutationFn: () => setRetention(undefined), onSuccess: refresh });
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    setStep(Number.isInteger(days) && days >= 1 && days <= MAX_DAYS ? 'asking' : 'invalid');
+    setStep(Number.isInteger(days) && days >= 1 && days <= MAX_RETENTION_DAYS ? 'asking' : 'invalid');
   };
   return (
     <div className="stack">
@@ -43,7 +41,7 @@ function Form({ current }: { current: number | undefined }): ReactElement {
         <Field
           label={t('days')}
           inputMode="numeric"
-          error={step === 'invalid' ? t('invalid', { max: MAX_DAYS }) : undefined}
+          error={step === 'invalid' ? t('invalid', { max: MAX_RETENTION_DAYS }) : undefined}
           value={typed}
           onChange={({ target }) => setTyped(target.value)}
         />

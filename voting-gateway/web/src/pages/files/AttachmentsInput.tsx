@@ -1,12 +1,11 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_ATTACHMENTS } from 'voting-sdk/api/limits';
 import { Button } from '../../ui/Button';
 import { Download } from './Attachments';
 import { type Attachment, MAX_BYTES, type StoredFile } from './service';
 import { UploadButton } from './UploadButton';
 
-/** The ledger's limit for one question. */
-const MAX_ATTACHMENTS = 10;
 /** A name may have 300 bytes, and a character takes up to four. */
 const MAX_NAME_CHARACTERS = 75;
 

@@ -1,6 +1,7 @@
 /** Files named by their hash: candidates' photos and statements, and the PDFs of a question. */
 import { queryOptions } from '@tanstack/react-query';
 import { overNetwork } from 'voting-sdk/api/http';
+import { MAX_PDF_BYTES, MAX_PHOTO_BYTES, MAX_STATEMENT_BYTES } from 'voting-sdk/api/limits';
 import { Problem, problemOf } from 'voting-sdk/api/problem';
 import type { Schemas } from 'voting-sdk/api/types';
 import { hex } from 'voting-sdk/ballot/codec';
@@ -15,7 +16,7 @@ export type StoredFile = Schemas['StoredFile'];
 export type Attachment = Schemas['AttachmentModel'];
 
 /** The gateway's limits on an upload. Checking them here saves sending a large file in vain. */
-export const MAX_BYTES: Record<FileKind, number> = { photo: 20_000_000, pdf: 10_000_000, statement: 20_000 };
+export const MAX_BYTES: Record<FileKind, number> = { photo: MAX_PHOTO_BYTES, pdf: MAX_PDF_BYTES, statement: MAX_STATEMENT_BYTES };
 
 /** What to offer in a picker. Given these types, an iPhone hands over its HEIC photos as JPEG. */
 export const PICTURE_TYPES = 'image/jpeg,image/png,image/webp,image/svg+xml,image/avif,image/gif,.heic,.heif';

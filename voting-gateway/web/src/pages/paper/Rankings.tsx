@@ -2,6 +2,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_BALLOT_FILE_BYTES } from 'voting-sdk/api/limits';
 import type { Contest } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
@@ -11,8 +12,6 @@ import { TextArea } from '../admin/fields';
 import { PaperProblem } from './PaperProblem';
 import { type Figures, readBallotFile } from './service';
 
-/** The gateway's limit. */
-const MAX_FILE_BYTES = 2 * 1024 * 1024;
 const NOTHING: Figures = { valid: 0, blank: 0, invalid: 0, rankings: [] };
 
 interface RankingsProps {
@@ -36,8 +35,8 @@ export function Rankings({ id, index, contest, onRead }: RankingsProps) {
     // An earlier file's ballots must not be entered by mistake if this one is refused.
     onRead(NOTHING);
     reading.reset();
-    setIsTooLarge(file.size > MAX_FILE_BYTES);
-    if (file.size <= MAX_FILE_BYTES) reading.mutate(file);
+    setIsTooLarge(file.size > MAX_BALLOT_FILE_BYTES);
+    if (file.size <= MAX_BALLOT_FILE_BYTES) reading.mutate(file);
   };
   const example = `3: ${contest.options
     .slice(0, 2)

@@ -1,5 +1,4 @@
-/** Fewest characters of a password, as the gateway counts them. */
-const MIN_CHARACTERS = 15;
+import { MIN_PASSWORD_CHARS } from 'voting-sdk/api/limits';
 
 /** How many characters a password lacks. */
-export const missing = (password: string): number => Math.max(0, MIN_CHARACTERS - [...password].length);
+export const missing = (password: string): number => Math.max(0, MIN_PASSWORD_CHARS - [...password].length);

@@ -1,10 +1,8 @@
 /** The fields for a meeting's quorum, at its first call and at its second. */
 import { useTranslations } from 'use-intl';
+import { MAX_MEETING_ROLL } from 'voting-sdk/api/limits';
 import { CheckField, NumberField, SelectField } from '../fields';
 import { type QuorumDraft, quorumFrom, type SecondCall, SHARE_NAMES, type Share } from './quorum';
-
-/** The most members that a meeting can have. */
-const MAX_MEMBERS = 100_000;
 
 interface QuorumFieldsProps {
   value: QuorumDraft;
@@ -21,7 +19,7 @@ export function QuorumFields({ value, hasProxies, onChange }: QuorumFieldsProps)
           label={t('members')}
           value={value.members}
           min={0}
-          max={MAX_MEMBERS}
+          max={MAX_MEETING_ROLL}
           onChange={(members) => onChange({ ...value, members })}
         />
       </div>

@@ -1,4 +1,5 @@
 /** Turns the text of a motion from the floor into a question. */
+import { MAX_TITLE_BYTES } from 'voting-sdk/api/limits';
 import { asKind, newQuestion } from '../draft';
 import type { QuestionDraft, RequiredMajority } from '../model';
 
@@ -14,9 +15,6 @@ export const FLOOR_MAJORITIES = {
 } as const satisfies Record<string, RequiredMajority>;
 
 export type FloorMajority = keyof typeof FLOOR_MAJORITIES;
-
-/** The ledger's limit. */
-const MAX_TITLE_BYTES = 300;
 
 const bytes = (text: string): number => new TextEncoder().encode(text).length;
 

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_WORDS } from 'voting-sdk/api/limits';
 import { type GroupColumn, memberSummaryQuery } from '../../../services/members';
 import { defaultWordLimit } from '../../nominations/RuleSentences';
 import type { NominationRules } from '../../nominations/service';
@@ -10,7 +11,6 @@ import { GroupPicker } from '../GroupPicker';
 
 export const TOO_FEW = ['vote', 'elect', 'extend'] as const;
 const SUPPORT = ['none', 'seconder', 'number', 'share'] as const;
-const MAX_WORDS = 3_000;
 const MAX_SUPPORTERS = 1_000_000;
 
 type Support = (typeof SUPPORT)[number];

@@ -1,12 +1,11 @@
 /** Reads a number or a share as the library does (`share_text.rs`). Both are tested against the same examples. */
+import { MAX_TERM } from 'voting-sdk/api/limits';
 
 export const COMPARISONS = ['at least', 'more than'] as const;
 export type Comparison = (typeof COMPARISONS)[number];
 
 /** The rules hold a number in 32 bits. */
 const MAX_NUMBER = 2 ** 32 - 1;
-/** The ledger's limit for the terms of a fraction. */
-const MAX_TERM = 1_000_000;
 
 export interface ReadBar {
   /** Undefined unless the text states it. */

@@ -1,14 +1,14 @@
 /** The count methods that only the rules document can choose. Each borrows the ballot of a usual method. */
+import { CARRIERS } from 'voting-sdk/api/counting';
 import type { Method } from 'voting-sdk/api/types';
 import { isPartyList } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { FurtherMethod } from 'voting-sdk/bylaws/types';
 import type { QuestionDraft } from '../model';
 
-const CARRIERS = { ers97: 'wigm-stv', debian: 'schulze', 'largest-remainder': 'dhondt' } as const satisfies Record<string, Method>;
-
-export type Further = keyof typeof CARRIERS;
-export const FURTHER_METHODS = Object.keys(CARRIERS) as Further[];
+/** A method that is its own carrier is offered as the usual one. */
+export type Further = Exclude<FurtherMethod, Method>;
+export const FURTHER_METHODS = (Object.keys(CARRIERS) as FurtherMethod[]).filter((name) => CARRIERS[name] !== name) as Further[];
 
 export const isFurther = (name: string): name is Further => FURTHER_METHODS.includes(name as Further);
 

@@ -1,6 +1,7 @@
 /** The rules that say who gets a seat. */
 import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_ITEMS } from 'voting-sdk/api/limits';
 import { isPartyList } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { Limit } from 'voting-sdk/bylaws/types';
@@ -12,9 +13,6 @@ import { LimitFields } from './LimitFields';
 import type { ControlProps } from './parts';
 import type { Rule } from './rule';
 import { SubstituteField } from './SeatFields';
-
-/** The ledger's limit. */
-const MAX_LIMITS = 16;
 
 export function useSeatRules(controls: ControlProps, place: number): Rule[] {
   const t = useTranslations('admin.ruleList');
@@ -55,7 +53,7 @@ export function useSeatRules(controls: ControlProps, place: number): Rule[] {
   const offerOf = (key: 'reserved' | 'limit', limit: Limit): Rule => ({
     key,
     name: t(`names.${key}`),
-    isOffered: electsPeople && limits.length < MAX_LIMITS,
+    isOffered: electsPeople && limits.length < MAX_ITEMS,
     added: changed({ limits: [...limits, limit] }),
     becomes: `limit-${limits.length}`,
   });

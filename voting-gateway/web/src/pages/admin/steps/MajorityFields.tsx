@@ -1,12 +1,13 @@
 import { useContext, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ordered } from 'voting-sdk/api/enums';
+import { MAX_DENOMINATOR } from 'voting-sdk/api/limits';
 import { Field, FieldError } from '../../../ui/Field';
 import { abstainOptions } from '../AbstainWarning';
 import { contestOf } from '../draft';
 import { contestField } from '../fieldPath';
 import { SelectField } from '../fields';
-import { MAJORITY_CHOICES, MAX_DENOMINATOR, needed, requiredOf } from '../majority';
+import { MAJORITY_CHOICES, needed, requiredOf } from '../majority';
 import type { FractionDraft, MajorityChoice, QuestionDraft } from '../model';
 import { readBar } from '../rules/bars';
 import { InMeeting, type QuestionFieldsProps } from './questionFields';

@@ -1,12 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_PROXIES_HELD } from 'voting-sdk/api/limits';
 import type { ProxyRules } from '../../meeting/api';
 import { CheckField, Fold, NumberField } from '../fields';
 
 /** A common cap in statutes. */
 const USUAL_MOST_HELD = 2;
-/** The ledger's limit. */
-const MAX_HELD = 1_000;
 
 interface ProxyFieldsProps {
   /** Null if there are no proxies. */
@@ -39,7 +38,7 @@ export function ProxyFields({ value, onChange, children }: ProxyFieldsProps) {
               hint={t('mostHeldHint')}
               value={isEmpty && value.most_held === USUAL_MOST_HELD ? null : value.most_held}
               defaultValue={USUAL_MOST_HELD}
-              max={MAX_HELD}
+              max={MAX_PROXIES_HELD}
               onChange={(most) => {
                 setIsEmpty(most === null);
                 onChange({ ...value, most_held: most ?? USUAL_MOST_HELD });

@@ -2,6 +2,7 @@
 import { useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { TITLES } from 'voting-sdk/api/counting';
+import { MAX_CONTESTS } from 'voting-sdk/api/limits';
 import { useMethodTitle } from '../../../i18n/methods';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
@@ -20,8 +21,6 @@ import { useUnlessUploading } from '../useUnlessUploading';
 import { Preview, PreviewButton, useHasRoomForPreview } from './Preview';
 import { QuestionCard } from './QuestionCard';
 import { RankingNote } from './RankingNote';
-
-const MAX_QUESTIONS = 50;
 
 export type QuestionsState = Pick<DraftState, 'draft' | 'issues' | 'change' | 'changeQuestion'>;
 
@@ -107,12 +106,12 @@ export function QuestionsStep({ state: { draft, issues, change, changeQuestion }
         <div className="row">
           <Button
             data-focus="add-question"
-            aria-disabled={questions.length >= MAX_QUESTIONS}
+            aria-disabled={questions.length >= MAX_CONTESTS}
             onClick={() => unfold([...questions, newQuestion()], questions.length)}
           >
             {t('addQuestion')}
           </Button>
-          {unfolded && questions.length < MAX_QUESTIONS && (
+          {unfolded && questions.length < MAX_CONTESTS && (
             <Button variant="quiet" onClick={() => duplicate(unfolded)}>
               {t('duplicate', { number: place + 1 })}
             </Button>

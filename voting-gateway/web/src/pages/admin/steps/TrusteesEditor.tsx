@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAX_TRUSTEES } from 'voting-sdk/api/limits';
 import { hasWeakThreshold, SERVER_TRUSTEE, safeThreshold } from 'voting-sdk/api/secrecy';
 import { secrecyQuery } from '../../../services/secrecy';
 import { announce } from '../../../ui/announcer';
@@ -13,7 +14,7 @@ import type { TrusteeDraft } from '../model';
 import { TrusteeLinks } from '../TrusteeLinks';
 import { hasAwaited } from '../../sealed/sealing';
 import { WeakThreshold } from '../../sealed/WeakThreshold';
-import { isKey, isServer, MAX_TRUSTEES, newTrustee, thresholdOf, trusteesOf } from '../trustees';
+import { isKey, isServer, newTrustee, thresholdOf, trusteesOf } from '../trustees';
 import type { DraftState } from '../useDraft';
 import { useRefocus } from '../useRefocus';
 import { Visits } from '../Visits';
