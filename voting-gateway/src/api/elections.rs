@@ -280,7 +280,7 @@ impl ElectionsApi {
         if outcome.is_ok() {
             outcome = Box::pin(self.0.elections.check_ready(&election)).await;
         }
-        let mut check = AnnouncementCheck::default();
+        let mut check = Fields::<AnnouncementCheck> { refusal: None, earlier_labels: Vec::new() }.build();
         match outcome {
             Ok(()) => {}
             // These say nothing about the draft.
@@ -476,12 +476,13 @@ pub(super) fn refuse_meeting(election: &ElectionState) -> Result<(), Problem> {
 }
 
 fn refusal_model(problem: &Problem) -> AnnouncementRefusal {
-    let mut refusal = AnnouncementRefusal::default();
-    problem.code().clone_into(&mut refusal.code);
-    problem.detail().clone_into(&mut refusal.detail);
-    refusal.field = problem.field_path().map(str::to_owned);
-    refusal.translations = problem.translations().cloned();
-    refusal
+    let refusal = Fields::<AnnouncementRefusal> {
+        code: problem.code().to_owned(),
+        detail: problem.detail().to_owned(),
+        field: problem.field_path().map(str::to_owned),
+        translations: problem.translations().cloned(),
+    };
+    refusal.build()
 }
 
 /// Refuses a vote where a route would publish or open it.

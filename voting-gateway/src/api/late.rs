@@ -131,8 +131,6 @@ impl LateApi {
 fn groups_of(election: &ElectionState, voter: &Voter) -> LateVoterGroups {
     let entitlement = Entitlement { weight: voter.weight, audiences: voter.audiences };
     let own = election.terms().audiences().iter().enumerate().filter(|(at, _)| entitlement.is_in(*at));
-    let mut shown = LateVoterGroups::default();
-    shown.label.clone_from(&voter.label);
-    shown.groups = own.map(|(_, name)| name.clone()).collect();
-    shown
+    let shown = Fields::<LateVoterGroups> { label: voter.label.clone(), groups: own.map(|(_, name)| name.clone()).collect() };
+    shown.build()
 }

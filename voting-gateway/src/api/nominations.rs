@@ -7,6 +7,7 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_gateway_base::audit::note_links;
 use voting_gateway_base::problem::Problem;
 
@@ -37,7 +38,7 @@ impl NominationsApi {
     #[oai(path = "/nominations", method = "get", operation_id = "listOpenCalls")]
     async fn open_calls(&self, headers: &HeaderMap) -> Result<Json<OpenCalls>, Problem> {
         let caller = self.0.access.signed_in(headers).await?;
-        let mut open = OpenCalls::default();
+        let mut open = Fields::<OpenCalls> { calls: Vec::new() }.build();
         for (election, call) in self.0.nominations.open_calls().await? {
             if self.0.access.is_on_roll(&caller.account, &election).await? {
                 open.calls.push(call);

@@ -5,6 +5,7 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{
     ElectionPartner, NewPairing, Pairing, PairingChange, PairingList, PartnerConfirmation, PartnerInvitation, PartnerName,
     PartnerOffer,
@@ -34,7 +35,14 @@ impl PartnersApi {
     #[oai(path = "/partners", method = "get", operation_id = "listPairings")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<PairingList>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
-        let mut list = PairingList::default();
+        let mut list = Fields::<PairingList> {
+            pairings: Vec::new(),
+            invitation_expires_at: None,
+            can_pair: false,
+            has_copy: false,
+            can_mail: false,
+        }
+        .build();
         list.pairings = self.0.home.list().await?;
         list.pairings.extend(self.0.guard.list().await?);
         list.pairings.sort_by(|one, other| one.created_at.cmp(&other.created_at));

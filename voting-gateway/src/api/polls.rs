@@ -9,7 +9,7 @@ use poem_openapi::param::Query;
 use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
-use voting_api::full::{NewContest, NewElection};
+use voting_api::full::{Fields, NewContest, NewElection};
 use voting_core::count::Ties;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{CountMethodId, MAX_WEIGHT, Phase, Trustees};
@@ -168,8 +168,16 @@ impl PollsApi {
 
     /// Returns what both the preview and the start say about the voters.
     async fn outlook(&self, electorate: &Electorate, answers: usize) -> Result<PollPreview, Problem> {
-        let mut preview = PollPreview::default();
-        preview.voters = electorate.size();
+        let mut preview = Fields::<PollPreview> {
+            voters: electorate.size(),
+            by_mail: 0,
+            is_too_small: false,
+            weights_may_reveal: false,
+            needs_trustees: false,
+            notes: Vec::new(),
+            table: None,
+        }
+        .build();
         if self.0.mail.can_send().await? {
             preview.by_mail = electorate.with_address();
         }
@@ -310,8 +318,9 @@ impl PollsApi {
         if election.phase() == Phase::Scheduled {
             Box::pin(self.0.elections.open(&election)).await?;
         }
-        let mut started = StartedPoll::default();
-        started.election_id = id.to_string();
+        let mut started =
+            Fields::<StartedPoll> { election_id: id.to_string(), voters: 0, mailing: None, notes: Vec::new(), lacks_backup: false }
+                .build();
         started.voters = self.0.rolls.len(id).await?;
         started.notes = notes;
         for contest in &election.rules().contests {

@@ -5,6 +5,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_gateway_accounts::auth::caller::Caller;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_office::outdated::{self, Confirmer};
@@ -91,9 +92,8 @@ impl RepairsApi {
     #[oai(path = "/elections/:id/roll/repairs", method = "get", operation_id = "listRepairRequests")]
     async fn requests(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<RepairRequests>, Problem> {
         let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
-        let mut shown = RepairRequests::default();
-        shown.requests = self.0.rolls.repair_requests(election.id()).await?.into_iter().map(request_model).collect();
-        Ok(Json(shown))
+        let requests = self.0.rolls.repair_requests(election.id()).await?.into_iter().map(request_model).collect();
+        Ok(Json(Fields::<RepairRequests> { requests }.build()))
     }
 
     /// Approve a request to repair a roll
@@ -117,7 +117,7 @@ impl RepairsApi {
 impl RepairsApi {
     async fn outdated_for(&self, caller: &Caller) -> Result<Json<OutdatedList>, Problem> {
         let run = self.0.access.run_by_even_if_outdated(Some(caller)).await?;
-        let mut shown = OutdatedList::default();
+        let mut shown = Fields::<OutdatedList> { outdated: Vec::new() }.build();
         for loss in losses::survey(&self.0).await? {
             if loss.election.map_or(caller.is(Role::Admin), |id| run.has(id)) {
                 shown.outdated.push(loss.describe());
@@ -142,12 +142,15 @@ fn request_model(request: Request<Repair>) -> RepairRequest {
 }
 
 fn repair_model(repair: Repair, state: &str, asked_by: String) -> RepairRequest {
-    let mut shown = RepairRequest::default();
-    shown.state = state.to_owned();
-    shown.reason = repair.reason;
-    shown.voters = repair.voters;
-    shown.new_links = repair.new_links;
-    shown.kept = repair.kept;
-    shown.asked_by = asked_by;
-    shown
+    let shown = Fields::<RepairRequest> {
+        state: state.to_owned(),
+        reason: repair.reason,
+        voters: repair.voters,
+        new_links: repair.new_links,
+        kept: repair.kept,
+        asked_by,
+        number: None,
+        answered_by: None,
+    };
+    shown.build()
 }

@@ -9,6 +9,7 @@ use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::roll::{Participant, Representative};
 
+use super::models::full::Fields;
 use super::models::{NewProxyChair, NewRepresentative, ProxyChair, RepresentativeModel, Representatives, VotingLink};
 use crate::state::GatewayState;
 
@@ -31,7 +32,7 @@ impl RepresentativesApi {
     #[oai(path = "/meetings/:id/representatives", method = "get", operation_id = "listRepresentatives")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Representatives>, Problem> {
         let (_, meeting) = self.0.access.require_roll_manager(headers, &id).await?;
-        let mut list = Representatives::default();
+        let mut list = Fields::<Representatives> { representatives: Vec::new() }.build();
         for representative in self.0.rolls.representatives(&meeting).await? {
             list.representatives.push(self.model(&meeting, representative).await?);
         }
@@ -115,8 +116,7 @@ impl RepresentativesApi {
 impl RepresentativesApi {
     async fn model(&self, meeting: &ElectionState, representative: Representative) -> Result<RepresentativeModel, Problem> {
         let Representative { id, name, email, language, named_by, .. } = representative;
-        let mut model = RepresentativeModel::default();
-        (model.label, model.name, model.email, model.language) = (id, name, email, language);
+        let mut model = Fields::<RepresentativeModel> { label: id, name, email, language, named_by: None }.build();
         if let Some(member) = named_by {
             model.named_by = self.0.rolls.participant(meeting, &member).await?.as_ref().map(Participant::listed);
         }
@@ -125,10 +125,11 @@ impl RepresentativesApi {
 
     async fn chair_of(&self, meeting: &ElectionState, is_named: bool) -> Result<Json<ProxyChair>, Problem> {
         let chair = self.0.rolls.chair(meeting).await?;
-        let mut model = ProxyChair::default();
-        model.takes_proxies = chair.is_some();
-        model.holder = chair.as_ref().filter(|_| is_named).map(Participant::listed);
-        Ok(Json(model))
+        let model = Fields::<ProxyChair> {
+            takes_proxies: chair.is_some(),
+            holder: chair.as_ref().filter(|_| is_named).map(Participant::listed),
+        };
+        Ok(Json(model.build()))
     }
 }
 

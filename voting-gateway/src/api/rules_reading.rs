@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use voting_api::codes::Code;
-use voting_api::full::{NewContest, RulesToRead};
+use voting_api::full::{Fields, NewContest, RulesToRead};
 use voting_api::{RulesDocument, RulesReading, awaits_nominations, is_kept_place};
 use voting_core::count::Edition;
 use voting_core::count::bylaws::{Bylaws, Flaw};
@@ -21,7 +21,17 @@ use super::questions::{requested_contest, requested_question};
 /// Reads a request. It may have a workbook, so call this off the runtime's threads.
 pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     let mut file = file_in(&request)?;
-    let mut reading = RulesReading::default();
+    let mut reading = Fields::<RulesReading> {
+        document: Default::default(),
+        text: String::new(),
+        contest: Default::default(),
+        sentences: Vec::new(),
+        cautions: Vec::new(),
+        unused_columns: None,
+        table_notes: None,
+        problem: None,
+    }
+    .build();
     if let Some(table) = &request.labels {
         add_table(&mut file, table, &mut reading)?;
     }

@@ -5,6 +5,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_gateway_base::audit::{note_caller, note_voter};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::roll::ShortCode;
@@ -55,7 +56,7 @@ impl ShortLinksApi {
     /// `return_urls` allow the address.
     #[oai(path = "/auth/link/return", method = "post", operation_id = "getReturnAddress")]
     async fn return_address(&self, body: Json<ShortLinkCode>) -> Result<Json<ReturnAddress>, Problem> {
-        let mut found = ReturnAddress::default();
+        let mut found = Fields::<ReturnAddress> { return_to: None }.build();
         if let Some(code) = ShortCode::parse(&body.code) {
             found.return_to = self.0.rolls.return_address(code).await?.and_then(|address| self.admit(&address).ok());
         }

@@ -7,7 +7,7 @@ use poem_openapi::payload::Json;
 use voting_gateway_base::problem::Problem;
 
 use super::elections::ElectionsApi;
-use super::models::full::Election;
+use super::models::full::{Election, Fields};
 use super::models::{NewStrike, StrikeRequest, StrikeRequests};
 use crate::state::GatewayState;
 
@@ -33,9 +33,8 @@ impl StrikingApi {
     #[oai(path = "/elections/:id/strikes", method = "get", operation_id = "listStrikeRequests")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<StrikeRequests>, Problem> {
         let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
-        let mut shown = StrikeRequests::default();
-        shown.requests = self.0.strikes.requests(&election, &caller.account).await?;
-        Ok(Json(shown))
+        let requests = self.0.strikes.requests(&election, &caller.account).await?;
+        Ok(Json(Fields::<StrikeRequests> { requests }.build()))
     }
 
     /// Approve a request to strike voters

@@ -9,7 +9,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::rulebook::tie_in_words;
 
 use super::elections::{ElectionsApi, refuse_meeting};
-use super::models::full::Election;
+use super::models::full::{Election, Fields};
 use super::models::{NewTieDecision, TieStatus};
 use crate::access::viewer::Viewer;
 use crate::state::GatewayState;
@@ -35,7 +35,7 @@ impl TiesApi {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         refuse_meeting(&election)?;
         let picked = picked.as_deref().map(parse_indexes).transpose()?;
-        let mut shown = TieStatus::default();
+        let mut shown = Fields::<TieStatus> { tie: None }.build();
         let Some((contest, outlook)) = self.0.elections.tie_outlook(&election).await? else { return Ok(Json(shown)) };
         let asked = match picked {
             Some(picked) => Some(vec![self.0.elections.choice_in_tie(&election, &outlook, picked).await?]),

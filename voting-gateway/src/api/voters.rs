@@ -93,8 +93,9 @@ impl VotersApi {
             caller.check_confirmed()?;
         }
         let page = self.0.rolls.search(roll_id(&election), search.0.as_deref(), after.0.as_deref(), limit).await?;
-        let mut shown = RollPage::default();
-        (shown.total, shown.found, shown.next) = (page.total, search.0.map(|_| page.found), page.next);
+        let mut shown =
+            Fields::<RollPage> { total: page.total, found: search.0.map(|_| page.found), next: page.next, voters: Vec::new() }
+                .build();
         for voter in page.voters {
             let is_struck = self.0.rolls.is_struck(&election, &voter.label).await?;
             shown.voters.push(RollVoter::new(voter_model(&self.0, &election, voter)?, is_struck));

@@ -4,19 +4,21 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
 use super::fields::invalid_as_default;
 
-/// A draft that was made from an earlier meeting.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct CopiedMeeting {
-    /// The id of the new meeting.
-    pub id: String,
-    /// The number of members on its roll.
-    pub members: u64,
-    /// What could not be copied, or should be checked before the meeting is announced.
-    pub notes: Vec<CopyNote>,
+complete! {
+    /// A draft that was made from an earlier meeting.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct CopiedMeeting {
+        /// The id of the new meeting.
+        pub id: String,
+        /// The number of members on its roll.
+        pub members: u64,
+        /// What could not be copied, or should be checked before the meeting is announced.
+        pub notes: Vec<CopyNote>,
+    }
 }
 
 /// Something to look at in the copy of a meeting.

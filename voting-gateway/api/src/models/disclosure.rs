@@ -2,33 +2,35 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
 use super::group_disclosure::GroupDisclosure;
 use super::result_account::MisleadingSides;
 
-/// The ways in which a secret vote may show how members voted. It follows from who is entitled, so it is known beforehand.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct SecrecyWarning {
-    /// The number of people who can vote. Present if they are fewer than three. A holder of proxies is one person.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub few: Option<u64>,
-    /// Present with `few` if a partner guards the vote. It raises an alarm before it decrypts what so few people have voted on.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub uncountable: Option<bool>,
-    /// Whether the totals are likely to add up in only one way. A holder's ballots count as one weight.
-    pub weights: bool,
-    /// Whether members' unequal weights cause that, so that counting by head would help.
-    pub by_head_helps: bool,
-    /// The number of people who have come or gone since an earlier round. Present if it is one or two, so that the difference
-    /// between the results may show their votes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub differs_by: Option<u64>,
-    /// The same for the groups that a question's rules add up separately. Omitted if none is at risk.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub groups: Vec<GroupDisclosure>,
+complete! {
+    /// The ways in which a secret vote may show how members voted. It follows from who is entitled, so it is known beforehand.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    #[serde(default)]
+    pub struct SecrecyWarning {
+        /// The number of people who can vote. Present if they are fewer than three. A holder of proxies is one person.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub few: Option<u64>,
+        /// Present with `few` if a partner guards the vote. It raises an alarm before it decrypts what so few people have voted on.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub uncountable: Option<bool>,
+        /// Whether the totals are likely to add up in only one way. A holder's ballots count as one weight.
+        pub weights: bool,
+        /// Whether members' unequal weights cause that, so that counting by head would help.
+        pub by_head_helps: bool,
+        /// The number of people who have come or gone since an earlier round. Present if it is one or two, so that the difference
+        /// between the results may show their votes.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub differs_by: Option<u64>,
+        /// The same for the groups that a question's rules add up separately. Omitted if none is at risk.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub groups: Vec<GroupDisclosure>,
+    }
 }
 
 impl SecrecyWarning {

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
 use super::meetings::MemberName;
 
 /// Writes a name as `Kim Lund (17)` if it needs a distinction, and otherwise as it is.
@@ -33,33 +34,33 @@ impl NewRepresentative {
     }
 }
 
-/// Somebody who may hold proxies in a meeting, and has no vote of their own.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "Representative", skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct RepresentativeModel {
-    /// What the office calls them, such as `R-7K3Q-9XAB`. The door and written proxies take it in place of a member's number.
-    pub label: String,
-    /// Their name.
-    pub name: String,
-    /// Their email address.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub email: Option<String>,
-    /// The language of their mails.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub language: Option<String>,
-    /// The member who named them. Other members cannot choose them. Omitted if the office added them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub named_by: Option<MemberName>,
-}
+complete! {
+    /// Somebody who may hold proxies in a meeting, and has no vote of their own.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "Representative", skip_serializing_if_is_none))]
+    pub struct RepresentativeModel {
+        /// What the office calls them, such as `R-7K3Q-9XAB`. The door and written proxies take it in place of a member's number.
+        pub label: String,
+        /// Their name.
+        pub name: String,
+        /// Their email address.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub email: Option<String>,
+        /// The language of their mails.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub language: Option<String>,
+        /// The member who named them. Other members cannot choose them. Omitted if the office added them.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub named_by: Option<MemberName>,
+    }
 
-/// A meeting's representatives.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct Representatives {
-    /// All of them, sorted by name.
-    pub representatives: Vec<RepresentativeModel>,
+    /// A meeting's representatives.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct Representatives {
+        /// All of them, sorted by name.
+        pub representatives: Vec<RepresentativeModel>,
+    }
 }
 
 /// Says who takes proxies as the chair.
@@ -72,51 +73,50 @@ pub struct NewProxyChair {
     pub holder: Option<String>,
 }
 
-/// Whether members can give their proxy to the chair.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct ProxyChair {
-    /// Whether they can.
-    pub takes_proxies: bool,
-    /// Who that is. Only for those who run the meeting: members find the chair among their holders.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub holder: Option<MemberName>,
-}
+complete! {
+    /// Whether members can give their proxy to the chair.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct ProxyChair {
+        /// Whether they can.
+        pub takes_proxies: bool,
+        /// Who that is. Only for those who run the meeting: members find the chair among their holders.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub holder: Option<MemberName>,
+    }
 
-/// Somebody who holds, or has held, a member's proxy.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct ListedHolder {
-    /// Their address or number on the roll, or their label as a representative.
-    pub label: String,
-    /// Their name.
-    pub name: String,
-    /// Present if they are not a member.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub representative: Option<bool>,
-    /// When the proxy was granted. Omitted in a list without times.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub granted_at: Option<String>,
-    /// When it ended. Omitted if it has not, and in a list without times.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub ended_at: Option<String>,
-    /// Present if it ended because they declined it. Omitted in a list without times.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub declined: Option<bool>,
-}
+    /// Somebody who holds, or has held, a member's proxy.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct ListedHolder {
+        /// Their address or number on the roll, or their label as a representative.
+        pub label: String,
+        /// Their name.
+        pub name: String,
+        /// Present if they are not a member.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub representative: Option<bool>,
+        /// When the proxy was granted. Omitted in a list without times.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub granted_at: Option<String>,
+        /// When it ended. Omitted if it has not, and in a list without times.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub ended_at: Option<String>,
+        /// Present if it ended because they declined it. Omitted in a list without times.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub declined: Option<bool>,
+    }
 
-/// A proxy that its holder has declined.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct DeclinedProxy {
-    /// The holder's name.
-    pub holder: String,
-    /// What tells the holder from others of that name. Omitted if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub distinction: Option<String>,
-    /// When they declined.
-    pub at: String,
+    /// A proxy that its holder has declined.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct DeclinedProxy {
+        /// The holder's name.
+        pub holder: String,
+        /// What tells the holder from others of that name. Omitted if there are none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub distinction: Option<String>,
+        /// When they declined.
+        pub at: String,
+    }
 }

@@ -6,25 +6,27 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
 use super::fields::invalid_as_default;
 use super::roll::FactCorrection;
 
-/// What was done in a voter's name, and stays when their link is replaced. Nobody can tell whether they did it themselves.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct LinkUse {
-    /// Whether they have an online ballot of their own, in the election or in a vote of the meeting.
-    pub has_voted: bool,
-    /// Whether somebody holds their proxy. They or the office can end it.
-    pub has_given_proxy: bool,
-    /// Whether a ballot was cast under a proxy that they hold.
-    pub has_voted_as_proxy: bool,
-    /// Whether the ledger takes no other key for them. A new link can then vote only on the device that has the present one.
-    pub is_tied_to_device: bool,
-    /// What can be done if the ballot or the device is somebody else's.
-    #[serde(default, deserialize_with = "invalid_as_default", skip_serializing_if = "Option::is_none")]
-    pub remedy: Option<LinkRemedy>,
+complete! {
+    /// What was done in a voter's name, and stays when their link is replaced. Nobody can tell whether they did it themselves.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct LinkUse {
+        /// Whether they have an online ballot of their own, in the election or in a vote of the meeting.
+        pub has_voted: bool,
+        /// Whether somebody holds their proxy. They or the office can end it.
+        pub has_given_proxy: bool,
+        /// Whether a ballot was cast under a proxy that they hold.
+        pub has_voted_as_proxy: bool,
+        /// Whether the ledger takes no other key for them. A new link can then vote only on the device that has the present one.
+        pub is_tied_to_device: bool,
+        /// What can be done if the ballot or the device is somebody else's.
+        #[serde(default, deserialize_with = "invalid_as_default", skip_serializing_if = "Option::is_none")]
+        pub remedy: Option<LinkRemedy>,
+    }
 }
 
 /// What can be done for a voter whose link somebody else has used.
@@ -43,19 +45,20 @@ pub enum LinkRemedy {
     ReplaceElection,
 }
 
-/// The voters of a roll whose link may go, or has gone, to the wrong address.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct AddressCheck {
-    /// Those for whom the member list has another address. `old` is on the roll, and `new` in the list. If the name differs too,
-    /// it is among the facts.
-    pub outdated: AddressFindings,
-    /// Those whose link was mailed to an earlier address, where it still works. That is `old`, and `new` is on the roll.
-    pub mailed_elsewhere: AddressFindings,
-    /// In a draft: those without an email address whose name has changed since their link was handed out, perhaps for the election
-    /// that it replaces. That link still works, though it may be another person's. They have no `facts`.
-    pub renamed: AddressFindings,
+complete! {
+    /// The voters of a roll whose link may go, or has gone, to the wrong address.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct AddressCheck {
+        /// Those for whom the member list has another address. `old` is on the roll, and `new` in the list. If the name differs too,
+        /// it is among the facts.
+        pub outdated: AddressFindings,
+        /// Those whose link was mailed to an earlier address, where it still works. That is `old`, and `new` is on the roll.
+        pub mailed_elsewhere: AddressFindings,
+        /// In a draft: those without an email address whose name has changed since their link was handed out, perhaps for the election
+        /// that it replaces. That link still works, though it may be another person's. They have no `facts`.
+        pub renamed: AddressFindings,
+    }
 }
 
 /// Voters with one kind of doubtful address.
@@ -69,15 +72,16 @@ pub struct AddressFindings {
     pub first: Vec<AddressFinding>,
 }
 
-/// A voter with a doubtful address.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct AddressFinding {
-    /// Their label on the roll.
-    pub label: String,
-    /// Their name on the roll.
-    pub name: String,
-    /// The details that differ.
-    pub facts: Vec<FactCorrection>,
+complete! {
+    /// A voter with a doubtful address.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct AddressFinding {
+        /// Their label on the roll.
+        pub label: String,
+        /// Their name on the roll.
+        pub name: String,
+        /// The details that differ.
+        pub facts: Vec<FactCorrection>,
+    }
 }

@@ -8,6 +8,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
 use super::members::MemberGroup;
 use super::roll::FactCorrection;
 
@@ -86,38 +87,39 @@ impl MemberDetails {
     }
 }
 
-/// A member of the member list.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct MemberRecord {
-    /// What identifies the member: their number, or else their e-mail address.
-    pub label: String,
-    /// The member number, if they have one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub number: Option<String>,
-    /// Name. It may be empty.
-    pub name: String,
-    /// E-mail address, if they have one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub email: Option<String>,
-    /// Postal address, with line breaks.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub postal: Option<String>,
-    /// Weight of their ballot, as a decimal number such as `12.5`.
-    pub weight: String,
-    /// The member's language.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub language: Option<String>,
-    /// The groups that the member is in.
-    pub groups: Vec<MemberGroup>,
-    /// The labels that they had before, the latest first. Rolls that were filled then still know them by these.
-    pub former_labels: Vec<String>,
-    /// When they were last added or changed on their own. Omitted if an import has come since.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub edited_at: Option<String>,
-    /// Changes whenever the member's details or groups do. Send it as `If-Match`, in quotes, to overwrite nobody else's change.
-    pub version: String,
+complete! {
+    /// A member of the member list.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct MemberRecord {
+        /// What identifies the member: their number, or else their e-mail address.
+        pub label: String,
+        /// The member number, if they have one.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub number: Option<String>,
+        /// Name. It may be empty.
+        pub name: String,
+        /// E-mail address, if they have one.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub email: Option<String>,
+        /// Postal address, with line breaks.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub postal: Option<String>,
+        /// Weight of their ballot, as a decimal number such as `12.5`.
+        pub weight: String,
+        /// The member's language.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub language: Option<String>,
+        /// The groups that the member is in.
+        pub groups: Vec<MemberGroup>,
+        /// The labels that they had before, the latest first. Rolls that were filled then still know them by these.
+        pub former_labels: Vec<String>,
+        /// When they were last added or changed on their own. Omitted if an import has come since.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub edited_at: Option<String>,
+        /// Changes whenever the member's details or groups do. Send it as `If-Match`, in quotes, to overwrite nobody else's change.
+        pub version: String,
+    }
 }
 
 /// Returns the details that leave the member as they are.
@@ -127,33 +129,33 @@ impl From<MemberRecord> for MemberDetails {
     }
 }
 
-/// The outcome of adding or replacing a member.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct MemberSaved {
-    /// The member as they are now.
-    pub member: MemberRecord,
-    /// Whether the list did not have them before.
-    pub is_new: bool,
-    /// Whether the request changed the list.
-    pub has_changed: bool,
-    /// The caller's current elections and meetings that still have an address which this request has changed. No roll changes by
-    /// itself: correct the voter there.
-    pub outdated_rolls: Vec<OutdatedRoll>,
-}
+complete! {
+    /// The outcome of adding or replacing a member.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct MemberSaved {
+        /// The member as they are now.
+        pub member: MemberRecord,
+        /// Whether the list did not have them before.
+        pub is_new: bool,
+        /// Whether the request changed the list.
+        pub has_changed: bool,
+        /// The caller's current elections and meetings that still have an address which this request has changed. No roll changes by
+        /// itself: correct the voter there.
+        pub outdated_rolls: Vec<OutdatedRoll>,
+    }
 
-/// A roll that has a member's old address.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct OutdatedRoll {
-    /// The id of the election or meeting.
-    pub election: String,
-    /// Its title.
-    pub title: String,
-    /// The member's label on that roll.
-    pub label: String,
-    /// The addresses that differ: `email`, `postal` or both.
-    pub facts: Vec<FactCorrection>,
+    /// A roll that has a member's old address.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct OutdatedRoll {
+        /// The id of the election or meeting.
+        pub election: String,
+        /// Its title.
+        pub title: String,
+        /// The member's label on that roll.
+        pub label: String,
+        /// The addresses that differ: `email`, `postal` or both.
+        pub facts: Vec<FactCorrection>,
+    }
 }

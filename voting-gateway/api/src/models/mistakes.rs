@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use voting_core::entry::Wording;
 
 use super::agenda::{TextChange, TextRun};
+use super::declare::complete;
 use super::fields::{InvalidField, invalid_as_default};
 
 /// A kind of text in an election.
@@ -185,25 +186,26 @@ impl NewReplacement {
     }
 }
 
-/// The election that another one replaces.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct ReplacedElection {
-    /// Its id. Omitted if the caller may not see it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub id: Option<String>,
-    /// Why it was cancelled. Omitted until then, and for outsiders if only the replacement is public.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub reason: Option<String>,
-    /// Whether voting had begun in it, or in one that it replaced. Voters must then vote again.
-    pub was_open: bool,
-    /// Whether somebody may have seen how that voting stood: its ballots were open, the trustees had begun to unlock them, or its paper
-    /// ballots could be counted.
-    pub result_may_be_known: bool,
-    /// What to do or to know before announcing the replacement. Empty unless that is a draft.
-    #[serde(default, deserialize_with = "invalid_as_default")]
-    pub notes: Vec<ReplacementNote>,
+complete! {
+    /// The election that another one replaces.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct ReplacedElection {
+        /// Its id. Omitted if the caller may not see it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub id: Option<String>,
+        /// Why it was cancelled. Omitted until then, and for outsiders if only the replacement is public.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub reason: Option<String>,
+        /// Whether voting had begun in it, or in one that it replaced. Voters must then vote again.
+        pub was_open: bool,
+        /// Whether somebody may have seen how that voting stood: its ballots were open, the trustees had begun to unlock them, or its paper
+        /// ballots could be counted.
+        pub result_may_be_known: bool,
+        /// What to do or to know before announcing the replacement. Empty unless that is a draft.
+        #[serde(default, deserialize_with = "invalid_as_default")]
+        pub notes: Vec<ReplacementNote>,
+    }
 }
 
 /// Something that the organiser of a replacement should know before announcing it.

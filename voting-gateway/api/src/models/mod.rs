@@ -30,6 +30,7 @@ mod copied_meeting;
 mod copy;
 mod credentials;
 mod dates;
+mod declare;
 mod differences;
 mod disclosure;
 mod documents;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
 use super::result_account::{MisleadingSides, PlainVerdict, QuestionKind};
 
 /// What stands now on one question, however it was decided. It tells nothing that is held back from the reader.
@@ -80,17 +81,18 @@ impl QuestionOutcome {
     }
 }
 
-/// A post that left the ballot when nominations closed, because its nominees were unopposed or there were none.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct PostWithoutVote {
-    /// The post.
-    pub title: String,
-    /// Either `elected` or `nobody`.
-    pub verdict: OutcomeVerdict,
-    /// What the election's description says of it, for readers of each language of the server, such as `en`.
-    pub summary: BTreeMap<String, String>,
+complete! {
+    /// A post that left the ballot when nominations closed, because its nominees were unopposed or there were none.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct PostWithoutVote {
+        /// The post.
+        pub title: String,
+        /// Either `elected` or `nobody`.
+        pub verdict: OutcomeVerdict,
+        /// What the election's description says of it, for readers of each language of the server, such as `en`.
+        pub summary: BTreeMap<String, String>,
+    }
 }
 
 impl PostWithoutVote {
@@ -136,50 +138,50 @@ pub enum OutcomeWait {
     CastingVote,
 }
 
-/// A person, a list or an answer that has won.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct OutcomeWinner {
-    /// The name, with its corrections.
-    pub name: String,
-    /// Its index among the options of the round that gave the seat. Omitted if it was no option, like a person on a closed list.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub option: Option<u16>,
-    /// The number of seats won. Only a list can have more than one.
-    pub seats: u16,
-    /// The name of the seat, if seats have names.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub seat: Option<String>,
-    /// The index of the round that gave the seat, among the outcome's `rounds`.
-    pub round: u16,
-}
+complete! {
+    /// A person, a list or an answer that has won.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct OutcomeWinner {
+        /// The name, with its corrections.
+        pub name: String,
+        /// Its index among the options of the round that gave the seat. Omitted if it was no option, like a person on a closed list.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub option: Option<u16>,
+        /// The number of seats won. Only a list can have more than one.
+        pub seats: u16,
+        /// The name of the seat, if seats have names.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub seat: Option<String>,
+        /// The index of the round that gave the seat, among the outcome's `rounds`.
+        pub round: u16,
+    }
 
-/// One step towards an outcome: a vote by ballots, or a decision that the chair has declared.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct OutcomeRound {
-    /// What it is.
-    pub kind: RoundKind,
-    /// What has become of it.
-    pub status: RoundStatus,
-    /// The id of the vote. For a casting vote on ballots, it is that of the tied vote. Omitted for any other decision.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub vote: Option<String>,
-    /// The index of the question in that vote, from 0.
-    pub contest: u16,
-    /// What the count alone gave. Omitted for a decision, and while the figures are held back.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub counted: Option<PlainVerdict>,
-    /// The number of a decision among the meeting's proceedings.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub decision: Option<u32>,
-    /// What to say in place of the count's verdict, for each language of the server. Present if that verdict would mislead: the
-    /// round was superseded, or left a tie to the chair, or went to a run-off.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub summary: BTreeMap<String, String>,
+    /// One step towards an outcome: a vote by ballots, or a decision that the chair has declared.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct OutcomeRound {
+        /// What it is.
+        pub kind: RoundKind,
+        /// What has become of it.
+        pub status: RoundStatus,
+        /// The id of the vote. For a casting vote on ballots, it is that of the tied vote. Omitted for any other decision.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub vote: Option<String>,
+        /// The index of the question in that vote, from 0.
+        pub contest: u16,
+        /// What the count alone gave. Omitted for a decision, and while the figures are held back.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub counted: Option<PlainVerdict>,
+        /// The number of a decision among the meeting's proceedings.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub decision: Option<u32>,
+        /// What to say in place of the count's verdict, for each language of the server. Present if that verdict would mislead: the
+        /// round was superseded, or left a tie to the chair, or went to a run-off.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub summary: BTreeMap<String, String>,
+    }
 }
 
 impl OutcomeRound {

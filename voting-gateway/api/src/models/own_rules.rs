@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use voting_core::count::bylaws::{Bylaws, Flaw};
 
+use super::declare::complete;
 use super::documents::RulesDocument;
 use super::rules::{Method, UnrankedRule};
 
@@ -25,74 +26,72 @@ impl CountedBy {
     }
 }
 
-/// The own rules of an election's questions, in sentences.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct ElectionRules {
-    /// One item for each question that has rules of its own, or whose result needs explaining.
-    pub contests: Vec<ContestRules>,
-    /// Present if a draft cannot be announced because one person might pass for two under `one_office`. It says why, in English.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub problem: Option<String>,
-    /// Present if today's counting rules matter for a draft or a meeting's vote, but cannot be had. Only those who run it see this.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub counting_warning: Option<CountingWarning>,
-}
+complete! {
+    /// The own rules of an election's questions, in sentences.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct ElectionRules {
+        /// One item for each question that has rules of its own, or whose result needs explaining.
+        pub contests: Vec<ContestRules>,
+        /// Present if a draft cannot be announced because one person might pass for two under `one_office`. It says why, in English.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub problem: Option<String>,
+        /// Present if today's counting rules matter for a draft or a meeting's vote, but cannot be had. Only those who run it see this.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub counting_warning: Option<CountingWarning>,
+    }
 
-/// What keeps today's counting rules from an election or a vote. Exactly one of the two lists has names.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct CountingWarning {
-    /// The partner and the authorities that run an older version. Unless they are upgraded before the election is announced or the
-    /// vote opens, the earlier counting rules apply.
-    pub older: Vec<String>,
-    /// The authorities whose version is unknown. Until they respond, the election cannot be announced, or the vote opened.
-    pub unheard: Vec<String>,
-    /// The same in English, with the remedy.
-    pub message: String,
-}
+    /// What keeps today's counting rules from an election or a vote. Exactly one of the two lists has names.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct CountingWarning {
+        /// The partner and the authorities that run an older version. Unless they are upgraded before the election is announced or the
+        /// vote opens, the earlier counting rules apply.
+        pub older: Vec<String>,
+        /// The authorities whose version is unknown. Until they respond, the election cannot be announced, or the vote opened.
+        pub unheard: Vec<String>,
+        /// The same in English, with the remedy.
+        pub message: String,
+    }
 
-/// One question's own rules, and what they did to its result.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct ContestRules {
-    /// Index of the contest, from 0.
-    pub contest: u16,
-    /// The rules.
-    pub rules: Vec<String>,
-    /// How they decided the result. Empty unless the caller may see the certified figures.
-    pub explanations: Vec<String>,
-}
+    /// One question's own rules, and what they did to its result.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct ContestRules {
+        /// Index of the contest, from 0.
+        pub contest: u16,
+        /// The rules.
+        pub rules: Vec<String>,
+        /// How they decided the result. Empty unless the caller may see the certified figures.
+        pub explanations: Vec<String>,
+    }
 
-/// Rules as the gateway understands them.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct RulesReading {
-    /// The rules, for the `rules` of a new question.
-    pub document: RulesDocument,
-    /// The same as a rules file, in TOML.
-    pub text: String,
-    /// The fields of the question that they decide.
-    pub contest: DecidedByRules,
-    /// The rules in sentences.
-    pub sentences: Vec<String>,
-    /// What is allowed but probably not meant, in sentences. Omitted if there is nothing.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub cautions: Vec<String>,
-    /// The columns of the table of `labels` that were left out, because no rule uses them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub unused_columns: Option<Vec<String>>,
-    /// What else that table has that was not read, such as a second sheet, in English sentences.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub table_notes: Option<Vec<String>>,
-    /// Why an election would refuse them. Omitted if they are sound, and if there is no question to try them on.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub problem: Option<RulesProblem>,
+    /// Rules as the gateway understands them.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct RulesReading {
+        /// The rules, for the `rules` of a new question.
+        pub document: RulesDocument,
+        /// The same as a rules file, in TOML.
+        pub text: String,
+        /// The fields of the question that they decide.
+        pub contest: DecidedByRules,
+        /// The rules in sentences.
+        pub sentences: Vec<String>,
+        /// What is allowed but probably not meant, in sentences. Omitted if there is nothing.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub cautions: Vec<String>,
+        /// The columns of the table of `labels` that were left out, because no rule uses them.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub unused_columns: Option<Vec<String>>,
+        /// What else that table has that was not read, such as a second sheet, in English sentences.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub table_notes: Option<Vec<String>>,
+        /// Why an election would refuse them. Omitted if they are sound, and if there is no question to try them on.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub problem: Option<RulesProblem>,
+    }
 }
 
 /// The fields of a new question that a rules file decides. Those that it leaves open are omitted.
@@ -140,26 +139,26 @@ impl From<Flaw> for RulesProblem {
     }
 }
 
-/// The rules that the organisation has saved.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct SavedRulesList {
-    /// The rules, in the order of their names.
-    pub rules: Vec<SavedRules>,
-}
+complete! {
+    /// The rules that the organisation has saved.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct SavedRulesList {
+        /// The rules, in the order of their names.
+        pub rules: Vec<SavedRules>,
+    }
 
-/// Rules that are saved under a name.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct SavedRules {
-    /// The name.
-    pub name: String,
-    /// The rules, for the `rules` of a new question.
-    pub document: RulesDocument,
-    /// The same as a rules file, in TOML.
-    pub text: String,
+    /// Rules that are saved under a name.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct SavedRules {
+        /// The name.
+        pub name: String,
+        /// The rules, for the `rules` of a new question.
+        pub document: RulesDocument,
+        /// The same as a rules file, in TOML.
+        pub text: String,
+    }
 }
 
 /// Rules to save.

@@ -3,6 +3,8 @@
 use data_encoding::BASE64;
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
+
 /// The warning for the organiser of a sealed election whose weights may reveal votes.
 #[doc(hidden)]
 pub const REVEALING_ROLL: &str = "the weights on this roll may reveal how people vote, although the ballots are sealed. \
@@ -63,26 +65,27 @@ impl PollVoters {
     }
 }
 
-/// What to know about the voters of a quick vote before it starts.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct PollPreview {
-    /// The number of voters.
-    pub voters: u64,
-    /// How many of them an invitation would be mailed to. It is 0 if the server cannot send mail.
-    pub by_mail: u64,
-    /// Whether they are so few that the result gives away their votes.
-    pub is_too_small: bool,
-    /// Whether their weights are likely to let the result reveal votes.
-    pub weights_may_reveal: bool,
-    /// Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused.
-    pub needs_trustees: bool,
-    /// What was left out of the list or may be wrong with it, in English.
-    pub notes: Vec<String>,
-    /// A list with one person on each line, as a table that an import reads.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub table: Option<String>,
+complete! {
+    /// What to know about the voters of a quick vote before it starts.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct PollPreview {
+        /// The number of voters.
+        pub voters: u64,
+        /// How many of them an invitation would be mailed to. It is 0 if the server cannot send mail.
+        pub by_mail: u64,
+        /// Whether they are so few that the result gives away their votes.
+        pub is_too_small: bool,
+        /// Whether their weights are likely to let the result reveal votes.
+        pub weights_may_reveal: bool,
+        /// Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused.
+        pub needs_trustees: bool,
+        /// What was left out of the list or may be wrong with it, in English.
+        pub notes: Vec<String>,
+        /// A list with one person on each line, as a table that an import reads.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub table: Option<String>,
+    }
 }
 
 impl PollPreview {
@@ -101,20 +104,21 @@ impl PollPreview {
     }
 }
 
-/// A quick vote that has started.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct StartedPoll {
-    /// The id of its election.
-    pub election_id: String,
-    /// The number of voters.
-    pub voters: u64,
-    /// The number of the mailing with the invitations, if any are sent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub mailing: Option<u32>,
-    /// The notes and warnings of its preview, and any caution about its answers, in English.
-    pub notes: Vec<String>,
-    /// Whether it is in no backup of its network yet.
-    pub lacks_backup: bool,
+complete! {
+    /// A quick vote that has started.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct StartedPoll {
+        /// The id of its election.
+        pub election_id: String,
+        /// The number of voters.
+        pub voters: u64,
+        /// The number of the mailing with the invitations, if any are sent.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub mailing: Option<u32>,
+        /// The notes and warnings of its preview, and any caution about its answers, in English.
+        pub notes: Vec<String>,
+        /// Whether it is in no backup of its network yet.
+        pub lacks_backup: bool,
+    }
 }

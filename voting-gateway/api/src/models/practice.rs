@@ -4,6 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
 use super::differences::VoteDifference;
 
 /// A request for a practice.
@@ -20,45 +21,46 @@ pub struct NewPractice {
     pub language: Option<String>,
 }
 
-/// A running practice. Its key and links open nothing outside it.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct PracticeModel {
-    /// Its id. Its API and its pages are at `/practice/ID`, below the real gateway.
-    pub id: String,
-    /// That address in full.
-    pub url: String,
-    /// The digest of its own genesis.
-    pub genesis: String,
-    /// When it ends by itself.
-    pub ends_at: String,
-    /// The id of the real election or meeting.
-    pub original: String,
-    /// The id of the copy.
-    pub election: String,
-    /// Whether that is a meeting.
-    pub is_meeting: bool,
-    /// The copy's title, which marks it as a practice.
-    pub title: String,
-    /// The number of invented voters. One of them is left to the organiser, and the others are simulated.
-    pub voters: u32,
-    /// The name of that one.
-    pub voter_name: String,
-    /// That voter's link, for the organiser's own phone.
-    pub voter_link: String,
-    /// The secret with which one signs in to the practice as its organiser.
-    pub key: String,
-    /// The link that does so in a browser.
-    pub organiser_link: String,
-    /// Whether the simulated voters have been told to take part.
-    pub is_simulating: bool,
-    /// How the copy differs from the original, apart from its title and its voters.
-    pub differences: Vec<PracticeDifference>,
-    /// Each difference in its questions.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub ballot_differences: Vec<VoteDifference>,
+complete! {
+    /// A running practice. Its key and links open nothing outside it.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct PracticeModel {
+        /// Its id. Its API and its pages are at `/practice/ID`, below the real gateway.
+        pub id: String,
+        /// That address in full.
+        pub url: String,
+        /// The digest of its own genesis.
+        pub genesis: String,
+        /// When it ends by itself.
+        pub ends_at: String,
+        /// The id of the real election or meeting.
+        pub original: String,
+        /// The id of the copy.
+        pub election: String,
+        /// Whether that is a meeting.
+        pub is_meeting: bool,
+        /// The copy's title, which marks it as a practice.
+        pub title: String,
+        /// The number of invented voters. One of them is left to the organiser, and the others are simulated.
+        pub voters: u32,
+        /// The name of that one.
+        pub voter_name: String,
+        /// That voter's link, for the organiser's own phone.
+        pub voter_link: String,
+        /// The secret with which one signs in to the practice as its organiser.
+        pub key: String,
+        /// The link that does so in a browser.
+        pub organiser_link: String,
+        /// Whether the simulated voters have been told to take part.
+        pub is_simulating: bool,
+        /// How the copy differs from the original, apart from its title and its voters.
+        pub differences: Vec<PracticeDifference>,
+        /// Each difference in its questions.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub ballot_differences: Vec<VoteDifference>,
+    }
 }
 
 /// A way in which a practice differs from its original.

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
+
 /// Something that adding a voter, striking one or withdrawing a candidate would bring about or make worse.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
@@ -63,13 +65,14 @@ impl ChangeRisk {
     }
 }
 
-/// The groups of an election that a late voter will be in.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct LateVoterGroups {
-    /// Their label on the roll.
-    pub label: String,
-    /// The names of the groups.
-    pub groups: Vec<String>,
+complete! {
+    /// The groups of an election that a late voter will be in.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct LateVoterGroups {
+        /// Their label on the roll.
+        pub label: String,
+        /// The names of the groups.
+        pub groups: Vec<String>,
+    }
 }

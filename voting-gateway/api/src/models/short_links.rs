@@ -4,6 +4,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
+
 /// Begins the part of a short link after the `#`. No access code and no key has a full stop.
 pub const SHORT_LINK_PREFIX: &str = "short.";
 
@@ -19,15 +21,16 @@ pub struct NewShortLink {
     pub return_to: Option<String>,
 }
 
-/// A voting link that can be opened for ten minutes.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct ShortLink {
-    /// Where to send the member's browser. It begins with `/vote/` if the gateway has no public URL configured.
-    pub link: String,
-    /// Until when it can be opened. Whoever has opened it stays signed in for twelve hours.
-    pub expires_at: String,
+complete! {
+    /// A voting link that can be opened for ten minutes.
+    #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct ShortLink {
+        /// Where to send the member's browser. It begins with `/vote/` if the gateway has no public URL configured.
+        pub link: String,
+        /// Until when it can be opened. Whoever has opened it stays signed in for twelve hours.
+        pub expires_at: String,
+    }
 }
 
 /// Leaves the link out, because it is a credential.
@@ -60,14 +63,15 @@ impl fmt::Debug for ShortLinkCode {
     }
 }
 
-/// The way back to the application that made a short link.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct ReturnAddress {
-    /// The address. Omitted if the link has none, or is not one of this server's.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub return_to: Option<String>,
+complete! {
+    /// The way back to the application that made a short link.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct ReturnAddress {
+        /// The address. Omitted if the link has none, or is not one of this server's.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub return_to: Option<String>,
+    }
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use voting_core::entry::Determination;
 use voting_core::state::{Determined, ElectionState};
 
+use super::declare::complete;
 use super::risks::ChangeRisk;
 use super::voters::VoterItem;
 
@@ -82,51 +83,51 @@ impl NewStrike {
     }
 }
 
-/// A request to strike voters from the roll.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct StrikeRequest {
-    /// Its number, from 1.
-    pub number: u32,
-    /// asked, agreed (but interrupted: agree again to finish it), struck or declined.
-    pub state: String,
-    /// The reason. It is public once they are struck.
-    pub reason: String,
-    /// The voters.
-    pub voters: Vec<StrikeRequestVoter>,
-    /// Present until it is answered, if striking them now would leave a secret election with too few ballots to be decrypted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub too_few: Option<TooFewLeft>,
-    /// What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub risks: Vec<ChangeRisk>,
-    /// The person who made the request.
-    pub asked_by: String,
-    /// When the request was made.
-    pub asked_at: String,
-    /// The person who agreed or declined.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub answered_by: Option<String>,
-    /// When they agreed or declined.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub answered_at: Option<String>,
-    /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
-    pub may_agree: bool,
-}
+complete! {
+    /// A request to strike voters from the roll.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct StrikeRequest {
+        /// Its number, from 1.
+        pub number: u32,
+        /// asked, agreed (but interrupted: agree again to finish it), struck or declined.
+        pub state: String,
+        /// The reason. It is public once they are struck.
+        pub reason: String,
+        /// The voters.
+        pub voters: Vec<StrikeRequestVoter>,
+        /// Present until it is answered, if striking them now would leave a secret election with too few ballots to be decrypted.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub too_few: Option<TooFewLeft>,
+        /// What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub risks: Vec<ChangeRisk>,
+        /// The person who made the request.
+        pub asked_by: String,
+        /// When the request was made.
+        pub asked_at: String,
+        /// The person who agreed or declined.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub answered_by: Option<String>,
+        /// When they agreed or declined.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub answered_at: Option<String>,
+        /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
+        pub may_agree: bool,
+    }
 
-/// A voter whom a request would strike.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct StrikeRequestVoter {
-    /// Their label on the roll.
-    pub label: String,
-    /// Their name, which may be empty.
-    pub name: String,
-    /// Whether the server can tell them by email. If not, the organisers must.
-    pub by_mail: bool,
+    /// A voter whom a request would strike.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct StrikeRequestVoter {
+        /// Their label on the roll.
+        pub label: String,
+        /// Their name, which may be empty.
+        pub name: String,
+        /// Whether the server can tell them by email. If not, the organisers must.
+        pub by_mail: bool,
+    }
 }
 
 /// Fewer online ballots than a secret election needs in order to be decrypted.
@@ -148,13 +149,14 @@ impl TooFewLeft {
     }
 }
 
-/// All requests to strike voters from an election's roll.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct StrikeRequests {
-    /// The requests, oldest first.
-    pub requests: Vec<StrikeRequest>,
+complete! {
+    /// All requests to strike voters from an election's roll.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct StrikeRequests {
+        /// The requests, oldest first.
+        pub requests: Vec<StrikeRequest>,
+    }
 }
 
 /// A voter in the list of a roll.
@@ -178,18 +180,19 @@ impl RollVoter {
     }
 }
 
-/// A page of the roll.
-#[derive(Debug, Clone, Default, Deserialize)]
-// Generated clients know the response by this name.
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "VoterPage", skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct RollPage {
-    /// Number of voters in the list, including any who have been struck.
-    pub total: u64,
-    /// Number of voters that match `search`, across all pages.
-    pub found: Option<u64>,
-    /// The voters on this page.
-    pub voters: Vec<RollVoter>,
-    /// Pass this as `after` to get the next page. Omitted on the last page.
-    pub next: Option<String>,
+complete! {
+    /// A page of the roll.
+    #[derive(Debug, Clone, Default, Deserialize)]
+    // Generated clients know the response by this name.
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "VoterPage", skip_serializing_if_is_none))]
+    pub struct RollPage {
+        /// Number of voters in the list, including any who have been struck.
+        pub total: u64,
+        /// Number of voters that match `search`, across all pages.
+        pub found: Option<u64>,
+        /// The voters on this page.
+        pub voters: Vec<RollVoter>,
+        /// Pass this as `after` to get the next page. Omitted on the last page.
+        pub next: Option<String>,
+    }
 }

@@ -6,6 +6,8 @@ use voting_core::count::findings::OpenTie;
 use voting_core::entry::{Determination, Wording};
 use voting_core::state::{Determined, ElectionState};
 
+use super::declare::complete;
+
 /// The decision that a closed election needs before its count can go on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
@@ -18,14 +20,15 @@ pub enum AwaitedDecision {
     Tie,
 }
 
-/// Whether a count is waiting for a person to decide a tie.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct TieStatus {
-    /// The tie, if it is. Deciding it may bring the count to another.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub tie: Option<OpenTieModel>,
+complete! {
+    /// Whether a count is waiting for a person to decide a tie.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct TieStatus {
+        /// The tie, if it is. Deciding it may bring the count to another.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub tie: Option<OpenTieModel>,
+    }
 }
 
 /// A tie that a person must decide.

@@ -2,15 +2,18 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What needs the caller, and what is under way without them.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct Today {
-    /// What needs the caller, the most urgent first.
-    pub needs: Vec<TodayItem>,
-    /// Elections and meetings that are running or being prepared. Each appears at most once.
-    pub under_way: Vec<TodayItem>,
+use super::declare::complete;
+
+complete! {
+    /// What needs the caller, and what is under way without them.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct Today {
+        /// What needs the caller, the most urgent first.
+        pub needs: Vec<TodayItem>,
+        /// Elections and meetings that are running or being prepared. Each appears at most once.
+        pub under_way: Vec<TodayItem>,
+    }
 }
 
 /// One thing to do, or one election that is under way.

@@ -4,6 +4,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::declare::complete;
+
 /// The body of a webhook. It never says who voted, how many did, or how.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
@@ -94,24 +96,25 @@ impl fmt::Debug for AddedWebhook {
     }
 }
 
-/// An endpoint to which the server posts events.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct Webhook {
-    /// Its id.
-    pub id: String,
-    /// The beginning of its URL, such as `https://club.example/…`. The rest may hold a secret, and is never shown.
-    pub address: String,
-    /// When it was added.
-    pub created_at: String,
-    /// Whether it works.
-    pub state: WebhookState,
-    /// The number of deliveries that will still be tried.
-    pub waiting: u64,
-    /// The newest attempt at any of its deliveries.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub last_attempt: Option<WebhookAttempt>,
+complete! {
+    /// An endpoint to which the server posts events.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct Webhook {
+        /// Its id.
+        pub id: String,
+        /// The beginning of its URL, such as `https://club.example/…`. The rest may hold a secret, and is never shown.
+        pub address: String,
+        /// When it was added.
+        pub created_at: String,
+        /// Whether it works.
+        pub state: WebhookState,
+        /// The number of deliveries that will still be tried.
+        pub waiting: u64,
+        /// The newest attempt at any of its deliveries.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub last_attempt: Option<WebhookAttempt>,
+    }
 }
 
 /// Whether an endpoint works.
@@ -129,15 +132,16 @@ pub enum WebhookState {
     Disabled,
 }
 
-/// All endpoints.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct WebhookList {
-    /// The oldest first. There are at most ten.
-    pub webhooks: Vec<Webhook>,
-    /// Whether the server has the setting `private_webhooks`.
-    pub allows_private: bool,
+complete! {
+    /// All endpoints.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct WebhookList {
+        /// The oldest first. There are at most ten.
+        pub webhooks: Vec<Webhook>,
+        /// Whether the server has the setting `private_webhooks`.
+        pub allows_private: bool,
+    }
 }
 
 /// The outcome of one request to a receiver.
@@ -171,30 +175,31 @@ impl WebhookAttempt {
     }
 }
 
-/// One event for one endpoint.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct WebhookDelivery {
-    /// Its number among the endpoint's deliveries, from 1.
-    pub number: u64,
-    /// The header `webhook-id`, which is the same in every attempt.
-    pub id: String,
-    /// What is sent.
-    pub payload: WebhookPayload,
-    /// The title of the election, the meeting or the vote. It is not sent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub title: Option<String>,
-    /// How far it has come.
-    pub state: WebhookDeliveryState,
-    /// The number of attempts so far.
-    pub attempts: u32,
-    /// The newest of them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub last_attempt: Option<WebhookAttempt>,
-    /// When it is tried next. Absent while it waits for an earlier event of the same election or meeting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub next_attempt_at: Option<String>,
+complete! {
+    /// One event for one endpoint.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct WebhookDelivery {
+        /// Its number among the endpoint's deliveries, from 1.
+        pub number: u64,
+        /// The header `webhook-id`, which is the same in every attempt.
+        pub id: String,
+        /// What is sent.
+        pub payload: WebhookPayload,
+        /// The title of the election, the meeting or the vote. It is not sent.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub title: Option<String>,
+        /// How far it has come.
+        pub state: WebhookDeliveryState,
+        /// The number of attempts so far.
+        pub attempts: u32,
+        /// The newest of them.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub last_attempt: Option<WebhookAttempt>,
+        /// When it is tried next. Absent while it waits for an earlier event of the same election or meeting.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub next_attempt_at: Option<String>,
+    }
 }
 
 /// How far a delivery has come.
@@ -212,14 +217,15 @@ pub enum WebhookDeliveryState {
     Failed,
 }
 
-/// A page of an endpoint's deliveries.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct WebhookDeliveries {
-    /// The newest first. The last 1,000 are kept.
-    pub deliveries: Vec<WebhookDelivery>,
-    /// The `after` of the next page, if there is one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub next: Option<String>,
+complete! {
+    /// A page of an endpoint's deliveries.
+    #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct WebhookDeliveries {
+        /// The newest first. The last 1,000 are kept.
+        pub deliveries: Vec<WebhookDelivery>,
+        /// The `after` of the next page, if there is one.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub next: Option<String>,
+    }
 }

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use similar::{Algorithm, DiffTag, capture_diff_slices_deadline};
+use voting_api::full::Fields;
 use voting_api::{TextChange, TextRun};
 use voting_core::ids::Digest;
 
@@ -42,11 +43,7 @@ fn runs(old: &str, new: &str) -> Vec<TextRun> {
         pieces.push((TextChange::Added, &new[added]));
     }
     pieces.push((TextChange::Kept, &new[kept_from..]));
-    let run = |(change, text): (TextChange, &str)| {
-        let mut run = TextRun::default();
-        (run.change, run.text) = (change, text.to_owned());
-        run
-    };
+    let run = |(change, text): (TextChange, &str)| Fields::<TextRun> { change, text: text.to_owned() }.build();
     pieces.into_iter().filter(|(_, text)| !text.is_empty()).map(run).collect()
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use tracing::warn;
 use voting_api::OutdatedData;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
@@ -229,12 +230,13 @@ impl Loss {
     }
 
     pub fn describe(&self) -> OutdatedData {
-        let mut described = OutdatedData::default();
-        described.topic = word_for(self.topic).to_owned();
-        described.election_id = self.election.map(|id| id.to_string());
-        described.detail = statement(&self.what());
-        described.remedy = self.remedy();
-        described
+        let described = Fields::<OutdatedData> {
+            topic: word_for(self.topic).to_owned(),
+            election_id: self.election.map(|id| id.to_string()),
+            detail: statement(&self.what()),
+            remedy: self.remedy(),
+        };
+        described.build()
     }
 
     fn what(&self) -> String {

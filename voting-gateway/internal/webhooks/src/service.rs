@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use data_encoding::HEXLOWER;
 use tokio::sync::{Notify, Semaphore};
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{AddedWebhook, NewWebhook, WebhookDeliveries, WebhookList};
 use voting_client::webhook::Secret;
 use voting_core::ids::Digest;
@@ -72,10 +73,11 @@ impl Webhooks {
     pub async fn list(&self) -> Result<WebhookList, Problem> {
         let mut endpoints = self.storage.endpoints().await?;
         endpoints.sort_by_key(|endpoint| endpoint.created_at);
-        let mut list = WebhookList::default();
-        list.webhooks = endpoints.iter().map(|endpoint| self.show(endpoint)).collect();
-        list.allows_private = self.allows_private();
-        Ok(list)
+        let list = Fields::<WebhookList> {
+            webhooks: endpoints.iter().map(|endpoint| self.show(endpoint)).collect(),
+            allows_private: self.allows_private(),
+        };
+        Ok(list.build())
     }
 
     /// Adds an endpoint. One with the same URL keeps its deliveries, is switched on, and gets the new secret.
@@ -140,10 +142,11 @@ impl Webhooks {
         };
         let first = (last + 1).saturating_sub(limit as u64).max(endpoint.oldest());
         let deliveries = self.storage.deliveries(id, first, last).await?;
-        let mut page = WebhookDeliveries::default();
-        page.deliveries = deliveries.into_iter().map(|delivery| self.show_delivery(&endpoint, delivery)).collect();
-        page.next = (first > endpoint.oldest()).then(|| first.to_string());
-        Ok(page)
+        let page = Fields::<WebhookDeliveries> {
+            deliveries: deliveries.into_iter().map(|delivery| self.show_delivery(&endpoint, delivery)).collect(),
+            next: (first > endpoint.oldest()).then(|| first.to_string()),
+        };
+        Ok(page.build())
     }
 
     pub(crate) fn destination(&self, endpoint: &Endpoint) -> Option<Destination> {

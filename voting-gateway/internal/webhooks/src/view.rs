@@ -1,5 +1,6 @@
 //! What administrators see of endpoints and deliveries. It has neither a secret nor a whole URL.
 
+use voting_api::full::Fields;
 use voting_api::{Webhook, WebhookDelivery, WebhookDeliveryState, WebhookState};
 use voting_core::ids::ElectionId;
 use voting_gateway_base::troubles::Trouble;
@@ -24,41 +25,43 @@ impl Webhooks {
     }
 
     pub(crate) fn show(&self, endpoint: &Endpoint) -> Webhook {
-        let mut shown = Webhook::default();
-        shown.id.clone_from(&endpoint.id);
-        shown.address = self.address(endpoint);
-        shown.created_at = endpoint.created_at.to_string();
-        shown.state = if endpoint.is_disabled {
-            WebhookState::Disabled
-        } else if endpoint.keeps_failing() {
-            WebhookState::Failing
-        } else {
-            WebhookState::Active
+        let shown = Fields::<Webhook> {
+            id: endpoint.id.clone(),
+            address: self.address(endpoint),
+            created_at: endpoint.created_at.to_string(),
+            state: if endpoint.is_disabled {
+                WebhookState::Disabled
+            } else if endpoint.keeps_failing() {
+                WebhookState::Failing
+            } else {
+                WebhookState::Active
+            },
+            waiting: endpoint.waiting_count() as u64,
+            last_attempt: endpoint.last_attempt.clone(),
         };
-        shown.waiting = endpoint.waiting_count() as u64;
-        shown.last_attempt.clone_from(&endpoint.last_attempt);
-        shown
+        shown.build()
     }
 
     pub(crate) fn show_delivery(&self, endpoint: &Endpoint, delivery: Delivery) -> WebhookDelivery {
         let Delivery { number, id, payload, attempts, is_delivered, last_attempt } = delivery;
         let election = payload.data.election.as_ref().and_then(|id| id.parse::<ElectionId>().ok());
-        let mut shown = WebhookDelivery::default();
-        shown.number = number;
-        shown.id = id;
-        shown.payload = payload;
-        shown.title = election.and_then(|id| self.ledgers.chains().election(id)).map(|found| found.definition().title.clone());
-        shown.state = if is_delivered {
-            WebhookDeliveryState::Delivered
-        } else if endpoint.is_waiting(number) {
-            WebhookDeliveryState::Waiting
-        } else {
-            WebhookDeliveryState::Failed
+        let shown = Fields::<WebhookDelivery> {
+            number,
+            id,
+            payload,
+            title: election.and_then(|id| self.ledgers.chains().election(id)).map(|found| found.definition().title.clone()),
+            state: if is_delivered {
+                WebhookDeliveryState::Delivered
+            } else if endpoint.is_waiting(number) {
+                WebhookDeliveryState::Waiting
+            } else {
+                WebhookDeliveryState::Failed
+            },
+            attempts,
+            last_attempt,
+            next_attempt_at: endpoint.next_attempt(number).map(|due| due.to_string()),
         };
-        shown.attempts = attempts;
-        shown.last_attempt = last_attempt;
-        shown.next_attempt_at = endpoint.next_attempt(number).map(|due| due.to_string());
-        shown
+        shown.build()
     }
 
     fn address(&self, endpoint: &Endpoint) -> String {

@@ -9,6 +9,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tracing::{info, warn};
 use voting_api::PracticeModel;
+use voting_api::full::Fields;
 use voting_cluster::{Embedded, EmbeddedConfig, shutdown};
 use voting_core::codec::Canonical as _;
 use voting_gateway_base::limits::Limits;
@@ -126,22 +127,25 @@ async fn fill(
     let (own, simulated) = voters.split_first().ok_or_else(|| Problem::internal("a practice has no voters"))?;
     // An entry gets its link when it is put on the roll.
     let own = state.rolls.voter(id, &own.label).await?.ok_or_else(|| Problem::internal("a practice has lost its first voter"))?;
-    let mut model = PracticeModel::default();
-    model.id = practice.id.clone();
-    model.genesis = state.backend().genesis.digest().to_string();
-    model.ends_at = state.clock.now().saturating_add(practice.time_left()).to_string();
-    model.original = order.original.id().to_string();
-    model.election = id.to_string();
-    model.is_meeting = draft.is_meeting();
-    model.title = draft.definition().title.clone();
-    model.voters = order.voters;
-    model.voter_name = own.name.clone();
-    model.voter_link = state.rolls.link_of(&secret, &own).unwrap_or_default();
-    model.key = practice.key.clone();
-    model.organiser_link = format!("{url}/app/practice#{}", practice.key);
-    model.url = url;
-    model.differences = differences;
-    model.ballot_differences = ballot_differences;
+    let model = Fields::<PracticeModel> {
+        id: practice.id.clone(),
+        genesis: state.backend().genesis.digest().to_string(),
+        ends_at: state.clock.now().saturating_add(practice.time_left()).to_string(),
+        original: order.original.id().to_string(),
+        election: id.to_string(),
+        is_meeting: draft.is_meeting(),
+        title: draft.definition().title.clone(),
+        voters: order.voters,
+        voter_name: own.name.clone(),
+        voter_link: state.rolls.link_of(&secret, &own).unwrap_or_default(),
+        key: practice.key.clone(),
+        organiser_link: format!("{url}/app/practice#{}", practice.key),
+        url,
+        differences,
+        ballot_differences,
+        is_simulating: false,
+    }
+    .build();
     practice.description.get_or_init(|| model);
     Ok(simulated.iter().map(|voter| voter.label.clone()).collect())
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::declare::{each, with_views};
+use crate::models::declare::{each, with_views};
 use crate::models::fields::invalid_as_default;
 use crate::models::{
     DeclinedProxy, ListedHolder, MemberName, MemberStep, Presence, ProxyWarning, VotedBy, VoterStanding, VotingStatus,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::declare::with_views;
+use crate::models::declare::with_views;
 use crate::models::{ContestAudience, GroupDisclosure};
 
 with_views! {

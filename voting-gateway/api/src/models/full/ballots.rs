@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use voting_core::receipt::Receipt;
 use voting_core::{BallotHash, ElectionId, Timestamp};
 
-use super::declare::with_views;
+use crate::models::declare::with_views;
 use crate::models::fields::{InvalidField, decode, invalid_as_default, parse, valid};
 use crate::models::{BallotFate, BallotStage, PaperCount, PaperRule, PaperStage, UnopenedBallots};
 

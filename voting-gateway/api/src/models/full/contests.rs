@@ -6,8 +6,8 @@ use voting_core::count::{RequiredMajority, Settings};
 use voting_core::election::{Charter, Contest, Question};
 use voting_core::state::ElectionState;
 
-use super::declare::with_views;
 use crate::models::contests::lenient_options;
+use crate::models::declare::with_views;
 use crate::models::fields::{InvalidField, is_default, null_as_default, parse};
 use crate::models::{
     AttachmentModel, AudienceModel, EarlierStagesRule, MajorityModel, Method, OptionModel, OptionOrder, PresentationModel,

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::contests::ContestModel;
-use super::declare::complete;
+use crate::models::declare::complete;
 use crate::models::{LanguagesModel, NewAudience, VoteDifference};
 
 complete! {

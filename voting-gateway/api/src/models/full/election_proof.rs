@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use voting_core::receipt::ElectionProof;
 
-use super::declare::with_views;
+use crate::models::declare::with_views;
 use crate::models::fields::{InvalidField, decode};
 
 with_views! {

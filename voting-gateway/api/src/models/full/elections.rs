@@ -8,7 +8,7 @@ use voting_core::election::{ElectionDefinition, Question, Secrecy, Terms, VoteOf
 use voting_core::{Digest, Timestamp};
 
 use super::ContestModel;
-use super::declare::{each, if_any, with_views};
+use crate::models::declare::{each, if_any, with_views};
 use crate::models::fields::{InvalidField, invalid_as_default, parse, valid, valid_option};
 use crate::models::{
     AwaitedDecision, AwaitedPaper, CorrectionModel, HelperDuty, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule,

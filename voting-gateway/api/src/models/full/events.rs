@@ -4,8 +4,8 @@ use serde::Deserialize;
 use voting_core::state::Position;
 use voting_core::{BallotHash, Timestamp};
 
-use super::declare::{complete, with_views};
 use crate::cursor;
+use crate::models::declare::{complete, with_views};
 use crate::models::{CertifiedEvent, PhaseEvent};
 
 complete! {

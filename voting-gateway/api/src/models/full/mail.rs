@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::declare::{each, with_views};
+use crate::models::declare::{each, with_views};
 use crate::models::{ElectionNews, MailAttachment, MailCounts, MailKind, MailSettingsModel, MailedVoter, MeetingNews, Unreached};
 
 with_views! {

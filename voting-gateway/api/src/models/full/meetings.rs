@@ -5,8 +5,8 @@ use voting_core::election::{Charter, Phase};
 use voting_core::receipt::ElectionProof;
 use voting_core::time::Timestamp;
 
-use super::declare::{complete, each, with_views};
 use super::{Election, Standing};
+use crate::models::declare::{complete, each, with_views};
 use crate::models::fields::{InvalidField, decode, invalid_as_default, parse};
 use crate::models::{
     Adjournment, AgendaItem, AnnouncedVerdict, CorrectionModel, Floor, HeadcountModel, MeetingRules, MissedQuorum, ProxyRulesModel,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::declare::{if_any, with_views};
+use crate::models::declare::{if_any, with_views};
 use crate::models::{ChangedMembers, GroupColumn, Ignored, ListReading};
 
 with_views! {

@@ -22,7 +22,6 @@ mod attendance;
 mod audiences;
 mod ballots;
 mod contests;
-mod declare;
 mod derived;
 mod election_proof;
 mod elections;
@@ -46,8 +45,6 @@ pub use attendance::*;
 pub use audiences::*;
 pub use ballots::*;
 pub use contests::*;
-#[doc(hidden)]
-pub use declare::{Complete, Fields};
 pub use derived::*;
 pub use election_proof::*;
 pub use elections::*;
@@ -63,6 +60,9 @@ pub use run_off::*;
 pub use server::*;
 pub use teams::*;
 pub use withdrawals::*;
+
+#[doc(hidden)]
+pub use super::declare::{Complete, Fields};
 
 /// The views, which the crate's root exports.
 pub(super) mod released {

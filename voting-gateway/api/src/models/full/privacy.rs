@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::declare::with_views;
+use crate::models::declare::with_views;
 use crate::models::{
     DueModel, ErasureHold, ErasureReport, LevelOfSecrecy, MemberItem, MemberNomination, MixModel, Remainder, RollEntry,
 };

@@ -6,7 +6,7 @@ use voting_core::Timestamp;
 use voting_core::election::{ContestOption, CountMethodId};
 
 use super::contests::ContestModel;
-use super::declare::{each, each_if_any, with_views};
+use crate::models::declare::{each, each_if_any, with_views};
 use crate::models::fields::{has_no_items, null_as_default, valid_or_empty};
 use crate::models::questions::complete_motion;
 use crate::models::{

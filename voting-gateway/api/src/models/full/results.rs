@@ -6,8 +6,8 @@ use voting_core::count::Verdict;
 use voting_core::election::Phase;
 use voting_core::{Digest, ElectionId};
 
-use super::declare::{complete, each, with_views};
 use crate::live::LiveContestTally;
+use crate::models::declare::{complete, each, with_views};
 use crate::models::fields::{InvalidField, invalid_as_default, is_default, parse, sorted_keys, valid, valid_option};
 use crate::models::{
     CandidateResult, CountedBy, Decision, DecisionModel, MajorityModel, Method, PairsModel, PaperShare, PostWithoutVote,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::declare::{each, with_views};
+use crate::models::declare::{each, with_views};
 use crate::models::{
     ChangeRisk, Ignored, LateVoterGroups, ListFinding, ListPreview, ListProblem, ListReading, MemberDetails, NewVoter, VoterItem,
 };

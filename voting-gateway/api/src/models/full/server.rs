@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use voting_core::{ChainId, Digest};
 
-use super::declare::with_views;
+use crate::models::declare::with_views;
 use crate::models::fields::{InvalidField, invalid_as_default, parse, valid};
 use crate::models::first_run::debug_without_fields;
 use crate::models::{AuthorityModel, CopyPlace, CopySetupSource, DemoAccount, NewSealing};

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::declare::with_views;
 use crate::models::TeamMember;
+use crate::models::declare::with_views;
 
 with_views! {
     /// The people who run an election or help with it, apart from administrators.

@@ -4,7 +4,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use voting_core::election::{CountMethodId, Terms};
 
-use super::declare::each;
+use crate::models::declare::each;
 use crate::models::fields::{InvalidField, is_default};
 use crate::models::{self as view, full};
 

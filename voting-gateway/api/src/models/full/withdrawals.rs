@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::declare::{each, with_views};
 use crate::models::ChangeRisk;
+use crate::models::declare::{each, with_views};
 
 with_views! {
     /// A request to withdraw an option.

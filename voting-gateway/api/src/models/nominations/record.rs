@@ -3,52 +3,52 @@
 use serde::{Deserialize, Serialize};
 use voting_core::ids::{Digest, ElectionId};
 
+use crate::models::declare::complete;
 use crate::models::fields::{InvalidField, parse};
 
-/// Who proposed, accepted and supported what, and what the office decided. It names people, so only the office gets it.
-///
-/// Each entry has a salt and a hash of its own. Erasing a member thus removes their entries, and the rest can still be checked.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct NominationRecord {
-    /// The id of the election or the meeting.
-    pub election: String,
-    /// The salt of the whole record: 32 bytes in hexadecimal.
-    pub salt: String,
-    /// The entries: the call, and then each nomination with its proposer and its supporters.
-    pub entries: Vec<NominationEntry>,
-}
+complete! {
+    /// Who proposed, accepted and supported what, and what the office decided. It names people, so only the office gets it.
+    ///
+    /// Each entry has a salt and a hash of its own. Erasing a member thus removes their entries, and the rest can still be checked.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct NominationRecord {
+        /// The id of the election or the meeting.
+        pub election: String,
+        /// The salt of the whole record: 32 bytes in hexadecimal.
+        pub salt: String,
+        /// The entries: the call, and then each nomination with its proposer and its supporters.
+        pub entries: Vec<NominationEntry>,
+    }
 
-/// One fact in the record of nominations. It has either a `salt` and a `text`, or is `erased`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[non_exhaustive]
-pub struct NominationEntry {
-    /// Its salt: 32 bytes in hexadecimal.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub salt: Option<String>,
-    /// The fact, in English.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub text: Option<String>,
-    /// The hash that it had before it was erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub erased: Option<String>,
-}
+    /// One fact in the record of nominations. It has either a `salt` and a `text`, or is `erased`.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    pub struct NominationEntry {
+        /// Its salt: 32 bytes in hexadecimal.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub salt: Option<String>,
+        /// The fact, in English.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub text: Option<String>,
+        /// The hash that it had before it was erased.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub erased: Option<String>,
+    }
 
-/// One member's part in a nomination, for the export of their data.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct MemberNomination {
-    /// The id of the election or the meeting.
-    pub election: String,
-    /// Its title.
-    pub title: String,
-    /// The candidate's name, or the motion's title.
-    pub name: String,
-    /// What the record says about the member, in English: that they stood, proposed it or supported it.
-    pub entries: Vec<String>,
+    /// One member's part in a nomination, for the export of their data.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    pub struct MemberNomination {
+        /// The id of the election or the meeting.
+        pub election: String,
+        /// Its title.
+        pub title: String,
+        /// The candidate's name, or the motion's title.
+        pub name: String,
+        /// What the record says about the member, in English: that they stood, proposed it or supported it.
+        pub entries: Vec<String>,
+    }
 }
 
 impl NominationRecord {

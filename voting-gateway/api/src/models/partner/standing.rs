@@ -2,54 +2,56 @@
 
 use serde::{Deserialize, Serialize};
 
-/// How a guarded election or meeting stands with its partner.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct GuardStanding {
-    /// Whether an alarm keeps the partner from signing and decrypting.
-    pub is_stopped: bool,
-    /// What it needs before it decrypts.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub waits_for: Option<GuardWait>,
-    /// The alarms, the oldest first. Accepted ones stay.
-    pub alarms: Vec<GuardAlarm>,
-    /// The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub objections: Option<u64>,
-    /// How many members were told, and how long they can object. Present with `objections` or `awaits_scrutineer`, unless the
-    /// partner ran release 0.1.3 when it got their addresses.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub notices: Option<GuardNotices>,
-    /// The number of voters whom home has struck from the roll. Omitted if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub struck: Option<u64>,
-    /// Whether members are to be told, but none has been, because the scrutineer has approved no list. An erasure leaves it as it is.
-    pub awaits_scrutineer: bool,
-    /// When it destroyed its half of the key.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub key_destroyed_at: Option<String>,
-    /// When it erased the roll, and any names and addresses.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub erased_at: Option<String>,
-}
+use crate::models::declare::complete;
 
-/// What the number of objections is worth: how many members could object, and for how long.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct GuardNotices {
-    /// The members for whom the partner's mail server has accepted a notice that is up to date. A later bounce is not noticed.
-    pub told: u64,
-    /// The members on the roll, including any who were struck.
-    pub members: u64,
-    /// How many days they have to object, from the end of voting or the last notice, whichever is later.
-    pub objection_days: u16,
-    /// When that time ends, by the partner's clock. Omitted while voting goes on. A late notice extends it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub objections_until: Option<String>,
+complete! {
+    /// How a guarded election or meeting stands with its partner.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    #[serde(default)]
+    pub struct GuardStanding {
+        /// Whether an alarm keeps the partner from signing and decrypting.
+        pub is_stopped: bool,
+        /// What it needs before it decrypts.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub waits_for: Option<GuardWait>,
+        /// The alarms, the oldest first. Accepted ones stay.
+        pub alarms: Vec<GuardAlarm>,
+        /// The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub objections: Option<u64>,
+        /// How many members were told, and how long they can object. Present with `objections` or `awaits_scrutineer`, unless the
+        /// partner ran release 0.1.3 when it got their addresses.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub notices: Option<GuardNotices>,
+        /// The number of voters whom home has struck from the roll. Omitted if there are none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub struck: Option<u64>,
+        /// Whether members are to be told, but none has been, because the scrutineer has approved no list. An erasure leaves it as it is.
+        pub awaits_scrutineer: bool,
+        /// When it destroyed its half of the key.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub key_destroyed_at: Option<String>,
+        /// When it erased the roll, and any names and addresses.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub erased_at: Option<String>,
+    }
+
+    /// What the number of objections is worth: how many members could object, and for how long.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    #[serde(default)]
+    pub struct GuardNotices {
+        /// The members for whom the partner's mail server has accepted a notice that is up to date. A later bounce is not noticed.
+        pub told: u64,
+        /// The members on the roll, including any who were struck.
+        pub members: u64,
+        /// How many days they have to object, from the end of voting or the last notice, whichever is later.
+        pub objection_days: u16,
+        /// When that time ends, by the partner's clock. Omitted while voting goes on. A late notice extends it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub objections_until: Option<String>,
+    }
 }
 
 /// What a partner needs before it decrypts.
@@ -70,39 +72,40 @@ pub enum GuardWait {
     Other,
 }
 
-/// Something that a partner refuses to go along with.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct GuardAlarm {
-    /// Names it among the alarms of its election.
-    pub id: String,
-    /// What has happened.
-    pub kind: GuardAlarmKind,
-    /// When the partner noticed.
-    pub at: String,
-    /// The same in English sentences, with what can be done.
-    pub detail: String,
-    /// Present if it concerns only this vote of a meeting. The other votes go on.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub vote: Option<String>,
-    /// What home's history has lost.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub losses: Option<GuardLosses>,
-    /// The sums that could expose voters. At most five are listed.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub sums: Vec<ExposingSum>,
-    /// The public reasons for the strikes that took ballots out of them. At most five are listed.
-    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub strike_reasons: Vec<String>,
-    /// Whether the partner's administrator can let it go on.
-    pub can_accept: bool,
-    /// When they did.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub accepted_at: Option<String>,
+complete! {
+    /// Something that a partner refuses to go along with.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+    #[serde(default)]
+    pub struct GuardAlarm {
+        /// Names it among the alarms of its election.
+        pub id: String,
+        /// What has happened.
+        pub kind: GuardAlarmKind,
+        /// When the partner noticed.
+        pub at: String,
+        /// The same in English sentences, with what can be done.
+        pub detail: String,
+        /// Present if it concerns only this vote of a meeting. The other votes go on.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub vote: Option<String>,
+        /// What home's history has lost.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub losses: Option<GuardLosses>,
+        /// The sums that could expose voters. At most five are listed.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        pub sums: Vec<ExposingSum>,
+        /// The public reasons for the strikes that took ballots out of them. At most five are listed.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        pub strike_reasons: Vec<String>,
+        /// Whether the partner's administrator can let it go on.
+        pub can_accept: bool,
+        /// When they did.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub accepted_at: Option<String>,
+    }
 }
 
 /// A sum of sealed ballots that could show how people voted: fewer than three people cast it, or most of it was taken out.
@@ -173,22 +176,23 @@ pub enum GuardAlarmKind {
     Other,
 }
 
-/// The entries that a partner has verified, and that home's history no longer has.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct GuardLosses {
-    /// The time of the first of them.
-    pub since: String,
-    /// Ballots.
-    pub ballots: u64,
-    /// Voters' keys that were certified or replaced.
-    pub keys: u64,
-    /// Acts of the office, such as a close, a paper mark or an arrival.
-    pub acts: u64,
-    /// Steps of the key ceremony, the mix or the decryption.
-    pub trustee_steps: u64,
+complete! {
+    /// The entries that a partner has verified, and that home's history no longer has.
+    #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    #[serde(default)]
+    pub struct GuardLosses {
+        /// The time of the first of them.
+        pub since: String,
+        /// Ballots.
+        pub ballots: u64,
+        /// Voters' keys that were certified or replaced.
+        pub keys: u64,
+        /// Acts of the office, such as a close, a paper mark or an arrival.
+        pub acts: u64,
+        /// Steps of the key ceremony, the mix or the decryption.
+        pub trustee_steps: u64,
+    }
 }
 
 /// The proof that a partner has a ballot in its own history.

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use voting_api::full::Fields;
 use voting_api::{OpenTie, PlainVerdict, ResultAccount, Scale};
 use voting_core::declared::casting_tie;
 use voting_core::entry::Wording;
@@ -55,11 +56,12 @@ pub(crate) fn as_corrected(spellings: &[(&str, &str)], name: &str) -> String {
 fn tie_in(vote: &ElectionState, contest: u16) -> Option<OpenTie> {
     let found = casting_tie(vote, contest)?;
     let spellings = spellings(vote, contest);
-    let mut tie = OpenTie::default();
-    tie.vote = vote.id().to_string();
-    tie.contest = contest;
-    tie.candidates = found.candidates.iter().map(|name| as_corrected(&spellings, name)).collect();
-    tie.seats = found.seats;
-    tie.seat_names = Some(found.seat_names).filter(|names| !names.is_empty());
-    Some(tie)
+    let tie = Fields::<OpenTie> {
+        vote: vote.id().to_string(),
+        contest,
+        candidates: found.candidates.iter().map(|name| as_corrected(&spellings, name)).collect(),
+        seats: found.seats,
+        seat_names: Some(found.seat_names).filter(|names| !names.is_empty()),
+    };
+    Some(tie.build())
 }

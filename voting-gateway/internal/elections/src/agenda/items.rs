@@ -1,5 +1,6 @@
 //! The agenda as everybody is shown it.
 
+use voting_api::full::Fields;
 use voting_api::{AgendaItem, AgendaStatus, AmendmentModel, AmendmentStatus, Floor};
 use voting_core::election::Phase;
 use voting_core::entry::Proceeding;
@@ -28,12 +29,13 @@ pub fn floor(state: &LedgerState, meeting: &ElectionState, items: &[AgendaItem])
         None => state.election(id.vote()).map_or("", |vote| corrected_wording(vote)),
     };
     let is_undecided = |amendment: &&AmendmentModel| matches!(amendment.status, AmendmentStatus::Pending | AmendmentStatus::Voting);
-    let mut floor = Floor::default();
-    floor.item = item.id.clone();
-    floor.title = item.title.clone();
-    floor.wording = item.final_wording.as_deref().unwrap_or(original).to_owned();
-    floor.amendment = item.amendments.iter().find(is_undecided).cloned();
-    Some(floor)
+    let floor = Fields::<Floor> {
+        item: item.id.clone(),
+        title: item.title.clone(),
+        wording: item.final_wording.as_deref().unwrap_or(original).to_owned(),
+        amendment: item.amendments.iter().find(is_undecided).cloned(),
+    };
+    Some(floor.build())
 }
 
 /// Whether a vote is open ahead on a wording that a carried amendment has replaced. No ballot in it would count.
@@ -50,14 +52,26 @@ pub fn is_outdated(state: &LedgerState, vote: &ElectionState) -> bool {
 }
 
 pub(crate) fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
-    let mut model = AgendaItem::default();
-    model.id = item.own.id.to_string();
-    model.title = item.title().to_owned();
-    model.kind = item.kind();
-    model.status = outline.status(item);
-    model.from_floor = item.is_from_floor;
-    model.taken_up_at = item.taken_up_at().map(|at| at.to_string());
-    model.votes = vote_ids(&item.own);
+    let mut model = Fields::<AgendaItem> {
+        id: item.own.id.to_string(),
+        title: item.title().to_owned(),
+        kind: item.kind(),
+        status: outline.status(item),
+        from_floor: item.is_from_floor,
+        taken_up_at: item.taken_up_at().map(|at| at.to_string()),
+        votes: vote_ids(&item.own),
+        unopposed: None,
+        seat_names: None,
+        early_ballots: 0,
+        set_aside: 0,
+        set_aside_by: None,
+        final_wording: None,
+        amendments: Vec::new(),
+        decisions: Vec::new(),
+        ties: Vec::new(),
+        outcomes: Vec::new(),
+    }
+    .build();
     if matches!(model.status, AgendaStatus::Waiting | AgendaStatus::Debating) {
         model.unopposed = outline.unopposed(item);
     }
@@ -75,16 +89,17 @@ pub(crate) fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
 }
 
 pub(crate) fn amendment_model(outline: &Outline<'_>, moved: &Moved<'_>) -> AmendmentModel {
-    let mut model = AmendmentModel::default();
-    model.id = moved.own.id.to_string();
-    model.moved_at = moved.moved_at.to_string();
-    model.wording = moved.amendment.wording.clone();
-    model.changes = changes(moved.before, &moved.amendment.wording);
-    model.status = moved.status;
-    model.votes = vote_ids(&moved.own);
-    model.decisions = moved.own.decisions.iter().map(Declared::model).collect();
-    model.outcomes = outline.stated_of_amendment(moved);
-    model
+    let model = Fields::<AmendmentModel> {
+        id: moved.own.id.to_string(),
+        moved_at: moved.moved_at.to_string(),
+        wording: moved.amendment.wording.clone(),
+        changes: changes(moved.before, &moved.amendment.wording),
+        status: moved.status,
+        votes: vote_ids(&moved.own),
+        decisions: moved.own.decisions.iter().map(Declared::model).collect(),
+        outcomes: outline.stated_of_amendment(moved),
+    };
+    model.build()
 }
 
 fn vote_ids(business: &Business<'_>) -> Vec<String> {

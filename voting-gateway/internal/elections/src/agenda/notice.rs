@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use voting_api::full::Fields;
 use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason, is_kept_place};
 use voting_core::election::{Charter, Contest, ContestOption, Phase, Terms};
 use voting_core::state::{ElectionState, LedgerState};
@@ -20,17 +21,18 @@ pub fn notice(state: &LedgerState, meeting: &ElectionState) -> MeetingNotice {
     let definition = standing(meeting).definition;
     let venue = venue(meeting);
     let outline = Outline::of(state, meeting);
-    let mut notice = MeetingNotice::default();
-    notice.title = definition.title;
-    notice.description = definition.description;
-    notice.starts_at = venue.starts_at.map(|at| at.to_string());
-    notice.place = venue.place;
-    notice.changed_at = venue.changed_at.map(|at| at.to_string());
-    notice.adjourned = meeting.phase() == Phase::Open && meeting.proceedings().is_adjourned();
-    notice.items = outline.items.iter().filter(|item| !was_struck_off(item)).map(|item| notice_item(&outline, item)).collect();
-    notice.proxies = meeting.terms().proxies().map(Into::into);
-    notice.rules = rules(meeting);
-    notice
+    let notice = Fields::<MeetingNotice> {
+        title: definition.title,
+        description: definition.description,
+        starts_at: venue.starts_at.map(|at| at.to_string()),
+        place: venue.place,
+        changed_at: venue.changed_at.map(|at| at.to_string()),
+        adjourned: meeting.phase() == Phase::Open && meeting.proceedings().is_adjourned(),
+        items: outline.items.iter().filter(|item| !was_struck_off(item)).map(|item| notice_item(&outline, item)).collect(),
+        proxies: meeting.terms().proxies().map(Into::into),
+        rules: rules(meeting),
+    };
+    notice.build()
 }
 
 /// Whether a person has cancelled an item before it was taken up. What the end of the meeting cancels stays in its notice.
@@ -40,11 +42,17 @@ fn was_struck_off(item: &Item<'_>) -> bool {
 }
 
 fn notice_item(outline: &Outline<'_>, item: &Item<'_>) -> NoticeItem {
-    let mut model = NoticeItem::default();
-    model.id = item.own.id.to_string();
-    model.title = item.title().to_owned();
-    model.kind = item.kind();
-    model.progress = outline.progress(item);
+    let mut model = Fields::<NoticeItem> {
+        id: item.own.id.to_string(),
+        title: item.title().to_owned(),
+        kind: item.kind(),
+        progress: outline.progress(item),
+        text: String::new(),
+        attachments: Vec::new(),
+        questions: Vec::new(),
+        early_voting: false,
+    }
+    .build();
     match item.matter {
         Matter::Topic(topic) => {
             model.text = topic.text.clone();
@@ -72,20 +80,26 @@ fn question(meeting: &ElectionState, vote: &ElectionState, terms: &Terms, at: us
     let question = terms.question(at);
     let candidate = |(option, named): (u16, &ContestOption)| {
         let presentation = question.presentations.iter().find(|presentation| presentation.option == option);
-        let mut candidate = NoticeCandidate::default();
-        candidate.name = named.name.clone();
-        candidate.description = named.description.clone();
-        candidate.photo = presentation.and_then(|shown| shown.photo).map(|hash| hash.to_string());
-        candidate.statement = presentation.and_then(|shown| shown.statement).map(|hash| hash.to_string());
-        candidate
+        let candidate = Fields::<NoticeCandidate> {
+            name: named.name.clone(),
+            description: named.description.clone(),
+            photo: presentation.and_then(|shown| shown.photo).map(|hash| hash.to_string()),
+            statement: presentation.and_then(|shown| shown.statement).map(|hash| hash.to_string()),
+        };
+        candidate.build()
     };
     let standing = (0u16..).zip(&rules.options).filter(|(option, _)| !question.is_motion && !rules.withdrawn.contains(option));
-    let mut model = NoticeQuestion::default();
-    model.title = rules.title.clone();
-    model.text = question.text.clone();
-    model.attachments = question.attachments.iter().map(Into::into).collect();
-    model.motion = question.is_motion;
-    model.candidates = standing.filter(|(_, named)| !is_kept_place(&named.name)).map(candidate).collect();
+    let mut model = Fields::<NoticeQuestion> {
+        title: rules.title.clone(),
+        text: question.text.clone(),
+        attachments: question.attachments.iter().map(Into::into).collect(),
+        motion: question.is_motion,
+        candidates: standing.filter(|(_, named)| !is_kept_place(&named.name)).map(candidate).collect(),
+        seats: 0,
+        audience: None,
+        rules: Default::default(),
+    }
+    .build();
     // A sole candidate who is put as For or Against is named in the title, and described beside the first answer.
     let name = rules.title.rsplit_once(": ").map(|(_, name)| name).filter(|_| question.is_motion);
     let described: Vec<_> = (0u16..).zip(&rules.options).map(candidate).map(|one| Some(one).filter(is_described)).collect();

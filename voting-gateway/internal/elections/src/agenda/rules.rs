@@ -1,5 +1,6 @@
 //! A meeting's further rules, as the API and the ledger state them.
 
+use voting_api::full::Fields;
 use voting_api::{MeetingRules, QuorumStatus};
 use voting_core::entry::Procedure;
 use voting_core::state::{ElectionState, QuorumCount};
@@ -8,11 +9,12 @@ use voting_gateway_base::problem::Problem;
 /// Returns a meeting's further rules. Those that it does not have are left out.
 pub fn rules(meeting: &ElectionState) -> MeetingRules {
     let procedure = meeting.proceedings().procedure();
-    let mut rules = MeetingRules::default();
-    rules.casting_vote = procedure.has_casting_vote.then_some(true);
-    rules.second_call_quorum = procedure.second_call.map(Into::into);
-    rules.outside_holders = procedure.allows_representatives.then_some(true);
-    rules
+    let rules = Fields::<MeetingRules> {
+        casting_vote: procedure.has_casting_vote.then_some(true),
+        second_call_quorum: procedure.second_call.map(Into::into),
+        outside_holders: procedure.allows_representatives.then_some(true),
+    };
+    rules.build()
 }
 
 /// Checks the rules of a request, and returns them as the ledger has them.

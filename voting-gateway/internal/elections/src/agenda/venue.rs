@@ -1,5 +1,6 @@
 //! When and where a meeting is held, and how it was adjourned.
 
+use voting_api::full::Fields;
 use voting_api::{Adjournment, NO_START};
 use voting_core::election::Phase;
 use voting_core::entry::{Notice, Proceeding};
@@ -64,12 +65,16 @@ pub fn adjournments(meeting: &ElectionState) -> Vec<Adjournment> {
         match &minuted.proceeding {
             Proceeding::Adjournment { until, place } => {
                 let mut adjournment = all.pop_if(|last| last.resumed_at.is_none()).unwrap_or_else(|| {
-                    let mut new = Adjournment::default();
-                    new.at = minuted.timestamp.to_string();
-                    new.present = minuted.present.into();
-                    new.represented = minuted.represented.into();
-                    new.quorum = quorum_status(minuted.quorum);
-                    new
+                    let new = Fields::<Adjournment> {
+                        at: minuted.timestamp.to_string(),
+                        present: minuted.present.into(),
+                        represented: minuted.represented.into(),
+                        quorum: quorum_status(minuted.quorum),
+                        until: String::new(),
+                        place: None,
+                        resumed_at: None,
+                    };
+                    new.build()
                 });
                 adjournment.until = until.to_string();
                 adjournment.place = non_empty(place).or(adjournment.place.take());

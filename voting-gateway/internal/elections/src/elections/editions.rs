@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use voting_api::CountingWarning;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_core::count::Edition;
 use voting_core::election::{Charter, Phase};
 use voting_core::entry::Determination;
@@ -121,7 +122,7 @@ fn warning_of(partner: Option<String>, authorities: Lagging, is_meeting: bool) -
     let step = if is_meeting { "open the vote" } else { "announce the election" };
     let affected =
         if is_meeting { "Some kinds of vote, such as STV and questions with their own rules, will" } else { "This election will" };
-    let mut warning = CountingWarning::default();
+    let mut warning = Fields::<CountingWarning> { older: Vec::new(), unheard: Vec::new(), message: String::new() }.build();
     warning.older.extend(partner);
     warning.older.extend(authorities.older);
     if !warning.older.is_empty() {

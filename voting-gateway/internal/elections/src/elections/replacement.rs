@@ -8,6 +8,7 @@
 //! first looks whether it is done, so a repeated request finishes what is missing.
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{NewReplacement, ReplacedElection, ReplacementNote};
 use voting_core::election::{Charter, ElectionDefinition, Phase, Terms, Timing, Trustees};
 use voting_core::entry::{Act, Determination, MAX_REASON_BYTES};
@@ -142,12 +143,14 @@ impl Elections {
 pub fn replaced_election(lineage: &Lineage, id: ElectionId) -> Option<ReplacedElection> {
     let all = lineage.predecessors(id);
     let earlier = all.first()?;
-    let mut model = ReplacedElection::default();
-    model.id = Some(earlier.id().to_string());
-    model.reason = earlier.cancel_reason().map(str::to_owned);
-    model.was_open = all.iter().flat_map(|earlier| earlier.acts()).any(|act| act.phase == Phase::Open);
-    model.result_may_be_known = all.iter().any(|earlier| may_result_be_known(earlier));
-    Some(model)
+    let model = Fields::<ReplacedElection> {
+        id: Some(earlier.id().to_string()),
+        reason: earlier.cancel_reason().map(str::to_owned),
+        was_open: all.iter().flat_map(|earlier| earlier.acts()).any(|act| act.phase == Phase::Open),
+        result_may_be_known: all.iter().any(|earlier| may_result_be_known(earlier)),
+        notes: Vec::new(),
+    };
+    Some(model.build())
 }
 
 /// Whoever has the ledger can add up open ballots. One trustee's part of a decryption may be all that another needs.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{RulesDocument, SavedRules, SavedRulesList};
 use voting_core::formats::rules::{RulesFile, RulesFileError};
 use voting_core::seams::store::MAX_VALUE_BYTES;
@@ -35,10 +36,9 @@ impl Rulebook {
     }
 
     pub async fn list(&self) -> Result<SavedRulesList, Problem> {
-        let mut list = SavedRulesList::default();
-        list.rules =
+        let rules =
             self.record()?.get().await?.unwrap_or_default().into_iter().map(|(name, document)| described(name, document)).collect();
-        Ok(list)
+        Ok(Fields::<SavedRulesList> { rules }.build())
     }
 
     /// Saves rules without what belongs to one election's candidates, and returns them as they are stored.
@@ -94,8 +94,11 @@ fn checked_name(name: &str) -> Result<&str, Problem> {
 
 /// Rules that a newer gateway has saved may have keys that this one cannot write as TOML. A rules file may be JSON too.
 fn described(name: String, document: RulesDocument) -> SavedRules {
-    let (json, mut saved) = (document.to_value(), SavedRules::default());
-    saved.text = RulesFile::from_json(&json).map_or_else(|_| format!("{json:#}"), |file| file.to_toml());
-    (saved.name, saved.document) = (name, document);
-    saved
+    let json = document.to_value();
+    let saved = Fields::<SavedRules> {
+        text: RulesFile::from_json(&json).map_or_else(|_| format!("{json:#}"), |file| file.to_toml()),
+        name,
+        document,
+    };
+    saved.build()
 }

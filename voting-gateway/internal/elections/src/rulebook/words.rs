@@ -1,5 +1,6 @@
 //! Puts an election's own rules, and what they did to its result, into a reader's language.
 
+use voting_api::full::Fields;
 use voting_api::published_labels::drop_unneeded;
 use voting_api::{ContestRules, ElectionRules, ResultAccount, Scale};
 use voting_core::count::bylaws::Bylaws;
@@ -15,7 +16,8 @@ use voting_wording::Language;
 /// Words the rules of each question that has some. With the `scale` of its roll, it also explains the certified result, so pass
 /// that only for a reader who may see the figures.
 pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option<&str>) -> ElectionRules {
-    let (terms, mut all) = (election.terms(), ElectionRules::default());
+    let terms = election.terms();
+    let mut all = Fields::<ElectionRules> { contests: Vec::new(), problem: None, counting_warning: None }.build();
     let language = found(language);
     let (texts, words) =
         (election.charter().definition_in(language.tag()), template::Language::of(language.tag()).unwrap_or_default());
@@ -23,8 +25,7 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
     for (at, texts) in texts.contests.iter().enumerate() {
         let contest = template::as_shown(texts, at as u16, election, words);
         let bylaws = terms.bylaws(at);
-        let mut rules = ContestRules::default();
-        rules.contest = at as u16;
+        let mut rules = Fields::<ContestRules> { contest: at as u16, rules: Vec::new(), explanations: Vec::new() }.build();
         if !bylaws.is_empty() {
             let edition = crate::edition::expected_edition(election);
             rules.rules = read_back(edition, terms.rules_for(at, &contest), Place::of(election.vote().is_some(), at), language);

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use voting_api::full::Fields;
 use voting_api::{Ignored, IgnoredColumn, IgnoredRow};
 use voting_core::formats::table::Row;
 
@@ -148,20 +149,22 @@ impl Report {
         self.ignored.row_count += 1;
         if self.ignored.rows.len() < MAX_NAMED {
             let above = &self.breaks[..self.breaks.partition_point(|(line, _)| *line < place.line)];
-            let mut row = IgnoredRow::default();
-            row.sheet = place.sheet.as_deref().map(clipped);
-            row.row = place.line.saturating_sub(above.last().map_or(0, |(_, all)| *all));
-            (row.reason, row.message, row.text) = (code.to_owned(), message.to_owned(), one_line(&text()));
-            self.ignored.rows.push(row);
+            let row = Fields::<IgnoredRow> {
+                sheet: place.sheet.as_deref().map(clipped),
+                row: place.line.saturating_sub(above.last().map_or(0, |(_, all)| *all)),
+                reason: code.to_owned(),
+                message: message.to_owned(),
+                text: one_line(&text()),
+            };
+            self.ignored.rows.push(row.build());
         }
     }
 
     fn column(&mut self, name: String, (code, message): Reason) {
         self.ignored.column_count += 1;
         if self.ignored.columns.len() < MAX_NAMED {
-            let mut column = IgnoredColumn::default();
-            (column.name, column.reason, column.message) = (name, code.to_owned(), message.to_owned());
-            self.ignored.columns.push(column);
+            let column = Fields::<IgnoredColumn> { name, reason: code.to_owned(), message: message.to_owned() };
+            self.ignored.columns.push(column.build());
         }
     }
 

@@ -1,6 +1,7 @@
 //! Tells the chair that a vote cannot reach the quorum in its own rules. The ledger would call it all the same.
 
 use voting_api::MissedQuorum;
+use voting_api::full::Fields;
 use voting_core::declared;
 use voting_core::election::Phase;
 use voting_core::state::{ElectionState, LedgerState};
@@ -12,11 +13,12 @@ pub(super) fn missed_quorum(state: &LedgerState, vote: &ElectionState) -> Option
         return None;
     }
     let found = declared::missed_quorum(meeting, vote)?;
-    let mut missed = MissedQuorum::default();
-    missed.contest = found.contest;
-    missed.group = found.group;
-    missed.by_weight = found.is_by_weight;
-    missed.needed = found.needed;
-    missed.attending = found.attending;
-    Some(missed)
+    let missed = Fields::<MissedQuorum> {
+        contest: found.contest,
+        group: found.group,
+        by_weight: found.is_by_weight,
+        needed: found.needed,
+        attending: found.attending,
+    };
+    Some(missed.build())
 }

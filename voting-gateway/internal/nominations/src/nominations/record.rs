@@ -4,6 +4,7 @@
 //! change. A test pins them.
 
 use serde::Serialize;
+use voting_api::full::Fields;
 use voting_api::{NominationEntry, NominationRecord};
 use voting_core::ids::Digest;
 use voting_core::time::Timestamp;
@@ -13,7 +14,7 @@ use voting_gateway_base::store::to_json;
 use super::book::{Book, Closing, Nomination, Signed, Support};
 
 fn entry(salt: Digest, erased: Option<Digest>, text: String) -> NominationEntry {
-    let mut entry = NominationEntry::default();
+    let mut entry = Fields::<NominationEntry> { salt: None, text: None, erased: None }.build();
     match erased {
         Some(hash) => entry.erased = Some(hash.to_string()),
         None => (entry.salt, entry.text) = (Some(salt.to_string()), Some(text)),
@@ -51,9 +52,12 @@ fn erased(entry: &NominationEntry) -> Result<Signed, Problem> {
 
 impl Book {
     pub(super) fn record(&self, closing: &Closing) -> NominationRecord {
-        let mut record = NominationRecord::default();
-        record.election = self.election.to_string();
-        record.salt = self.call.salts[0].to_string();
+        let mut record = Fields::<NominationRecord> {
+            election: self.election.to_string(),
+            salt: self.call.salts[0].to_string(),
+            entries: Vec::new(),
+        }
+        .build();
         record.entries.push(self.call_entry(closing));
         for nomination in &self.nominations {
             record.entries.push(nomination_entry(nomination, Some(closing)));

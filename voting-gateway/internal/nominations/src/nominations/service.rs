@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{CalledPost, NominationList, NominationStage, OpenCall, awaits_nominations};
 use voting_core::election::{Charter, Phase, Timing};
 use voting_core::ids::ElectionId;
@@ -126,12 +127,14 @@ impl Nominations {
             let Some(election) = self.ledgers.chains().election(id).filter(|election| !is_over(election)) else { continue };
             let call = storage::call(self.store.as_ref(), id).await?;
             let Some(call) = call.filter(|call| call.closing.is_none() && now <= call.support_deadline) else { continue };
-            let mut model = OpenCall::default();
-            (model.election, model.title, model.meeting) =
-                (id.to_string(), election.definition().title.clone(), election.is_meeting());
             let next = if now <= call.deadline { call.deadline } else { call.support_deadline };
-            model.deadline = next.to_string();
-            open.push((election, model));
+            let model = Fields::<OpenCall> {
+                election: id.to_string(),
+                title: election.definition().title.clone(),
+                meeting: election.is_meeting(),
+                deadline: next.to_string(),
+            };
+            open.push((election, model.build()));
         }
         open.sort_by(|(_, one), (_, other)| one.deadline.cmp(&other.deadline));
         Ok(open)

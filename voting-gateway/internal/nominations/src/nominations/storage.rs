@@ -9,6 +9,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use voting_api::MemberNomination;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_core::ids::ElectionId;
 use voting_core::seams::store::MAX_VALUE_BYTES;
 use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey};
@@ -100,8 +101,13 @@ pub async fn of_member(store: &dyn Store, election: &ElectionState, label: &str)
     let Some((book, _)) = read(store, election.id()).await? else { return Ok(Vec::new()) };
     let mut parts = Vec::new();
     for nomination in &book.nominations {
-        let mut part = MemberNomination::default();
-        part.entries = book.entries_about(nomination, label);
+        let mut part = Fields::<MemberNomination> {
+            entries: book.entries_about(nomination, label),
+            election: String::new(),
+            title: String::new(),
+            name: String::new(),
+        }
+        .build();
         if !part.entries.is_empty() {
             (part.election, part.title) = (election.id().to_string(), election.definition().title.clone());
             part.name.clone_from(&nomination.name);

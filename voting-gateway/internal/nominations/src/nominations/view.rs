@@ -1,5 +1,6 @@
 //! Describes nominations to the office, a member or a nominee. Only the office learns who supports what.
 
+use voting_api::full::Fields;
 use voting_api::{
     NominationCall, NominationList, NominationNeeds, NominationParty, NominationPost, Nominator, OwnPart, SupportObstacle,
 };
@@ -11,22 +12,38 @@ use super::support::Tally;
 /// Fills in all that the book alone says. `call.posts` and `posts` stay empty.
 pub(super) fn list(book: &Book, actor: &Actor, now: Timestamp) -> NominationList {
     let (call, tally) = (&book.call, Tally::of(book));
-    let mut list = NominationList::default();
-    list.election = book.election.to_string();
-    list.managed = actor.is_office;
-    list.stage = book.stage(now);
-    list.call = call_model(book);
-    list.extended = call.is_extended();
-    list.for_candidates = call.posts.first().map(|post| needs(book, actor, Some(post.number), now));
-    list.for_motions = call.takes_motions.then(|| needs(book, actor, None, now));
+    let mut list = Fields::<NominationList> {
+        election: book.election.to_string(),
+        managed: actor.is_office,
+        stage: book.stage(now),
+        call: call_model(book),
+        extended: call.is_extended(),
+        for_candidates: call.posts.first().map(|post| needs(book, actor, Some(post.number), now)),
+        for_motions: call.takes_motions.then(|| needs(book, actor, None, now)),
+        title: String::new(),
+        organiser: String::new(),
+        meeting: false,
+        announced: false,
+        opens_at: None,
+        posts: Vec::new(),
+        nominations: Vec::new(),
+        me: None,
+        mailed_at: None,
+        mailing: None,
+        closed_at: None,
+        record_hash: None,
+        nothing_to_vote_on: None,
+    }
+    .build();
     let shown = book.nominations.iter().filter(|known| tally.shows(actor, known));
     list.nominations = shown.map(|known| nomination(&tally, known, actor, now)).collect();
     let outsider = actor.outsider.and_then(|number| book.find(number)).map(|own| own.name.clone());
-    list.me = actor.member.as_ref().map(|member| member.name.clone()).or(outsider).map(|name| {
-        let mut me = Nominator::default();
-        (me.name, me.member) = (name, actor.member.is_some());
-        me
-    });
+    list.me = actor
+        .member
+        .as_ref()
+        .map(|member| member.name.clone())
+        .or(outsider)
+        .map(|name| Fields::<Nominator> { name, member: actor.member.is_some() }.build());
     list.closed_at = call.closing.as_ref().map(|closing| closing.at.to_string());
     list.record_hash = call.closing.as_ref().map(|closing| closing.hash.to_string());
     list
@@ -43,10 +60,16 @@ fn call_model(book: &Book) -> NominationCall {
 }
 
 pub(super) fn post(post: &Post, slate: Slate, shows_outcome: bool) -> NominationPost {
-    let mut model = NominationPost::default();
-    (model.number, model.title, model.vote) = (post.number, post.title.clone(), post.vote.map(|vote| vote.to_string()));
-    (model.seats, model.candidates, model.outcome) = (slate.seats, slate.candidates, shows_outcome.then_some(slate.outcome));
-    model
+    let model = Fields::<NominationPost> {
+        number: post.number,
+        title: post.title.clone(),
+        vote: post.vote.map(|vote| vote.to_string()),
+        seats: slate.seats,
+        candidates: slate.candidates,
+        outcome: shows_outcome.then_some(slate.outcome),
+        reserved_for: None,
+    };
+    model.build()
 }
 
 /// Returns the actor without the powers of the office.
@@ -55,21 +78,34 @@ fn privately(actor: &Actor) -> Actor {
 }
 
 fn needs(book: &Book, actor: &Actor, post: Option<u16>, now: Timestamp) -> NominationNeeds {
-    let mut needs = NominationNeeds::default();
-    (needs.supporters, needs.word_limit) = (book.call.needed_for(post), book.call.word_limit(post));
-    needs.may_propose = book.check_may_propose(&privately(actor), post, now).is_ok();
-    needs.may_stand =
-        post.is_some() && actor.member.as_ref().is_some_and(|member| member.is_in(book.call.rules.may_stand.as_deref()));
-    needs
+    let needs = Fields::<NominationNeeds> {
+        supporters: book.call.needed_for(post),
+        word_limit: book.call.word_limit(post),
+        may_propose: book.check_may_propose(&privately(actor), post, now).is_ok(),
+        may_stand: post.is_some() && actor.member.as_ref().is_some_and(|member| member.is_in(book.call.rules.may_stand.as_deref())),
+    };
+    needs.build()
 }
 
 pub(super) fn nomination(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp) -> voting_api::Nomination {
-    let mut model = voting_api::Nomination::default();
-    (model.number, model.post, model.status) = (known.number, known.post, tally.status(known));
-    (model.name, model.text, model.photo) = (known.name.clone(), known.text.clone(), known.photo.map(|hash| hash.to_string()));
-    (model.revision, model.proposed_at, model.support) = (known.revision, known.proposed_at.to_string(), tally.count(known));
-    model.stands_for = Some(known.stands_for().to_vec()).filter(|tags| !tags.is_empty());
-    model.mine = own_part(tally, known, &privately(actor), now);
+    let mut model = Fields::<voting_api::Nomination> {
+        number: known.number,
+        post: known.post,
+        status: tally.status(known),
+        name: known.name.clone(),
+        text: known.text.clone(),
+        photo: known.photo.map(|hash| hash.to_string()),
+        revision: known.revision,
+        proposed_at: known.proposed_at.to_string(),
+        support: tally.count(known),
+        stands_for: Some(known.stands_for().to_vec()).filter(|tags| !tags.is_empty()),
+        mine: own_part(tally, known, &privately(actor), now),
+        reason: None,
+        proposer: None,
+        nominee: None,
+        supporters: None,
+    }
+    .build();
     if actor.is_office || model.mine.nominee || model.mine.proposer {
         model.reason = known.refusal().map(str::to_owned);
     }
@@ -84,8 +120,18 @@ pub(super) fn nomination(tally: &Tally<'_>, known: &Nomination, actor: &Actor, n
 }
 
 fn own_part(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp) -> OwnPart {
-    let (book, mut mine) = (tally.book, OwnPart::default());
-    (mine.proposer, mine.nominee, mine.supports) = (actor.is_proposer(known), actor.is_nominee(known), actor.supports(known));
+    let book = tally.book;
+    let mut mine = Fields::<OwnPart> {
+        proposer: actor.is_proposer(known),
+        nominee: actor.is_nominee(known),
+        supports: actor.supports(known),
+        may_support: false,
+        obstacle: None,
+        may_accept: false,
+        may_edit: false,
+        may_withdraw: false,
+    }
+    .build();
     if let Some(member) = actor.member.as_ref().filter(|_| book.call.needed_for(known.post) > 0) {
         let own = tally.judged(known).into_iter().find(|(support, _)| support.by.is(&member.label));
         mine.obstacle = own.map_or_else(|| tally.obstacle_to(known, member), |(_, obstacle)| obstacle);
@@ -99,16 +145,29 @@ fn own_part(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp
 }
 
 fn party(signed: &Signed, shows_label: bool, uncounted: Option<SupportObstacle>) -> NominationParty {
-    let mut party = NominationParty::default();
-    (party.name, party.label) = (signed.name.clone(), shows_label.then(|| signed.label.clone()));
-    (party.at, party.on_paper, party.uncounted) = (Some(signed.at.to_string()), signed.on_paper, uncounted);
-    party
+    let party = Fields::<NominationParty> {
+        name: signed.name.clone(),
+        label: shows_label.then(|| signed.label.clone()),
+        at: Some(signed.at.to_string()),
+        on_paper: signed.on_paper,
+        uncounted,
+        email: None,
+        groups: None,
+        outside: None,
+    };
+    party.build()
 }
 
 fn nominee(nominee: &Nominee) -> NominationParty {
-    let mut party = NominationParty::default();
-    (party.name, party.label, party.email) = (nominee.name.clone(), nominee.label.clone(), nominee.email.clone());
-    party.at = nominee.answer.map(|answer| answer.at.to_string());
-    party.on_paper = nominee.answer.is_some_and(|answer| answer.on_paper);
-    party
+    let party = Fields::<NominationParty> {
+        name: nominee.name.clone(),
+        label: nominee.label.clone(),
+        email: nominee.email.clone(),
+        at: nominee.answer.map(|answer| answer.at.to_string()),
+        on_paper: nominee.answer.is_some_and(|answer| answer.on_paper),
+        uncounted: None,
+        groups: None,
+        outside: None,
+    };
+    party.build()
 }

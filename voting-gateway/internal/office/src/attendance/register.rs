@@ -126,13 +126,15 @@ impl Door {
 
 fn listed_holder(holder: &Participant, mandate: &Mandate) -> ListedHolder {
     let MemberName { label, name } = holder.listed();
-    let mut listed = ListedHolder::default();
-    listed.label = label;
-    listed.name = name;
-    listed.representative = holder.is_representative().then_some(true);
-    listed.granted_at = Some(mandate.span.from.to_string());
-    listed.ended_at = mandate.span.until.map(|at| at.to_string());
-    listed
+    let listed = Fields::<ListedHolder> {
+        label,
+        name,
+        representative: holder.is_representative().then_some(true),
+        granted_at: Some(mandate.span.from.to_string()),
+        ended_at: mandate.span.until.map(|at| at.to_string()),
+        declined: None,
+    };
+    listed.build()
 }
 
 fn step_model(step: &StepRecord) -> Option<MemberStep> {

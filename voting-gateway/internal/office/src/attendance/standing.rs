@@ -99,10 +99,9 @@ impl Door {
             return Ok(None);
         }
         let ShownName { name, distinction } = self.name_of(company, &last.holder).await?;
-        let mut declined = DeclinedProxy::default();
-        (declined.holder, declined.distinction) = (name, distinction);
-        declined.at = last.span.until.unwrap_or(last.span.from).to_string();
-        Ok(Some(declined))
+        let declined =
+            Fields::<DeclinedProxy> { holder: name, distinction, at: last.span.until.unwrap_or(last.span.from).to_string() };
+        Ok(Some(declined.build()))
     }
 
     fn ballots_in(&self, state: &LedgerState, vote: &ElectionState, meeting: &ElectionState, seats: &[Seat]) -> StandingVote {

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{AddressCheck, AddressFinding, AddressFindings, FactCorrection};
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
@@ -24,7 +25,12 @@ impl Helpdesk {
     /// Compares a roll with the member list, and with the addresses and names that its links went to. It reads the whole roll.
     pub async fn check_addresses(&self, election: &ElectionState) -> Result<AddressCheck, Problem> {
         let id = election.id();
-        let mut check = AddressCheck::default();
+        let mut check = Fields::<AddressCheck> {
+            outdated: Default::default(),
+            mailed_elsewhere: Default::default(),
+            renamed: Default::default(),
+        }
+        .build();
         if election.phase() > Phase::Open {
             return Ok(check);
         }
@@ -121,10 +127,7 @@ fn listed_otherwise(voter: &Voter, member: &ListedVoter, list_has_emails: bool) 
 fn note(findings: &mut AddressFindings, voter: &Voter, facts: Vec<FactCorrection>) {
     findings.count += 1;
     if findings.first.len() < MAX_NAMED {
-        let mut finding = AddressFinding::default();
-        finding.label.clone_from(&voter.label);
-        finding.name.clone_from(&voter.name);
-        finding.facts = facts;
-        findings.first.push(finding);
+        let finding = Fields::<AddressFinding> { label: voter.label.clone(), name: voter.name.clone(), facts };
+        findings.first.push(finding.build());
     }
 }

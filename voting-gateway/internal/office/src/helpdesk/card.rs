@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{CardElection, CardLink, CardMissing, CardVoter, MemberCard, RollPlace, VoterStanding, VotingStatus};
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
@@ -63,7 +64,8 @@ impl Helpdesk {
         member: Option<Known>,
         found: Vec<(Arc<ElectionState>, Option<Voter>)>,
     ) -> Result<MemberCard, Problem> {
-        let mut card = MemberCard::default();
+        let mut card =
+            Fields::<MemberCard> { label: String::new(), name: String::new(), member: None, elections: Vec::new() }.build();
         let on_a_roll = found.iter().find_map(|(_, voter)| voter.as_ref()).map(|voter| (voter.label.clone(), voter.name.clone()));
         let listed = member.as_ref().map(|member| (member.record.label.clone(), member.record.name.clone()));
         let nobody = || Problem::new(Code::UnknownMember, "neither the member list nor a current roll has this number or address");
@@ -85,11 +87,15 @@ impl Helpdesk {
         member: Option<&Known>,
         voter: Option<Voter>,
     ) -> Result<CardElection, Problem> {
-        let mut part = CardElection::default();
-        part.id = election.id().to_string();
-        part.title = election.definition().title.clone();
-        part.is_meeting = election.is_meeting();
-        part.phase = election.phase().to_string();
+        let mut part = Fields::<CardElection> {
+            id: election.id().to_string(),
+            title: election.definition().title.clone(),
+            is_meeting: election.is_meeting(),
+            phase: election.phase().to_string(),
+            voter: None,
+            missing: None,
+        }
+        .build();
         match (voter, member) {
             (Some(voter), _) => part.voter = Some(self.entry(election, member, voter).await?),
             (None, Some(member)) => part.missing = Some(self.missing(election, member).await?),
@@ -99,7 +105,28 @@ impl Helpdesk {
     }
 
     async fn entry(&self, election: &ElectionState, member: Option<&Known>, voter: Voter) -> Result<CardVoter, Problem> {
-        let (id, phase, mut entry) = (election.id(), election.phase(), CardVoter::default());
+        let id = election.id();
+        let phase = election.phase();
+        let mut entry = Fields::<CardVoter> {
+            label: String::new(),
+            name: String::new(),
+            email: None,
+            postal: None,
+            language: None,
+            undeliverable: None,
+            outdated: Vec::new(),
+            link: Default::default(),
+            link_also_at: None,
+            link_use: None,
+            has_key: false,
+            has_voted: None,
+            is_present: None,
+            has_no_question: false,
+            is_letter_out: false,
+            audit_id: None,
+            history: Vec::new(),
+        }
+        .build();
         if let Some(secret) = self.rolls.keyring().load(id).await? {
             let (pseudonym, place) =
                 (secret.pseudonym(&voter.label), RollPlace::Listed(Some(self.rolls.entitlement(election, &voter))));
@@ -147,8 +174,13 @@ impl Helpdesk {
     }
 
     pub(super) async fn missing(&self, election: &ElectionState, member: &Known) -> Result<CardMissing, Problem> {
-        let mut missing = CardMissing::default();
-        missing.needs_approval = check_extendable(election).is_ok();
+        let mut missing = Fields::<CardMissing> {
+            needs_approval: check_extendable(election).is_ok(),
+            can_be_added: false,
+            request: None,
+            asked_by: None,
+        }
+        .build();
         missing.can_be_added = missing.needs_approval || check_changeable(election).is_ok();
         if missing.needs_approval {
             let requests = self.rolls.late_requests(election.id()).await?;

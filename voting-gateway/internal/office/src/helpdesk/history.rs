@@ -1,5 +1,6 @@
 //! Merges the mailings to a voter and their own history into the events on their card.
 
+use voting_api::full::Fields;
 use voting_api::{CardEvent, CardEventKind, MailKind};
 use voting_core::ids::ElectionId;
 use voting_core::time::Timestamp;
@@ -50,8 +51,7 @@ pub(super) fn of_help(help: &Help) -> CardEvent {
 }
 
 fn event(kind: CardEventKind, at: Timestamp, delivery: Option<&Delivery>) -> CardEvent {
-    let mut event = CardEvent::default();
-    (event.kind, event.at) = (kind, at.to_string());
+    let mut event = Fields::<CardEvent> { kind, at: at.to_string(), by: None, email: None, state: None, reason: None }.build();
     if let Some(delivery) = delivery {
         let (state, reason) = match &delivery.became {
             DeliveryStatus::Sent => ("sent", None),

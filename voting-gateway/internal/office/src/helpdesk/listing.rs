@@ -1,6 +1,7 @@
 //! Changes a member in the list, and takes members from the list onto a roll.
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{CardElection, CardLink, MemberGroup, MemberSaved, OutdatedRoll, RollAddition};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -23,9 +24,13 @@ impl Helpdesk {
             edit.remember(address);
         }
         let Saved { before, after } = self.members.put(edit).await?;
-        let mut saved = MemberSaved::default();
-        saved.is_new = before.is_none();
-        saved.has_changed = before.as_ref().is_none_or(|before| before.record.version != after.record.version);
+        let mut saved = Fields::<MemberSaved> {
+            is_new: before.is_none(),
+            has_changed: before.as_ref().is_none_or(|before| before.record.version != after.record.version),
+            member: Default::default(),
+            outdated_rolls: Vec::new(),
+        }
+        .build();
         let has_moved = |before: &Known| before.record.email != after.record.email || before.record.postal != after.record.postal;
         if let Some(before) = before.filter(has_moved) {
             for election in self.current(runs) {
@@ -45,8 +50,13 @@ impl Helpdesk {
         let Some(voter) = self.on_roll(election, before).await? else { return Ok(None) };
         // An address that already differed was chosen for this election.
         let chosen = outdated(&voter, &before.record);
-        let mut roll = OutdatedRoll::default();
-        roll.facts = outdated(&voter, &after.record);
+        let mut roll = Fields::<OutdatedRoll> {
+            facts: outdated(&voter, &after.record),
+            election: String::new(),
+            title: String::new(),
+            label: String::new(),
+        }
+        .build();
         roll.facts.retain(|fact| chosen.iter().all(|other| other.fact != fact.fact));
         (roll.election, roll.title, roll.label) = (election.id().to_string(), election.definition().title.clone(), voter.label);
         Ok(Some(roll).filter(|roll| !roll.facts.is_empty()))

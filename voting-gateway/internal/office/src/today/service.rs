@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use voting_api::full::Fields;
 use voting_api::{GuardStanding, HelperDuty, Today, TodayItem, TodayKind};
 use voting_core::election::{Phase, SERVER_TRUSTEE};
 use voting_core::ids::ElectionId;
@@ -64,7 +65,7 @@ impl Desk<'_> {
             has_retention: self.erasures.retention().await?.is_some(),
         };
         let calls = self.nominations.open_calls().await?;
-        let mut today = Today::default();
+        let mut today = Fields::<Today> { needs: Vec::new(), under_way: Vec::new() }.build();
         for election in self.own(runs) {
             if self.ledgers.is_concluded(&election) {
                 today.needs.extend(self.afterwards(&election, &conditions).await?);

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{ExposingSum, GuardAlarm, GuardAlarmKind, GuardLosses};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
@@ -24,12 +25,20 @@ pub(crate) struct Alarm {
 impl Alarm {
     /// Creates an alarm that lasts. Two with the same kind and `subject` are the same.
     pub(super) fn new(kind: GuardAlarmKind, subject: &[u8], now: Timestamp) -> Self {
-        let mut shown = GuardAlarm::default();
         let id = Digest::of_parts("voting/partner-alarm/v1", &[format!("{kind:?} ").as_bytes(), subject]).to_string();
-        shown.id = id.chars().take(ID_DIGITS).collect();
-        shown.kind = kind;
-        shown.at = now.to_string();
-        explanation(kind).clone_into(&mut shown.detail);
+        let mut shown = Fields::<GuardAlarm> {
+            id: id.chars().take(ID_DIGITS).collect(),
+            kind,
+            at: now.to_string(),
+            detail: explanation(kind).to_owned(),
+            vote: None,
+            losses: None,
+            sums: Vec::new(),
+            strike_reasons: Vec::new(),
+            can_accept: false,
+            accepted_at: None,
+        }
+        .build();
         shown.can_accept = matches!(
             kind,
             GuardAlarmKind::Restored

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use voting_api::full::Fields;
 use voting_api::{GuardAlarmKind, GuardLosses};
 use voting_core::block::BlockHeader;
 use voting_core::entry::Entry;
@@ -74,8 +75,7 @@ pub(super) fn compare(
     } else {
         GuardAlarmKind::RolledBack
     };
-    let mut losses = GuardLosses::default();
-    losses.since = first.at.to_string();
+    let mut losses = Fields::<GuardLosses> { since: first.at.to_string(), ballots: 0, keys: 0, acts: 0, trustee_steps: 0 }.build();
     for mark in lost {
         losses.ballots += mark.ballots;
         losses.keys += mark.keys;

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use tokio::time::timeout;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{PairedElection, Pairing, PairingChange, PairingRole, PairingState, PartnerName, Scrutineer};
 use voting_core::election::NEWEST_FORMAT;
 use voting_gateway_base::address;
@@ -182,9 +183,23 @@ impl Guard {
         let is_shown = |record: &Guarded| record.home == home.id && (record.is_announced || record.alarms.stopping().is_some());
         let mut records = self.storage.elections(is_shown).await?;
         records.sort_by_key(|record| Reverse(record.created_at));
-        let mut shown = Pairing::default();
-        shown.elections = records.iter().map(|record| paired_election(record, &home)).collect();
-        (shown.role, shown.state, shown.created_at) = (PairingRole::Home, state_of(&home), home.created_at.to_string());
+        let mut shown = Fields::<Pairing> {
+            elections: records.iter().map(|record| paired_election(record, &home)).collect(),
+            role: PairingRole::Home,
+            state: state_of(&home),
+            created_at: home.created_at.to_string(),
+            id: String::new(),
+            name: String::new(),
+            url: String::new(),
+            words: Vec::new(),
+            is_present: false,
+            last_seen_at: None,
+            problem: None,
+            shares_addresses: false,
+            scrutineer: None,
+            objection_days: None,
+        }
+        .build();
         if home.ended_at.is_none() {
             let contact = self.contact_with(&home.id);
             (shown.is_present, shown.last_seen_at) = (contact.is_present(), contact.last_seen_at.map(|at| at.to_string()));
@@ -209,10 +224,14 @@ const fn state_of(home: &HomeRecord) -> PairingState {
 }
 
 fn paired_election(record: &Guarded, home: &HomeRecord) -> PairedElection {
-    let mut shown = PairedElection::default();
-    (shown.id, shown.title, shown.phase) = (record.id.to_string(), record.title.clone(), record.phase.to_string());
-    (shown.page, shown.standing) = (record.page(home), record.standing());
-    shown
+    let shown = Fields::<PairedElection> {
+        id: record.id.to_string(),
+        title: record.title.clone(),
+        phase: record.phase.to_string(),
+        page: record.page(home),
+        standing: record.standing(),
+    };
+    shown.build()
 }
 
 fn invalid(detail: impl Into<String>) -> Problem {

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use futures_util::stream::BoxStream;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{
     BallotFate, GuardedBallot, GuardedCount, GuardedElection, GuardedItem, RollExtensionModel, RollUnits, SecrecyWarning,
     StruckModel,
@@ -119,11 +120,15 @@ impl PublicElection {
         let unknown = || Problem::new(Code::UnknownBallot, "this server has not seen such a ballot in this election");
         let (election, (hash, position)) = found.ok_or_else(unknown)?;
         let recorded_at = self.replayed.times.get(&position.height).ok_or_else(|| Problem::internal("a ballot has no block"))?;
-        let mut ballot = GuardedBallot::default();
-        ballot.code = hash.code();
-        ballot.election = election.id().to_string();
-        ballot.title.clone_from(&election.definition().title);
-        ballot.recorded_at = recorded_at.to_string();
+        let mut ballot = Fields::<GuardedBallot> {
+            code: hash.code(),
+            election: election.id().to_string(),
+            title: election.definition().title.clone(),
+            recorded_at: recorded_at.to_string(),
+            counts: false,
+            fate: None,
+        }
+        .build();
         let fate = agenda::ballot_fate(&self.replayed.state, &election, position, &self.replayed.origins);
         ballot.fate = Some(fate.map_err(Problem::internal)?);
         ballot.counts = ballot.fate == Some(BallotFate::Counts);
@@ -162,27 +167,31 @@ impl Guard {
     pub async fn describe(&self, public: &PublicElection) -> Result<GuardedElection, Problem> {
         let (record, election) = (&public.record, &public.replayed.election);
         let home = self.storage.home(&record.home).await?;
-        let mut shown = GuardedElection::default();
-        shown.id = record.id.to_string();
-        shown.title.clone_from(&election.definition().title);
-        shown.phase = election.phase().to_string();
-        shown.is_meeting = election.is_meeting();
-        shown.genesis = public.replayed.opening.genesis.digest().to_string();
-        shown.home_name = home.name;
-        shown.home_url = home.url;
-        shown.partner_name = home.own_name;
-        shown.key = record.key.map(|key| key.to_string()).unwrap_or_default();
-        shown.followed_until = public.replayed.last.timestamp.to_string();
-        shown.roll_size = election.roll().voters;
-        shown.struck = StruckModel::of(election);
-        shown.roll_pinned_at = record.roll.pinned_at.map(|at| at.to_string());
-        shown.is_roll_late = record.roll.is_late;
-        shown.roll_extensions = election.roll_extensions().iter().map(RollExtensionModel::from).collect();
-        shown.standing = record.standing();
-        shown.counts = public.counts().map(|one| count_model(one)).collect();
-        shown.has_bundle = public.check_bundle().is_ok();
-        shown.statement = record.statements.get(&record.id).map(|statement| statement.note.clone());
-        shown.erase_by = record.erase_by().to_string();
+        let mut shown = Fields::<GuardedElection> {
+            id: record.id.to_string(),
+            title: election.definition().title.clone(),
+            phase: election.phase().to_string(),
+            is_meeting: election.is_meeting(),
+            genesis: public.replayed.opening.genesis.digest().to_string(),
+            home_name: home.name,
+            home_url: home.url,
+            partner_name: home.own_name,
+            key: record.key.map(|key| key.to_string()).unwrap_or_default(),
+            followed_until: public.replayed.last.timestamp.to_string(),
+            roll_size: election.roll().voters,
+            struck: StruckModel::of(election),
+            roll_pinned_at: record.roll.pinned_at.map(|at| at.to_string()),
+            is_roll_late: record.roll.is_late,
+            roll_extensions: election.roll_extensions().iter().map(RollExtensionModel::from).collect(),
+            standing: record.standing(),
+            counts: public.counts().map(|one| count_model(one)).collect(),
+            has_bundle: public.check_bundle().is_ok(),
+            statement: record.statements.get(&record.id).map(|statement| statement.note.clone()),
+            erase_by: record.erase_by().to_string(),
+            telling: None,
+            items: Vec::new(),
+        }
+        .build();
         shown.telling = self.telling(record).await?;
         Ok(shown)
     }
@@ -210,20 +219,18 @@ fn item_models(replayed: &Replayed) -> Vec<GuardedItem> {
     let mut models = Vec::new();
     for item in agenda::items(&replayed.state, &replayed.election) {
         for amendment in item.amendments {
-            let mut model = GuardedItem::default();
-            model.id = amendment.id;
-            model.title.clone_from(&item.title);
-            model.amendment = Some(amendment.wording);
-            model.votes = amendment.votes;
-            model.outcomes = amendment.outcomes;
-            models.push(model);
+            let model = Fields::<GuardedItem> {
+                id: amendment.id,
+                title: item.title.clone(),
+                amendment: Some(amendment.wording),
+                votes: amendment.votes,
+                outcomes: amendment.outcomes,
+            };
+            models.push(model.build());
         }
-        let mut model = GuardedItem::default();
-        model.id = item.id;
-        model.title = item.title;
-        model.votes = item.votes;
-        model.outcomes = item.outcomes;
-        models.push(model);
+        let model =
+            Fields::<GuardedItem> { id: item.id, title: item.title, votes: item.votes, outcomes: item.outcomes, amendment: None };
+        models.push(model.build());
     }
     // A topic that was only debated has nothing to show.
     models.retain(|model| !model.votes.is_empty() || model.outcomes.iter().any(|outcome| !outcome.rounds.is_empty()));
@@ -231,12 +238,15 @@ fn item_models(replayed: &Replayed) -> Vec<GuardedItem> {
 }
 
 fn count_model(election: &ElectionState) -> GuardedCount {
-    let mut count = GuardedCount::default();
-    count.id = election.id().to_string();
-    count.title.clone_from(&election.definition().title);
-    count.phase = election.phase().to_string();
-    count.voted = Turnout::of(election).voted;
-    count
+    let count = Fields::<GuardedCount> {
+        id: election.id().to_string(),
+        title: election.definition().title.clone(),
+        phase: election.phase().to_string(),
+        voted: Turnout::of(election).voted,
+        warning: None,
+        result: None,
+    };
+    count.build()
 }
 
 #[cfg(test)]

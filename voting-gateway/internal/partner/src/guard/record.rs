@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
+use voting_api::full::Fields;
 use voting_api::{GuardNotices, GuardStanding, GuardWait, PartnerName, RollUnits, Scrutineer, SecrecyWarning};
 use voting_core::bundle::StatePath;
 use voting_core::crypto::PublicKey;
@@ -166,17 +167,18 @@ impl Guarded {
     }
 
     pub(crate) fn standing(&self) -> GuardStanding {
-        let mut standing = GuardStanding::default();
-        standing.is_stopped = self.alarms.stopping().is_some();
-        standing.waits_for = self.waits_for;
-        standing.alarms = self.alarms.shown();
-        standing.objections = self.objections;
-        standing.notices.clone_from(&self.notices);
-        standing.struck = (self.struck > 0).then_some(self.struck);
-        standing.awaits_scrutineer = self.awaits_scrutineer;
-        standing.key_destroyed_at = self.key_destroyed_at.map(|at| at.to_string());
-        standing.erased_at = self.erased_at.map(|at| at.to_string());
-        standing
+        let standing = Fields::<GuardStanding> {
+            is_stopped: self.alarms.stopping().is_some(),
+            waits_for: self.waits_for,
+            alarms: self.alarms.shown(),
+            objections: self.objections,
+            notices: self.notices.clone(),
+            struck: (self.struck > 0).then_some(self.struck),
+            awaits_scrutineer: self.awaits_scrutineer,
+            key_destroyed_at: self.key_destroyed_at.map(|at| at.to_string()),
+            erased_at: self.erased_at.map(|at| at.to_string()),
+        };
+        standing.build()
     }
 
     /// Whether the election was cancelled before there was anything to object to.

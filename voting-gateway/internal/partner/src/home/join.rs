@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use tracing::info;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{PartnerInvitation, PartnerName};
 use voting_core::crypto::PublicKey;
 use voting_core::seams::{Condition, StoreError, StoreKey};
@@ -43,9 +44,7 @@ impl Home {
         let (link, expires_at) = (Link::new(url, self.genesis)?, self.clock.now().saturating_add(VALID_FOR));
         let (place, stored) = (invitation_key()?, to_json(&Invitation { token_hash: sha256_hex(&link.token), expires_at })?);
         self.store.put(place, stored, Condition::Any, None).await?;
-        let mut shown = PartnerInvitation::default();
-        (shown.link, shown.expires_at) = (link.to_string(), expires_at.to_string());
-        Ok(shown)
+        Ok(Fields::<PartnerInvitation> { link: link.to_string(), expires_at: expires_at.to_string() }.build())
     }
 
     /// Returns when the invitation expires, if there is one that can still be accepted.

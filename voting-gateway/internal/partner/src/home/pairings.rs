@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use tracing::info;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{PASS_FRAGMENT, PairedElection, Pairing, PairingChange, PairingRole, PartnerName, Scrutineer};
 use voting_core::election::Phase;
 use voting_core::time::Timestamp;
@@ -113,20 +114,24 @@ impl Home {
     async fn show(&self, pairing: PairingRecord) -> Result<Pairing, Problem> {
         let pairing = self.end_if_due(pairing).await?;
         let (is_present, last_seen_at) = self.partners.presence(&pairing.id);
-        let mut shown = Pairing::default();
-        shown.elections = self.elections_of(&pairing.id).await?;
-        (shown.role, shown.state, shown.created_at) = (PairingRole::Partner, pairing.state(), pairing.created_at.to_string());
-        (shown.is_present, shown.last_seen_at) = (is_present && pairing.ended_at.is_none(), last_seen_at.map(|at| at.to_string()));
-        shown.problem = problem_of(&pairing, is_present);
-        shown.shares_addresses = pairing.shares_addresses;
-        shown.objection_days = pairing.objection_days;
-        shown.scrutineer = pairing.scrutineer.map(|name| {
-            let mut scrutineer = Scrutineer::default();
-            scrutineer.name = name;
-            scrutineer
-        });
-        (shown.id, shown.name, shown.url, shown.words) = (pairing.id, pairing.name, pairing.url, pairing.words);
-        Ok(shown)
+        let elections = self.elections_of(&pairing.id).await?;
+        let shown = Fields::<Pairing> {
+            elections,
+            role: PairingRole::Partner,
+            state: pairing.state(),
+            created_at: pairing.created_at.to_string(),
+            is_present: is_present && pairing.ended_at.is_none(),
+            last_seen_at: last_seen_at.map(|at| at.to_string()),
+            problem: problem_of(&pairing, is_present),
+            shares_addresses: pairing.shares_addresses,
+            objection_days: pairing.objection_days,
+            scrutineer: pairing.scrutineer.map(|name| Fields::<Scrutineer> { name, email: String::new() }.build()),
+            id: pairing.id,
+            name: pairing.name,
+            url: pairing.url,
+            words: pairing.words,
+        };
+        Ok(shown.build())
     }
 
     /// Returns the elections that were announced, and those whose announcement has got as far as the ceremony.
@@ -139,11 +144,14 @@ impl Home {
                 continue;
             }
             let pass = self.pass_for(&root).await?.map(|pass| format!("{PASS_FRAGMENT}{pass}")).unwrap_or_default();
-            let mut shown = PairedElection::default();
-            (shown.id, shown.title) = (root.id().to_string(), root.definition().title.clone());
-            (shown.phase, shown.standing) = (root.phase().to_string(), guarding.standing);
-            shown.page = format!("{}{pass}", partner.page(root.id()));
-            all.push((root.acts().first().map(|act| act.timestamp), shown));
+            let shown = Fields::<PairedElection> {
+                id: root.id().to_string(),
+                title: root.definition().title.clone(),
+                phase: root.phase().to_string(),
+                standing: guarding.standing,
+                page: format!("{}{pass}", partner.page(root.id())),
+            };
+            all.push((root.acts().first().map(|act| act.timestamp), shown.build()));
         }
         all.sort_by_key(|(created_at, _)| Reverse(*created_at));
         Ok(all.into_iter().map(|(_, shown)| shown).collect())

@@ -2,6 +2,7 @@
 
 use voting_api::MemberRecord;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::secrets::sha256_hex;
 use voting_gateway_lists::columns::{Weight, display_address};
@@ -59,12 +60,21 @@ impl MemberList {
     }
 
     pub(super) fn record(&self, member: &Member) -> MemberRecord {
-        let (voter, mut record) = (member.voter(), MemberRecord::default());
-        record.number = Some(voter.label.clone()).filter(|label| voter.email.is_some() || !label.contains('@'));
-        record.email = voter.mail_address().map(display_address);
-        record.weight = Weight { units: voter.weight, decimals: voter.decimals }.to_string();
-        (record.label, record.name, record.postal, record.language) = (voter.label, voter.name, voter.postal, voter.language);
-        record.groups = self.groups.named(&member.groups);
+        let voter = member.voter();
+        let mut record = Fields::<MemberRecord> {
+            number: Some(voter.label.clone()).filter(|label| voter.email.is_some() || !label.contains('@')),
+            email: voter.mail_address().map(display_address),
+            weight: Weight { units: voter.weight, decimals: voter.decimals }.to_string(),
+            label: voter.label,
+            name: voter.name,
+            postal: voter.postal,
+            language: voter.language,
+            groups: self.groups.named(&member.groups),
+            former_labels: Vec::new(),
+            edited_at: None,
+            version: String::new(),
+        }
+        .build();
         record.groups.retain(|group| !group.value.is_empty());
         record.version = version_of(&record);
         record.former_labels.clone_from(&member.formerly);

@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{SHORT_LINK_PREFIX, ShortLink};
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
@@ -142,10 +143,11 @@ impl Rolls {
         let grant = Grant::new(&voter, until, return_to);
         let code = grant.seal(Stage::Link, &self.secret(id).await?)?;
         let page = if election.was_announced() { "" } else { "/nominations" };
-        let mut made = ShortLink::default();
-        made.link = format!("{}/vote/{id}{page}#{code}", self.public_url.as_deref().unwrap_or_default());
-        made.expires_at = until.to_string();
-        Ok((voter, made))
+        let made = Fields::<ShortLink> {
+            link: format!("{}/vote/{id}{page}#{code}", self.public_url.as_deref().unwrap_or_default()),
+            expires_at: until.to_string(),
+        };
+        Ok((voter, made.build()))
     }
 
     /// Checks a short link or its session. Like an access code, it also admits to the elections that replace its own.

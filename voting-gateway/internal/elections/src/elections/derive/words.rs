@@ -1,13 +1,14 @@
 //! Words a difference in every language, so that each reader gets their own.
 
 use voting_api::VoteDifference;
+use voting_api::full::Fields;
 use voting_wording::Language;
 
 /// The most names that one sentence lists.
 const MAX_NAMED: usize = 10;
 
 pub(crate) fn in_every_language(word: impl Fn(Language) -> String) -> VoteDifference {
-    let mut worded = VoteDifference::default();
+    let mut worded = Fields::<VoteDifference> { message: String::new(), translations: Default::default() }.build();
     for language in Language::all() {
         if language == Language::ENGLISH {
             worded.message = word(language);

@@ -1,5 +1,6 @@
 //! Folds the history of a question into what stands now.
 
+use voting_api::full::Fields;
 use voting_api::{
     AnnouncedOutcome, OpenTie, OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, QuestionKind, QuestionOutcome, RoundStatus,
 };
@@ -179,13 +180,14 @@ impl Fold<'_, '_> {
     }
 
     fn add_winner(&mut self, name: &str, option: Option<u16>, seats: u16, seat: Option<String>, step: Step) {
-        let mut winner = OutcomeWinner::default();
-        name.clone_into(&mut winner.name);
-        winner.option = option;
-        winner.seats = seats;
-        winner.seat = seat;
-        winner.round = (0..=u16::MAX).zip(&self.steps).find(|(_, other)| **other == step).map_or(0, |(round, _)| round);
-        self.settled.outcome.winners.push(winner);
+        let winner = Fields::<OutcomeWinner> {
+            name: name.to_owned(),
+            option,
+            seats,
+            seat,
+            round: (0..=u16::MAX).zip(&self.steps).find(|(_, other)| **other == step).map_or(0, |(round, _)| round),
+        };
+        self.settled.outcome.winners.push(winner.build());
     }
 }
 
@@ -216,8 +218,16 @@ fn unanswered(history: &History<'_>) -> QuestionOutcome {
 }
 
 fn round(history: &History<'_>, step: Step, counting: &[usize]) -> OutcomeRound {
-    let mut round = OutcomeRound::default();
-    round.status = history.status(step, counting);
+    let mut round = Fields::<OutcomeRound> {
+        status: history.status(step, counting),
+        kind: Default::default(),
+        vote: None,
+        contest: 0,
+        counted: None,
+        decision: None,
+        summary: Default::default(),
+    }
+    .build();
     match step {
         Step::Ballot(at) => {
             let ballot = &history.ballots[at];

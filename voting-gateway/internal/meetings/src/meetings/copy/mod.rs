@@ -12,6 +12,7 @@ mod items;
 mod notes;
 mod practice;
 
+use voting_api::full::Fields;
 use voting_api::{CopiedMeeting, CopyNote, CopyNoteKind, MeetingCopy, NO_END, NO_START};
 use voting_core::election::{Charter, ElectionDefinition, Phase, Terms, Trustees};
 use voting_core::entry::{MAX_REASON_BYTES, Notice, Procedure, Proceeding};
@@ -86,7 +87,7 @@ impl Meetings {
         member_list: &List,
         may_see_roll: bool,
     ) -> Result<CopiedMeeting, Problem> {
-        let mut copied = CopiedMeeting::default();
+        let mut copied = Fields::<CopiedMeeting> { id: String::new(), members: 0, notes: Vec::new() }.build();
         if self.current(id)?.phase() == Phase::Draft {
             let announced = self.announced(earlier, vacant);
             let place = place.map_or(announced.place.as_str(), str::trim);

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use voting_api::full::Fields;
 use voting_api::{CopyNoteKind, VoteDifference};
 use voting_core::election::Charter;
 use voting_core::entry::Procedure;
@@ -29,10 +30,8 @@ impl Meetings {
         let notes = self.copy_items(&announced.items, id, Purpose::Practice(adapt)).await?;
         let mut differences = Vec::new();
         for note in notes.into_iter().filter(|note| note.kind == CopyNoteKind::Other) {
-            let mut difference = VoteDifference::default();
-            difference.message = note.message;
-            difference.translations = note.translations;
-            differences.push(difference);
+            let difference = Fields::<VoteDifference> { message: note.message, translations: note.translations };
+            differences.push(difference.build());
         }
         Ok(differences)
     }

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use voting_api::full::Fields;
 use voting_api::{GuardedTelling, ScrutinyMember};
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::text::{sanitize, tidied};
@@ -37,10 +38,14 @@ impl Member {
     }
 
     pub(super) fn shown(&self) -> ScrutinyMember {
-        let mut shown = ScrutinyMember::default();
-        shown.name.clone_from(&self.name);
-        shown.email.clone_from(&self.email);
-        shown
+        let shown = Fields::<ScrutinyMember> {
+            name: self.name.clone(),
+            email: self.email.clone(),
+            former_name: None,
+            former_email: None,
+            recorded: None,
+        };
+        shown.build()
     }
 
     fn shown_after(&self, before: &Self) -> ScrutinyMember {
@@ -93,8 +98,14 @@ impl List {
 
     /// Counts the members whom these approved entries reach, and the other `offered` ones by the reason why they do not.
     pub(super) fn reach(&self, offered: &Self) -> GuardedTelling {
-        let mut reach = GuardedTelling::default();
-        reach.with_address = self.0.len() as u64 - self.without_address();
+        let mut reach = Fields::<GuardedTelling> {
+            with_address: self.0.len() as u64 - self.without_address(),
+            unapproved: 0,
+            without_address: 0,
+            unlisted: 0,
+            approved_at: None,
+        }
+        .build();
         for (pseudonym, member) in &offered.0 {
             if self.0.get(pseudonym).is_none_or(|approved| approved.email.is_none()) {
                 reach.unapproved += u64::from(member.email.is_some());

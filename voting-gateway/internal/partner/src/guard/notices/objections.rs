@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{DisputedRecord, GuardNotices, MemberNotice, NoticeVote, ScrutinyMember};
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
@@ -28,13 +29,16 @@ pub(super) struct Objector {
 impl Objector {
     /// Adds what is recorded in their name, which shows whether they disown a ballot or miss one.
     pub(super) fn shown(self, replayed: &Replayed) -> ScrutinyMember {
-        let (done, mut recorded) = (replayed.deeds.of(&self.member), DisputedRecord::default());
-        recorded.ballots = done.count(Deed::Ballot);
-        recorded.proxy_ballots = done.count(Deed::ProxyBallot);
-        recorded.key_changes = done.count(Deed::KeyChange);
-        recorded.proxies = done.count(Deed::Proxy);
-        recorded.paper_marks = done.paper_marks();
-        recorded.struck = (done.count(Deed::Strike) > 0).then_some(true);
+        let done = replayed.deeds.of(&self.member);
+        let recorded = Fields::<DisputedRecord> {
+            ballots: done.count(Deed::Ballot),
+            proxy_ballots: done.count(Deed::ProxyBallot),
+            key_changes: done.count(Deed::KeyChange),
+            proxies: done.count(Deed::Proxy),
+            paper_marks: done.paper_marks(),
+            struck: (done.count(Deed::Strike) > 0).then_some(true),
+        }
+        .build();
         let mut shown = self.contact;
         shown.recorded = Some(recorded);
         shown
@@ -45,10 +49,28 @@ impl Guard {
     /// Shows a member what is recorded in their name. It changes nothing, because mail programs open links unasked.
     pub async fn notice(&self, id: ElectionId, code: &str) -> Result<MemberNotice, Problem> {
         let (desk, pseudonym, member) = Desk::of_member(self, id, code).await?;
-        let mut notice = MemberNotice::default();
-        notice.title.clone_from(&desk.record.title);
-        notice.home_name.clone_from(&desk.home.name);
-        notice.name = member.name;
+        let mut notice = Fields::<MemberNotice> {
+            title: desk.record.title.clone(),
+            home_name: desk.home.name.clone(),
+            name: member.name,
+            is_meeting: false,
+            is_closed: false,
+            ballots: 0,
+            proxy_ballots: 0,
+            key_changes: 0,
+            proxies: 0,
+            proxy_holder: None,
+            paper_marks: 0,
+            struck: None,
+            votes: Vec::new(),
+            has_objected: false,
+            objections_until: None,
+            is_too_late: None,
+            scrutineer: String::new(),
+            scrutineer_email: None,
+            page: String::new(),
+        }
+        .build();
         notice.has_objected = desk.has_objected(&pseudonym).await?;
         notice.scrutineer = desk.home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()).unwrap_or_default();
         notice.scrutineer_email = desk.home.scrutineer.as_ref().filter(|_| notice.has_objected).map(|one| one.email.clone());
@@ -127,12 +149,13 @@ impl<'a> Desk<'a> {
     }
 
     fn notices(&self) -> Option<GuardNotices> {
-        let mut notices = GuardNotices::default();
-        notices.objection_days = self.state.objection_days?;
-        notices.told = self.state.told;
-        notices.members = self.record.roll_size;
-        notices.objections_until = self.state.objections_until.map(|until| until.to_string());
-        Some(notices)
+        let notices = Fields::<GuardNotices> {
+            objection_days: self.state.objection_days?,
+            told: self.state.told,
+            members: self.record.roll_size,
+            objections_until: self.state.objections_until.map(|until| until.to_string()),
+        };
+        Some(notices.build())
     }
 
     /// Puts into the election's record how many members were told and how many object, and has home told of it.
@@ -161,8 +184,9 @@ impl<'a> Desk<'a> {
 pub(super) fn votes_of(replayed: &Replayed, member: Pseudonym, title: impl Fn(&ElectionState) -> String) -> Vec<NoticeVote> {
     let mut votes = Vec::new();
     for vote in &replayed.votes {
-        let mut shown = NoticeVote::default();
-        shown.ballots = replayed.deeds.ballots_in(vote, member);
+        let mut shown =
+            Fields::<NoticeVote> { ballots: replayed.deeds.ballots_in(vote, member), title: String::new(), is_cancelled: false }
+                .build();
         if shown.ballots > 0 {
             (shown.title, shown.is_cancelled) = (title(vote), vote.phase() == Phase::Cancelled);
             votes.push(shown);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use tracing::info;
 use voting_api::ScrutinyList;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
@@ -120,16 +121,21 @@ impl<'a> Desk<'a> {
         let approved = self.approved().await?;
         let basis = self.basis().await?.map(|(_, basis)| basis);
         let changes = approved.changes_to(&offered, basis.as_deref());
-        let mut shown = ScrutinyList::default();
-        shown.title.clone_from(&self.record.title);
-        shown.home_name.clone_from(&self.home.name);
-        shown.version = self.state.offered.map(|version| version.to_string()).unwrap_or_default();
-        shown.is_first = approved.0.is_empty() && basis.is_none();
-        (shown.added, shown.changed, shown.removed) = (changes.added, changes.changed, changes.removed);
-        shown.unchanged = changes.unchanged;
-        shown.approved_at = self.state.approved_at.filter(|_| !self.state.is_waiting).map(|at| at.to_string());
-        shown.notices.clone_from(&self.record.notices);
-        shown.without_address = offered.without_address();
-        Ok(shown)
+        let shown = Fields::<ScrutinyList> {
+            title: self.record.title.clone(),
+            home_name: self.home.name.clone(),
+            version: self.state.offered.map(|version| version.to_string()).unwrap_or_default(),
+            is_first: approved.0.is_empty() && basis.is_none(),
+            added: changes.added,
+            changed: changes.changed,
+            removed: changes.removed,
+            unchanged: changes.unchanged,
+            approved_at: self.state.approved_at.filter(|_| !self.state.is_waiting).map(|at| at.to_string()),
+            notices: self.record.notices.clone(),
+            without_address: offered.without_address(),
+            roll_size: 0,
+            objections: Vec::new(),
+        };
+        Ok(shown.build())
     }
 }

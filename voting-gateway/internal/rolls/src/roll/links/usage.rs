@@ -1,5 +1,6 @@
 //! Finds what was done in a voter's name, and so outlasts the replacement of their link.
 
+use voting_api::full::Fields;
 use voting_api::{LinkRemedy, LinkUse};
 use voting_core::election::{Phase, Precedence, RevoteRule};
 use voting_core::ids::Pseudonym;
@@ -26,12 +27,15 @@ impl Rolls {
         let has_stuck_key = own_key(election, voter).is_some() && keys_left(election, voter) == 0;
         let can_vote_again = voted_in.iter().all(|vote| takes_another_ballot(vote));
 
-        let mut used = LinkUse::default();
-        used.has_voted = !voted_in.is_empty();
-        used.has_given_proxy = attendee.is_some_and(|attendee| attendee.proxy.is_some());
-        used.has_voted_as_proxy = votes.iter().any(|vote| holds.iter().any(|member| is_cast_by_proxy(vote, member)));
-        // The device is of no concern to somebody who has nothing left to cast.
-        used.is_tied_to_device = has_stuck_key && (can_vote_again || !holds.is_empty());
+        let mut used = Fields::<LinkUse> {
+            has_voted: !voted_in.is_empty(),
+            has_given_proxy: attendee.is_some_and(|attendee| attendee.proxy.is_some()),
+            has_voted_as_proxy: votes.iter().any(|vote| holds.iter().any(|member| is_cast_by_proxy(vote, member))),
+            // The device is of no concern to somebody who has nothing left to cast.
+            is_tied_to_device: has_stuck_key && (can_vote_again || !holds.is_empty()),
+            remedy: None,
+        }
+        .build();
         if used.has_voted && can_vote_again && !has_stuck_key {
             used.remedy = Some(LinkRemedy::VoteAgain);
         } else if used.has_voted || used.is_tied_to_device {

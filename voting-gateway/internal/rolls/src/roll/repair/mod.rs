@@ -7,6 +7,7 @@ mod plan;
 
 use serde::{Deserialize, Serialize};
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{RepairedVoter, RollRepair};
 use voting_core::entry::{Act, MAX_REASON_BYTES};
 use voting_core::ids::ElectionId;
@@ -187,10 +188,12 @@ impl Rolls {
     /// It comes before the writes, so that no crash leaves a repair that nobody can see.
     async fn publish_repair(&self, id: ElectionId, request: &Request<Repair>) -> Result<(), Problem> {
         let reason = &request.proposal.reason;
-        let mut note = RollRepair::default();
-        // The time of the approval is the same in every attempt.
-        note.repaired_at = request.answer.as_ref().map_or(request.asked.at, |answer| answer.said.at).to_string();
-        note.reason.clone_from(reason);
+        let note = Fields::<RollRepair> {
+            // The time of the approval is the same in every attempt.
+            repaired_at: request.answer.as_ref().map_or(request.asked.at, |answer| answer.said.at).to_string(),
+            reason: reason.clone(),
+        }
+        .build();
         if self.repairs(id).await?.contains(&note) {
             return Ok(());
         }

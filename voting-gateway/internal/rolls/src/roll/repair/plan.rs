@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use voting_api::RepairedVoter;
+use voting_api::full::Fields;
 use voting_core::election::Headcount;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
@@ -254,12 +255,9 @@ fn group_sizes(election: &ElectionState, roll: &Entries) -> Vec<Headcount> {
 pub(super) fn describe(election: &ElectionState, before: &Entries, after: &Entries, doubt: &Doubt<'_>) -> Vec<RepairedVoter> {
     let mut described = Vec::new();
     let mut add = |voter: &Voter, action: &str, details: Vec<String>| {
-        let mut entry = RepairedVoter::default();
-        entry.label.clone_from(&voter.label);
-        entry.name.clone_from(&voter.name);
-        entry.action = action.to_owned();
-        entry.details = details;
-        described.push(entry);
+        let entry =
+            Fields::<RepairedVoter> { label: voter.label.clone(), name: voter.name.clone(), action: action.to_owned(), details };
+        described.push(entry.build());
     };
     for (label, voter) in before {
         if !after.contains_key(label) {

@@ -55,7 +55,7 @@ macro_rules! complete {
             }
 
             #[doc(hidden)]
-            impl $crate::models::full::Complete for $name {
+            impl $crate::models::declare::Complete for $name {
                 type Fields = Fields;
             }
         };
@@ -81,12 +81,12 @@ macro_rules! with_views {
         )+
         $(released { $($items:tt)+ })?
     ) => {
-        $($crate::models::full::declare::unmarked! { [$(#[$($attr)*])* $(#[$($added)*])*] $name $($fields)+ })+
+        $($crate::models::declare::unmarked! { [$(#[$($attr)*])* $(#[$($added)*])*] $name $($fields)+ })+
 
         pub(super) mod released {
             use super::*;
 
-            $($crate::models::full::declare::view! {
+            $($crate::models::declare::view! {
                 [$(#[$($attr)*])* $(#[$($released)*])*] $name [$($reverse)?] [] [] $($fields)+
             })+
             $($($items)+)?
@@ -100,7 +100,7 @@ macro_rules! unmarked {
         [$($attrs:tt)*] $name:ident
         $($(#[$($attr:tt)*])* $(added #[$($added:tt)*])* $(added)? pub $field:ident: $type:ty $(=> $convert:path)?,)+
     ) => {
-        $crate::models::full::declare::complete! {
+        $crate::models::declare::complete! {
             $($attrs)*
             pub struct $name {
                 $($(#[$($attr)*])* $(#[$($added)*])* pub $field: $type,)+
@@ -115,13 +115,13 @@ macro_rules! view {
         $attrs:tt $name:ident $reverse:tt $kept:tt [$($added:ident)*]
         $(#[$($attr:tt)*])* added pub $field:ident: $type:ty, $($rest:tt)*
     ) => {
-        $crate::models::full::declare::view! { $attrs $name $reverse $kept [$($added)* $field] $($rest)* }
+        $crate::models::declare::view! { $attrs $name $reverse $kept [$($added)* $field] $($rest)* }
     };
     (
         $attrs:tt $name:ident $reverse:tt [$($kept:tt)*] $added:tt
         $(#[$($attr:tt)*])* $(added #[$($unused:tt)*])* pub $field:ident: $type:ty $(=> $convert:path)?, $($rest:tt)*
     ) => {
-        $crate::models::full::declare::view! {
+        $crate::models::declare::view! {
             $attrs $name $reverse [$($kept)* ([$(#[$($attr)*])*] $field: $type $(=> $convert)?)] $added $($rest)*
         }
     };
@@ -142,7 +142,7 @@ macro_rules! view {
         }
     };
     ($attrs:tt $name:ident [FromView] [$(($attr:tt $field:ident: $type:ty $(=> $convert:path)?))+] [$($added:ident)*]) => {
-        $crate::models::full::declare::view! { $attrs $name [] [$(($attr $field: $type $(=> $convert)?))+] [] }
+        $crate::models::declare::view! { $attrs $name [] [$(($attr $field: $type $(=> $convert)?))+] [] }
 
         impl From<$name> for super::$name {
             fn from($name { $($field,)+ }: $name) -> Self {
