@@ -85,7 +85,10 @@ fn what_older_gateways_omit_has_no_default() {
     for (model, schema) in spec["components"]["schemas"].as_object().unwrap() {
         for (name, field) in schema["properties"].as_object().into_iter().flatten() {
             let is_later = field["description"].as_str().is_some_and(|text| text.contains("older gateways"));
-            assert!(!is_later || field.get("default").is_none(), "{model}.{name}: add the model to WITH_LATER_FIELDS");
+            assert!(
+                !is_later || field.get("default").is_none(),
+                "{model}.{name}: older gateways omit it, so it must not have a default"
+            );
         }
     }
 }
@@ -144,15 +147,22 @@ fn every_refusal_of_the_ledger_has_a_code() {
 
 /// Each test compares a committed file with its source in Rust. `make generate` runs them to rewrite the files.
 mod generated {
+    use std::fmt::Display;
     use std::path::Path;
 
     use serde::de::{DeserializeOwned, DeserializeSeed as _};
     use serde_json::{Value, json};
-    use voting_core::count::{STATUTES, Setting, Settings, Step};
+    use voting_core::count::bylaws::FurtherMethod;
+    use voting_core::count::{STATUTES, Setting, Settings, Step, internal};
     use voting_core::election::{BallotForm, CountMethodId, Phase};
     use voting_core::sealed::ceremony::CeremonyPhase;
-    use voting_gateway::api::CannotVoteReason;
+    use voting_core::{count, election, sealed, state};
+    use voting_gateway::api::{CannotVoteReason, FileKind, MAX_BALLOT_FILE_BYTES, ServerReason};
     use voting_gateway::testing::voter_list_fields;
+    use voting_gateway_accounts::accounts::MIN_PASSWORD_CHARS;
+    use voting_gateway_base::limits::{MAX_PAGE_LEN, MAX_TOKEN_DAYS};
+    use voting_gateway_nominations::nominations::MAX_WORDS;
+    use voting_gateway_office::erasure::MAX_RETENTION_DAYS;
 
     use super::{NoDuplicates, fetch};
     use crate::support::Gateway;
@@ -180,6 +190,7 @@ mod generated {
         let paper: Vec<&str> =
             Setting::ALL.iter().filter(|setting| setting.is_paper_only()).map(|setting| setting.name()).collect();
         let statutes = STATUTES.iter().map(|statute| (statute.name, quote(statute.method.as_str())));
+        let carriers = FurtherMethod::ALL.iter().map(|method| (method.as_str(), quote(method.carrier().as_str())));
         check_typescript(
             "web/sdk/src/api/counting.ts",
             &[
@@ -194,6 +205,7 @@ mod generated {
                 ("SETTINGS", "Each method's settings and their values: `N` is any number, `NAMES` are names.", by_method(settings)),
                 ("PAPER_SETTINGS", "Settings that apply only to paper ballots.", list(&paper)),
                 ("STATUTES", "The method of each statute.", object(statutes)),
+                ("CARRIERS", "Each method that only own rules can choose, and the method whose ballot it uses.", object(carriers)),
             ],
         );
     }
@@ -222,6 +234,70 @@ mod generated {
         );
     }
 
+    #[test]
+    fn the_web_application_reads_the_names_of_answers_as_the_count_does() {
+        let names = [internal::YES, internal::NO, internal::ABSTENTIONS].map(|words| words.join("|"));
+        let beginnings = |words: &[&str]| format!("/^({})/i", words.join("|").replace('\'', "['’]"));
+        check_typescript(
+            "web/sdk/src/api/words.ts",
+            &[
+                (
+                    "NAMES",
+                    "The names of a yes, of a no and of an abstention. Bars separate them, because every ballot loads them.",
+                    list(&names),
+                ),
+                ("NONE_OF_THESE", "How the names begin that reject all candidates.", beginnings(internal::NONE_OF_THESE)),
+                ("ABSTAINING", "How longer names of an abstention begin.", beginnings(internal::ABSTAINING)),
+            ],
+        );
+    }
+
+    #[test]
+    fn the_forms_have_the_limits_of_the_ledger_and_the_gateway() {
+        check_typescript(
+            "web/sdk/src/api/limits.ts",
+            &[
+                ("MAX_TITLE_BYTES", "The longest title or name.", election::MAX_TITLE_BYTES.to_string()),
+                ("MAX_DESCRIPTION_BYTES", "The longest description.", election::MAX_DESCRIPTION_BYTES.to_string()),
+                ("MAX_TEXT_BYTES", "The longest text of a question.", election::MAX_TEXT_BYTES.to_string()),
+                ("MAX_CONTESTS", "The most questions of an election.", election::MAX_CONTESTS.to_string()),
+                ("MAX_OPTIONS", "The most options or seats of a question.", election::MAX_OPTIONS.to_string()),
+                ("MAX_RANKED_OPTIONS", "The most options of a ranking.", election::MAX_RANKED_OPTIONS.to_string()),
+                ("MAX_ATTACHMENTS", "The most attachments of a question.", election::MAX_ATTACHMENTS.to_string()),
+                ("MAX_PROXIES_HELD", "The highest limit on a holder's proxies.", election::MAX_PROXIES_HELD.to_string()),
+                (
+                    "DEFAULT_MIN_BALLOTS",
+                    "The fewest ballots that are decrypted.",
+                    election::Trustees::DEFAULT_MIN_BALLOTS.to_string(),
+                ),
+                ("MAX_MEETING_ROLL", "The most members of a meeting.", state::MAX_MEETING_ROLL.to_string()),
+                ("MAX_DENOMINATOR", "The largest denominator of a majority.", count::MAX_DENOMINATOR.to_string()),
+                ("MAX_TERM", "The largest term of a fraction in own rules.", internal::MAX_TERM.to_string()),
+                ("MAX_ITEMS", "The most own rules of one kind.", internal::MAX_ITEMS.to_string()),
+                ("MAX_TRUSTEES", "The most trustees of an election.", sealed::MAX_TRUSTEES.to_string()),
+                ("MAX_SEALED_BALLOT_BYTES", "The largest sealed ballot.", sealed::MAX_SEALED_BALLOT_BYTES.to_string()),
+                ("MAX_MIXED_OPTIONS", "The most options of a secret ranking.", sealed::mix::MAX_MIXED_OPTIONS.to_string()),
+                ("MAX_MIXED_BALLOTS", "The most voters of a secret ranking.", sealed::mix::MAX_MIXED_BALLOTS.to_string()),
+                ("MAX_BALLOT_FILE_BYTES", "The largest file of paper ballots.", MAX_BALLOT_FILE_BYTES.to_string()),
+                ("MAX_PHOTO_BYTES", "The largest photo.", FileKind::Photo.max_bytes().to_string()),
+                ("MAX_PDF_BYTES", "The largest PDF.", FileKind::Pdf.max_bytes().to_string()),
+                ("MAX_STATEMENT_BYTES", "The longest statement.", FileKind::Statement.max_bytes().to_string()),
+                ("MAX_PAGE_LEN", "The largest page of a list.", MAX_PAGE_LEN.to_string()),
+                ("MAX_TOKEN_DAYS", "The longest life of a token.", MAX_TOKEN_DAYS.to_string()),
+                ("MIN_PASSWORD_CHARS", "The shortest password.", MIN_PASSWORD_CHARS.to_string()),
+                ("MAX_RETENTION_DAYS", "The longest retention period.", MAX_RETENTION_DAYS.to_string()),
+                ("MAX_WORDS", "The highest word limit of a nomination.", MAX_WORDS.to_string()),
+            ],
+        );
+    }
+
+    #[test]
+    fn the_web_application_knows_why_a_server_cancels() {
+        let reasons = ServerReason::ALL.map(|reason| (kebab_case(&format!("{reason:?}")), quote(reason.as_str())));
+        let comment = "The sentences with which a server cancels a vote on the ledger. They never change.";
+        check_typescript("web/sdk/src/api/reasons.ts", &[("SERVER_REASONS", comment, object(reasons))]);
+    }
+
     /// Returns a file's content, after replacing it with `current` if [`REGENERATE`] is set.
     fn read_or_rewrite(path: &str, current: &str) -> String {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
@@ -235,7 +311,9 @@ mod generated {
     fn check_typescript(path: &str, constants: &[(&str, &str, String)]) {
         let mut text = "/** Generated by `make generate` (voting-gateway/tests/openapi.rs). Do not edit. */\n".to_owned();
         for (name, comment, value) in constants {
-            text += &format!("\n/** {comment} */\nexport const {name} = {value} as const;\n");
+            let is_pattern = value.starts_with('/');
+            let assertion = if is_pattern { "" } else { " as const" };
+            text += &format!("\n/** {comment} */\nexport const {name} = {value}{assertion};\n");
         }
         assert_eq!(read_or_rewrite(path, &text), text, "{path} is stale: run `make generate`");
     }
@@ -270,6 +348,17 @@ mod generated {
         format!("{{ {} }}", settings.collect::<Vec<_>>().join(", "))
     }
 
+    fn kebab_case(name: &str) -> String {
+        let mut words = String::new();
+        for letter in name.chars() {
+            if letter.is_ascii_uppercase() && !words.is_empty() {
+                words.push('-');
+            }
+            words.push(letter.to_ascii_lowercase());
+        }
+        words
+    }
+
     fn quote(text: &str) -> String {
         format!("'{}'", text.escape_debug())
     }
@@ -278,7 +367,7 @@ mod generated {
         format!("[{}]", words.iter().map(|word| quote(word.as_ref())).collect::<Vec<_>>().join(", "))
     }
 
-    fn object(members: impl IntoIterator<Item = (&'static str, String)>) -> String {
+    fn object(members: impl IntoIterator<Item = (impl Display, String)>) -> String {
         let lines: String = members.into_iter().map(|(key, value)| format!("  '{key}': {value},\n")).collect();
         format!("{{\n{lines}}}")
     }

@@ -2,6 +2,7 @@
 
 mod dates;
 pub(crate) mod generators;
+mod later_fields;
 mod phases;
 mod released;
 
@@ -144,39 +145,6 @@ const SESSION_OPTIONAL: &[&str] = &[
     "getGuardedRules",
 ];
 
-/// Responses with a field that has `oai(default)`, only because older gateways omit it.
-const WITH_LATER_FIELDS: &[&str] = &[
-    "AgendaItem",
-    "AmendmentModel",
-    "AudienceList",
-    "ContestModel",
-    "CopyNote",
-    "DecisionModel",
-    "DisclosureModel",
-    "Election",
-    "ElectionResult",
-    "ErasureStatus",
-    "GuardAlarm",
-    "GuardedElection",
-    "LateRequest",
-    "LiveTally",
-    "ResultAccount",
-    "Meeting",
-    "MeetingMember",
-    "MeetingMembers",
-    "MemberErased",
-    "Network",
-    "NoticeItem",
-    "OutcomeRound",
-    "PaperStatus",
-    "PracticeModel",
-    "SecrecyWarning",
-    "StrikeRequest",
-    "Team",
-    "WithdrawalRequest",
-    "Standing",
-];
-
 /// Whether a visitor may call an operation, and a session can change its response.
 pub(crate) fn is_session_optional(operation: &str) -> bool {
     SESSION_OPTIONAL.contains(&operation)
@@ -197,12 +165,7 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
             schema.remove("default");
         }
     }
-    for name in WITH_LATER_FIELDS {
-        let fields = spec.pointer_mut(&format!("/components/schemas/{name}/properties")).and_then(Value::as_object_mut);
-        for field in fields.into_iter().flat_map(|fields| fields.values_mut()).filter_map(Value::as_object_mut) {
-            field.remove("default");
-        }
-    }
+    later_fields::describe(&mut spec);
     super::keys::describe(&mut spec);
     spec["components"]["securitySchemes"] = json!({
         "session": {"type": "http", "scheme": "bearer", "description": "The access token that POST /auth/login gives, or a program token."}
