@@ -48,9 +48,8 @@ impl SoleCandidateApi {
         } else if new.contests.iter().any(|contest| contest.motion == Some(true)) {
             self.0.meetings.vote(before.id()).map(Json)
         } else {
-            let detail = "only a candidate who stands alone for one seat can be put as For or Against";
-            let of_rules = ", and not if the rules have limits, allow only one office, or let voters say no already";
-            Err(Problem::new(Code::OutOfOrder, format!("{detail}{}", if before.terms().have_bylaws() { of_rules } else { "" })))
+            let id = if before.terms().have_bylaws() { "refusal-not-alone-or-rules" } else { "refusal-not-alone" };
+            Err(Problem::worded(Code::OutOfOrder, id, &[]))
         }
     }
 }

@@ -4,6 +4,7 @@ mod field;
 mod phases;
 #[cfg(feature = "openapi")]
 mod response;
+mod words;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -17,7 +18,7 @@ use voting_core::state::Refusal;
 
 use self::field::Field;
 pub use self::field::describe_fields;
-pub use self::phases::standing;
+pub use self::phases::{explanation, standing};
 #[cfg(feature = "openapi")]
 pub use self::response::{error_response, is_schema_mismatch, unknown_field};
 use crate::audit;
@@ -39,8 +40,7 @@ struct Details {
     field: Option<Field>,
     /// The election that the request has created, although it failed.
     election: Option<ElectionId>,
-    /// The explanation for each language of the server, if it has been translated.
-    #[cfg_attr(not(feature = "openapi"), allow(dead_code))]
+    /// The explanation in each language into which it has been translated.
     translations: BTreeMap<String, String>,
     /// Sent only with 429 and 503.
     retry_after_seconds: u64,
@@ -86,7 +86,7 @@ impl Problem {
     pub fn refused(code: &str, reason: String) -> Self {
         let known = Code::parse(code);
         debug_assert!(known.is_some(), "`{code}` is missing in codes.rs");
-        Self::build(known.map_or(422, Code::status), code, phases::reworded(&reason).unwrap_or(reason))
+        Self::build(known.map_or(422, Code::status), code, reason)
     }
 
     /// Returns the problem for a fault of this server. The reason goes to the log, never to the caller.
@@ -143,9 +143,10 @@ impl Problem {
         self
     }
 
-    /// Replaces the explanation.
+    /// Replaces the explanation, and drops the translations of the old one.
     pub fn reworded(mut self, detail: String) -> Self {
         self.0.body.detail = detail;
+        self.0.translations.clear();
         self
     }
 
@@ -170,6 +171,11 @@ impl Problem {
     /// Returns the explanation.
     pub fn detail(&self) -> &str {
         &self.0.body.detail
+    }
+
+    /// Returns the explanation by language, if it has been translated.
+    pub fn translations(&self) -> Option<&BTreeMap<String, String>> {
+        Some(&self.0.translations).filter(|translations| !translations.is_empty())
     }
 
     /// Whether this problem has `code`.
@@ -207,8 +213,7 @@ impl From<Code> for Problem {
 
 impl From<Refusal> for Problem {
     fn from(refusal: Refusal) -> Self {
-        let (code, detail) = (refusal.code(), refusal.to_string());
-        let mut problem = Self::refused(code, detail);
+        let mut problem = Self::refused(refusal.code(), explanation(&refusal));
         if let Refusal::AlreadyVoted { ballot, at, .. } = refusal {
             let body = &mut problem.0.body;
             (body.recorded_at, body.ballot_hash) = (Some(at.to_string()), Some(ballot.to_string()));

@@ -98,3 +98,58 @@ fn every_language_words_every_mail_with_the_values_that_the_code_gives() {
         }
     }
 }
+
+/// Returns the gateway's sources by path, without their tests.
+fn products() -> Vec<(String, String)> {
+    let mut sources = Vec::new();
+    for file in files(Path::new(GATEWAY), "rs") {
+        let path = file.display().to_string();
+        if !path.ends_with("tests.rs") && !path.contains("/testing/") {
+            let source = read(file);
+            sources.push((path, source.split("\nmod tests {").next().unwrap_or_default().to_owned()));
+        }
+    }
+    sources
+}
+
+/// Many refusals are too rare for a test of their own.
+#[test]
+fn every_refusal_is_used_by_a_source_that_names_its_values() {
+    let mut unused: Vec<_> = english_ids().into_iter().filter(|id| id.starts_with("refusal-")).collect();
+    assert!(unused.len() > 100, "the search is blind");
+    for (path, source) in products() {
+        for id in source.split("\"refusal-").skip(1).filter_map(|rest| rest.split('"').next()) {
+            let id = format!("refusal-{id}");
+            assert!(Language::ENGLISH.has(&id), "{path} asks for {id}, which locales/en lacks");
+            let text = Language::ENGLISH.template(&id, &[]);
+            for name in text.split('{').skip(1).filter_map(|rest| rest.split('}').next()) {
+                assert!(source.contains(&format!("(\"{name}\", ")), "{path} gives {id} no ${name}");
+            }
+            unused.retain(|other| *other != id);
+        }
+    }
+    assert!(unused.is_empty(), "no source asks for {unused:?}");
+}
+
+#[test]
+fn no_source_takes_an_explanation_apart() {
+    let texts = ["detail", "detail()", "reason", "message()", "error.to_string()"];
+    let searches = ["contains(", "starts_with(", "ends_with(", "strip_prefix(", "strip_suffix(", "split_once("];
+    let excused = [
+        // The web framework and mail servers give nothing but text.
+        "problem/response.rs",
+        "live/connection.rs",
+        "mail/src/smtp.rs",
+        // Ledgers have `ELECTED_ELSEWHERE` in the reason of a withdrawal.
+        "review/withdrawals.rs",
+        "current_charter.rs",
+    ];
+    for (path, source) in products() {
+        if excused.iter().any(|file| path.ends_with(file)) {
+            continue;
+        }
+        for call in texts.iter().flat_map(|text| searches.map(|search| format!("{text}.{search}"))) {
+            assert!(!source.contains(&call), "{path} has `{call}`: act on the error's code, variant or field instead");
+        }
+    }
+}

@@ -38,7 +38,13 @@ impl Problem {
 
     /// Like [`Self::invalid_field`], for a request that is not an election.
     pub fn about_field(code: Code, field: &str, reason: impl Display) -> Self {
-        Self::new(code, format!("{field}: {reason}")).at(field.to_owned(), None)
+        Self::new(code, reason.to_string()).about(field)
+    }
+
+    /// Names the field that is at fault, also at the start of the `detail`.
+    pub fn about(mut self, field: &str) -> Self {
+        self.0.body.detail = format!("{field}: {}", self.detail());
+        self.at(field.to_owned(), None)
     }
 
     /// Like [`Self::invalid_field`], with the whole detail.
@@ -113,7 +119,7 @@ pub fn describe_fields(schema: &mut Value) {
     schema["properties"]["limit"] = json!({"type": "integer", "format": "uint64", "description": limit});
     let election = "The election that was set up in spite of the error; with `poll_unfinished`.";
     schema["properties"]["election_id"] = json!({"type": "string", "description": election});
-    let translations = "The reason and the advice in whole sentences, for each language of the server, such as `en`; with a decision that the count contradicts.";
+    let translations = "The reason and the advice in whole sentences, by language, such as `de`; with many refusals that organisers get. Show `detail` for a language that is missing.";
     schema["properties"]["translations"] =
         json!({"type": "object", "additionalProperties": {"type": "string"}, "description": translations});
 }

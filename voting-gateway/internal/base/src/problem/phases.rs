@@ -1,8 +1,7 @@
 //! Puts the ledger's refusals about phases and times into natural words. It says "the election is draft; opening it is not possible".
-//!
-//! The authorities' refusals arrive as text, so the text is taken apart. The tests compare it with what the ledger says.
 
 use voting_core::election::Phase;
+use voting_core::state::Refusal;
 
 const STANDINGS: [(Phase, &str); 8] = [
     (Phase::Draft, "the election is still a draft"),
@@ -49,29 +48,23 @@ pub fn standing(phase: Phase) -> &'static str {
     STANDINGS.into_iter().find(|(known, _)| *known == phase).map_or("the election is in another phase", |(_, words)| words)
 }
 
-/// Returns the words for a refusal, if it is about a phase or a time.
-pub(super) fn reworded(reason: &str) -> Option<String> {
-    wrong_phase(reason).or_else(|| too_early(reason)).or_else(|| too_late(reason))
+/// Explains a refusal of the ledger to an organiser or a voter.
+pub fn explanation(refusal: &Refusal) -> String {
+    match refusal {
+        Refusal::Phase { phase, action } => wrong_phase(*phase, action),
+        Refusal::TooEarly { action, not_before, now } => {
+            format!("the election has fixed times, so {} before {not_before}; it is now {now}", impossible(action))
+        }
+        Refusal::ClosePassed { closes_at, .. } => format!("voting ended at {closes_at}, so it cannot be extended"),
+        _ => refusal.to_string(),
+    }
 }
 
-fn wrong_phase(reason: &str) -> Option<String> {
-    let (name, action) = reason.strip_prefix("the election is ")?.strip_suffix(" is not possible")?.split_once("; ")?;
-    let (phase, stands) = STANDINGS.into_iter().find(|(phase, _)| phase.to_string() == name)?;
-    Some(match REPEATED.into_iter().find(|(step, phases, _)| *step == action && phases.contains(&phase)) {
+fn wrong_phase(phase: Phase, action: &str) -> String {
+    match REPEATED.into_iter().find(|(step, phases, _)| *step == action && phases.contains(&phase)) {
         Some((_, _, words)) => words.to_owned(),
-        None => format!("{stands}, so {}", impossible(action)),
-    })
-}
-
-fn too_early(reason: &str) -> Option<String> {
-    let (action, times) = reason.split_once(" is not possible before ")?;
-    let (earliest, now) = times.split_once("; the block's time is ")?;
-    Some(format!("the election has fixed times, so {} before {earliest}; it is now {now}", impossible(action)))
-}
-
-fn too_late(reason: &str) -> Option<String> {
-    let (ended, _) = reason.strip_suffix(", so it cannot be extended")?.split_once(", and the block's time is ")?;
-    Some(format!("{ended}, so it cannot be extended"))
+        None => format!("{}, so {}", standing(phase), impossible(action)),
+    }
 }
 
 fn impossible(action: &str) -> String {
@@ -81,7 +74,6 @@ fn impossible(action: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use voting_core::state::Refusal;
     use voting_core::time::Timestamp;
 
     use super::*;
@@ -98,6 +90,12 @@ mod tests {
             let problem = Problem::from(Refusal::Phase { phase, action });
             assert_eq!((problem.status(), problem.code(), problem.detail()), (409, "wrong_phase", words));
         }
+    }
+
+    #[test]
+    fn a_reason_that_arrives_as_text_is_left_as_it_is() {
+        let reason = Refusal::Phase { phase: Phase::Draft, action: "opening it" }.to_string();
+        assert_eq!(Problem::refused("wrong_phase", reason.clone()).detail(), reason);
     }
 
     #[test]

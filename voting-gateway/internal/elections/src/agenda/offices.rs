@@ -41,27 +41,22 @@ pub(crate) fn check_one_office(state: &LedgerState, charter: &Charter) -> Result
         let barred = offices.barred(&candidates);
         let Some(first) = barred.iter().min_by_key(|barred| barred.candidate.option.is_some()) else { continue };
         let left = rules.options.len().saturating_sub(rules.withdrawn.len() + barred.len());
-        let advice = if first.candidate.option.is_none() {
-            "take them off their list first"
+        let id = if first.candidate.option.is_none() {
+            "refusal-barred-on-list"
         } else if barred.len() == candidates.len() || left < usize::from(rules.min) {
-            "too few candidates would be left, so add more candidates, or cancel the vote"
+            "refusal-barred-too-few-left"
         } else {
             continue;
         };
         let name = &first.candidate.name;
-        let detail = format!("{name} has been elected to `{}`, and cannot stand for `{}`: {advice}", first.office, rules.title);
-        return Err(Problem::new(Code::OutOfOrder, detail));
+        return Err(Problem::worded(Code::OutOfOrder, id, &[("name", name), ("office", &first.office), ("title", &rules.title)]));
     }
     Ok(())
 }
 
 fn check_known(offices: &Offices, candidates: &[Candidate]) -> Result<(), Problem> {
     let Some(Barred { candidate, office }) = offices.awaited(candidates) else { return Ok(()) };
-    let detail = format!(
-        "{} also stands for `{office}`, and may hold only one office: finish that vote first, and announce or publish its result",
-        candidate.name
-    );
-    Err(Problem::new(Code::OutOfOrder, detail))
+    Err(Problem::worded(Code::OutOfOrder, "refusal-office-awaited", &[("name", &candidate.name), ("office", &office)]))
 }
 
 fn asked_by(state: &LedgerState, charter: &Charter) -> Vec<Asked> {

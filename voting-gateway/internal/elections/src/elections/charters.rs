@@ -273,28 +273,27 @@ fn lagging_among(members: &[Member], format: u8, trusts_unheard: bool) -> Laggin
 }
 
 fn check_authorities(lagging: &Lagging, format: u8) -> Result<(), Problem> {
-    let older = lagging.older.iter().map(|name| format!("{name} runs an older version"));
-    let unheard = lagging.unheard.iter().map(|name| format!("{name} is not responding"));
-    let reasons: Vec<_> = older.chain(unheard).collect();
-    if reasons.is_empty() {
+    if lagging.older.is_empty() && lagging.unheard.is_empty() {
         return Ok(());
     }
+    const { assert!(voting_core::election::NEWEST_FORMAT == 9, "name the new format's features, and call `check_format` for them") };
     let features = match format {
-        2 => "secret rankings, the short ceremony, shared keys, paper ballots and a question's further rules",
-        3 => "meetings and proxies",
-        Proceeding::FORMAT => "a meeting's place, further rules, topics, amendments, adjournments and decisions without ballots",
-        Correction::FORMAT_VERSION => "corrections and nominations",
-        4 => "translations",
-        Determination::EDITIONS_FORMAT_VERSION => "withdrawing and correcting people on closed lists",
-        _ => "a question's own rules, more seats than candidates and striking voters from the roll",
+        2 => "refusal-needed-for-rankings",
+        3 => "refusal-needed-for-meetings",
+        Proceeding::FORMAT => "refusal-needed-for-proceedings",
+        Correction::FORMAT_VERSION => "refusal-needed-for-corrections",
+        4 => "refusal-needed-for-translations",
+        Determination::EDITIONS_FORMAT_VERSION => "refusal-needed-for-lists",
+        _ => "refusal-needed-for-own-rules",
     };
-    let otherwise =
-        if format == Determination::EDITIONS_FORMAT_VERSION { "replace the election" } else { "set up the election without these" };
-    let detail = format!(
-        "{features} need format version {format} on every authority, but {}: ask the operator to upgrade them, or {otherwise}",
-        reasons.join(", ")
-    );
-    Err(Problem::new(Code::AuthoritiesOutdated, detail))
+    let id =
+        if format == Determination::EDITIONS_FORMAT_VERSION { "refusal-outdated-replace" } else { "refusal-outdated-do-without" };
+    Err(Problem::worded_by(Code::AuthoritiesOutdated, id, |words| {
+        let older = lagging.older.iter().map(|name| words.say("refusal-authority-older", &[("name", name)]));
+        let unheard = lagging.unheard.iter().map(|name| words.say("refusal-authority-unheard", &[("name", name)]));
+        let reasons: Vec<_> = older.chain(unheard).collect();
+        [("features", words.text(features)), ("format", format.to_string()), ("reasons", reasons.join(", "))]
+    }))
 }
 
 /// Checks that a draft still has the expected context.

@@ -84,8 +84,7 @@ fn check_no_amendment(state: &LedgerState, vote: &ElectionState, place: Wording)
     };
     let amends_it = |minuted: &Minuted| matches!(&minuted.proceeding, Proceeding::Amendment(moved) if moved.motion == vote.id());
     if is_wording && meeting.proceedings().iter().any(amends_it) {
-        let detail = "an amendment to this motion has been moved, so its wording can only be changed by another amendment";
-        return Err(Problem::new(Code::InvalidCorrection, detail));
+        return Err(Problem::worded(Code::InvalidCorrection, "refusal-correct-amended", &[]));
     }
     Ok(())
 }
@@ -97,12 +96,7 @@ fn check_roles(election: &ElectionState, place: Wording, corrected: &str) -> Res
     if keeps_roles(contest, option, corrected) {
         return Ok(());
     }
-    let detail = format!(
-        "`{corrected}` would change the meaning of a choice in `{}`, but its votes would still count as announced: replace the \
-         election instead",
-        contest.title
-    );
-    Err(Problem::new(Code::InvalidCorrection, detail))
+    Err(Problem::worded(Code::InvalidCorrection, "refusal-correct-meaning", &[("corrected", corrected), ("title", &contest.title)]))
 }
 
 fn keeps_roles(contest: &Contest, option: u16, corrected: &str) -> bool {

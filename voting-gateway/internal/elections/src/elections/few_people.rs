@@ -130,13 +130,7 @@ pub(super) fn check_marks_leave_enough_people(election: &ElectionState) -> Resul
     }
     for (at, contest) in standing(election).definition.contests.iter().enumerate() {
         if has_ballots_of_few_people(election, at, min_ballots) {
-            let detail = format!(
-                "with these marks, only one or two people have cast the online ballots that count on `{}`, so the partner would \
-                 count none of the questions. Check the marks of those who also voted online. If they are right, cancel the vote \
-                 and hold it again",
-                contest.title
-            );
-            return Err(Problem::new(Code::TooFewPeople, detail));
+            return Err(Problem::worded(Code::TooFewPeople, "refusal-too-few-after-marks", &[("title", &contest.title)]));
         }
     }
     Ok(())
@@ -146,14 +140,6 @@ pub(super) fn check_marks_leave_enough_people(election: &ElectionState) -> Resul
 pub(super) fn check_enough_people(election: &ElectionState) -> Result<(), Problem> {
     let Some(question) = question_with_too_few_people(election) else { return Ok(()) };
     let title = election.wording(&Wording::Question { question }).unwrap_or_default();
-    let otherwise = if election.meeting_id().is_some() {
-        ". Otherwise, cancel this vote, and repeat it with more people or ask the question by name"
-    } else {
-        "; a member whose proxy has voted can still vote in person. Otherwise, replace or cancel the election"
-    };
-    let detail = format!(
-        "only one or two people have cast the ballots on `{title}`, with proxies, so the partner would count none of the questions. \
-         Wait until a third person has voted on it{otherwise}"
-    );
-    Err(Problem::new(Code::TooFewPeople, detail))
+    let id = if election.meeting_id().is_some() { "refusal-too-few-in-vote" } else { "refusal-too-few-in-election" };
+    Err(Problem::worded(Code::TooFewPeople, id, &[("title", title)]))
 }

@@ -112,8 +112,7 @@ fn is_overlooked(bylaws: &Bylaws, name: &str, needed: &BTreeSet<&str>) -> bool {
 /// Refuses a ballot that still keeps places for nominees. It needs no store, so not even a lost one lets such a ballot through.
 pub(crate) fn check_nominated(definition: &ElectionDefinition) -> Result<(), Problem> {
     let Some(waiting) = definition.contests.iter().find(|contest| awaits_nominations(contest)) else { return Ok(()) };
-    let detail = format!("`{}` is waiting for nominations: close them first, or fill the ballot yourself", waiting.title);
-    Err(Problem::new(Code::NominationsOpen, detail))
+    Err(Problem::worded(Code::NominationsOpen, "refusal-awaits-nominations", &[("title", &waiting.title)]))
 }
 
 /// Checks that there is time left to vote.

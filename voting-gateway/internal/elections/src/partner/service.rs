@@ -7,6 +7,7 @@ use data_encoding::HEXLOWER;
 use tokio::sync::watch;
 use tokio::time::Instant;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{ElectionPartner, PASS_FRAGMENT, PairingState, PartnerContact, PartnerName, PartnerOffer};
 use voting_core::crypto::PublicKey;
 use voting_core::ids::{Digest, ElectionId};
@@ -194,9 +195,8 @@ impl Partners {
 
     pub async fn offer(&self) -> Result<PartnerOffer, Problem> {
         let active = self.active().await?;
-        let mut offer = PartnerOffer::default();
-        offer.partner = active.map(|pairing| self.contact(pairing.trustee(), Some(&pairing)));
-        Ok(offer)
+        let offer = Fields::<PartnerOffer> { partner: active.map(|pairing| self.contact(pairing.trustee(), Some(&pairing))) };
+        Ok(offer.build())
     }
 
     /// Refuses if this server has a partner that is not responding.
@@ -209,7 +209,8 @@ impl Partners {
     pub async fn of_election(&self, election: &Arc<ElectionState>) -> Result<Option<ElectionPartner>, Problem> {
         let root = self.ledgers.meeting_of(election);
         let Some((name, _)) = PartnerName::of(root.definition()) else { return Ok(None) };
-        let mut shown = ElectionPartner::default();
+        let mut shown =
+            Fields::<ElectionPartner> { partner: Default::default(), page: String::new(), standing: Default::default() }.build();
         let mut pairing = None;
         if let Some((guarding, of_guarding)) = self.guard_of(&root).await? {
             (shown.standing, pairing) = (guarding.standing, of_guarding.filter(|found| found.ended_at.is_none()));
@@ -227,13 +228,16 @@ impl Partners {
 
     fn contact(&self, partner: PartnerName, pairing: Option<&PairingRecord>) -> PartnerContact {
         let (is_present, last_seen_at) = pairing.map_or((false, None), |pairing| self.presence(&pairing.id));
-        let mut contact = PartnerContact::default();
-        (contact.name, contact.url) = (partner.name, partner.url);
-        (contact.is_present, contact.last_seen_at) = (is_present, last_seen_at.map(|at| at.to_string()));
-        contact.has_copy = pairing.is_some_and(|pairing| pairing.has_copy);
-        // The test of every sum and the holding of bundles came with the same release.
-        contact.shows_held_results = pairing.is_some_and(|pairing| !pairing.tests_sums).then_some(true);
-        contact
+        let contact = Fields::<PartnerContact> {
+            name: partner.name,
+            url: partner.url,
+            is_present,
+            last_seen_at: last_seen_at.map(|at| at.to_string()),
+            has_copy: pairing.is_some_and(|pairing| pairing.has_copy),
+            // The test of every sum and the holding of bundles came with the same release.
+            shows_held_results: pairing.is_some_and(|pairing| !pairing.tests_sums).then_some(true),
+        };
+        contact.build()
     }
 }
 
@@ -246,5 +250,5 @@ pub(crate) fn away(partner: &str) -> Problem {
 /// Returns the problem for a partner's refusal. The reason is another server's text, so it is kept to one short line.
 pub(crate) fn refusal(partner: &str, reason: &str) -> Problem {
     let reason: String = reason.chars().map(|it| if it.is_control() { ' ' } else { it }).take(MAX_REASON_CHARS).collect();
-    Problem::new(Code::PartnerRefuses, format!("the partner, {partner}, will not guard this election: {reason}"))
+    Problem::worded(Code::PartnerRefuses, "refusal-partner-refuses", &[("partner", partner), ("reason", &reason)])
 }

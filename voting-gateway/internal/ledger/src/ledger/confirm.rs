@@ -25,6 +25,7 @@ use voting_core::mempool::{Admission, Mempool, Tip};
 use voting_core::seams::QueueError;
 use voting_core::state::{LedgerState, Refusal};
 use voting_core::time::Timestamp;
+use voting_gateway_base::problem::explanation;
 
 /// The pause before an entry is submitted again. The other authorities usually have it already, and record it sooner than this.
 const RESUBMIT_AFTER: Duration = Duration::from_millis(250);
@@ -193,7 +194,7 @@ fn judge(tip: &Tip, now: Timestamp, entry: &Arc<VerifiedEntry>, code: &str) -> V
         }
         Admission::Ready | Admission::Known | Admission::Final | Admission::Full => None,
     };
-    refusal.map_or(Verdict::Overruled, |refusal| Verdict::Decided(refused(refusal.code(), refusal.to_string())))
+    refusal.map_or(Verdict::Overruled, |refusal| Verdict::Decided(refused(refusal.code(), explanation(&refusal))))
 }
 
 /// Returns the status of a refused entry.

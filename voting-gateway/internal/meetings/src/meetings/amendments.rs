@@ -33,7 +33,7 @@ impl Meetings {
     pub async fn move_amendment(&self, meeting: ElectionId, id: ItemId, new: &NewAmendment) -> Result<AmendmentModel, Problem> {
         let (motion, wording) = (item_id(&new.motion)?, passage("wording", &new.wording, MAX_TEXT_BYTES)?);
         if wording.is_empty() {
-            return Err(invalid("wording", "give the whole motion as it is to read; to drop the motion, cancel it"));
+            return Err(invalid("wording", "refusal-amendment-empty", &[]));
         }
         self.elections
             .proceed(meeting, &|state, now| {
@@ -45,7 +45,7 @@ impl Meetings {
                 check_sitting(now)?;
                 check_amendable(item)?;
                 if wording == item.wording {
-                    return Err(invalid("wording", "this is how the motion reads already; change the text"));
+                    return Err(invalid("wording", "refusal-amendment-unchanged", &[]));
                 }
                 Ok(Some(Proceeding::Amendment(Amendment::new(id, motion.vote(), wording.clone()))))
             })
@@ -74,7 +74,7 @@ impl Meetings {
                     check_nobody_is_voting(state, now)?;
                 }
                 if moved.own.has_ballot() {
-                    return Err(out_of_order("members have voted on this amendment: move another one to change the wording again"));
+                    return Err(out_of_order("refusal-amendment-voted-move", &[]));
                 }
                 Ok(Some(Proceeding::Withdrawal(moved.own.id)))
             })
@@ -103,7 +103,7 @@ impl Meetings {
     ) -> Result<Derived, Problem> {
         let id = self.outlined(meeting.id(), |outline| {
             let pending = outline.item(motion.into()).and_then(Item::pending);
-            pending.map(|moved| moved.own.id).ok_or_else(|| out_of_order("no amendment to this motion is pending"))
+            pending.map(|moved| moved.own.id).ok_or_else(|| out_of_order("refusal-no-amendment", &[]))
         })?;
         self.derive_amendment_vote(meeting, id, AmendmentBallot::default(), title)
     }
@@ -123,7 +123,7 @@ impl Meetings {
             let motion = item.vote().ok_or(Code::NoItem)?;
             match moved.own.ballots().last() {
                 Some(vote) if vote.phase() == Phase::Open => return derive(motion, Start::Amendment, |_| Ok(vote.charter())),
-                Some(_) => return Err(out_of_order("members have voted on this amendment: repeat that vote to ask them again")),
+                Some(_) => return Err(out_of_order("refusal-amendment-voted-repeat", &[])),
                 None => check_open(outline.meeting)?,
             }
             let cancelled = moved.own.votes.last();
@@ -177,11 +177,11 @@ fn find_amendment<'o, 'a>(outline: &'o Outline<'a>, id: ItemId) -> Result<(&'o I
 fn check_amendable(item: &Item<'_>) -> Result<(), Problem> {
     let title = item.title();
     if item.kind() != AgendaKind::Motion {
-        return Err(out_of_order(format!("only a motion can be amended, and `{title}` is none: edit it, or add a motion")));
+        return Err(out_of_order("refusal-amend-no-motion", &[("title", title)]));
     }
     check_undecided(&item.own)?;
     if !item.is_waiting() || item.vote().is_some_and(|vote| vote.phase().is_finished()) {
-        return Err(out_of_order(format!("the vote on `{title}` has been called or cancelled: add a motion with the new wording")));
+        return Err(out_of_order("refusal-amend-too-late", &[("title", title)]));
     }
     check_not_being_amended(item)
 }

@@ -29,8 +29,7 @@ impl Meetings {
             return Ok(vote.id());
         }
         if let Some(title) = condition_by_weight(&vote.charter()) {
-            let detail = format!("the rules of `{title}` need its votes counted by weight: change them, or set up another vote");
-            return Err(Problem::new(Code::OutOfOrder, detail));
+            return Err(Problem::worded(Code::OutOfOrder, "refusal-needs-weights", &[("title", title)]));
         }
         let wrong_phase = |detail| Err(Problem::new(Code::WrongPhase, detail));
         match vote.phase() {

@@ -64,9 +64,7 @@ impl Meetings {
                 match outline.find(declared.decision.subject) {
                     Some((item, Some(moved))) => check_unsettled(item, moved)?,
                     Some((item, None)) if outline.has_run_off_after(item, number) => {
-                        return Err(out_of_order(
-                            "a run-off has been called for the seats that this casting vote left open, so it cannot be taken back",
-                        ));
+                        return Err(out_of_order("refusal-retract-after-run-off", &[]));
                     }
                     _ => {}
                 }

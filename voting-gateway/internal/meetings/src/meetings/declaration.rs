@@ -11,7 +11,7 @@ use voting_core::election::{Contest, MAX_TEXT_BYTES};
 use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling, Wording};
 use voting_core::ids::ItemId;
 use voting_core::state::ElectionState;
-use voting_core::text::{is_same_name, join_with_and, pluralize};
+use voting_core::text::is_same_name;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::agenda::{
     Business, Item, Matter, Moved, Outline, as_corrected, candidates, corrected_wording, spellings,
@@ -23,7 +23,7 @@ use voting_gateway_elections::elections::preconditions::check_nominated;
 use super::hands::{check_in_hall, check_on_tie};
 use super::order::{
     already_decided, check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_undecided, check_unsettled,
-    invalid, item_id, line, out_of_order, passage,
+    invalid, item_id, line, out_of_order, passage, wrong_choice,
 };
 
 /// A request to record a decision, with its texts tidied.
@@ -102,7 +102,7 @@ impl Declaration {
         let meeting = outline.meeting;
         check_open(meeting)?;
         if self.manner == Manner::CastingVote && !meeting.proceedings().procedure().has_casting_vote {
-            return Err(out_of_order("the meeting's rules give the chair no casting vote: a tie fails, or members vote again"));
+            return Err(out_of_order("refusal-no-casting-vote", &[]));
         }
         let Some(subject) = self.subject else { return self.examine_new_matter(outline) };
         let (item, moved) = outline.find(subject).ok_or(Code::NoItem)?;
@@ -132,8 +132,7 @@ impl Declaration {
     }
 
     fn examine_new_matter(&self, outline: &Outline<'_>) -> Result<Finding, Problem> {
-        let title =
-            self.title.clone().ok_or_else(|| invalid("title", "say what was decided, or give the `subject` on the agenda"))?;
+        let title = self.title.clone().ok_or_else(|| invalid("title", "refusal-decision-untitled", &[]))?;
         let decision = self.decision(self.new_id, title, self.wording.clone().unwrap_or_default(), &Asked::Anything)?;
         let just_recorded = outline.meeting.proceedings().iter().next_back().and_then(|last| match &last.proceeding {
             Proceeding::Decision(last) => Some(last.subject),
@@ -185,10 +184,10 @@ impl Declaration {
             }
         };
         if self.title.as_ref().is_some_and(|given| *given != decision.title) {
-            return Err(invalid("title", "an item of the agenda keeps its own; leave out either this or the `subject`"));
+            return Err(invalid("title", "refusal-decision-retitled", &[]));
         }
         if self.wording.as_deref().is_some_and(|given| !["", decision.wording.as_str(), item.wording].contains(&given)) {
-            return Err(invalid("wording", "only an amendment can change the wording of a vote; leave this out"));
+            return Err(invalid("wording", "refusal-decision-reworded", &[]));
         }
         Ok(decision)
     }
@@ -200,21 +199,19 @@ impl Declaration {
             check_nobody_is_voting(outline.state, outline.meeting)?;
         }
         if self.manner != Manner::CastingVote || self.hands.is_some() {
-            return Err(out_of_order(
-                "members have voted on this by ballot, so only another ballot can change or complete its result: hold a run-off, \
-                 or repeat the vote",
-            ));
+            return Err(out_of_order("refusal-decided-by-ballot", &[]));
         }
         let mut ties =
             business.ties(outline.state).into_iter().filter(|(vote, _)| subject == business.id || subject.vote() == vote.id());
         let Some((vote, tie)) = ties.find(|(_, tie)| self.contest.is_none_or(|contest| contest == tie.contest)) else {
-            return Err(out_of_order(if business.ballots().all(|vote| is_public(outline.state, vote)) {
-                "this vote has no tie that one more vote would decide: its result stands, or members vote again"
+            let id = if business.ballots().all(|vote| is_public(outline.state, vote)) {
+                "refusal-no-tie"
             } else if business.ballots().any(ElectionState::may_have_open_tie) {
-                "the rules of this vote leave its ties to a person: if its count has stopped at one, decide that tie instead"
+                "refusal-tie-for-a-person"
             } else {
-                "the result of this vote is not public yet: wait for its count, then announce or publish it"
-            }));
+                "refusal-result-not-public"
+            };
+            return Err(out_of_order(id, &[]));
         };
         let question = tie.contest;
         check_names_are_current(business, vote, question, &self.elected)?;
@@ -222,10 +219,8 @@ impl Declaration {
         let asked =
             if tie.candidates.is_empty() { Asked::Proposal } else { Asked::election(vote, question, &tie.candidates, tie.seats) };
         if tie.seat_names.is_some() && self.elected.is_empty() {
-            return Err(invalid(
-                "elected",
-                format!("name {} in the order of their seats", pluralize(tie.seats, "person", "people")),
-            ));
+            let id = if tie.seats == 1 { "refusal-name-one-in-order" } else { "refusal-name-in-order" };
+            return Err(invalid("elected", id, &[("seats", &tie.seats.to_string())]));
         }
         let title = words(Wording::Question { question });
         let mut decision = self.ruled(vote.id().into(), title, words(Wording::QuestionText { question }), &asked)?;
@@ -236,7 +231,7 @@ impl Declaration {
     /// Like [`Self::ruled`], for a subject that has only one question.
     fn decision(&self, subject: ItemId, title: String, wording: String, asked: &Asked) -> Result<Decision, Problem> {
         if self.contest.is_some_and(|contest| contest > 0) {
-            return Err(invalid("contest", "only a casting vote after a ballot names a question; leave this out"));
+            return Err(invalid("contest", "refusal-decision-has-question", &[]));
         }
         self.ruled(subject, title, wording, asked)
     }
@@ -252,14 +247,12 @@ impl Declaration {
         let has_names = !self.elected.is_empty();
         let elects = has_names || self.outcome == Some(DecisionOutcome::Elected);
         match (self.outcome, asked) {
-            (Some(DecisionOutcome::Rejected), _) if has_names => Err(invalid("elected", "what is rejected elects nobody")),
+            (Some(DecisionOutcome::Rejected), _) if has_names => Err(invalid("elected", "refusal-rejected-elects", &[])),
             (Some(DecisionOutcome::Rejected), _) => Ok(Ruling::Rejected),
-            (None, _) if !has_names && self.manner != Manner::Unopposed => {
-                Err(invalid("outcome", "say whether it was carried or rejected, or who is elected"))
-            }
-            (_, Asked::Proposal) if elects => Err(invalid("outcome", "this is no election: it is either carried or rejected")),
+            (None, _) if !has_names && self.manner != Manner::Unopposed => Err(invalid("outcome", "refusal-no-outcome", &[])),
+            (_, Asked::Proposal) if elects => Err(invalid("outcome", "refusal-no-election", &[])),
             (_, Asked::Anything) if has_names => distinct(self.elected.clone()).map(Ruling::Elected),
-            (_, Asked::Anything) if elects => Err(invalid("elected", "say who is elected")),
+            (_, Asked::Anything) if elects => Err(invalid("elected", "refusal-nobody-named", &[])),
             (_, Asked::Anything | Asked::Proposal) => Ok(Ruling::Carried),
             (_, Asked::Election { candidates, seats, typos }) => {
                 let corrected =
@@ -276,7 +269,7 @@ impl Declaration {
         }
         // A vote that was called and then cancelled, say because the network failed, can still be taken by hands.
         if !item.is_waiting() && !item.own.votes.iter().any(|round| round.is_called()) {
-            return Err(out_of_order(format!("`{}` was cancelled: record it as a matter from the floor", item.title())));
+            return Err(out_of_order("refusal-item-cancelled", &[("title", item.title())]));
         }
         check_not_being_amended(item)?;
         check_in_hall(outline, decision, &item.instructed_absentees(outline.meeting))?;
@@ -296,9 +289,7 @@ fn check_names_are_current(business: &Business<'_>, tied: &ElectionState, contes
         let Some(right) = business.corrected_name(business.question_of(tied, contest), &candidate) else { continue };
         let typo = candidate.name;
         if right != typo && named.iter().any(|name| name == right) {
-            let detail =
-                format!("`{right}` was `{typo}` on the tied ballot: give that name, and the outcome will have the corrected one");
-            return Err(invalid("elected", detail));
+            return Err(invalid("elected", "refusal-name-on-tied-ballot", &[("right", right), ("typo", &typo)]));
         }
     }
     Ok(())
@@ -308,11 +299,11 @@ fn check_names_are_current(business: &Business<'_>, tied: &ElectionState, contes
 fn check_goes_without_saying(item: &Item<'_>, vote: &ElectionState, names: &[String]) -> Result<(), Problem> {
     // A meeting may choose a default option such as "Further discussion", but never as one of all its candidates.
     if vote.rules().contests.iter().any(|rules| default_option(vote.terms().bylaws(0), rules).is_some()) {
-        return Err(invalid("elected", "this vote has a default option, so say who is elected"));
+        return Err(invalid("elected", "refusal-default-option", &[]));
     }
     match item.seat_names() {
         Some(seats) if names.len() > 1 => {
-            Err(invalid("elected", format!("name {}, in the order of the seats: {}", join_with_and(names), seats.join(", "))))
+            Err(wrong_choice("refusal-name-by-seat", |words| [("names", words.list(names)), ("order", seats.join(", "))]))
         }
         _ => Ok(()),
     }
@@ -321,33 +312,36 @@ fn check_goes_without_saying(item: &Item<'_>, vote: &ElectionState, names: &[Str
 /// `question` is the vote's only one.
 fn asked_in(vote: &ElectionState, question: Option<&Contest>) -> Result<Asked, Problem> {
     check_nominated(vote.definition())?;
-    let needs_ballots =
-        |why: &str| Err(out_of_order(format!("`{}` {why}, so it needs ballots: call the vote", vote.definition().title)));
+    let needs_ballots = |id: &str| Err(out_of_order(id, &[("title", &vote.definition().title)]));
     match question {
         Some(rules) if is_proposal(rules) => Ok(Asked::Proposal),
-        Some(rules) if vote.terms().bylaws(0).apportions(rules) => needs_ballots("shares its seats out between lists"),
+        Some(rules) if vote.terms().bylaws(0).apportions(rules) => needs_ballots("refusal-lists-need-ballots"),
         Some(rules) => Ok(Asked::election(vote, 0, &candidates(rules), rules.seats)),
-        None => needs_ballots("has several questions"),
+        None => needs_ballots("refusal-questions-need-ballots"),
     }
 }
 
 /// Returns the candidates with these names, as the ballot spells them. Without a name, all are elected if there are seats for all.
 fn chosen(names: &[String], candidates: &[String], seats: u16) -> Result<Vec<String>, Problem> {
     if candidates.is_empty() {
-        return Err(invalid("elected", "no candidate is left who could be elected"));
+        return Err(invalid("elected", "refusal-no-candidate-left", &[]));
     }
-    let standing = join_with_and(candidates);
     if names.is_empty() {
-        let is_unopposed = (1..=usize::from(seats)).contains(&candidates.len());
-        return if is_unopposed { Ok(candidates.to_vec()) } else { Err(invalid("elected", format!("choose from {standing}"))) };
+        if candidates.len() <= usize::from(seats) {
+            return Ok(candidates.to_vec());
+        }
+        return Err(wrong_choice("refusal-choose-from", |words| [("names", words.list(candidates))]));
     }
     if names.len() > usize::from(seats) {
-        return Err(invalid("elected", format!("name no more than {}", pluralize(seats, "person", "people"))));
+        let id = if seats == 1 { "refusal-more-than-one-named" } else { "refusal-too-many-named" };
+        return Err(invalid("elected", id, &[("seats", &seats.to_string())]));
     }
     let spelt = |name: &String| {
         let exact = candidates.iter().find(|candidate| is_same_name(candidate, name));
         let found = exact.or_else(|| candidates.iter().find(|candidate| candidate.to_lowercase() == name.to_lowercase()));
-        found.cloned().ok_or_else(|| invalid("elected", format!("`{name}` cannot be elected here; choose from {standing}")))
+        found.cloned().ok_or_else(|| {
+            wrong_choice("refusal-not-standing", |words| [("name", name.clone()), ("names", words.list(candidates))])
+        })
     };
     distinct(names.iter().map(spelt).collect::<Result<_, _>>()?)
 }
@@ -355,7 +349,7 @@ fn chosen(names: &[String], candidates: &[String], seats: u16) -> Result<Vec<Str
 fn distinct(names: Vec<String>) -> Result<Vec<String>, Problem> {
     let mut seen = BTreeSet::new();
     if let Some(name) = names.iter().find(|name| !seen.insert(name.as_str())) {
-        return Err(invalid("elected", format!("`{name}` is named twice")));
+        return Err(invalid("elected", "refusal-named-twice", &[("name", name)]));
     }
     Ok(names)
 }

@@ -32,7 +32,7 @@ impl Meetings {
         self.check_item(vote, &|_, item| {
             check_undecided(&item.own)?;
             match item.taken_up_at() {
-                Some(_) => Err(out_of_order(format!("`{}` has been taken up: cancel it instead, and give a reason", item.title()))),
+                Some(_) => Err(out_of_order("refusal-vote-taken-up", &[("title", item.title())])),
                 None => Ok(()),
             }
         })
@@ -45,7 +45,7 @@ impl Meetings {
             if keeps_wording || item.amendments.is_empty() {
                 return Ok(());
             }
-            Err(out_of_order(format!("amendments to `{}` have been moved: move another one to change it", item.title())))
+            Err(out_of_order("refusal-edit-amended", &[("title", item.title())]))
         })
     }
 
@@ -54,9 +54,7 @@ impl Meetings {
         let Some(meeting) = vote.meeting_id() else { return Ok(()) };
         let is_amendment = self.outlined(meeting, |outline| Ok(matches!(outline.find(vote.id().into()), Some((_, Some(_))))))?;
         if is_amendment && vote.phase() == Phase::Open && matches!(place, Wording::QuestionText { .. }) {
-            let detail = "a motion takes an amendment's words as they were moved: if this one is carried, correct the typo once the \
-                          amended motion is put to the vote, or move a further amendment";
-            return Err(Problem::new(Code::InvalidCorrection, detail));
+            return Err(Problem::worded(Code::InvalidCorrection, "refusal-correct-amendment", &[]));
         }
         self.check_corrected_name(vote, place, corrected)
     }

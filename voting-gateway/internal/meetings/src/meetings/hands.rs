@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 
 use voting_api::OpenTie;
+use voting_api::codes::Code;
 use voting_core::declared::{Contradiction, Judgement, Moment, judge, vote_of};
 use voting_core::election::Entitlement;
 use voting_core::entry::{Decision, Manner, Ruling};
 use voting_core::state::ElectionState;
-use voting_core::text::join_with_and;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::agenda::Outline;
 use voting_gateway_elections::decision_words::why_refused;
 use voting_gateway_elections::elections::outcome::{Barred, Candidate, seated_options};
 use voting_wording::Language;
 
-use super::order::{invalid, out_of_order};
+use super::order::{invalid, out_of_order, wrong_choice};
 
 /// Checks a decision that takes the place of a ballot. No hand may be raised for the `instructed`.
 pub(super) fn check_in_hall(outline: &Outline<'_>, decision: &Decision, instructed: &[Entitlement]) -> Result<(), Problem> {
@@ -49,11 +49,11 @@ struct Refusal<'a> {
 
 impl Refusal<'_> {
     fn out_of_order(&self) -> Problem {
-        out_of_order(self.detail()).with_translations(self.translations())
+        Problem::new(Code::OutOfOrder, self.detail()).with_translations(self.translations())
     }
 
     fn about(&self, field: &str) -> Problem {
-        invalid(field, self.detail()).with_translations(self.translations())
+        Problem::about_field(Code::InvalidProceeding, field, self.detail()).with_translations(self.translations())
     }
 
     fn detail(&self) -> String {
@@ -72,18 +72,20 @@ pub(super) fn check_on_tie(outline: &Outline<'_>, decision: &Decision, tie: Open
         return Ok(());
     }
     let Some(tie) = outline.without_barred(tie) else {
-        return Err(out_of_order("all who are tied hold another office or have withdrawn: members must vote again"));
+        return Err(out_of_order("refusal-all-tied-barred", &[]));
     };
-    let choice = format!("choose {} of {}", tie.seats, join_with_and(&tie.candidates));
     let named = if let Ruling::Elected(names) = &decision.ruling { names.len() } else { 0 };
-    Err(match tie.seat_names {
-        Some(names) if named == usize::from(tie.seats) => {
-            invalid("elected", format!("the tie cannot end that way; {choice}, in the order of the seats: {}", names.join(", ")))
-        }
-        Some(names) => invalid("elected", format!("{choice}, in the order of the seats: {}", names.join(", "))),
-        None if named == usize::from(tie.seats) => invalid("elected", format!("the tie cannot end that way; {choice}")),
-        None => invalid("elected", choice),
-    })
+    let is_complete = named == usize::from(tie.seats);
+    let id = match &tie.seat_names {
+        Some(_) if is_complete => "refusal-tie-impossible-by-seat",
+        Some(_) => "refusal-tie-choose-by-seat",
+        None if is_complete => "refusal-tie-impossible",
+        None => "refusal-tie-choose",
+    };
+    let order = tie.seat_names.as_deref().unwrap_or_default().join(", ");
+    Err(wrong_choice(id, |words| {
+        [("seats", tie.seats.to_string()), ("names", words.list(&tie.candidates)), ("order", order.clone())]
+    }))
 }
 
 /// Refuses to give somebody a second office, and then asks the count.
@@ -114,12 +116,10 @@ fn check_offices(outline: &Outline<'_>, vote: &ElectionState, decision: &Decisio
     for Barred { candidate, office } in outline.barred(vote, decision.contest) {
         let name = candidate.name;
         if matches!(&decision.ruling, Ruling::Elected(names) if names.contains(&name)) {
-            return Err(invalid("elected", format!("`{name}` is already elected to `{office}`, and may hold only one office")));
+            return Err(invalid("elected", "refusal-already-elected", &[("name", &name), ("office", &office)]));
         }
         if candidate.option.is_some_and(|option| seated.contains(&option)) {
-            let detail =
-                format!("that would also elect `{name}`, who is already elected to `{office}`: choose another, or vote again");
-            return Err(invalid("elected", detail));
+            return Err(invalid("elected", "refusal-also-elects", &[("name", &name), ("office", &office)]));
         }
         unavailable.push(name);
     }
@@ -127,7 +127,7 @@ fn check_offices(outline: &Outline<'_>, vote: &ElectionState, decision: &Decisio
     let gets_a_seat = |option: u16| seated.contains(&option) && by_ballots.is_none_or(|won| won.elected().all(|it| it != option));
     for Candidate { option, name, .. } in outline.withdrawn_elsewhere(vote, decision.contest) {
         if option.is_some_and(gets_a_seat) {
-            return Err(invalid("elected", format!("that would elect `{name}`, who has withdrawn: choose another, or vote again")));
+            return Err(invalid("elected", "refusal-elects-withdrawn", &[("name", &name)]));
         }
         unavailable.push(name);
     }
@@ -144,9 +144,7 @@ fn check_has_no_rival(vote: &ElectionState, decision: &Decision, unavailable: &[
     }
     for Candidate { name, .. } in Candidate::all_in(vote, 0) {
         if !names.contains(&name) && !unavailable.contains(&name) {
-            let detail =
-                format!("`{name}` is also standing, so this is not unopposed: record a show of hands, or put it to the vote");
-            return Err(invalid("elected", detail));
+            return Err(invalid("elected", "refusal-not-unopposed", &[("name", &name)]));
         }
     }
     Ok(())

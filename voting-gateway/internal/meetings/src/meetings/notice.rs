@@ -10,7 +10,7 @@ use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::agenda::{self, Venue, last_notice};
 
-use super::order::{check_nobody_is_voting, check_not_over, check_open, invalid, passage};
+use super::order::{check_nobody_is_voting, check_not_over, check_open, invalid, malformed, passage};
 use super::service::Meetings;
 
 impl Meetings {
@@ -120,7 +120,7 @@ impl Meetings {
     /// Members are told of a new time at once, so a wrong year must not get through.
     fn check_is_ahead(&self, field: &str, time: Timestamp) -> Result<(), Problem> {
         if time <= self.ledgers.earliest_now() {
-            return Err(invalid(field, format!("{time} has passed; give a time in the future")));
+            return Err(invalid(field, "refusal-time-passed", &[("time", &time.to_string())]));
         }
         Ok(())
     }
@@ -138,5 +138,5 @@ fn tidy_place(place: &str) -> Result<String, Problem> {
 }
 
 fn parse_time(field: &str, time: &str) -> Result<Timestamp, Problem> {
-    time.parse::<Timestamp>().map_err(|error| invalid(field, error))
+    time.parse::<Timestamp>().map_err(|error| malformed(field, error))
 }

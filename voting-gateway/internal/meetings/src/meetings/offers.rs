@@ -29,7 +29,7 @@ impl Meetings {
                 None => business.is_put_again(election, contest),
             };
             if is_overtaken {
-                return Err(Problem::new(Code::NoRunOff, "this question has been put again since: go on from its latest round"));
+                return Err(Problem::worded(Code::NoRunOff, "refusal-run-off-overtaken", &[]));
             }
             check_has_own_title(election, contest)?;
             let mut since = Since {
@@ -78,8 +78,11 @@ impl Meetings {
             let first = self.elections.run_off_of(earlier.id(), contest);
             let latest = std::iter::successors(first, |round| self.elections.run_off_of(round.id(), 0)).last();
             if let Some(latest) = latest.filter(|latest| !self.offers(latest).is_empty()) {
-                let detail = format!("`{}` has left a seat open: go on from that round", latest.definition().title);
-                return Err(Problem::new(Code::NoRunOff, detail));
+                return Err(Problem::worded(
+                    Code::NoRunOff,
+                    "refusal-run-off-later-round",
+                    &[("title", &latest.definition().title)],
+                ));
             }
         }
         Ok(())
@@ -92,8 +95,7 @@ fn check_has_own_title(vote: &ElectionState, contest: u16) -> Result<(), Problem
     let own = contests.get(usize::from(contest)).ok_or(Code::NoRunOff)?;
     for earlier in contests.iter().take(contest.into()) {
         if earlier.title == own.title && earlier.options.iter().any(|option| own.options.contains(option)) {
-            let detail = format!("an earlier question is also called `{}`, so this one has no run-off: add a new vote", own.title);
-            return Err(Problem::new(Code::NoRunOff, detail));
+            return Err(Problem::worded(Code::NoRunOff, "refusal-run-off-same-title", &[("title", &own.title)]));
         }
     }
     Ok(())

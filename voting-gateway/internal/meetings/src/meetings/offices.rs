@@ -42,11 +42,11 @@ impl Meetings {
         let shown = std::mem::replace(&mut candidate.name, corrected.trim().to_owned());
         let offices = self.outlined(meeting, |outline| Ok(outline.offices_against(vote, question)))?;
         let Some(Barred { candidate, office }) = offices.barred(&[candidate]).pop() else { return Ok(()) };
-        let detail = format!(
-            "{} has been elected to `{office}`, and may hold only one office: withdraw `{shown}` from this vote instead",
-            candidate.name
-        );
-        Err(Problem::new(Code::InvalidCorrection, detail))
+        Err(Problem::worded(
+            Code::InvalidCorrection,
+            "refusal-corrected-holds-office",
+            &[("name", &candidate.name), ("office", &office), ("shown", &shown)],
+        ))
     }
 
     /// It follows from the vote's own rules, so it needs no second person. It is safe to repeat.

@@ -10,6 +10,7 @@ use voting_core::text::{check_line, check_paragraph, tidied};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::text::paragraphs;
 use voting_gateway_elections::agenda::{Business, Item, Moved};
+use voting_wording::Language;
 
 pub(super) fn item_id(id: &str) -> Result<ItemId, Problem> {
     id.parse().map_err(|_| Code::NoItem.into())
@@ -22,23 +23,33 @@ pub(super) fn line(field: &str, text: &str) -> Result<String, Problem> {
 
 pub(super) fn line_within(field: &str, text: &str, max_bytes: usize) -> Result<String, Problem> {
     let text = tidied(text).into_owned();
-    check_line(&text, max_bytes).map_err(|reason| invalid(field, reason))?;
+    check_line(&text, max_bytes).map_err(|reason| malformed(field, reason))?;
     Ok(text)
 }
 
 /// Tidies a text that may be empty, or have several lines.
 pub(super) fn passage(field: &str, text: &str, max_bytes: usize) -> Result<String, Problem> {
     let text = paragraphs(text);
-    check_paragraph(&text, max_bytes).map_err(|reason| invalid(field, reason))?;
+    check_paragraph(&text, max_bytes).map_err(|reason| malformed(field, reason))?;
     Ok(text)
 }
 
-pub(super) fn invalid(field: &str, reason: impl std::fmt::Display) -> Problem {
+pub(super) fn invalid(field: &str, id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::InvalidProceeding, id, values).about(field)
+}
+
+/// Refuses a text or a time in the words of the library that has checked it.
+pub(super) fn malformed(field: &str, reason: impl std::fmt::Display) -> Problem {
     Problem::about_field(Code::InvalidProceeding, field, reason)
 }
 
-pub(super) fn out_of_order(detail: impl Into<String>) -> Problem {
-    Problem::new(Code::OutOfOrder, detail)
+/// Refuses those who are named as elected, with a message that lists people.
+pub(super) fn wrong_choice<const N: usize>(id: &str, values: impl Fn(Language) -> [(&'static str, String); N]) -> Problem {
+    Problem::worded_by(Code::InvalidProceeding, id, values).about("elected")
+}
+
+pub(super) fn out_of_order(id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::OutOfOrder, id, values)
 }
 
 pub(super) fn check_not_over(meeting: &ElectionState) -> Result<(), Problem> {
@@ -86,17 +97,15 @@ pub(super) fn check_undecided(business: &Business<'_>) -> Result<(), Problem> {
 
 pub(super) fn check_not_being_amended(item: &Item<'_>) -> Result<(), Problem> {
     let Some(moved) = item.pending() else { return Ok(()) };
-    let advice = match moved.own.ballots().last().map(ElectionState::phase) {
-        None => "decide or withdraw it first",
-        Some(Phase::Open) => "close the vote on it first",
-        Some(Phase::Published) => "it is tied, so give the casting vote first",
-        Some(Phase::Tallied) => "announce or publish its result first",
-        Some(_) if moved.own.ballots().any(ElectionState::may_have_open_tie) => {
-            "decide its tie if it has one, or wait for its count"
-        }
-        Some(_) => "wait for its count, or cancel that vote",
+    let id = match moved.own.ballots().last().map(ElectionState::phase) {
+        None => "refusal-amendment-undecided",
+        Some(Phase::Open) => "refusal-amendment-open",
+        Some(Phase::Published) => "refusal-amendment-tied",
+        Some(Phase::Tallied) => "refusal-amendment-counted",
+        Some(_) if moved.own.ballots().any(ElectionState::may_have_open_tie) => "refusal-amendment-maybe-tied",
+        Some(_) => "refusal-amendment-closed",
     };
-    Err(out_of_order(format!("an amendment to `{}` is pending: {advice}", item.title())))
+    Err(out_of_order(id, &[("title", item.title())]))
 }
 
 /// Refuses to decide an amendment anew once the meeting has built on its outcome.
@@ -105,12 +114,11 @@ pub(super) fn check_unsettled(item: &Item<'_>, moved: &Moved<'_>) -> Result<(), 
         return Ok(());
     }
     if moved.status == AmendmentStatus::Withdrawn {
-        return Err(out_of_order("this amendment was withdrawn: move it again"));
+        return Err(out_of_order("refusal-amendment-withdrawn", &[]));
     }
     check_undecided(&item.own)?;
-    Err(out_of_order(if item.is_waiting() {
-        "a later amendment builds on this one: withdraw that, or move another one to correct the wording".to_owned()
-    } else {
-        format!("the vote on `{}` has been called or cancelled, so its amendments are final: add a new motion", item.title())
-    }))
+    if item.is_waiting() {
+        return Err(out_of_order("refusal-amendment-built-on", &[]));
+    }
+    Err(out_of_order("refusal-amendments-final", &[("title", item.title())]))
 }

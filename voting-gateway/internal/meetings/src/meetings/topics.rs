@@ -11,7 +11,8 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::agenda::{Item, Outline, item_model};
 
 use super::order::{
-    check_nobody_is_voting, check_not_over, check_sitting, check_undecided, invalid, item_id, line, out_of_order, passage,
+    check_nobody_is_voting, check_not_over, check_sitting, check_undecided, invalid, item_id, line, malformed, out_of_order,
+    passage,
 };
 use super::service::Meetings;
 
@@ -58,8 +59,7 @@ impl Meetings {
                 }
                 let item = changeable_topic(&outline, id)?;
                 if item.taken_up_at().is_some() {
-                    let detail = format!("`{}` has been taken up, so it stays in the record: go on to the next item", item.title());
-                    return Err(out_of_order(detail));
+                    return Err(out_of_order("refusal-topic-taken-up", &[("title", item.title())]));
                 }
                 Ok(Some(Proceeding::Withdrawal(id)))
             })
@@ -71,7 +71,7 @@ impl Meetings {
         let first = order.items.iter().map(|id| item_id(id)).collect::<Result<Vec<_>, _>>()?;
         let listed: BTreeSet<ItemId> = first.iter().copied().collect();
         if listed.len() < first.len() {
-            return Err(invalid("items", "an item is listed twice"));
+            return Err(invalid("items", "refusal-item-twice", &[]));
         }
         self.elections
             .proceed(meeting, &|state, now| {
@@ -108,8 +108,7 @@ impl Meetings {
                 check_nobody_is_voting(state, now)?;
                 check_undecided(&item.own)?;
                 if !item.is_waiting() {
-                    let detail = format!("`{}` has been dealt with: add a topic to discuss it again", item.title());
-                    return Err(out_of_order(detail));
+                    return Err(out_of_order("refusal-item-dealt-with", &[("title", item.title())]));
                 }
                 Ok(Some(Proceeding::Debate(Some(id))))
             })
@@ -132,11 +131,11 @@ fn requested_topic(id: ItemId, new: &NewTopic) -> Result<Topic, Problem> {
     topic.text = passage("text", new.text.as_deref().unwrap_or_default(), MAX_TEXT_BYTES)?;
     let documents = new.attachments.as_deref().unwrap_or_default();
     if documents.len() > MAX_ATTACHMENTS {
-        return Err(invalid("attachments", format!("a topic has at most {MAX_ATTACHMENTS} documents; combine some of them")));
+        return Err(invalid("attachments", "refusal-too-many-documents", &[("most", &MAX_ATTACHMENTS.to_string())]));
     }
     for (at, document) in documents.iter().enumerate() {
         let field = format!("attachments[{at}]");
-        let attachment = document.attachment().map_err(|error| invalid(&field, error))?;
+        let attachment = document.attachment().map_err(|error| malformed(&field, error))?;
         topic.attachments.push(Attachment { name: line(&format!("{field}.name"), &attachment.name)?, ..attachment });
     }
     Ok(topic)

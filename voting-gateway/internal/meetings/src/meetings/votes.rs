@@ -96,7 +96,7 @@ impl Meetings {
     /// [amended](super::amendments) motion, that is another one.
     pub async fn open_vote(&self, meeting: &ElectionState, vote: &ElectionState, is_ahead: bool) -> Result<ElectionId, Problem> {
         match self.successor_of(meeting.id(), vote)? {
-            Some(_) if is_ahead => Err(out_of_order("the meeting has dealt with this item, so it takes no early ballots: call it")),
+            Some(_) if is_ahead => Err(out_of_order("refusal-no-early-ballots", &[])),
             Some(successor) => self.call_successor(meeting, vote.id(), successor.charter).await,
             None => self.open_unchanged(meeting, vote, is_ahead).await.map(|()| vote.id()),
         }

@@ -47,19 +47,24 @@ impl Moment {
     }
 }
 
-pub(super) fn invalid(field: &str, reason: impl std::fmt::Display) -> Problem {
+pub(super) fn invalid(field: &str, id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::InvalidNomination, id, values).about(field)
+}
+
+/// Refuses a text or a time in the words of the library that has checked it.
+pub(super) fn malformed(field: &str, reason: impl std::fmt::Display) -> Problem {
     Problem::about_field(Code::InvalidNomination, field, reason)
 }
 
 fn line(field: &str, text: &str, max_bytes: usize) -> Result<String, Problem> {
     let text = tidied(text).into_owned();
-    check_line(&text, max_bytes).map_err(|reason| invalid(field, format!("it {reason}")))?;
+    check_line(&text, max_bytes).map_err(|reason| malformed(field, format!("it {reason}")))?;
     Ok(text)
 }
 
 fn ballot_name(name: &str) -> Result<String, Problem> {
     let name = line("name", name, MAX_TITLE_BYTES)?;
-    if is_kept_place(&name) { Err(invalid("name", "this name is reserved")) } else { Ok(name) }
+    if is_kept_place(&name) { Err(invalid("name", "refusal-name-reserved", &[])) } else { Ok(name) }
 }
 
 fn refused_support(obstacle: SupportObstacle) -> Problem {
@@ -103,11 +108,11 @@ impl Book {
     ) -> Result<Nomination, Problem> {
         self.check_may_propose(actor, new.post, at.now)?;
         let nominee = match new.post {
-            Some(post) if self.call.post(post).is_none() => return Err(invalid("post", "the call has no such post")),
+            Some(post) if self.call.post(post).is_none() => return Err(invalid("post", "refusal-no-such-post", &[])),
             Some(_) => Some(self.nominee(actor, new, candidate, at)?),
-            None if !self.call.takes_motions => return Err(invalid("post", "the call is not for motions, so name a post")),
+            None if !self.call.takes_motions => return Err(invalid("post", "refusal-no-motions", &[])),
             None if !matches!(candidate, Candidate::Proposer) => {
-                return Err(invalid("post", "say which post they are to stand for"));
+                return Err(invalid("post", "refusal-which-post", &[]));
             }
             None => None,
         };
@@ -131,10 +136,10 @@ impl Book {
             erased: None,
         };
         if !nomination.text.is_empty() && !nomination.has_consent() && !actor.is_office {
-            return Err(invalid("text", "the nominee writes their own statement"));
+            return Err(invalid("text", "refusal-own-statement", &[]));
         }
         if !nomination.stands_for().is_empty() && !nomination.has_consent() {
-            return Err(invalid("stands_for", "the nominee says this when they accept"));
+            return Err(invalid("stands_for", "refusal-own-seat", &[]));
         }
         if let Some(known) = self.nominations.iter().find(|known| is_repeated_by(known, &nomination)) {
             return Ok(known.clone());
@@ -152,7 +157,7 @@ impl Book {
     fn nominee(&self, actor: &Actor, new: &NewNomination, candidate: &Candidate, at: &Moment) -> Result<Nominee, Problem> {
         let stands_for = new.stands_for.clone().unwrap_or_default();
         let member = match candidate {
-            Candidate::Proposer => actor.member.as_ref().ok_or_else(|| invalid("label", "say who is to stand"))?,
+            Candidate::Proposer => actor.member.as_ref().ok_or_else(|| invalid("label", "refusal-who-stands", &[]))?,
             Candidate::Member(member) => member,
             Candidate::Outsider(email) if self.call.rules.outsiders == Some(true) => {
                 let name = ballot_name(new.name.as_deref().unwrap_or_default())?;
@@ -196,10 +201,10 @@ impl Book {
 
     fn words(&self, post: Option<u16>, text: &str) -> Result<String, Problem> {
         let (text, limit) = (paragraphs(text), self.call.word_limit(post));
-        check_paragraph(&text, MAX_TEXT_BYTES).map_err(|reason| invalid("text", format!("it {reason}")))?;
+        check_paragraph(&text, MAX_TEXT_BYTES).map_err(|reason| malformed("text", format!("it {reason}")))?;
         let words = text.split_whitespace().count();
         if words > limit as usize {
-            Err(invalid("text", format!("it has {words} words, and the limit is {limit}")))
+            Err(invalid("text", "refusal-too-many-words", &[("words", &words.to_string()), ("limit", &limit.to_string())]))
         } else {
             Ok(text)
         }
@@ -260,7 +265,7 @@ impl Book {
         let known = Tally::of(self).seen_by(actor, number)?;
         self.check_may_edit(actor, known, now)?;
         if known.post.is_none() {
-            return Err(invalid("photo", "a motion has no photo"));
+            return Err(invalid("photo", "refusal-motion-photo", &[]));
         }
         Ok(Nomination { photo, revision: known.revision + u32::from(photo != known.photo), ..known.clone() })
     }

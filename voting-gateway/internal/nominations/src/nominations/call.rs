@@ -7,11 +7,11 @@ use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::text::paragraphs;
 
-use super::acts::{MAX_SUPPORTERS, Moment, invalid};
+use super::acts::{MAX_SUPPORTERS, Moment, invalid, malformed};
 use super::book::{Book, Call, Post, spelling};
 
 /// About as many as fit the 20,000 bytes of a statement or a motion.
-const MAX_WORDS: u32 = 3_000;
+pub const MAX_WORDS: u32 = 3_000;
 const MAX_MESSAGE_BYTES: usize = 2_000;
 
 /// What a call asks for, as far as that depends on the ledger and the roll.
@@ -30,7 +30,7 @@ pub(super) fn read(asked: &NominationCall, scope: &Scope, earlier: Option<&Book>
     let before = earlier.map(|book| &book.call);
     let (deadline, support_deadline) = deadlines(asked, before, at.now)?;
     let message = paragraphs(asked.message.as_deref().unwrap_or_default());
-    check_paragraph(&message, MAX_MESSAGE_BYTES).map_err(|reason| invalid("message", format!("it {reason}")))?;
+    check_paragraph(&message, MAX_MESSAGE_BYTES).map_err(|reason| malformed("message", format!("it {reason}")))?;
     let rules = tidy(asked.rules.clone().unwrap_or_default());
     let motion_rules = asked.motion_rules.clone().map(tidy);
     let mut moves = before.map(|call| call.moves.clone()).unwrap_or_default();
@@ -52,7 +52,7 @@ pub(super) fn read(asked: &NominationCall, scope: &Scope, earlier: Option<&Book>
         closing: None,
     };
     if call.posts.is_empty() && !call.takes_motions {
-        return Err(invalid("posts", "say which questions need candidates, or call for motions"));
+        return Err(invalid("posts", "refusal-call-for-nothing", &[]));
     }
     earlier.map_or(Ok(()), |book| check_column_stays(book, &call))?;
     Ok(call)
@@ -62,8 +62,8 @@ pub(super) fn read(asked: &NominationCall, scope: &Scope, earlier: Option<&Book>
 fn deadlines(asked: &NominationCall, before: Option<&Call>, now: Timestamp) -> Result<(Timestamp, Timestamp), Problem> {
     let time = |field: &str, text: &str, was: Option<Timestamp>| match text.parse::<Timestamp>() {
         Ok(time) if time > now || Some(time) == was => Ok(time),
-        Ok(time) => Err(invalid(field, format!("{time} has passed"))),
-        Err(error) => Err(invalid(field, error)),
+        Ok(time) => Err(invalid(field, "refusal-deadline-passed", &[("time", &time.to_string())])),
+        Err(error) => Err(malformed(field, error)),
     };
     let deadline = time("deadline", &asked.deadline, before.map(|call| call.deadline))?;
     let support_deadline = match &asked.support_deadline {
@@ -71,7 +71,7 @@ fn deadlines(asked: &NominationCall, before: Option<&Call>, now: Timestamp) -> R
         None => deadline,
     };
     if support_deadline < deadline {
-        return Err(invalid("support_deadline", "it is before the deadline for proposals"));
+        return Err(invalid("support_deadline", "refusal-support-before-deadline", &[]));
     }
     Ok((deadline, support_deadline))
 }
@@ -104,26 +104,27 @@ fn tidy(mut rules: NominationRules) -> NominationRules {
 
 /// Checks the figures in the rules, and returns the number of supporters that they demand if `members` may support.
 fn needed(field: &str, rules: &NominationRules, members: u64) -> Result<u32, Problem> {
-    let wrong = |part: &str, reason: &str| invalid(&format!("{field}.{part}"), reason);
+    let wrong = |part: &str, id: &str, values: &[(&str, &str)]| invalid(&format!("{field}.{part}"), id, values);
     if rules.word_limit.is_some_and(|limit| !(1..=MAX_WORDS).contains(&limit)) {
-        return Err(wrong("word_limit", &format!("it must be between 1 and {MAX_WORDS}")));
+        return Err(wrong("word_limit", "refusal-word-limit", &[("most", &MAX_WORDS.to_string())]));
     }
     let needed = match (rules.supporters, &rules.supporter_share) {
-        (Some(_), Some(_)) => return Err(wrong("supporter_share", "give either a number of supporters or a share")),
+        (Some(_), Some(_)) => return Err(wrong("supporter_share", "refusal-number-or-share", &[])),
         (number, None) => u64::from(number.unwrap_or_default()),
-        (None, Some(share)) => share_of(share, members).map_err(|reason| wrong("supporter_share", reason))?,
+        (None, Some(share)) => share_of(share, members).map_err(|id| wrong("supporter_share", id, &[]))?,
     };
     let needed = u32::try_from(needed).ok().filter(|needed| *needed <= MAX_SUPPORTERS);
-    needed.ok_or_else(|| wrong("supporters", &format!("a nomination can have {MAX_SUPPORTERS} supporters")))
+    needed.ok_or_else(|| wrong("supporters", "refusal-too-many-supporters", &[("most", &MAX_SUPPORTERS.to_string())]))
 }
 
+/// The error is the id of a message.
 fn share_of(share: &SupporterShare, members: u64) -> Result<u64, &'static str> {
     let (floor, ceiling) = (share.at_least.unwrap_or(0), share.at_most.unwrap_or(u32::MAX));
     if !(1..=share.denominator).contains(&share.numerator) {
-        return Err("it must be above 0, and at most 1");
+        return Err("refusal-share-range");
     }
     if floor > ceiling {
-        return Err("its floor is above its ceiling");
+        return Err("refusal-share-bounds");
     }
     let exact = members.saturating_mul(u64::from(share.numerator)).div_ceil(u64::from(share.denominator));
     Ok(exact.clamp(u64::from(floor), u64::from(ceiling)))
@@ -134,7 +135,7 @@ fn check_column_stays(book: &Book, new: &Call) -> Result<(), Problem> {
     let column = |call: &Call, post: Option<u16>| call.rules_for(post).supporters_differ_in.as_deref().map(spelling);
     let is_new = |post: Option<u16>| column(new, post).is_some() && column(new, post) != column(&book.call, post);
     if book.nominations.iter().any(|nomination| !nomination.supports.is_empty() && is_new(nomination.post)) {
-        return Err(invalid("rules.supporters_differ_in", "members have given their support under another rule"));
+        return Err(invalid("rules.supporters_differ_in", "refusal-support-under-other-rule", &[]));
     }
     Ok(())
 }

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::motions::is_proposal;
 use voting_api::{
     CalledPost, NominationCall, NominationLetter, NominationLetters, NominationRules, TooFewCandidates, awaits_nominations,
@@ -44,10 +45,7 @@ impl Nominations {
             let call = call::read(asked, &scope, earlier.as_ref(), &self.moment()?)?;
             // Its draft would never be announced, so the post would not learn who holds the seat.
             if call.rules.too_few == Some(TooFewCandidates::Elect) && self.elections.run_offs().post_filled_by(election).is_some() {
-                return Err(invalid(
-                    "rules.too_few",
-                    "a vacant seat needs a published result: let members vote even if too few stand",
-                ));
+                return Err(invalid("rules.too_few", "refusal-vacancy-needs-vote", &[]));
             }
             let (nominations, departed) = earlier.map(|book| (book.nominations, book.departed)).unwrap_or_default();
             let book = Book { election: id, call, nominations, is_over: false, departed };
@@ -154,19 +152,23 @@ impl Nominations {
         let needs_one = |label: &str| !can_send || unreached.contains(label);
         let found = self.rolls.search_among(id, &needs_one, None, after, LETTERS_PER_PAGE).await?;
         let (words, language) = (self.mail.call_words(&news), self.language(id).await?);
-        let mut page = NominationLetters::default();
-        page.next = found.next;
+        let mut page = Fields::<NominationLetters> { next: found.next, letters: Vec::new() }.build();
         for voter in found.voters {
             if voter.key.is_some() {
                 continue;
             }
             let worded = self.mail.call_letter((election, &secret), &voter, &words, language, true).await?;
-            let (code, mut letter) = (voter.code(&secret).to_string(), NominationLetter::default());
-            (letter.url, letter.code) = (self.rolls.nominations_link(id, &code), code);
-            (letter.subject, letter.text) = (worded.subject, worded.text);
-            letter.postal = voter.postal.map(|postal| for_envelope(&postal, home));
-            (letter.label, letter.name) = (voter.label, voter.name);
-            page.letters.push(letter);
+            let code = voter.code(&secret).to_string();
+            let letter = Fields::<NominationLetter> {
+                url: self.rolls.nominations_link(id, &code),
+                code,
+                subject: worded.subject,
+                text: worded.text,
+                postal: voter.postal.map(|postal| for_envelope(&postal, home)),
+                label: voter.label,
+                name: voter.name,
+            };
+            page.letters.push(letter.build());
         }
         Ok(page)
     }
@@ -191,20 +193,19 @@ fn waiting_in(drafts: &[Arc<ElectionState>]) -> (Vec<CalledPost>, bool) {
 fn post_in(drafts: &[Arc<ElectionState>], post: &CalledPost) -> Result<(Option<ElectionId>, String), Problem> {
     let vote_of = |draft: &ElectionState| draft.meeting_id().map(|_| draft.id());
     let draft = drafts.iter().find(|draft| vote_of(draft).map(|vote| vote.to_string()) == post.vote);
-    let draft =
-        draft.ok_or_else(|| invalid("posts", "a post of a meeting, and no other, names a vote that is still on the agenda"))?;
+    let draft = draft.ok_or_else(|| invalid("posts", "refusal-post-needs-vote", &[]))?;
     let contests = &draft.rules().contests;
-    let contest = contests.get(usize::from(post.question)).ok_or_else(|| invalid("posts", "there is no such question"))?;
+    let contest = contests.get(usize::from(post.question)).ok_or_else(|| invalid("posts", "refusal-no-such-question", &[]))?;
     let obstacle = if is_proposal(contest) {
-        "elects nobody"
+        "refusal-post-elects-nobody"
     } else if draft.terms().bylaws(post.question.into()).apportions(contest) {
-        "shares its seats out between lists"
+        "refusal-post-of-lists"
     } else if !contest.settings().tie_order.is_empty() {
-        "has an order for ties, which can be drawn only once the candidates are known"
+        "refusal-post-has-tie-order"
     } else if contests.iter().filter(|other| other.title == contest.title).count() > 1 {
-        "is the title of several questions"
+        "refusal-post-title-twice"
     } else {
         return Ok((vote_of(draft), contest.title.clone()));
     };
-    Err(invalid("posts", format!("`{}` {obstacle}", contest.title)))
+    Err(invalid("posts", obstacle, &[("title", &contest.title)]))
 }

@@ -17,8 +17,11 @@ impl Book {
     pub(super) fn closing(&self, slates: Vec<Slate>, is_early: bool, now: Timestamp) -> Result<Closing, Problem> {
         self.check_open()?;
         if now <= self.call.support_deadline && !is_early {
-            let detail = format!("members have until {}: wait, or close nominations early", self.call.support_deadline);
-            return Err(Problem::new(Code::NominationsOpen, detail));
+            return Err(Problem::worded(
+                Code::NominationsOpen,
+                "refusal-before-deadline",
+                &[("time", &self.call.support_deadline.to_string())],
+            ));
         }
         let tally = Tally::of(self);
         let ready: Vec<_> = tally.ready().into_iter().map(|nomination| format!("`{}`", nomination.name)).collect();
@@ -82,7 +85,8 @@ impl Nominations {
 
     pub async fn record(&self, id: ElectionId) -> Result<NominationRecord, Problem> {
         let (book, _) = self.book(id).await?;
-        let closing = book.call.closing.as_ref().ok_or_else(|| Problem::new(Code::NominationsOpen, "close nominations first"))?;
+        let closing =
+            book.call.closing.as_ref().ok_or_else(|| Problem::worded(Code::NominationsOpen, "refusal-close-nominations", &[]))?;
         Ok(book.record(closing))
     }
 }

@@ -144,7 +144,7 @@ impl Book {
     pub(super) fn check_name_is_free(&self, admitted: &Nomination, charter: &Charter) -> Result<(), Problem> {
         let (ballot, name) = (Ballot::of(charter, Language::default()), admitted.name.as_str());
         if admitted.post.is_some() && Role::of_names([name]) != [Role::Person] {
-            return Err(invalid("name", format!("the count would take `{name}` for an answer, not a person: give the full name")));
+            return Err(invalid("name", "refusal-name-is-answer", &[("name", name)]));
         }
         let is_listed = match admitted.post.and_then(|number| self.call.post(number)) {
             Some(post) => ballot.post(&post.title).is_some_and(|at| ballot.sheets[at].has(name)),

@@ -13,8 +13,8 @@ use super::book::Book;
 use super::service::Nominations;
 use super::storage;
 
-fn still_open(detail: String) -> Problem {
-    Problem::new(Code::NominationsOpen, detail)
+fn still_open(id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::NominationsOpen, id, values)
 }
 
 impl Nominations {
@@ -48,7 +48,7 @@ impl Nominations {
         }
         let Some((book, _)) = self.find(election.id()).await? else { return Ok(()) };
         if !book.is_done_with(&election.charter()) {
-            return Err(still_open("nominations are open: close them, then announce the election".to_owned()));
+            return Err(still_open("refusal-announce-while-nominating", &[]));
         }
         let leaves_nothing = book.call.closing.is_some_and(|closing| closing.leaves_nothing);
         if leaves_nothing && election.definition().contests.iter().any(awaits_nominations) {
@@ -66,13 +66,11 @@ impl Book {
         for post in self.call.posts.iter().filter(|post| self.is_on(post, before)) {
             let title = &post.title;
             let contest = contests.iter_mut().find(|contest| contest.title == *title && contest.motion != Some(true));
-            let contest = contest.ok_or_else(|| {
-                still_open(format!("members are nominating for `{title}`, so it must keep its title until nominations close"))
-            })?;
+            let contest = contest.ok_or_else(|| still_open("refusal-post-keeps-title", &[("title", title)]))?;
             contest.nominated = Some(true);
             let mut admitted = self.of_post(Some(post.number)).filter(|nomination| nomination.is_admitted());
             if let Some(missing) = admitted.find(|nomination| contest.options.iter().all(|option| option.name != nomination.name)) {
-                return Err(still_open(format!("`{}` has been admitted: rename or refuse them in the nominations", missing.name)));
+                return Err(still_open("refusal-nominee-admitted", &[("name", &missing.name)]));
             }
         }
         let (id, is_election) = (before.definition.id, before.definition.id == self.election);
@@ -80,10 +78,7 @@ impl Book {
             let is_it =
                 |contest: &NewContest| contest.title == motion.name && contest.text.as_deref().unwrap_or_default() == motion.text;
             if (is_election || motion.vote(self.election) == Some(id)) && !contests.iter().any(is_it) {
-                return Err(still_open(format!(
-                    "the motion `{}` was admitted in its own words: refuse it, or keep them",
-                    motion.name
-                )));
+                return Err(still_open("refusal-motion-admitted", &[("title", &motion.name)]));
             }
         }
         if is_election && self.call.takes_motions { keep_place_for_motions(before, contests) } else { Ok(()) }
@@ -98,8 +93,7 @@ fn keep_place_for_motions(before: &Charter, contests: &mut [NewContest]) -> Resu
     let found = contests
         .iter_mut()
         .find(|contest| contest.motion == Some(true) && (contest.nominated == Some(true) || contest.title == place.title));
-    let found =
-        found.ok_or_else(|| still_open(format!("members are proposing motions, so `{}` must stay for now", place.title)))?;
+    let found = found.ok_or_else(|| still_open("refusal-place-for-motions", &[("title", &place.title)]))?;
     found.nominated = Some(true);
     Ok(())
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use data_encoding::HEXLOWER;
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{
     FileKind, FoundMember, FoundMembers, NewNomination, Nomination, NominationDecision, NominationSupport, NominationWords,
     NomineeConsent, NomineeLink,
@@ -86,20 +87,19 @@ impl Nominations {
     /// Finds members by name, for somebody who may propose them. Addresses are neither searched nor shown.
     pub async fn find_members(&self, id: ElectionId, visitor: &Visitor, typed: &str) -> Result<FoundMembers, Problem> {
         let (book, viewer) = self.enter(id, visitor).await?;
-        let post = book.call.posts.first().ok_or_else(|| invalid("search", "the call is for motions only"))?;
+        let post = book.call.posts.first().ok_or_else(|| invalid("search", "refusal-only-motions", &[]))?;
         if !viewer.is_office {
             book.check_may_propose(&viewer, Some(post.number), self.clock.now())?;
         }
         let words = Search::of(typed);
         if words.letters() < MIN_SEARCH_LETTERS {
-            return Err(invalid("search", format!("it needs at least {MIN_SEARCH_LETTERS} letters of a name")));
+            return Err(invalid("search", "refusal-search-too-short", &[("least", &MIN_SEARCH_LETTERS.to_string())]));
         }
         let (secret, voters) = (self.rolls.secret(id).await?, self.rolls.search_names(id, &words, MAX_FOUND + 1).await?);
-        let mut found = FoundMembers::default();
-        found.more = voters.len() > MAX_FOUND;
+        let mut found = Fields::<FoundMembers> { more: voters.len() > MAX_FOUND, members: Vec::new() }.build();
         for voter in voters.iter().take(MAX_FOUND) {
-            let mut member = FoundMember::default();
-            (member.id, member.name) = (member_id(&secret, &voter.label), voter.name.clone());
+            let mut member =
+                Fields::<FoundMember> { id: member_id(&secret, &voter.label), name: voter.name.clone(), distinction: None }.build();
             if voters.iter().filter(|other| spelling(&other.name) == spelling(&voter.name)).count() > 1 {
                 let code = member.id[..DISTINCTION_DIGITS].to_uppercase();
                 member.distinction = Some(if voter.label.contains('@') { code } else { voter.label.clone() });
@@ -152,10 +152,10 @@ impl Nominations {
             (None, Some(typed), None) => Ok(Candidate::Member(self.named(election, call, typed).await?)),
             (None, None, Some("")) if is_office => Ok(Candidate::Outsider(None)),
             (None, None, Some(typed)) => {
-                let address = normalized(typed).ok_or_else(|| invalid("email", "this is not an email address"))?;
+                let address = normalized(typed).ok_or_else(|| invalid("email", "refusal-no-email-address", &[]))?;
                 // The roll must not supply the name that belongs to an address.
                 if new.name.is_none() {
-                    return Err(invalid("name", "give the nominee's name too"));
+                    return Err(invalid("name", "refusal-nominee-unnamed", &[]));
                 }
                 if call.rules.outsiders != Some(true) {
                     return Ok(Candidate::Outsider(Some(address)));
@@ -167,7 +167,7 @@ impl Nominations {
                     member => member.map(Candidate::Member),
                 }
             }
-            _ => Err(invalid("member", "give only one of `member`, `label` and `email`")),
+            _ => Err(invalid("member", "refusal-nominee-twice", &[])),
         }
     }
 
@@ -281,12 +281,10 @@ impl Nominations {
         let ((book, _), secret) = (self.book(id).await?, self.rolls.secret(id).await?);
         let nomination = book.find(number).filter(|nomination| nomination.nominee.is_some()).ok_or(Code::UnknownNomination)?;
         if nomination.nominee_label().is_some() {
-            return Err(invalid("number", "this nominee is a member, and uses their voting link"));
+            return Err(invalid("number", "refusal-nominee-is-member", &[]));
         }
-        let mut link = NomineeLink::default();
-        link.token = NomineePass { number, salt: nomination.salt }.token(&secret);
-        link.url = self.rolls.nominations_link(id, &link.token);
-        Ok(link)
+        let token = NomineePass { number, salt: nomination.salt }.token(&secret);
+        Ok(Fields::<NomineeLink> { url: self.rolls.nominations_link(id, &token), token }.build())
     }
 
     /// Mails those whose support a rewording has voided. They know the nomination by its previous name.

@@ -68,11 +68,11 @@ pub(super) fn check_choice(offered: &[ReservedSeat], tags: &[String]) -> Result<
     for tag in tags {
         let Some(seat) = offered.iter().find(|seat| seat.tag() == *tag) else {
             let known: Vec<String> = offered.iter().map(|seat| format!("`{}`", seat.tag())).collect();
-            let choices = if known.is_empty() { String::new() } else { format!(", only for {}", known.join(", ")) };
-            return Err(invalid("stands_for", format!("this post has no seat reserved for `{tag}`{choices}")));
+            let id = if known.is_empty() { "refusal-no-reserved-seat" } else { "refusal-other-reserved-seats" };
+            return Err(invalid("stands_for", id, &[("tag", tag), ("others", &known.join(", "))]));
         };
         if labels.contains(&seat.label.as_str()) {
-            return Err(invalid("stands_for", format!("a candidate can have only one value of `{}`", seat.label)));
+            return Err(invalid("stands_for", "refusal-one-value-of-label", &[("label", &seat.label)]));
         }
         labels.push(&seat.label);
     }

@@ -45,7 +45,7 @@ fn parse(FiguresModel { valid, blank, invalid, votes, rankings }: FiguresModel) 
     let mut merged = BTreeMap::<Ranking, u64>::new();
     for CountedRanking { ranking, weight } in rankings.unwrap_or_default().into_iter().filter(|counted| counted.weight > 0) {
         if let Some(option) = ranking.iter().flatten().find(|option| usize::from(**option) >= MAX_OPTIONS) {
-            return Err(Problem::new(Code::PaperFigures, format!("option {option} does not exist")));
+            return Err(Problem::worded(Code::PaperFigures, "refusal-paper-no-option", &[("option", &option.to_string())]));
         }
         let sum = merged.entry(Ranking::from_tiers(ranking)).or_default();
         *sum = sum.saturating_add(weight);
@@ -58,7 +58,7 @@ fn parse(FiguresModel { valid, blank, invalid, votes, rankings }: FiguresModel) 
 /// Checks that figures fit into one entry of the ledger.
 pub(super) fn check_size(PaperFigures { votes, rankings, .. }: &PaperFigures) -> Result<(), Problem> {
     if votes.len() > MAX_OPTIONS {
-        return Err(Problem::new(Code::PaperFigures, format!("no question has {} options", votes.len())));
+        return Err(Problem::worded(Code::PaperFigures, "refusal-paper-too-many-options", &[("number", &votes.len().to_string())]));
     }
     // A length, the options and the weight.
     let bytes = |(ranking, _): &(Ranking, u64)| 4 + 2 * ranking.tiers().map(|tier| tier.options().len().max(1)).sum::<usize>() + 8;
@@ -67,7 +67,11 @@ pub(super) fn check_size(PaperFigures { votes, rankings, .. }: &PaperFigures) ->
         return Ok(());
     }
     let (given, room) = (rankings.len(), rankings.len() * MAX_RANKINGS_BYTES / total);
-    Err(Problem::new(Code::PaperRankings, format!("there are {given} different rankings, and about {room} of this length fit")))
+    Err(Problem::worded(
+        Code::PaperRankings,
+        "refusal-paper-too-many-rankings",
+        &[("given", &given.to_string()), ("room", &room.to_string())],
+    ))
 }
 
 /// Converts figures from the ledger's form.

@@ -111,12 +111,7 @@ impl Paper {
         else {
             return Ok(());
         };
-        let detail = format!(
-            "too few have voted online for a decryption, and {} runs a version that cannot count the paper alone: \
-             ask the operator to upgrade it",
-            outdated.name
-        );
-        Err(Problem::new(Code::AuthoritiesOutdated, detail))
+        Err(Problem::worded(Code::AuthoritiesOutdated, "refusal-paper-alone-outdated", &[("name", &outdated.name)]))
     }
 
     fn outcome(&self, id: ElectionId, changed: u64, voters: Vec<Voter>) -> Result<PaperMarks, Problem> {

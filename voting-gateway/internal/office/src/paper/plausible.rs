@@ -8,6 +8,7 @@ use voting_core::state::ElectionState;
 use voting_core::tally::{FiguresError, PaperFigures};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::weights::gcd;
+use voting_wording::Language;
 
 /// Checks the figures of a question that awaits them. `scale` is that of the question.
 pub(super) fn check(election: &ElectionState, contest: usize, figures: &PaperFigures, scale: Scale) -> Result<(), Problem> {
@@ -32,12 +33,12 @@ fn check_complete(counted: u64, marked: u64, scale: Scale) -> Result<(), Problem
     if missing <= counted {
         return Ok(());
     }
-    let [counted, marked, missing] = [counted, marked, missing].map(|units| scale.format(units));
-    let detail = format!(
-        "the figures add up to {counted}, but those who voted on paper have {marked} votes: count each ballot with all its votes, or \
-         enter the other {missing} as invalid if they really are invalid or missing"
-    );
-    Err(Problem::new(Code::PaperFigures, detail))
+    Err(refusal(
+        Code::PaperFigures,
+        "refusal-paper-incomplete",
+        scale,
+        [("counted", counted), ("marked", marked), ("missing", missing)],
+    ))
 }
 
 /// Returns the greatest common divisor of the weights on a question's paper ballots, without those that were set aside.
@@ -54,32 +55,30 @@ fn check_multiples(figures: &PaperFigures, divisor: u64, scale: Scale) -> Result
     let rankings = figures.rankings.iter().map(|(_, weight)| *weight);
     let mut all = figures.votes.iter().copied().chain(rankings).chain([figures.blank, figures.invalid, figures.valid]);
     let Some(odd) = all.find(|&figure| gcd(figure, divisor) != divisor) else { return Ok(()) };
-    let [odd, divisor] = [odd, divisor].map(|units| scale.format(units));
-    let detail = format!(
-        "the figure {odd} cannot be right, because every paper ballot carries a multiple of {divisor} votes: count each ballot with \
-         all its votes"
-    );
-    Err(Problem::new(Code::PaperFigures, detail))
+    Err(refusal(Code::PaperFigures, "refusal-paper-no-multiple", scale, [("odd", odd), ("divisor", divisor)]))
 }
 
 fn in_votes(error: &FiguresError, scale: Scale) -> Option<Problem> {
-    let votes = |units: &u64| scale.format(*units);
-    let (code, detail) = match error {
-        FiguresError::Exceed { counted, marked } => (
-            Code::PaperExceeds,
-            format!("the figures add up to {}, but those who voted on paper have only {} votes", votes(counted), votes(marked)),
-        ),
-        FiguresError::Votes { name, votes: given, most } => {
-            (Code::PaperFigures, format!("`{name}` has {}, but the valid ballots can give at most {}", votes(given), votes(most)))
+    Some(match error {
+        FiguresError::Exceed { counted, marked } => {
+            refusal(Code::PaperExceeds, "refusal-paper-exceeds", scale, [("counted", *counted), ("marked", *marked)])
         }
+        FiguresError::Votes { name, votes, most } => Problem::worded_by(Code::PaperFigures, "refusal-paper-votes", |words| {
+            [("name", name.clone()), ("votes", figure(words, scale, *votes)), ("most", figure(words, scale, *most))]
+        }),
         FiguresError::Sum { sum, least, most } => {
-            let [sum, least, most] = [sum, least, most].map(votes);
-            (
-                Code::PaperFigures,
-                format!("the votes add up to {sum}, but the valid ballots give at least {least} and at most {most}"),
-            )
+            refusal(Code::PaperFigures, "refusal-paper-sum", scale, [("sum", *sum), ("least", *least), ("most", *most)])
         }
         _ => return None,
-    };
-    Some(Problem::new(code, detail))
+    })
+}
+
+/// Words a message whose values are all in the ledger's units.
+fn refusal<const N: usize>(code: Code, id: &str, scale: Scale, values: [(&'static str, u64); N]) -> Problem {
+    Problem::worded_by(code, id, |words| values.map(|(name, units)| (name, figure(words, scale, units))))
+}
+
+/// Writes votes as a teller types them: with the language's decimal mark, and without groups of digits.
+fn figure(words: Language, scale: Scale, units: u64) -> String {
+    scale.format(units).replace('.', &words.text("format-decimal"))
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{NewStrike, RiskKind, StrikeRequest, StrikeRequestVoter, TooFewLeft};
 use voting_core::election::Phase;
 use voting_core::entry::{Determination, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES};
@@ -67,8 +68,11 @@ impl Strikes {
     /// Finds those of the voters with these labels who are not struck yet, each once.
     async fn look_up(&self, election: &ElectionState, secret: &ElectionSecret, labels: &[String]) -> Result<Vec<Named>, Problem> {
         if !(1..=MAX_CERTIFIED_PER_ENTRY).contains(&labels.len()) {
-            let detail = format!("name between 1 and {MAX_CERTIFIED_PER_ENTRY} voters at a time, not {}", labels.len());
-            return Err(Problem::new(Code::InvalidStrike, detail));
+            return Err(Problem::worded(
+                Code::InvalidStrike,
+                "refusal-strike-size",
+                &[("most", &MAX_CERTIFIED_PER_ENTRY.to_string()), ("given", &labels.len().to_string())],
+            ));
         }
         let (can_send, mut voters) = (self.mail.can_send().await?, BTreeMap::new());
         for label in labels {
@@ -82,7 +86,7 @@ impl Strikes {
             }
         }
         if voters.is_empty() {
-            return Err(Problem::new(Code::InvalidStrike, "everybody in this request has been struck already"));
+            return Err(Problem::worded(Code::InvalidStrike, "refusal-struck-already", &[]));
         }
         Ok(voters.into_values().collect())
     }
@@ -209,17 +213,22 @@ impl Strikes {
 }
 
 fn model(request: Request<Strike>, account: &Account) -> StrikeRequest {
-    let mut shown = StrikeRequest::default();
-    (shown.may_agree, shown.state) = (request.awaits(account), request.state("struck").to_owned());
+    let may_agree = request.awaits(account);
+    let state = request.state("struck").to_owned();
     let Request { number, proposal, asked, answer } = request;
-    let voter = |Named { label, name, by_mail, .. }: Named| {
-        let mut voter = StrikeRequestVoter::default();
-        (voter.label, voter.name, voter.by_mail) = (label, name, by_mail);
-        voter
+    let voter = |Named { label, name, by_mail, .. }: Named| Fields::<StrikeRequestVoter> { label, name, by_mail }.build();
+    let shown = Fields::<StrikeRequest> {
+        may_agree,
+        state,
+        number,
+        reason: proposal.reason,
+        voters: proposal.voters.into_iter().map(voter).collect(),
+        asked_by: asked.name,
+        asked_at: asked.at.to_string(),
+        answered_at: answer.as_ref().map(|answer| answer.said.at.to_string()),
+        answered_by: answer.map(|answer| answer.said.name),
+        too_few: None,
+        risks: Vec::new(),
     };
-    (shown.number, shown.reason, shown.voters) = (number, proposal.reason, proposal.voters.into_iter().map(voter).collect());
-    (shown.asked_by, shown.asked_at) = (asked.name, asked.at.to_string());
-    shown.answered_at = answer.as_ref().map(|answer| answer.said.at.to_string());
-    shown.answered_by = answer.map(|answer| answer.said.name);
-    shown
+    shown.build()
 }

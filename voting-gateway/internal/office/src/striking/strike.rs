@@ -47,12 +47,10 @@ impl Strike {
         for Named { label, .. } in &self.voters {
             let voter = secret.pseudonym(label);
             if election.paper().is_some_and(|paper| paper.is_marked(&voter)) {
-                let advice = "set their envelope aside unopened, and take back the mark first";
-                return Err(Problem::new(Code::InvalidStrike, format!("`{label}` is marked as having voted on paper: {advice}")));
+                return Err(Problem::worded(Code::InvalidStrike, "refusal-strike-on-paper", &[("label", label)]));
             }
             if election.frozen_roll().is_some() && election.voter(&voter).is_none() {
-                let detail = format!("`{label}` had no key when the roll was frozen, and so is not on it: leave them out");
-                return Err(Problem::new(Code::InvalidStrike, detail));
+                return Err(Problem::worded(Code::InvalidStrike, "refusal-strike-not-on-roll", &[("label", label)]));
             }
         }
         let remaining = self.remaining(election, secret);

@@ -32,7 +32,7 @@ impl Rolls {
     ) -> Result<Representative, Problem> {
         meeting.terms().proxies().ok_or(Code::NoProxies)?;
         if !meeting.proceedings().procedure().allows_representatives {
-            return Err(Problem::new(Code::OutOfOrder, "only members may hold proxies here"));
+            return Err(Problem::worded(Code::OutOfOrder, "refusal-proxy-no-member", &[]));
         }
         let mut new = checked(format!("R-{}", random_code::<8>().map_err(Problem::internal)?), new)?;
         new.named_by = named_by.map(|member| member.label.clone());

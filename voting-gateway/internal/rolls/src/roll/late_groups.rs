@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use voting_api::codes::Code;
 use voting_core::state::ElectionState;
-use voting_core::text::join_with_and;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_lists::columns::{ParsedList, one_line};
 
@@ -75,7 +74,7 @@ impl Column {
         let mut values = BTreeSet::new();
         for value in cell.split([';', '\n']).map(one_line).filter(|value| !value.is_empty()) {
             if !self.values.iter().any(|known| group_key(known) == group_key(&value)) {
-                return Err(self.ask(&format!("`{label}` has `{value:.80}` under `{}`, which is no group", self.name)));
+                return Err(self.ask("refusal-no-such-group", label, &value));
             }
             values.insert(group_key(&value));
         }
@@ -90,23 +89,20 @@ impl Column {
         let name = &self.name;
         match in_row {
             Some(values) if values == on_list || on_list.iter().all(String::is_empty) => Ok(values),
-            Some(_) => {
-                let detail = format!("the row of `{label}` and the member list differ under `{name}`: correct one of them");
-                Err(Problem::new(Code::GroupNeeded, detail))
-            }
-            None if on_list.is_empty() => Err(self.ask(&format!("the member list does not say which group `{label}` is in"))),
+            Some(_) => Err(Problem::worded(Code::GroupNeeded, "refusal-groups-differ", &[("label", label), ("name", name)])),
+            None if on_list.is_empty() => Err(self.ask("refusal-group-unlisted", label, "")),
             None => Ok(on_list),
         }
     }
 
-    fn ask(&self, why: &str) -> Problem {
+    /// Asks for the group of the voter `label`, whose row has `value`.
+    fn ask(&self, id: &str, label: &str, value: &str) -> Problem {
         let offered: Vec<_> = self.values.iter().take(MAX_OFFERED).map(|value| format!("`{value}`")).collect();
-        let detail = format!(
-            "{why}. Give their group in a column headed `{}`, or `{NONE}` for none; its groups include {}",
-            self.name,
-            join_with_and(&offered)
-        );
-        Problem::new(Code::GroupNeeded, detail)
+        Problem::worded_by(Code::GroupNeeded, id, |words| {
+            let advice =
+                words.say("refusal-give-group", &[("name", &self.name), ("none", NONE), ("groups", &words.list(&offered))]);
+            [("label", label.to_owned()), ("value", format!("{value:.80}")), ("name", self.name.clone()), ("advice", advice)]
+        })
     }
 }
 

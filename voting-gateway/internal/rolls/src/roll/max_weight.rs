@@ -18,8 +18,11 @@ pub(crate) fn check_guardable(definition: &ElectionDefinition, voters: u64) -> R
     if voters <= MAX_GUARDED_VOTERS || PartnerName::of(definition).is_none() {
         return Ok(());
     }
-    let detail = format!("a partner cannot guard an election with {voters} voters: that is more than {MAX_GUARDED_VOTERS}");
-    Err(Problem::new(Code::PartnerRefuses, detail))
+    Err(Problem::worded(
+        Code::PartnerRefuses,
+        "refusal-partner-too-many-voters",
+        &[("voters", &voters.to_string()), ("most", &MAX_GUARDED_VOTERS.to_string())],
+    ))
 }
 
 /// Checks that the sealed tally can still be decrypted if everyone on the roll votes.

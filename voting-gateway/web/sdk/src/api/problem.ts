@@ -35,7 +35,7 @@ export class Problem extends Error {
   readonly field: string | undefined;
   /** The most that the field may have: bytes of UTF-8 for a text, items for a list, or else its value. */
   readonly limit: number | undefined;
-  /** The reason in whole sentences, for each language of the server. Only some refusals of a chair's decision have it. */
+  /** The reason in whole sentences, by language. Many refusals that organisers get have it; `detail` stands in for a missing language. */
   readonly translations: Record<string, string> | undefined;
 
   constructor(fields: ProblemFields) {

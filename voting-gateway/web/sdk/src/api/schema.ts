@@ -6204,6 +6204,10 @@ export interface components {
             detail: string;
             /** @description The part of the draft that is at fault, such as `contests[0].title`. Omitted if the error names none. */
             field?: string;
+            /** @description The explanation in other languages, such as `de`. Omitted if it has not been translated. */
+            translations?: {
+                [key: string]: string;
+            };
         };
         /**
          * @description What a tie for exclusion is really about.

@@ -1,5 +1,6 @@
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
+import { inLanguage } from '../../i18n/inLanguage';
 import type { MessageKey } from '../../i18n/messages';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
@@ -17,19 +18,21 @@ interface AdminProblemProps {
   current?: Step;
 }
 
-/** Shows a problem, with the organisers' text for its code if there is one. */
+/** Shows a problem, with the organisers' text for its code if there is one, and the gateway's reason in their language. */
 export function AdminProblem({ error, onRetry, onFix, current }: AdminProblemProps) {
   const t = useTranslations();
   const problem = problemFrom(error);
   const step = stepOf(problem);
+  const reason = inLanguage(problem.translations, useLocale());
   // Only the pages of nominations have the first two tables.
   const key = ['nominations', 'nominate', 'admin'].map((section) => `${section}.problems.${problem.code}` as MessageKey).find((one) => t.has(one));
-  if (key === undefined) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
+  if (key === undefined && reason === undefined) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
   return (
     <Notice tone="danger" title={t('common.failed')} urgent>
-      <p>{problem.field === undefined || ['invalid_proceeding', 'invalid_nomination', 'no_partner'].includes(problem.code) ? t(key) : <FieldFault field={problem.field} limit={problem.limit} />}</p>
+      {key && <p>{problem.field === undefined || ['invalid_proceeding', 'invalid_nomination', 'no_partner'].includes(problem.code) ? t(key) : <FieldFault field={problem.field} limit={problem.limit} />}</p>}
+      {reason !== undefined && <p>{reason}</p>}
       {/* Only the gateway knows why it refused a definition, a nomination, a strike, a correction or a step of a meeting, which authorities are outdated, what the partner said, and how to get enough people. */}
-      {['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed', 'too_few_people'].includes(problem.code) && <p lang="en">{problem.field?.includes('.rules') ? plainReason(problem.detail ?? '') : problem.detail}</p>}
+      {reason === undefined && ['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed', 'too_few_people'].includes(problem.code) && <p lang="en">{problem.field?.includes('.rules') ? plainReason(problem.detail ?? '') : problem.detail}</p>}
       {problem.requestId && <p className="small muted">{t('common.requestId', { id: problem.requestId })}</p>}
       {onFix && step && (step !== current || problem.field !== undefined) && (
         <Button onClick={() => onFix(step, problem.field)}>

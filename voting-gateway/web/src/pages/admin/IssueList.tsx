@@ -1,4 +1,5 @@
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
+import { inLanguage } from '../../i18n/inLanguage';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import type { Issue, IssueCode, Step } from './checklist';
@@ -21,10 +22,12 @@ const WORDED = [
 /** Returns a function that describes an issue, with its question number if it has one. */
 export function useIssueText(): (issue: Issue) => string {
   const t = useTranslations('admin');
-  const refusalText = ({ code, detail }: NonNullable<Issue['refusal']>): string => {
+  const locale = useLocale();
+  const refusalText = ({ code, detail, translations }: NonNullable<Issue['refusal']>): string => {
     if (code === 'partner_away') return t('check.partnerAway');
     const worded = WORDED.find((one) => one === code);
-    return worded ? t(`problems.${worded}`) : t('check.issues.refused', { value: plainReason(detail).replace(/\.$/, '') });
+    if (worded) return t(`problems.${worded}`);
+    return inLanguage(translations, locale) ?? t('check.issues.refused', { value: plainReason(detail).replace(/\.$/, '') });
   };
   return ({ code, value = '', item = '', question, noun = 'option', refusal }) => {
     const word = (form: 'many' | 'label' | 'inline'): string => t(`questions.nouns.${noun}.${form}`, { number: item });

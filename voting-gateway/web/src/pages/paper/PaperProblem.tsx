@@ -3,6 +3,7 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import type { MessageKey } from '../../i18n/messages';
 import { Notice } from '../../ui/Notice';
 import { AdminProblem } from '../admin/AdminProblem';
+import { Translated } from '../admin/Differences';
 
 /** Only the gateway knows which figure, name or line it refused. */
 const WITH_DETAIL = new Set(['paper_figures', 'paper_rankings', 'invalid_ballot_file']);
@@ -16,7 +17,11 @@ export function PaperProblem({ error }: { error: unknown }) {
   return (
     <Notice tone="danger" urgent>
       <p>{t(key)}</p>
-      {WITH_DETAIL.has(problem.code) && <p lang="en">{problem.detail}</p>}
+      {WITH_DETAIL.has(problem.code) && (
+        <p>
+          <Translated message={problem.detail} translations={problem.translations} />
+        </p>
+      )}
     </Notice>
   );
 }

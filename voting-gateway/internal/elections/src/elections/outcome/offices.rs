@@ -50,12 +50,11 @@ impl Offices {
                 continue;
             }
             if let Some(Candidate { name, .. }) = candidates.iter().find(|candidate| candidate.is_named_in(&outcome.title)) {
-                let detail = format!(
-                    "`{}` was put as a motion, so `one_office` cannot tell whether it has elected {name}: if it has, leave {name} \
-                     out of this question; if not, ask the question without `one_office`",
-                    outcome.title
-                );
-                return Err(Problem::new(Code::OutOfOrder, detail));
+                return Err(Problem::worded(
+                    Code::OutOfOrder,
+                    "refusal-office-by-motion",
+                    &[("title", &outcome.title), ("name", name)],
+                ));
             }
         }
         Ok(())
@@ -66,12 +65,11 @@ impl Offices {
         for office in &self.0 {
             let mut people = office.holders.iter().chain(&office.hopefuls);
             if let Some(Candidate { name, .. }) = people.find(|person| person.is_named_in(title)) {
-                let detail = format!(
-                    "`{title}` is a motion, so `one_office` cannot keep it from giving {name} a second office beside `{}`: cancel \
-                     it, or reword its title if it elects nobody",
-                    office.outcome.title
-                );
-                return Err(Problem::new(Code::OutOfOrder, detail));
+                return Err(Problem::worded(
+                    Code::OutOfOrder,
+                    "refusal-second-office-by-motion",
+                    &[("title", title), ("name", name), ("office", &office.outcome.title)],
+                ));
             }
         }
         Ok(())

@@ -5,6 +5,7 @@
 //! elections have them, so their wording must not change. A test pins it, and no edit or correction may make one unreadable.
 
 use voting_api::codes::Code;
+use voting_api::full::Fields;
 use voting_api::{OutcomeVerdict, PostWithoutVote};
 use voting_core::election::{Charter, Contest};
 use voting_core::entry::Wording;
@@ -55,9 +56,12 @@ pub fn posts_without_vote(election: &ElectionState) -> Vec<PostWithoutVote> {
     let description = election.wording(&Wording::Description).unwrap_or_default();
     let mut all = Vec::new();
     for post in posts_in(description, &definition.contests) {
-        let mut model = PostWithoutVote::default();
-        post.title.clone_into(&mut model.title);
-        model.verdict = if post.is_filled() { OutcomeVerdict::Elected } else { OutcomeVerdict::Nobody };
+        let mut model = Fields::<PostWithoutVote> {
+            title: post.title.to_owned(),
+            verdict: if post.is_filled() { OutcomeVerdict::Elected } else { OutcomeVerdict::Nobody },
+            summary: Default::default(),
+        }
+        .build();
         // A translation keeps the typos that the original has lost.
         let is_corrected = !definition.description.contains(post.sentence);
         for language in Language::all() {
@@ -81,8 +85,8 @@ pub(crate) fn check_posts_are_kept(draft: &ElectionState, new: &Charter) -> Resu
     before.retain(|post| !post.is_among(contests));
     let after = posts_in(&new.definition.description, contests);
     let Some(post) = lost_post(&before, &after) else { return Ok(()) };
-    let reason = format!("{}, or put the post back on the ballot: {}", post.why_it_must_stay(), post.sentence);
-    Err(Problem::invalid_field("description", reason))
+    let values = [("title", post.title), ("sentence", post.sentence)];
+    Err(Problem::worded(Code::InvalidDefinition, "refusal-edit-loses-post", &values).about("description"))
 }
 
 /// Refuses a corrected description that would take a post without a vote out of the result, or fill or vacate one.
@@ -91,13 +95,11 @@ pub(crate) fn check_corrected_description(election: &ElectionState, corrected: &
     let before = posts_in(election.wording(&Wording::Description).unwrap_or_default(), contests);
     let after = posts_in(corrected, contests);
     if let Some(post) = lost_post(&before, &after) {
-        let detail = format!("{}, and correct only the names in it: {}", post.why_it_must_stay(), post.sentence);
-        return Err(Problem::new(Code::InvalidCorrection, detail));
+        let values = [("title", post.title), ("sentence", post.sentence)];
+        return Err(Problem::worded(Code::InvalidCorrection, "refusal-correct-loses-post", &values));
     }
     if !before.iter().map(Post::is_filled).eq(after.iter().map(Post::is_filled)) {
-        let detail =
-            "a correction cannot change which posts are filled without a vote, or their order: replace the election instead";
-        return Err(Problem::new(Code::InvalidCorrection, detail));
+        return Err(Problem::worded(Code::InvalidCorrection, "refusal-correct-unvoted-posts", &[]));
     }
     Ok(())
 }
@@ -170,10 +172,6 @@ impl<'a> Post<'a> {
 
     fn is_among(&self, contests: &[Contest]) -> bool {
         contests.iter().any(|contest| contest.title == self.title)
-    }
-
-    fn why_it_must_stay(&self) -> String {
-        format!("the result takes the outcome of `{}` from this sentence, so keep it as a paragraph of its own", self.title)
     }
 
     /// Whether it elects somebody of this name.

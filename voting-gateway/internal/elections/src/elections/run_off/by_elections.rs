@@ -82,12 +82,9 @@ impl RunOffs<'_> {
         let Some((first, post)) = self.up_to(earlier, contest).into_iter().next() else { return Ok(()) };
         let (others, _) = self.by_elections(first.id(), post);
         let Some(other) = others.first() else { return Ok(()) };
-        let advice = if other.current.phase() == Phase::Published {
-            "if a seat is still open, go on from that result"
-        } else {
-            "to hold a run-off instead, delete or cancel that one first"
-        };
-        Err(Problem::new(Code::NoRunOff, format!("the open seats may have gone to the election {}: {advice}", other.current.id())))
+        let id =
+            if other.current.phase() == Phase::Published { "refusal-by-election-published" } else { "refusal-by-election-pending" };
+        Err(Problem::worded(Code::NoRunOff, id, &[("election", &other.current.id().to_string())]))
     }
 
     /// Refuses the replacement of a by-election if another election may have taken its seats while it was cancelled.

@@ -75,10 +75,7 @@ impl Elections {
         offer: &Offer,
         keep: RunOffKeep,
     ) -> Result<RunOff, Problem> {
-        let no_choice = || {
-            let detail = "dropping those in last place would leave voters no choice, or a reserved seat without a candidate";
-            Problem::new(Code::NoRunOff, detail)
-        };
+        let no_choice = || Problem::worded(Code::NoRunOff, "refusal-run-off-no-choice", &[]);
         let options = offer.options(keep).ok_or_else(no_choice)?;
         if let Some(existing) = self.run_off_of(earlier.id(), contest) {
             let standing: Vec<_> = existing.definition().contests.iter().flat_map(|contest| &contest.options).collect();
@@ -91,8 +88,7 @@ impl Elections {
             if standing.len() != options.len()
                 || !options.iter().zip(standing).all(|(option, named)| is_called(*option, &named.name))
             {
-                let detail = "this question already has a run-off with other candidates: delete or cancel that one first";
-                return Err(Problem::new(Code::NoRunOff, detail));
+                return Err(Problem::worded(Code::NoRunOff, "refusal-run-off-other-candidates", &[]));
             }
         }
         let id = self.run_offs().current_id(earlier.id(), contest).ok_or(Code::NoRunOff)?;

@@ -60,7 +60,7 @@ impl Offer {
                 _ => None,
             }
         };
-        let mut offer = offer.without(bar).ok_or_else(|| refused("the rules let none of the remaining candidates have a seat"))?;
+        let mut offer = offer.without(bar).ok_or_else(|| refused("refusal-run-off-nobody-eligible", &[]))?;
         let seating = Seating::new(&open, &limited, &offer.candidates());
         offer.keep_contenders(seating);
         // A seat that is kept for a minimum must stay on the ballot, or it would be taken from the others.
@@ -79,16 +79,14 @@ impl Offer {
 /// Like [`Offer::is_due`], under a contest's own rules. Some of those allow no run-off at all.
 fn is_due_under(bylaws: &Bylaws, rules: &Contest, findings: &Findings) -> Result<bool, Problem> {
     if bylaws.apportions(rules) {
-        return Err(refused("seats that go to lists are shared out in one count, so they have no run-off"));
+        return Err(refused("refusal-run-off-of-lists", &[]));
     }
     if default_option(bylaws, rules).is_some() {
-        return Err(refused("this question's default option has decided what stays open: put the whole question again"));
+        return Err(refused("refusal-run-off-default-option", &[]));
     }
     let has_failed_tie = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
     if has_failed_tie && !bylaws.named_seats.is_empty() && findings.seated.len() >= usize::from(rules.seats) {
-        return Err(refused(
-            "all seats are filled, and a run-off cannot decide who has which: settle the tie by your rules, or in a new vote",
-        ));
+        return Err(refused("refusal-run-off-named-seats", &[]));
     }
     let is_missed =
         |result: &ConditionResult| result.condition.measure == Measure::Votes && result.checks.iter().any(|check| !check.holds);
@@ -125,13 +123,11 @@ pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again
     }
     let everyone: Vec<u16> = (0..=u16::MAX).take(again.options.len()).collect();
     if Seating::new(again, &next, &everyone).open() == 0 {
-        return Err(refused("the rules keep the open seats for a minimum that none of these candidates can meet"));
+        return Err(refused("refusal-run-off-seats-kept", &[]));
     }
     // For example, two minimums have lapsed and only one seat is open. The rules do not say which of them gets it.
     if let Err(flaw) = next.check(again) {
-        return Err(refused(format!(
-            "the rules do not fit a run-off: {flaw}. Fill the open seats as a vacancy or in a new vote, and settle this in its rules"
-        )));
+        return Err(refused("refusal-run-off-unfit-rules", &[("flaw", &flaw.to_string())]));
     }
     Ok(next)
 }
@@ -206,8 +202,8 @@ fn name_of(contest: &Contest, option: u16) -> Option<&str> {
     contest.options.get(usize::from(option)).map(|option| option.name.as_str())
 }
 
-fn refused(detail: impl Into<String>) -> Problem {
-    Problem::new(Code::NoRunOff, detail)
+fn refused(id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::NoRunOff, id, values)
 }
 
 #[cfg(test)]

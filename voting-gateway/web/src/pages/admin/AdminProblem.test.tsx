@@ -1,0 +1,20 @@
+import { screen } from '@testing-library/dom';
+import { expect, it } from 'vitest';
+import { Problem } from 'voting-sdk/api/problem';
+import { show } from '../ruled/testing';
+import { AdminProblem } from './AdminProblem';
+
+const DETAIL = 'this amendment was withdrawn: move it again';
+const GERMAN = 'Dieser Änderungsantrag wurde zurückgezogen.';
+const refusal = (code: string) => new Problem({ code, status: 409, detail: DETAIL, translations: { de: GERMAN } });
+
+it.each(['out_of_order', 'no_run_off'])('gives the gateway’s reason in the reader’s language: %s', async (code) => {
+  await show(<AdminProblem error={refusal(code)} />, ['admin'], 'de');
+  await screen.findByText(GERMAN);
+  expect(screen.queryByText(DETAIL)).toBeNull();
+});
+
+it('gives the English reason in a language that the gateway has none for', async () => {
+  await show(<AdminProblem error={refusal('out_of_order')} />, ['admin'], 'en');
+  expect((await screen.findByText(DETAIL)).lang).toBe('en');
+});
