@@ -1,7 +1,7 @@
 //! Composes a gateway from its services.
 //!
 //! Each service owns its state, and is given the services that it needs. None of them knows [`GatewayState`], which only handlers
-//! and background tasks use. `docs/ARCHITECTURE.md` says which may depend on which.
+//! and background tasks use. `.ci/layers.toml` says which may depend on which.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock, Weak};
