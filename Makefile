@@ -235,6 +235,7 @@ structure:
 	$(call install,git python3)
 	.ci/rings
 	.ci/layers
+	.ci/lists
 	.ci/links
 	.ci/claims
 

@@ -98,6 +98,14 @@ pub(crate) fn every_kind() -> [Proceeding; 12] {
     ]
 }
 
+/// The Python verifier and the fuzzer get their proceedings from this list.
+#[test]
+fn every_kind_lacks_no_variant() {
+    let next_tag = every_kind().len() as u8;
+    let refusal = borsh::from_slice::<Proceeding>(&[next_tag]).err().map(|error| error.to_string()).unwrap_or_default();
+    assert!(refusal.contains("variant tag"), "add the new proceeding to `every_kind`");
+}
+
 /// Proceedings that a draft refuses only for their contents.
 pub(crate) fn unsound_in_a_draft() -> Vec<Proceeding> {
     let mut rules = RULES;

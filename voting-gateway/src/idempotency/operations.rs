@@ -96,6 +96,33 @@ mod tests {
 
     use super::*;
 
+    /// The operations whose handlers can run again after a crash without doing anything twice.
+    const RESUMED: &str = "acceptAlarm acceptPartnerLink addCredentials addMemberToRoll addPasskey addPerson addRepresentative \
+        addTopic addVoters addWebhook adjournMeeting agreeToAddVoters agreeToLeaveOut agreeToRepairRoll agreeToStrike \
+        announceMeeting announceVerdict askMailConsent askToAddVoters askToRepairRoll askToStrike beginAuthenticator \
+        beginPasskey cancelElection cancelVote changeAuthorities checkIn checkOut closeElection closeMeeting closeNominations \
+        closeVote confirmChecked confirmPairing correctWording countVoteByHead createReplacement createRunOff decideApproval \
+        decideNomination decideTie declareRollFinal declineProxy declineToAddVoters declineToLeaveOut declineToRepairRoll \
+        declineToStrike endPairing eraseMember fillRoll freezeRoll importMembers mailNominationCall markPaper moveAmendment \
+        nameRepresentative noteBounce openAmendmentVote openElection openMeeting openVote prolongElection proposeNomination \
+        publishElection publishResult publishVote putForAgainst recordDecision removePerson removeVoters renewRecoveryCodes \
+        repeatVote replaceLink replaceRepresentativeLink replaceWebhookSecret resetFactors resumeMail retractDecision \
+        retryWebhookDelivery sendMailingAgain sendSetupLink setProxy settlePaper simulateVoters startPoll stopMailing testMail \
+        testWebhook tryMail unmarkPaper uploadFile withdrawAmendment withdrawNomination";
+
+    #[test]
+    fn no_operation_is_resumed_by_oversight() {
+        let spec: Value = serde_json::from_str(include_str!("../../openapi.json")).unwrap();
+        for methods in spec["paths"].as_object().unwrap().values() {
+            let Some(operation) = methods["post"]["operationId"].as_str() else { continue };
+            assert_eq!(
+                handling(operation) == Handling::Resumed,
+                RESUMED.split_whitespace().any(|listed| listed == operation),
+                "put {operation} into one list of this file; a preview also belongs in PREVIEWS of middleware/audited.rs"
+            );
+        }
+    }
+
     #[test]
     fn every_listed_operation_exists() {
         let spec: Value = serde_json::from_str(include_str!("../../openapi.json")).unwrap();

@@ -1,7 +1,7 @@
 //! What the requests to a practice may do, and how much of it.
 //!
-//! Whoever practises is an administrator there. So a practice takes only the changes that are listed here, and a new route that
-//! reaches the network or the disk is refused without anybody thinking of it.
+//! Whoever practises is an administrator there. So a practice takes only the changes that are listed here. A new route is
+//! refused, unless it is below the allowed paths; then a test fails until somebody has decided.
 
 use parking_lot::Mutex;
 use poem::http::Method;
@@ -66,7 +66,45 @@ impl Allowance {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::Value;
+
     use super::*;
+
+    /// The changes below the allowed paths that stay within a practice: they reach neither the real network nor the disk.
+    const HARMLESS: &str = "addCredentials addMemberToRoll addRepresentative addTopic addVoters adjournMeeting agreeToAddVoters \
+        agreeToLeaveOut agreeToRepairRoll agreeToStrike announceMeeting announceVerdict answerNomination askToAddVoters \
+        askToLeaveOut askToRepairRoll askToStrike callForNominations callOffNominations cancelElection cancelVote castBallot \
+        certifyKey changeMeetingNotice checkIn checkOut closeCeremonyPhase closeElection closeMeeting closeNominations closeVote \
+        correctRepresentative correctVoter correctWording countPaper countVoteByHead createReplacement createRunOff \
+        createShortLink createVote decideNomination decideTie declareMeetingAudiences declareRollFinal declineProxy \
+        declineToAddVoters declineToLeaveOut declineToRepairRoll declineToStrike deleteDraft endPractice eraseElection fillRoll \
+        freezeRoll getTrusteeInvitation handOutLink handOutNomineeLink liftHold mailLink mailNominationCall markPaper \
+        moveAmendment nameRepresentative noteLetters openAmendmentVote openElection openMeeting openVote orderAgenda placeHold \
+        postChallenge postTrusteeStep previewFill previewMail previewVoters prolongElection proposeNomination publishElection \
+        publishResult publishVote putForAgainst putTrusteeKey readBallotFile recordDecision removeNomineePhoto removeTopic \
+        removeVoters repeatVote replaceElection replaceLink replaceMeeting replaceRepresentativeLink replaceTopic replaceVote \
+        resendLink retractDecision rewordNomination sendMailing sendMailingAgain setFloor setHelpers setMailLanguage \
+        setMailSettings setMinutesText setProxy setProxyChair setSecrecy setTrusteeMail setVisibility settlePaper stopMailing \
+        strikeOutVoter supportNomination takeAttendanceStep tellVoters testMail unmarkPaper withdrawAmendment \
+        withdrawNomination";
+
+    #[test]
+    fn no_change_is_allowed_by_oversight() {
+        let spec: Value = serde_json::from_str(include_str!("../../openapi.json")).unwrap();
+        for (path, methods) in spec["paths"].as_object().unwrap() {
+            if !ALLOWED_PATHS.iter().any(|allowed| path.starts_with(allowed)) {
+                continue;
+            }
+            for (method, key) in
+                [(Method::POST, "post"), (Method::PUT, "put"), (Method::PATCH, "patch"), (Method::DELETE, "delete")]
+            {
+                let Some(operation) = methods[key]["operationId"].as_str() else { continue };
+                let is_allowed = Allowance::default().admit((&method, path.as_str()), Some(operation), 0).is_ok();
+                let is_harmless = HARMLESS.split_whitespace().any(|listed| listed == operation);
+                assert_eq!(is_allowed, is_harmless, "put {operation} into either REFUSED or HARMLESS");
+            }
+        }
+    }
 
     #[test]
     fn a_full_practice_can_still_be_read_and_ended() {

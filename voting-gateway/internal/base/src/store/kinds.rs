@@ -217,3 +217,44 @@ impl RecordKind {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The tags whose kinds are all backed up, and the number of their kinds.
+    const READ_WHOLE: &[(&str, usize)] = &[
+        ("accounts:{bucket}", 2),
+        ("audiences", 2),
+        ("copy", 1),
+        ("files:{bucket}", 2),
+        ("guard", 5),
+        ("keys:{election}", 2),
+        ("minutes", 1),
+        ("nominations", 4),
+        ("organisation", 3),
+        ("partner", 3),
+        ("proxies:{election}", 3),
+        ("roll-repairs", 1),
+        ("roll:{election}", 1),
+        ("rulebook", 1),
+        ("secrets", 1),
+        ("teams", 2),
+        ("trustee", 2),
+        ("webhooks", 2),
+    ];
+
+    /// An older gateway reads such a tag whole, and its backup fails at a record that it does not know.
+    #[test]
+    fn a_tag_that_backups_read_whole_gets_no_new_kind() {
+        let kinds_of = |tag: &'static str| RecordKind::ALL.iter().filter(move |kind| kind.tag() == tag);
+        for &(tag, kinds) in READ_WHOLE {
+            assert_eq!(kinds_of(tag).count(), kinds, "give the new kind another tag than `{tag}`");
+        }
+        for tag in RecordKind::ALL.iter().map(|kind| kind.tag()) {
+            if kinds_of(tag).all(|kind| kind.backup() != Backup::Never) {
+                assert!(READ_WHOLE.iter().any(|(listed, _)| *listed == tag), "add `{tag}` to READ_WHOLE");
+            }
+        }
+    }
+}
