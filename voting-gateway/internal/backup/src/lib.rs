@@ -43,7 +43,7 @@ pub use rebuild::{Rebuild, Rebuilt};
 pub(crate) use records::classify;
 pub use restore::{Options, RestoreSummary, restore};
 pub use start_error::StartError;
-pub(crate) use store::RecordKind;
+pub(crate) use voting_gateway_base::store::RecordKind;
 pub use summary::{Metadata, ServerSummary, Summary};
 pub use target::{Location, NetworkStore, OpenError};
 pub use voting_gateway_ledger::backend::AUDIT_NAME;

@@ -5,7 +5,7 @@ use voting_api::{CorrectionModel, ReplacedElection, RollRepair, WordingPlace};
 use voting_gateway_mail::template::{Language, format_time};
 
 /// Returns a paragraph about the replaced election, if there is one, and one for each correction.
-pub(crate) fn paragraphs(
+pub fn paragraphs(
     replaced: Option<&ReplacedElection>,
     corrections: &[CorrectionModel],
     words: Language,
@@ -16,7 +16,7 @@ pub(crate) fn paragraphs(
 }
 
 /// Returns a paragraph for each repair of the roll, and one more if it is still outdated.
-pub(crate) fn repairs(repairs: &[RollRepair], is_outdated: bool, words: Language, zone: Tz) -> Vec<String> {
+pub fn repairs(repairs: &[RollRepair], is_outdated: bool, words: Language, zone: Tz) -> Vec<String> {
     let mut paragraphs = Vec::new();
     for repair in repairs {
         let at = time(&repair.repaired_at, words, zone);
@@ -29,7 +29,7 @@ pub(crate) fn repairs(repairs: &[RollRepair], is_outdated: bool, words: Language
 }
 
 /// States an organiser's reason. It ends its paragraph, because it need not end with a full stop.
-pub(crate) fn reason(reason: &str, words: Language) -> String {
+pub fn reason(reason: &str, words: Language) -> String {
     words.say("result-replaced-reason", &[("reason", reason)])
 }
 

@@ -17,7 +17,7 @@ const MAX_WORK: Duration = Duration::from_millis(200);
 const MAX_ISLAND_CHARS: usize = 4;
 
 /// The pairs of texts that were compared. A projector asks for the agenda four times a second.
-static COMPARED: LazyLock<Memo<Vec<TextRun>>> = LazyLock::new(Memo::new);
+static COMPARED: LazyLock<Memo<Vec<TextRun>>> = LazyLock::new(Memo::default);
 
 /// Bytes of the old text, and those of the new text that take their place.
 struct Edit {

@@ -15,13 +15,13 @@ pub fn standing(election: &ElectionState) -> Charter {
 }
 
 /// Whether an option is out of a meeting's vote only because of another office. That may be over by the next round.
-pub(crate) fn is_withdrawn_for_office(vote: &ElectionState, contest: u16, option: u16) -> bool {
+pub fn is_withdrawn_for_office(vote: &ElectionState, contest: u16, option: u16) -> bool {
     let withdrawal = vote.withdrawals().iter().find(|made| made.contest == contest && made.option == option);
     vote.meeting_id().is_some() && withdrawal.is_some_and(|made| made.reason.starts_with(ELECTED_ELSEWHERE))
 }
 
 /// Like [`standing`], but questions and options keep their typos.
-pub(crate) fn in_bound_words(election: &ElectionState) -> Charter {
+pub fn in_bound_words(election: &ElectionState) -> Charter {
     let Charter { mut definition, terms } = election.charter();
     for (place, text) in [(Wording::Title, &mut definition.title), (Wording::Description, &mut definition.description)] {
         if let Some(words) = election.wording(&place) {
@@ -52,7 +52,7 @@ fn current_bylaws(election: &ElectionState, question: u16) -> Bylaws {
 }
 
 /// Applies the corrections of questions, options and people on lists, the oldest first. Rules that name an option follow it.
-pub(crate) fn reworded<'a>(charter: Charter, corrections: impl IntoIterator<Item = &'a Correction>) -> Charter {
+pub fn reworded<'a>(charter: Charter, corrections: impl IntoIterator<Item = &'a Correction>) -> Charter {
     let Charter { definition: before, terms } = charter;
     let mut contests = before.contests.clone();
     let mut questions: Vec<Question> = (0..contests.len()).map(|at| terms.question(at).clone()).collect();
@@ -116,7 +116,7 @@ pub(crate) fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Byl
 }
 
 /// Returns the label that names an option, if the options are lists and the candidates are their people.
-pub(crate) fn label_of_options<'a>(bylaws: &'a Bylaws, contest: &Contest) -> Option<&'a str> {
+pub fn label_of_options<'a>(bylaws: &'a Bylaws, contest: &Contest) -> Option<&'a str> {
     if !contest.method.is_list_method() {
         return None;
     }

@@ -5,7 +5,7 @@
 // Items are public for the gateway's other crates, so the rules for a public API do not apply.
 #![allow(missing_docs, rustdoc::private_intra_doc_links)]
 
-mod current_charter;
+pub mod current_charter;
 pub mod members;
 pub mod organisation;
 pub mod proposals;

@@ -111,7 +111,7 @@ impl Proposals {
     }
 
     /// Stores a new request under the next free number.
-    pub(crate) async fn propose<M: Proposal>(&self, id: ElectionId, account: &Account, proposal: M) -> Result<Request<M>, Problem> {
+    pub async fn propose<M: Proposal>(&self, id: ElectionId, account: &Account, proposal: M) -> Result<Request<M>, Problem> {
         let store = self.store.as_ref();
         let asked = self.attribution(account);
         loop {

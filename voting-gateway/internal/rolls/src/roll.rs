@@ -71,11 +71,11 @@ pub use self::directory::stamp;
 pub use self::weights::are_weights_telling;
 pub use assign::{CountedAudience, min_audience};
 pub use audience::{Audience, AudienceBuilder};
-pub(crate) use audience::{ListedGroups, MemberGroups};
-pub(crate) use change::check_extendable;
+pub use audience::{ListedGroups, MemberGroups};
+pub use change::check_extendable;
 pub use change::{check_changeable, or_too_late};
-pub(crate) use company::{Company, ShownName};
-pub(crate) use compare::differences;
+pub use company::{Company, ShownName};
+pub use compare::differences;
 pub use compare::{Difference, compare};
 pub use correction::Correction;
 pub use holders::Representative;
@@ -84,13 +84,13 @@ pub use letters::{LETTERS_PATH, Reach};
 pub use lineage::Lineage;
 pub use links::{AccessCode, CodeOwner};
 pub use list::{check_name, check_rows, parse};
-pub(crate) use max_weight::{check_guardable, check_mixable, check_weight};
-pub(crate) use nominee::NomineePass;
+pub use max_weight::{check_guardable, check_mixable, check_weight};
+pub use nominee::NomineePass;
 pub use participant::Participant;
 pub use plan::Unlisted;
 pub use progress::Progress;
 pub use repair::{Repair, Repairing};
-pub(crate) use risks::risks_of_withdrawal;
+pub use risks::risks_of_withdrawal;
 pub(crate) use selection::{Selection, group_key};
 pub use service::Rolls;
 pub use short_links::{ShortCode, Visit};
@@ -309,7 +309,7 @@ async fn find_version(store: &dyn Store, election: ElectionId, label: &str) -> R
 }
 
 /// Returns the label that somebody means, which may be an address in any spelling.
-pub(crate) fn typed_label(typed: &str) -> String {
+pub fn typed_label(typed: &str) -> String {
     voting_gateway_lists::columns::normalized_address(typed).unwrap_or_else(|| typed.trim().to_owned())
 }
 

@@ -17,7 +17,7 @@ impl Outline<'_> {
     }
 
     /// Returns `None` if all of the tied hold another office, or have withdrawn.
-    pub(crate) fn without_barred(&self, mut tie: OpenTie) -> Option<OpenTie> {
+    pub fn without_barred(&self, mut tie: OpenTie) -> Option<OpenTie> {
         if tie.candidates.is_empty() {
             return Some(tie);
         }
@@ -33,7 +33,7 @@ impl Outline<'_> {
     }
 
     /// Returns those who stand in a vote's contest, but have withdrawn in a cancelled round on its question.
-    pub(crate) fn withdrawn_elsewhere(&self, vote: &ElectionState, contest: u16) -> Vec<Candidate> {
+    pub fn withdrawn_elsewhere(&self, vote: &ElectionState, contest: u16) -> Vec<Candidate> {
         let Some((item, None)) = self.find(vote.id().into()) else { return Vec::new() };
         let withdrawn = item.own.withdrawn_in_cancelled(vote, contest);
         let mut candidates = Candidate::all_in(vote, contest);
@@ -42,7 +42,7 @@ impl Outline<'_> {
     }
 
     /// Returns an item's only question as a ballot would put it now, with all who cannot be elected marked as withdrawn.
-    pub(crate) fn as_if_called(&self, item: &Item<'_>) -> Option<Contest> {
+    pub fn as_if_called(&self, item: &Item<'_>) -> Option<Contest> {
         let vote = item.current_vote()?;
         let mut rules = item.question()?;
         rules.withdrawn.extend(self.barred(vote, 0).iter().filter_map(|barred| barred.candidate.option));

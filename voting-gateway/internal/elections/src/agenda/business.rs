@@ -11,11 +11,11 @@ use super::counts::Count;
 use super::declared::Declared;
 
 /// The votes and decisions on an item or an amendment, each in their order.
-pub(crate) struct Business<'a> {
-    pub(crate) id: ItemId,
-    pub(crate) votes: Vec<&'a ElectionState>,
+pub struct Business<'a> {
+    pub id: ItemId,
+    pub votes: Vec<&'a ElectionState>,
     /// Those that were taken back are among them.
-    pub(crate) decisions: Vec<Declared<'a>>,
+    pub decisions: Vec<Declared<'a>>,
 }
 
 impl<'a> Business<'a> {
@@ -32,7 +32,7 @@ impl<'a> Business<'a> {
 
     /// Returns its last round, if that differs from the first by a correction, or in being counted by head. A decision in place of
     /// the ballot names that round, because verifiers hold it against the vote that it names.
-    pub(crate) fn changed_round(&self) -> Option<&'a ElectionState> {
+    pub fn changed_round(&self) -> Option<&'a ElectionState> {
         let first = *self.votes.first()?;
         let last = *self.votes.last()?;
         let is_by_head = |vote: &ElectionState| vote.terms().question(0).is_by_head;
@@ -47,41 +47,41 @@ impl<'a> Business<'a> {
     }
 
     /// The votes that have been put to the meeting, and were not cancelled.
-    pub(crate) fn ballots(&self) -> impl Iterator<Item = &'a ElectionState> {
+    pub fn ballots(&self) -> impl Iterator<Item = &'a ElectionState> {
         self.votes.iter().copied().filter(|vote| vote.is_called() && vote.phase() != Phase::Cancelled)
     }
 
     /// The votes that were set up after this one, cancelled or not.
-    pub(crate) fn votes_after(&self, earlier: ElectionId) -> impl Iterator<Item = &'a ElectionState> {
+    pub fn votes_after(&self, earlier: ElectionId) -> impl Iterator<Item = &'a ElectionState> {
         self.votes.iter().copied().skip_while(move |vote| vote.id() != earlier).skip(1)
     }
 
-    pub(crate) fn has_ballot(&self) -> bool {
+    pub fn has_ballot(&self) -> bool {
         self.ballots().next().is_some()
     }
 
-    pub(crate) fn is_voting(&self) -> bool {
+    pub fn is_voting(&self) -> bool {
         self.ballots().any(|vote| vote.phase() == Phase::Open)
     }
 
     /// The decision that stands in place of a ballot.
-    pub(crate) fn decision(&self) -> Option<&'a Decision> {
+    pub fn decision(&self) -> Option<&'a Decision> {
         self.standing().find(|declared| !declared.is_on_ballot).map(|declared| declared.decision)
     }
 
     /// The casting votes that stand on one of its votes.
-    pub(crate) fn casting_votes(&self, vote: ElectionId) -> impl Iterator<Item = &'a Decision> {
+    pub fn casting_votes(&self, vote: ElectionId) -> impl Iterator<Item = &'a Decision> {
         let on_ballots = self.standing().filter(|declared| declared.is_on_ballot).map(|declared| declared.decision);
         on_ballots.filter(move |decision| decision.subject.vote() == vote)
     }
 
-    pub(crate) fn standing(&self) -> impl Iterator<Item = &Declared<'a>> {
+    pub fn standing(&self) -> impl Iterator<Item = &Declared<'a>> {
         self.decisions.iter().filter(|declared| declared.stands())
     }
 
     /// Returns the ties in the votes whose outcome is public, unless the question has been put again since. It includes those that
     /// a casting vote has decided, and those whose figures are held.
-    pub(crate) fn ties(&self, state: &LedgerState) -> Vec<(&'a ElectionState, OpenTie)> {
+    pub fn ties(&self, state: &LedgerState) -> Vec<(&'a ElectionState, OpenTie)> {
         let mut ties = Vec::new();
         for vote in self.ballots() {
             for tie in Count::of(state, vote).map(|count| count.ties).unwrap_or_default() {

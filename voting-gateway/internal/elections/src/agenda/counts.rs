@@ -12,7 +12,7 @@ use crate::elections::disclosure::Memo;
 use crate::elections::outcome::is_public;
 
 /// The counts that were read, by the digest of their vote's state. A projector asks for the agenda four times a second.
-static READ: LazyLock<Memo<Count>> = LazyLock::new(Memo::new);
+static READ: LazyLock<Memo<Count>> = LazyLock::new(Memo::default);
 
 /// The outcome of a vote.
 #[derive(Clone)]
@@ -42,14 +42,14 @@ impl Count {
 }
 
 /// Returns the original and the present name of each of a question's options.
-pub(crate) fn spellings(vote: &ElectionState, question: u16) -> Vec<(&str, &str)> {
+pub fn spellings(vote: &ElectionState, question: u16) -> Vec<(&str, &str)> {
     let options = vote.definition().contests.get(usize::from(question)).into_iter().flat_map(|contest| &contest.options);
     let present = |option: u16| vote.wording(&Wording::Option { question, option });
     (0_u16..).zip(options).map(|(at, option)| (option.name.as_str(), present(at).unwrap_or(&option.name))).collect()
 }
 
 /// Returns a name as it reads after all corrections.
-pub(crate) fn as_corrected(spellings: &[(&str, &str)], name: &str) -> String {
+pub fn as_corrected(spellings: &[(&str, &str)], name: &str) -> String {
     spellings.iter().find(|(original, _)| *original == name).map_or(name, |(_, present)| *present).to_owned()
 }
 

@@ -11,7 +11,7 @@ use voting_wording::Language;
 use crate::elections::derive::standing;
 
 /// `vote` is the decision's subject, if that was set up as a vote. A simple majority goes without saying, unless it is in doubt.
-pub(crate) fn decision_rules(decision: &DecisionModel, vote: Option<&ElectionState>, words: Language) -> Vec<String> {
+pub fn decision_rules(decision: &DecisionModel, vote: Option<&ElectionState>, words: Language) -> Vec<String> {
     // A vote can be changed once its decision is taken back.
     if decision.contest.is_some() || decision.retracted_at.is_some() {
         return Vec::new();

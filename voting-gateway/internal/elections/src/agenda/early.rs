@@ -16,23 +16,23 @@ use super::outline::Outline;
 use crate::elections::disclosure::Memo;
 
 /// Counting takes a pass over a vote's voters, and every view of its meeting asks.
-static COUNTS: LazyLock<Memo<u64>> = LazyLock::new(Memo::new);
+static COUNTS: LazyLock<Memo<u64>> = LazyLock::new(Memo::default);
 
 impl<'a> Item<'a> {
     /// Returns the number of early ballots that count or still may, and the number of those that are set aside.
-    pub(crate) fn early_ballots(&self) -> (u64, u64) {
+    pub fn early_ballots(&self) -> (u64, u64) {
         let ballots = self.vote().map_or(0, count_early_ballots);
         if self.step_past_first_vote().is_some() { (0, ballots) } else { (ballots, 0) }
     }
 
     /// Returns the step that has set its early ballots aside, if it had any.
-    pub(crate) fn set_aside_by(&self) -> Option<SetAsideBy> {
+    pub fn set_aside_by(&self) -> Option<SetAsideBy> {
         let step = self.step_past_first_vote()?;
         if count_early_ballots(self.vote()?) > 0 { Some(step) } else { None }
     }
 
     /// Returns the members whose early ballots are set aside.
-    pub(crate) fn set_aside_members(&self) -> Vec<Pseudonym> {
+    pub fn set_aside_members(&self) -> Vec<Pseudonym> {
         match self.vote() {
             Some(first) if self.step_past_first_vote().is_some() => early_voters(first).collect(),
             _ => Vec::new(),
@@ -40,18 +40,18 @@ impl<'a> Item<'a> {
     }
 
     /// Whether a member's early ballot binds their holder in `later`, or for `None` in whatever the meeting does next.
-    pub(crate) fn is_instructed_by(&self, member: &Pseudonym, later: Option<&ElectionState>) -> bool {
+    pub fn is_instructed_by(&self, member: &Pseudonym, later: Option<&ElectionState>) -> bool {
         self.instructions(later).is_some_and(|instructions| instructions.bind(member))
     }
 
     /// Whether any of its early ballots binds a holder, in whatever the meeting does next.
-    pub(crate) fn binds_holders(&self) -> bool {
+    pub fn binds_holders(&self) -> bool {
         self.instructions(None)
             .is_some_and(|instructions| early_voters(instructions.first).any(|member| instructions.bind(&member)))
     }
 
     /// Returns the represented members whose holders may not raise a hand for them.
-    pub(crate) fn instructed_absentees(&self, meeting: &ElectionState) -> Vec<Entitlement> {
+    pub fn instructed_absentees(&self, meeting: &ElectionState) -> Vec<Entitlement> {
         let attendance = meeting.attendance();
         let mut absentees = Vec::new();
         for (member, attendee) in attendance.members() {
@@ -128,7 +128,7 @@ impl<'a> Instructions<'a> {
     }
 
     /// Returns those of the vote in which they were cast. The ledger bars a holder's online ballot there, but not their paper.
-    pub(crate) const fn of_first_vote(first: &'a ElectionState) -> Self {
+    pub const fn of_first_vote(first: &'a ElectionState) -> Self {
         Self { first, since: None }
     }
 

@@ -14,15 +14,15 @@ use super::counts::Count;
 use crate::elections::outcome::{seat_names, withdrawn_in};
 
 /// An item of the agenda.
-pub(crate) struct Item<'a> {
-    pub(crate) matter: Matter<'a>,
+pub struct Item<'a> {
+    pub matter: Matter<'a>,
     /// What was done about the item itself, and not about its amendments.
-    pub(crate) own: Business<'a>,
-    pub(crate) amendments: Vec<Moved<'a>>,
+    pub own: Business<'a>,
+    pub amendments: Vec<Moved<'a>>,
     /// As it was set up, with its typos corrected.
-    pub(crate) original: &'a str,
+    pub original: &'a str,
     /// With all carried amendments.
-    pub(crate) wording: &'a str,
+    pub wording: &'a str,
     pub(super) is_from_floor: bool,
     pub(super) set_up: Position,
     /// When it was first debated.
@@ -31,7 +31,7 @@ pub(crate) struct Item<'a> {
 
 /// What put an item on the agenda.
 #[derive(Clone, Copy)]
-pub(crate) enum Matter<'a> {
+pub enum Matter<'a> {
     Topic(&'a Topic),
     Vote(&'a ElectionState),
     /// A matter from the floor, with the last decision on it.
@@ -39,12 +39,12 @@ pub(crate) enum Matter<'a> {
 }
 
 /// An amendment, and what has become of it.
-pub(crate) struct Moved<'a> {
-    pub(crate) amendment: &'a Amendment,
-    pub(crate) own: Business<'a>,
-    pub(crate) status: AmendmentStatus,
+pub struct Moved<'a> {
+    pub amendment: &'a Amendment,
+    pub own: Business<'a>,
+    pub status: AmendmentStatus,
     /// Whether its outcome may still change: nothing that the meeting has done since rests on it.
-    pub(crate) is_unsettled: bool,
+    pub is_unsettled: bool,
     /// The wording that it would replace.
     pub(super) before: &'a str,
     pub(super) moved_at: Timestamp,
@@ -56,7 +56,7 @@ pub fn successor_id(vote: ElectionId) -> ElectionId {
 }
 
 /// Returns the text of a vote's only question. A motion that has none is worded by its title.
-pub(crate) fn wording_of<'a>(definition: &'a ElectionDefinition, terms: &'a Terms) -> &'a str {
+pub fn wording_of<'a>(definition: &'a ElectionDefinition, terms: &'a Terms) -> &'a str {
     let question = terms.question(0);
     match definition.contests.as_slice() {
         [only] if question.is_motion && question.text.is_empty() => &only.title,
@@ -66,7 +66,7 @@ pub(crate) fn wording_of<'a>(definition: &'a ElectionDefinition, terms: &'a Term
 }
 
 /// Like [`wording_of`], with its typos corrected.
-pub(crate) fn corrected_wording(vote: &ElectionState) -> &str {
+pub fn corrected_wording(vote: &ElectionState) -> &str {
     let question = vote.terms().question(0);
     let place = match vote.definition().contests.len() {
         1 if question.is_motion && question.text.is_empty() => Wording::Question { question: 0 },
@@ -77,7 +77,7 @@ pub(crate) fn corrected_wording(vote: &ElectionState) -> &str {
 }
 
 /// Returns the names of those who can be elected.
-pub(crate) fn candidates(rules: &Contest) -> Vec<String> {
+pub fn candidates(rules: &Contest) -> Vec<String> {
     let mut names = Vec::new();
     // Without the bylaws, since a meeting may well choose their default option.
     for ((at, option), role) in (0_u16..).zip(&rules.options).zip(rules.roles(Bylaws::none())) {
@@ -106,7 +106,7 @@ impl<'a> Item<'a> {
         self.wording = self.original;
     }
 
-    pub(crate) fn title(&self) -> &'a str {
+    pub fn title(&self) -> &'a str {
         match self.matter {
             Matter::Topic(topic) => &topic.title,
             Matter::Vote(vote) => vote.wording(&Wording::Title).unwrap_or_default(),
@@ -115,7 +115,7 @@ impl<'a> Item<'a> {
     }
 
     /// The vote as it was set up.
-    pub(crate) const fn vote(&self) -> Option<&'a ElectionState> {
+    pub const fn vote(&self) -> Option<&'a ElectionState> {
         if let Matter::Vote(vote) = self.matter { Some(vote) } else { None }
     }
 
@@ -124,7 +124,7 @@ impl<'a> Item<'a> {
         self.own.changed_round().or(self.vote())
     }
 
-    pub(crate) fn kind(&self) -> AgendaKind {
+    pub fn kind(&self) -> AgendaKind {
         match self.vote() {
             None => AgendaKind::Topic,
             Some(vote) if vote.definition().contests.len() > 1 => AgendaKind::Ballot,
@@ -134,7 +134,7 @@ impl<'a> Item<'a> {
     }
 
     /// Whether it is undecided, has never been put to the vote, and still can be.
-    pub(crate) fn is_waiting(&self) -> bool {
+    pub fn is_waiting(&self) -> bool {
         let can_be_put = match self.matter {
             Matter::Topic(_) => true,
             Matter::Vote(vote) => {
@@ -146,25 +146,25 @@ impl<'a> Item<'a> {
     }
 
     /// Whether its own vote will not be the one that decides it, and a [successor](successor_id) has to.
-    pub(crate) fn needs_successor(&self) -> bool {
+    pub fn needs_successor(&self) -> bool {
         self.wording != self.original || self.vote().is_some_and(was_ended_by_decision)
     }
 
-    pub(crate) fn is_voting(&self) -> bool {
+    pub fn is_voting(&self) -> bool {
         self.businesses().any(Business::is_voting)
     }
 
     /// The amendment that must be decided before the motion can be.
-    pub(crate) fn pending(&self) -> Option<&Moved<'a>> {
+    pub fn pending(&self) -> Option<&Moved<'a>> {
         self.amendments.iter().find(|moved| matches!(moved.status, AmendmentStatus::Pending | AmendmentStatus::Voting))
     }
 
-    pub(crate) fn taken_up_at(&self) -> Option<Timestamp> {
+    pub fn taken_up_at(&self) -> Option<Timestamp> {
         self.own.moments().map(|(_, at)| at).chain(self.debated_at).min()
     }
 
     /// Returns its question, if it has only one, with the withdrawals of all its rounds.
-    pub(crate) fn question(&self) -> Option<Contest> {
+    pub fn question(&self) -> Option<Contest> {
         let vote = self.current_vote()?;
         let [rules] = vote.rules().contests.as_slice() else { return None };
         let mut rules = rules.clone();
@@ -175,7 +175,7 @@ impl<'a> Item<'a> {
     }
 
     /// Returns the name of each seat of its only question, unless they are all alike.
-    pub(crate) fn seat_names(&self) -> Option<Vec<String>> {
+    pub fn seat_names(&self) -> Option<Vec<String>> {
         if self.kind() != AgendaKind::Election {
             return None;
         }

@@ -51,7 +51,7 @@ pub fn is_outdated(state: &LedgerState, vote: &ElectionState) -> bool {
     outline.item(vote.id().into()).is_some_and(|item| item.wording != item.original)
 }
 
-pub(crate) fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
+pub fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
     let mut model = Fields::<AgendaItem> {
         id: item.own.id.to_string(),
         title: item.title().to_owned(),
@@ -88,7 +88,7 @@ pub(crate) fn item_model(outline: &Outline<'_>, item: &Item<'_>) -> AgendaItem {
     model
 }
 
-pub(crate) fn amendment_model(outline: &Outline<'_>, moved: &Moved<'_>) -> AmendmentModel {
+pub fn amendment_model(outline: &Outline<'_>, moved: &Moved<'_>) -> AmendmentModel {
     let model = Fields::<AmendmentModel> {
         id: moved.own.id.to_string(),
         moved_at: moved.moved_at.to_string(),

@@ -6,7 +6,7 @@ use voting_core::election::{Contest, CountMethodId};
 use voting_core::state::ElectionState;
 
 /// Returns the id of the message for such a question, which takes its `$title`.
-pub(crate) fn exception_to_casting_vote(meeting: &ElectionState, contest: &Contest, bylaws: &Bylaws) -> Option<&'static str> {
+pub fn exception_to_casting_vote(meeting: &ElectionState, contest: &Contest, bylaws: &Bylaws) -> Option<&'static str> {
     let is_beyond_it = bylaws.apportions(contest) || (contest.method == CountMethodId::RankedPairs && !bylaws.is_empty());
     if !is_beyond_it || !meeting.proceedings().procedure().has_casting_vote {
         return None;

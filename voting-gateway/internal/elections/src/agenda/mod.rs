@@ -29,10 +29,10 @@ mod stated;
 mod vacant;
 mod venue;
 
-pub(crate) use business::Business;
-pub(crate) use counts::{as_corrected, spellings};
+pub use business::Business;
+pub use counts::{as_corrected, spellings};
 pub use decision_rules::decision_rules;
-pub(crate) use declared::Declared;
+pub use declared::Declared;
 pub use declared::casting_votes;
 pub use early::Instructions;
 pub use fate::ballot_fate;

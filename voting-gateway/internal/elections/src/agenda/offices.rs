@@ -22,7 +22,7 @@ struct Asked {
 }
 
 /// Returns those who must be withdrawn from a vote with this charter, each with the index of their contest.
-pub(crate) fn office_holders_on(state: &LedgerState, charter: &Charter) -> Vec<(u16, Barred)> {
+pub fn office_holders_on(state: &LedgerState, charter: &Charter) -> Vec<(u16, Barred)> {
     let mut holders = Vec::new();
     for asked in asked_by(state, charter) {
         holders.extend(asked.offices.barred(&asked.candidates).into_iter().map(|barred| (asked.contest, barred)));
@@ -31,7 +31,7 @@ pub(crate) fn office_holders_on(state: &LedgerState, charter: &Charter) -> Vec<(
 }
 
 /// Refuses to call a vote that could give somebody a second office, even after [withdrawals](office_holders_on).
-pub(crate) fn check_one_office(state: &LedgerState, charter: &Charter) -> Result<(), Problem> {
+pub fn check_one_office(state: &LedgerState, charter: &Charter) -> Result<(), Problem> {
     for Asked { rules, candidates, offices, .. } in asked_by(state, charter) {
         if rules.thresholds.is_motion() {
             offices.check_motion(&rules.title)?;
@@ -113,7 +113,7 @@ fn reaches_other_votes(terms: &Terms, question: u16) -> bool {
 
 impl Outline<'_> {
     /// Returns the candidates of a vote's contest who hold an office that cannot be held together with this one.
-    pub(crate) fn barred(&self, vote: &ElectionState, contest: u16) -> Vec<Barred> {
+    pub fn barred(&self, vote: &ElectionState, contest: u16) -> Vec<Barred> {
         let offices = self.offices_against(vote, contest);
         let mut barred = Vec::new();
         for (candidate, now) in Candidate::all_in(vote, contest).into_iter().zip(self.candidates_now(vote, contest)) {
@@ -134,7 +134,7 @@ impl Outline<'_> {
     }
 
     /// Refuses a decision on a vote's contest while it is unknown whether it would give somebody a second office.
-    pub(crate) fn check_offices_known(&self, vote: &ElectionState, decision: &Decision) -> Result<(), Problem> {
+    pub fn check_offices_known(&self, vote: &ElectionState, decision: &Decision) -> Result<(), Problem> {
         // One on an amendment comes with the motion's vote.
         if decision.subject.vote() != vote.id() {
             return Ok(());
@@ -153,7 +153,7 @@ impl Outline<'_> {
     }
 
     /// Returns the offices that cannot be held together with that of a vote's contest.
-    pub(crate) fn offices_against(&self, vote: &ElectionState, contest: u16) -> Offices {
+    pub fn offices_against(&self, vote: &ElectionState, contest: u16) -> Offices {
         if !self.state.votes_of(self.meeting).any(|any| has_rule(any.terms())) {
             return Offices::default();
         }

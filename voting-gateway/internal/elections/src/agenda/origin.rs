@@ -10,12 +10,12 @@ use voting_core::state::{ElectionState, VoteState};
 use voting_core::time::Timestamp;
 
 /// Whether a vote's subject was set up or changed after its meeting had opened.
-pub(crate) fn is_from_floor(vote: &ElectionState) -> bool {
+pub fn is_from_floor(vote: &ElectionState) -> bool {
     !vote.vote().is_some_and(VoteState::is_prepared) && set_up_at(vote) != Some(vote.definition().opens_at)
 }
 
 /// Marks a charter that puts the subject of `vote` in another way, if that subject was announced.
-pub(crate) fn keeping_origin(vote: &ElectionState, mut charter: Charter) -> Charter {
+pub fn keeping_origin(vote: &ElectionState, mut charter: Charter) -> Charter {
     if let Some(at) = set_up_at(vote).filter(|_| !is_from_floor(vote)) {
         charter.definition.opens_at = at;
     }

@@ -31,12 +31,12 @@ impl Outline<'_> {
     }
 
     /// Returns what stands on each question of an item, given its offered `ties`. A topic has none until something is decided on it.
-    pub(crate) fn outcomes(&self, item: &Item<'_>, ties: &[OpenTie]) -> Vec<QuestionOutcome> {
+    pub fn outcomes(&self, item: &Item<'_>, ties: &[OpenTie]) -> Vec<QuestionOutcome> {
         (0..item.questions()).map(|question| self.settle(item, question).awaiting(ties)).collect()
     }
 
     /// Whether a run-off has been called for the seats that the decision with this number left open.
-    pub(crate) fn has_run_off_after(&self, item: &Item<'_>, decision: u32) -> bool {
+    pub fn has_run_off_after(&self, item: &Item<'_>, decision: u32) -> bool {
         for outcome in self.outcomes(item, &[]) {
             let mut rounds = outcome.rounds.iter().skip_while(|round| round.decision != Some(decision));
             // A repeat would have superseded it.
@@ -56,7 +56,7 @@ impl Outline<'_> {
     }
 
     /// Returns the first vote of each item, with what stands on each of its questions.
-    pub(crate) fn settled_votes(&self) -> Vec<(ElectionId, Vec<Settled>)> {
+    pub fn settled_votes(&self) -> Vec<(ElectionId, Vec<Settled>)> {
         let mut all = Vec::new();
         for item in &self.items {
             if let Some(vote) = item.vote() {
@@ -101,7 +101,7 @@ impl Item<'_> {
 
 impl<'a> Business<'a> {
     /// Returns the index, in the first vote, of the question that a contest of one of its votes asks.
-    pub(crate) fn question_of(&self, vote: &ElectionState, contest: u16) -> u16 {
+    pub fn question_of(&self, vote: &ElectionState, contest: u16) -> u16 {
         self.question_after(follows(vote), vote.definition(), contest)
     }
 
@@ -120,7 +120,7 @@ impl<'a> Business<'a> {
     }
 
     /// Whether a contest's question has been put again in a later vote that was not cancelled.
-    pub(crate) fn is_put_again(&self, vote: &ElectionState, contest: u16) -> bool {
+    pub fn is_put_again(&self, vote: &ElectionState, contest: u16) -> bool {
         let rounds = self.rounds(self.question_of(vote, contest));
         let mut later = rounds.iter().skip_while(|round| round.vote.id() != vote.id()).skip(1);
         later.any(|round| round.vote.phase() != Phase::Cancelled)
@@ -134,7 +134,7 @@ impl<'a> Business<'a> {
 
     /// Whether the meeting has put a vote's question again by going on from an earlier round. A cancelled vote is also left
     /// behind once its own repeat is over, because that may have had other rules.
-    pub(crate) fn has_gone_past(&self, vote: &ElectionState) -> bool {
+    pub fn has_gone_past(&self, vote: &ElectionState) -> bool {
         let mut line = vec![vote.id()];
         for later in self.votes_after(vote.id()) {
             if follows(later).is_some_and(|earlier| line.contains(&earlier)) {
@@ -150,7 +150,7 @@ impl<'a> Business<'a> {
     }
 
     /// Whether a vote was for the seats that a casting vote had left open, and that has been taken back.
-    pub(crate) fn has_lost_its_casting_vote(&self, vote: &ElectionState) -> bool {
+    pub fn has_lost_its_casting_vote(&self, vote: &ElectionState) -> bool {
         self.decisions.iter().any(|declared| {
             let decision = declared.decision;
             let tied = self.votes.iter().find(|tied| tied.id() == decision.subject.vote());
@@ -166,7 +166,7 @@ impl<'a> Business<'a> {
     }
 
     /// Returns the options of a contest that were withdrawn in a round on its question that has been cancelled.
-    pub(crate) fn withdrawn_in_cancelled(&self, vote: &ElectionState, contest: u16) -> Vec<u16> {
+    pub fn withdrawn_in_cancelled(&self, vote: &ElectionState, contest: u16) -> Vec<u16> {
         let mut withdrawn = Vec::new();
         for round in self.rounds(self.question_of(vote, contest)) {
             if round.vote.phase() == Phase::Cancelled {
@@ -177,7 +177,7 @@ impl<'a> Business<'a> {
     }
 
     /// Returns the options of a contest that were withdrawn in any round on its question that is over.
-    pub(crate) fn withdrawn_in_past_rounds(&self, vote: &ElectionState, contest: u16) -> Vec<u16> {
+    pub fn withdrawn_in_past_rounds(&self, vote: &ElectionState, contest: u16) -> Vec<u16> {
         let mut withdrawn = Vec::new();
         for round in self.rounds(self.question_of(vote, contest)) {
             if round.vote.phase() > Phase::Open {
@@ -188,7 +188,7 @@ impl<'a> Business<'a> {
     }
 
     /// Returns the last correction of a candidate's name in any round on a question.
-    pub(crate) fn corrected_name(&self, question: u16, candidate: &Candidate) -> Option<&'a str> {
+    pub fn corrected_name(&self, question: u16, candidate: &Candidate) -> Option<&'a str> {
         self.rounds(question).into_iter().rev().find_map(|Ballot { vote, contest, .. }| {
             let place = Wording::Option { question: contest, option: option_named(vote, contest, &candidate.original)? };
             let made = vote.corrections().iter().rfind(|made| *made.correction.place() == place)?;

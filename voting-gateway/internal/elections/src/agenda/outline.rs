@@ -15,17 +15,17 @@ use super::item::{Item, Matter, Moved, successor_id};
 use super::origin::is_from_floor;
 
 /// A meeting's agenda in one state of its chain.
-pub(crate) struct Outline<'a> {
-    pub(crate) state: &'a LedgerState,
-    pub(crate) meeting: &'a ElectionState,
+pub struct Outline<'a> {
+    pub state: &'a LedgerState,
+    pub meeting: &'a ElectionState,
     /// In the agenda's order.
-    pub(crate) items: Vec<Item<'a>>,
+    pub items: Vec<Item<'a>>,
     /// The item that was taken up last, unless the meeting has moved on.
     debated: Option<ItemId>,
 }
 
 impl<'a> Outline<'a> {
-    pub(crate) fn of(state: &'a LedgerState, meeting: &'a ElectionState) -> Self {
+    pub fn of(state: &'a LedgerState, meeting: &'a ElectionState) -> Self {
         let mut outline = Self { state, meeting, items: topics(meeting), debated: None };
         outline.add_votes();
         outline.add_decisions();
@@ -39,19 +39,19 @@ impl<'a> Outline<'a> {
     }
 
     /// Returns the item with this id.
-    pub(crate) fn item(&self, id: ItemId) -> Option<&Item<'a>> {
+    pub fn item(&self, id: ItemId) -> Option<&Item<'a>> {
         self.items.iter().find(|item| item.own.id == id)
     }
 
     /// Finds what an id belongs to: an item or one of its amendments, or a vote on either.
-    pub(crate) fn find(&self, id: ItemId) -> Option<(&Item<'a>, Option<&Moved<'a>>)> {
+    pub fn find(&self, id: ItemId) -> Option<(&Item<'a>, Option<&Moved<'a>>)> {
         self.items.iter().find_map(|item| {
             let moved = item.amendments.iter().find(|moved| moved.own.has(id));
             (moved.is_some() || item.own.has(id)).then_some((item, moved))
         })
     }
 
-    pub(crate) fn status(&self, item: &Item<'_>) -> AgendaStatus {
+    pub fn status(&self, item: &Item<'_>) -> AgendaStatus {
         let (is_over, is_debated) = (self.meeting.phase() > Phase::Open, self.debated == Some(item.own.id));
         match item.matter {
             _ if item.is_voting() => AgendaStatus::Voting,

@@ -18,7 +18,7 @@ pub fn rules(meeting: &ElectionState) -> MeetingRules {
 }
 
 /// Checks the rules of a request, and returns them as the ledger has them.
-pub(crate) fn procedure(rules: MeetingRules) -> Result<Procedure, Problem> {
+pub fn procedure(rules: MeetingRules) -> Result<Procedure, Problem> {
     let second_call = rules.second_call_quorum.map(|rule| rule.quorum()).transpose();
     let mut procedure = Procedure::default();
     procedure.has_casting_vote = rules.casting_vote.unwrap_or(false);
@@ -27,6 +27,6 @@ pub(crate) fn procedure(rules: MeetingRules) -> Result<Procedure, Problem> {
     Ok(procedure)
 }
 
-pub(crate) fn quorum_status(count: QuorumCount) -> QuorumStatus {
+pub fn quorum_status(count: QuorumCount) -> QuorumStatus {
     QuorumStatus { counted: count.counted.into(), needed: count.needed.into(), met: count.is_met() }
 }

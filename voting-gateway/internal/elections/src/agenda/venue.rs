@@ -51,7 +51,7 @@ pub fn venue(meeting: &ElectionState) -> Venue {
 }
 
 /// Returns the time and the place that were last stated for a meeting's first sitting.
-pub(crate) fn last_notice(meeting: &ElectionState) -> Option<&Notice> {
+pub fn last_notice(meeting: &ElectionState) -> Option<&Notice> {
     meeting.proceedings().iter().rev().find_map(|minuted| match &minuted.proceeding {
         Proceeding::Notice(notice) => Some(notice),
         _ => None,

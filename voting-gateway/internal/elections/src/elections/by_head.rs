@@ -4,7 +4,7 @@ use voting_core::count::bylaws::{Base, Condition, Unit};
 use voting_core::election::{Charter, Question};
 
 /// Returns the charter with every question counted by head.
-pub(crate) fn by_head(Charter { definition, terms }: Charter) -> Charter {
+pub fn by_head(Charter { definition, terms }: Charter) -> Charter {
     let questions = (0..definition.contests.len()).map(|at| Question { is_by_head: true, ..terms.question(at).clone() }).collect();
     let audiences = terms.audiences().to_vec();
     Charter { definition, terms: terms.with_questions(audiences, questions) }
@@ -12,7 +12,7 @@ pub(crate) fn by_head(Charter { definition, terms }: Charter) -> Charter {
 
 /// Returns the title of a question whose rules need its votes by weight: a condition says so, or asks for a fixed number of votes,
 /// which would become one of heads.
-pub(crate) fn condition_by_weight(Charter { definition, terms }: &Charter) -> Option<&str> {
+pub fn condition_by_weight(Charter { definition, terms }: &Charter) -> Option<&str> {
     let needs_weights = |at: usize, condition: &Condition| {
         let is_fixed = matches!(condition.base(), None | Some(Base::RootOfEntitled));
         let weighs_votes = condition.measure.needs_ballots() && !condition.counts_heads(terms.question(at).is_by_head);

@@ -135,21 +135,21 @@ impl Elections {
     }
 
     /// Puts a charter on the ledger if `check` accepts the election's state, and the authorities can read it.
-    pub(crate) async fn define(&self, charter: Charter, check: &ActCheck<'_>) -> Result<(), Problem> {
+    pub async fn define(&self, charter: Charter, check: &ActCheck<'_>) -> Result<(), Problem> {
         let charter = with_needed_labels(charter);
         self.prepare(&charter).await?;
         self.ledgers.act_if(charter.definition.id, charter.into_act(), check).await
     }
 
     /// Checks a charter that is about to go on the ledger, and keeps the files that it names.
-    pub(crate) async fn prepare(&self, charter: &Charter) -> Result<(), Problem> {
+    pub async fn prepare(&self, charter: &Charter) -> Result<(), Problem> {
         check_draft(charter)?;
         self.files.keep_for(charter).await?;
         self.check_format(charter.definition.id, charter.format()).await
     }
 
     /// Whether a new charter can still name this file.
-    pub(crate) async fn has_file(&self, hash: Digest) -> Result<bool, Problem> {
+    pub async fn has_file(&self, hash: Digest) -> Result<bool, Problem> {
         self.files.has(hash).await
     }
 

@@ -7,7 +7,7 @@ use super::service::Elections;
 impl Elections {
     /// Invites a copy's trustees again, except the office's `standing` ones. The others may have lost their keys, or deleted them as
     /// an erasure asks them to. The server makes a new key when the draft is defined.
-    pub(crate) fn invite_again(&self, definition: &mut ElectionDefinition, standing: Option<&Trustees>) {
+    pub fn invite_again(&self, definition: &mut ElectionDefinition, standing: Option<&Trustees>) {
         let invitations = self.invitations(definition.id);
         let Secrecy::Sealed(trustees) = &mut definition.secrecy else { return };
         let is_standing =

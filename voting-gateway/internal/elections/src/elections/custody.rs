@@ -69,7 +69,7 @@ pub fn server_in(definition: &ElectionDefinition) -> Option<(u16, PublicKey)> {
 }
 
 /// Whether the server is an election's only trustee.
-pub(crate) fn is_server_alone(definition: &ElectionDefinition) -> bool {
+pub fn is_server_alone(definition: &ElectionDefinition) -> bool {
     definition.secrecy.trustees().is_some_and(|all| matches!(all.trustees.as_slice(), [only] if only.name == SERVER_TRUSTEE))
 }
 

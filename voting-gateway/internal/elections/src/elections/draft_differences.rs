@@ -84,7 +84,7 @@ impl Elections {
     }
 
     /// A replacement's groups follow the member list, since a wrong list may be the mistake that it mends. So do next year's.
-    pub(crate) async fn changed_groups(
+    pub async fn changed_groups(
         &self,
         earlier: &ElectionState,
         draft: &ElectionState,

@@ -28,7 +28,7 @@ impl Elections {
     }
 
     /// Fixes the edition of a vote that is about to open. It takes that of its meeting.
-    pub(crate) async fn choose_edition_of_vote(&self, meeting: ElectionId, vote: &Charter) -> Result<(), Problem> {
+    pub async fn choose_edition_of_vote(&self, meeting: ElectionId, vote: &Charter) -> Result<(), Problem> {
         let meeting = self.ledgers.chains().election(meeting).ok_or_else(|| Problem::no_election(meeting))?;
         let rules = vote.rules();
         let matters = rules.contests.iter().enumerate().any(|(at, contest)| Edition::matters_for(contest, vote.terms.bylaws(at)));

@@ -50,7 +50,7 @@ pub fn is_group_at_risk(election: &ElectionState, home: &ElectionState, voters: 
 }
 
 /// Returns the questions of an election that too few people would answer if everybody voted, and all proxies were used.
-pub(crate) fn questions_left_to_few(election: &ElectionState) -> Vec<usize> {
+pub fn questions_left_to_few(election: &ElectionState) -> Vec<usize> {
     if election.is_meeting() || min_ballots_with_proxies(election).is_none() {
         return Vec::new();
     }
@@ -88,13 +88,13 @@ pub(super) fn people_with_all_proxies(
 }
 
 /// Whether a member's counted online ballot is their own.
-pub(crate) fn has_voted_in_person(election: &ElectionState, member: &Pseudonym) -> bool {
+pub fn has_voted_in_person(election: &ElectionState, member: &Pseudonym) -> bool {
     let ballot = election.voter(member).and_then(|record| record.counted);
     ballot.is_some_and(|ballot| election.proxy_number(ballot.sequence) == 0)
 }
 
 /// Returns the first question that would raise an alarm in an open election or vote if it closed now.
-pub(crate) fn question_with_too_few_people(election: &ElectionState) -> Option<u16> {
+pub fn question_with_too_few_people(election: &ElectionState) -> Option<u16> {
     let min_ballots = min_ballots_with_proxies(election)?;
     if election.phase() != Phase::Open {
         return None;

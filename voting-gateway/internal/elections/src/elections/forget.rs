@@ -18,15 +18,15 @@ use super::trustees::is_person;
 pub struct Forgotten {
     /// Whether the link from people to pseudonyms is destroyed. An older election's pseudonyms derive from the lasting secret, so
     /// whoever has that and the voters' labels can compute them again.
-    pub(crate) pseudonyms: bool,
-    pub(crate) server_key: ServerKey,
+    pub pseudonyms: bool,
+    pub server_key: ServerKey,
     /// The people who hold keys as trustees. Only they can delete those.
     pub trustees: Vec<String>,
 }
 
 /// What becomes of the server's key as a trustee.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ServerKey {
+pub enum ServerKey {
     /// The server is no trustee of this election.
     None,
     Destroyed,
@@ -38,7 +38,7 @@ impl Elections {
     /// Destroys the secret of an election or a meeting, and the server's key as its trustee. Repeating it does no harm.
     ///
     /// The store's files keep deleted values until they are purged.
-    pub(crate) async fn forget_secrets(&self, id: ElectionId) -> Result<Forgotten, Problem> {
+    pub async fn forget_secrets(&self, id: ElectionId) -> Result<Forgotten, Problem> {
         let election = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
         if election.meeting_id().is_some() || !self.ledgers.is_concluded(&election) {
             return Err(Problem::new(Code::WrongPhase, "only a finished election, or a whole meeting, can lose its secrets"));

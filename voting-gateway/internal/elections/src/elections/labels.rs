@@ -41,7 +41,7 @@ impl Elections {
 
     /// Saves a draft again if an earlier release has stored it with labels that no rule needs, and then returns its new state.
     /// It must still have the `expected` context, or else that of `draft`.
-    pub(crate) async fn drop_stored_labels(
+    pub async fn drop_stored_labels(
         &self,
         draft: &ElectionState,
         expected: Option<Digest>,

@@ -1,7 +1,7 @@
 //! The rules and procedures that the gateway adds to those of the ledger. The roll has [its own module](voting_gateway_rolls::roll).
 
 mod ballots;
-pub(crate) mod by_head;
+pub mod by_head;
 pub mod ceremony;
 mod charters;
 mod copies;
@@ -21,8 +21,8 @@ pub mod motions;
 pub mod namesakes;
 mod open_ties;
 mod opened;
-pub(crate) mod outcome;
-pub(crate) mod own_rules;
+pub mod outcome;
+pub mod own_rules;
 pub mod partnered;
 mod partnered_publication;
 pub mod phases;
@@ -51,4 +51,4 @@ pub use proceedings::ProceedingPlan;
 pub use run_off::RunOffs;
 pub use server_trustee::ballots_fixed_at;
 pub use service::Elections;
-pub(crate) use voter_keys::vacant_key;
+pub use voter_keys::vacant_key;

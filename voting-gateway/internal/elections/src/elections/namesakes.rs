@@ -42,7 +42,7 @@ impl Candidate<'_> {
 }
 
 /// Refuses a ballot on which the count would take two spellings of a name for two people.
-pub(crate) fn check_spellings(charter: &Charter) -> Result<(), Problem> {
+pub fn check_spellings(charter: &Charter) -> Result<(), Problem> {
     doubtful_spelling(charter).map_or(Ok(()), |detail| Err(Problem::new(Code::InvalidDefinition, detail)))
 }
 

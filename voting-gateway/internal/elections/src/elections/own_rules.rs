@@ -8,7 +8,7 @@ use voting_core::election::Contest;
 use voting_gateway_rolls::current_charter::label_of_options;
 
 /// Returns the rules without what they say about options that `contest` no longer has. A condition goes if it was only about those.
-pub(crate) fn narrowed(bylaws: &Bylaws, contest: &Contest) -> Bylaws {
+pub fn narrowed(bylaws: &Bylaws, contest: &Contest) -> Bylaws {
     let stands = |name: &str| contest.options.iter().any(|option| option.name == name);
     let (mut bylaws, list_label) = (bylaws.clone(), label_of_options(bylaws, contest));
     bylaws.candidates.retain(|candidate| stands(list_label.and_then(|label| candidate.get(label)).unwrap_or(&candidate.name)));
@@ -24,7 +24,7 @@ pub(crate) fn narrowed(bylaws: &Bylaws, contest: &Contest) -> Bylaws {
 }
 
 /// Keeps the names of so many `seats`, after those that are `taken`.
-pub(crate) fn name_seats(bylaws: &mut Bylaws, mut taken: u16, mut seats: u16) {
+pub fn name_seats(bylaws: &mut Bylaws, mut taken: u16, mut seats: u16) {
     bylaws.named_seats.retain_mut(|named| {
         let skipped = taken.min(named.seats);
         named.seats = (named.seats - skipped).min(seats);
@@ -34,19 +34,19 @@ pub(crate) fn name_seats(bylaws: &mut Bylaws, mut taken: u16, mut seats: u16) {
 }
 
 /// Returns the labels that limits and steps for ties go by. That of a reserved seat is only for those who stand for it.
-pub(crate) fn needed_labels(bylaws: &Bylaws) -> BTreeSet<&str> {
+pub fn needed_labels(bylaws: &Bylaws) -> BTreeSet<&str> {
     let for_ties = bylaws.ties.iter().filter_map(|step| if let TieStep::Lowest(label) = step { Some(label) } else { None });
     let for_everybody = bylaws.limits.iter().filter(|limit| !is_reserved_seat(limit));
     for_everybody.map(|limit| &limit.label).chain(for_ties).map(String::as_str).collect()
 }
 
 /// Whether any candidate has this label.
-pub(crate) fn is_given(bylaws: &Bylaws, label: &str) -> bool {
+pub fn is_given(bylaws: &Bylaws, label: &str) -> bool {
     bylaws.candidates.iter().any(|candidate| candidate.get(label).is_some())
 }
 
 /// Returns the option that the others must be preferred to, if the rules have one.
-pub(crate) fn default_option(bylaws: &Bylaws, contest: &Contest) -> Option<u16> {
+pub fn default_option(bylaws: &Bylaws, contest: &Contest) -> Option<u16> {
     let compares = bylaws.conditions.iter().any(|condition| condition.measure == Measure::AboveDefault);
     bylaws.default_index(contest).filter(|_| compares || bylaws.default_option.is_some())
 }

@@ -67,7 +67,7 @@ impl Elections {
     }
 
     /// Names the present partner in a definition that was copied from one with a partner.
-    pub(crate) async fn inherit_partner(&self, definition: &mut ElectionDefinition) -> Result<(), Problem> {
+    pub async fn inherit_partner(&self, definition: &mut ElectionDefinition) -> Result<(), Problem> {
         if let Some(partner) = self.next_partner(definition).await? {
             self.await_partner(definition, &partner);
         }
@@ -134,7 +134,7 @@ impl Elections {
     }
 
     /// Whether a closed vote has too few people for a partner at which nobody can accept that.
-    pub(crate) async fn is_refused_for_good(&self, vote: &ElectionState) -> Result<bool, Problem> {
+    pub async fn is_refused_for_good(&self, vote: &ElectionState) -> Result<bool, Problem> {
         Ok(has_partner(vote.definition()) && too_few_voters(vote) && !self.partner_can_accept(vote).await?)
     }
 
@@ -151,7 +151,7 @@ impl Elections {
     }
 
     /// Describes the partner of an election, of a meeting, or of a vote's meeting.
-    pub(crate) async fn partner_of(&self, election: &Arc<ElectionState>) -> Result<Option<ElectionPartner>, Problem> {
+    pub async fn partner_of(&self, election: &Arc<ElectionState>) -> Result<Option<ElectionPartner>, Problem> {
         self.partners.of_election(election).await
     }
 
@@ -168,7 +168,7 @@ impl Elections {
     }
 
     /// Returns the name of an election's partner, unless it has confirmed its erasure or never heard of the election.
-    pub(crate) async fn partner_with_data(&self, root: &ElectionState) -> Result<Option<String>, Problem> {
+    pub async fn partner_with_data(&self, root: &ElectionState) -> Result<Option<String>, Problem> {
         let has_data = self.partners.guard_of(root).await?.is_some_and(|(guarding, _)| guarding.standing.erased_at.is_none());
         Ok(PartnerName::of(root.definition()).filter(|_| has_data).map(|(partner, _)| partner.name))
     }
@@ -189,7 +189,7 @@ pub fn is_decrypted_by_servers(definition: &ElectionDefinition) -> bool {
 }
 
 /// Whether a count can go on only with the partner's part.
-pub(crate) fn awaits_partner(election: &ElectionState) -> bool {
+pub fn awaits_partner(election: &ElectionState) -> bool {
     election.phase() == Phase::Closed
         && has_partner(election.definition())
         && (matches!(election.duties().as_slice(), [(PARTNER, _)]) || partner_decrypts_first(election))

@@ -163,7 +163,7 @@ impl Elections {
     }
 
     /// Goes on with a count that has waited for a decision, as far as closing would have taken it. A revealing result stays held.
-    pub(crate) async fn resume_count(&self, id: ElectionId) -> Result<(), Problem> {
+    pub async fn resume_count(&self, id: ElectionId) -> Result<(), Problem> {
         let closed = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
         if !matches!(closed.phase(), Phase::Closed | Phase::Tallied) {
             return Ok(());

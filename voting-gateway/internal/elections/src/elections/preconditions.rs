@@ -67,7 +67,7 @@ pub fn check_draft(charter: &Charter) -> Result<(), DefinitionError> {
 /// Refuses a ballot that nominations have filled while its candidates lack the labels that its rules go by. Elsewhere a candidate
 /// without labels may be meant to have none, but a nominee who was overlooked would escape every limit. The label of a reserved seat
 /// is only for those who stand for it.
-pub(crate) fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
+pub fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
     if charter.terms.nominations().is_none() {
         return Ok(());
     }
@@ -110,7 +110,7 @@ fn is_overlooked(bylaws: &Bylaws, name: &str, needed: &BTreeSet<&str>) -> bool {
 }
 
 /// Refuses a ballot that still keeps places for nominees. It needs no store, so not even a lost one lets such a ballot through.
-pub(crate) fn check_nominated(definition: &ElectionDefinition) -> Result<(), Problem> {
+pub fn check_nominated(definition: &ElectionDefinition) -> Result<(), Problem> {
     let Some(waiting) = definition.contests.iter().find(|contest| awaits_nominations(contest)) else { return Ok(()) };
     Err(Problem::worded(Code::NominationsOpen, "refusal-awaits-nominations", &[("title", &waiting.title)]))
 }

@@ -41,7 +41,7 @@ impl Elections {
     }
 
     /// Checks that a topic names only stored documents, and keeps them for its meeting.
-    pub(crate) async fn keep_documents(&self, meeting: ElectionId, topic: &Topic) -> Result<(), Problem> {
+    pub async fn keep_documents(&self, meeting: ElectionId, topic: &Topic) -> Result<(), Problem> {
         self.files.keep_for_topic(meeting, topic).await
     }
 }

@@ -12,7 +12,7 @@ use super::voter_keys::{key_conflict, vacant_key};
 
 impl Elections {
     /// Admits a representative under a vacant key, unless the ledger knows them.
-    pub(crate) async fn admit_representative(&self, meeting: ElectionId, pseudonym: Pseudonym) -> Result<(), Problem> {
+    pub async fn admit_representative(&self, meeting: ElectionId, pseudonym: Pseudonym) -> Result<(), Problem> {
         let plan = |_: &LedgerState, now: &ElectionState| -> Result<Option<Proceeding>, Problem> {
             if now.proceedings().representative(&pseudonym).is_some() {
                 return Ok(None);

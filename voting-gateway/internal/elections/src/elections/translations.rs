@@ -6,7 +6,7 @@ use voting_api::is_kept_place;
 use voting_core::election::{Contest, ContestOption, ContestTexts, Languages, Translation};
 
 /// Keeps the place of an option that has no translation.
-pub(crate) const UNTRANSLATED: ContestOption = ContestOption { name: String::new(), description: String::new() };
+pub const UNTRANSLATED: ContestOption = ContestOption { name: String::new(), description: String::new() };
 
 /// Fits the translations of a request to the definition's contests. `requested` has the names of each contest's options in the order
 /// of the request, which a tie order may have changed since. What cannot fit stays as it is, for the charter's check to refuse.

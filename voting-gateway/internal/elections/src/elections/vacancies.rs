@@ -25,7 +25,7 @@ use super::service::Elections;
 pub struct Post {
     /// The election, or the meeting's vote, that first asked it.
     vote: Arc<ElectionState>,
-    pub(crate) key: String,
+    pub key: String,
     called: CalledPost,
     seats: u16,
     holders: Vec<Holder>,
@@ -105,7 +105,7 @@ fn seats_of(by_elections: &[(ByElection, HandedOver)]) -> u16 {
 
 impl Elections {
     /// Returns the posts of a first round, given what stands on each of its questions. `is_empty` says that nobody stood in it.
-    pub(crate) async fn posts_in(
+    pub async fn posts_in(
         &self,
         vote: &Arc<ElectionState>,
         outcomes: &[Settled],

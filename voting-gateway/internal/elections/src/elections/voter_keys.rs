@@ -114,7 +114,7 @@ impl Elections {
 }
 
 /// Returns a key for somebody who has not brought one. Nobody can sign with it.
-pub(crate) fn vacant_key(election: &ElectionState, pseudonym: &Pseudonym) -> Result<PublicKey, Problem> {
+pub fn vacant_key(election: &ElectionState, pseudonym: &Pseudonym) -> Result<PublicKey, Problem> {
     let key = PublicKey::vacant(election.id(), pseudonym);
     if signer_of(election, &key).is_none() {
         return Ok(key);

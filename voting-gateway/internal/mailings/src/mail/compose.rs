@@ -152,7 +152,7 @@ async fn with_link(
     let definition = if kind == Kind::Corrected {
         election.charter().definition_in(language.as_str())
     } else {
-        super::template::with_corrected_titles(election, language.as_str())
+        voting_gateway_mail::template::with_corrected_titles(election, language.as_str())
     };
     let fixed = (definition.timing == Timing::Fixed).then(|| (definition.opens_at, election.closes_at()));
     let period = Period { fixed, is_open: election.phase() == Phase::Open };

@@ -13,7 +13,7 @@ use super::service::Mail;
 
 impl Mail {
     /// Returns what became of each mailing to a voter, and of each mail with their link alone.
-    pub(crate) async fn deliveries_to(&self, election: ElectionId, label: &str) -> Result<Vec<(Kind, Delivery)>, StoreError> {
+    pub async fn deliveries_to(&self, election: ElectionId, label: &str) -> Result<Vec<(Kind, Delivery)>, StoreError> {
         let mut deliveries = Vec::new();
         for mailing in self.mailings(election).await? {
             let delivery = queue::delivery(self.store.as_ref(), election, mailing.number, label).await?;
@@ -25,7 +25,7 @@ impl Mail {
     }
 
     /// Returns the mailings that include a voter, each with what became of their mail. One that has yet to reach them waits.
-    pub(crate) async fn mailings_to(&self, election: ElectionId, voter: &Voter) -> Result<Vec<(Mailing, Delivery)>, StoreError> {
+    pub async fn mailings_to(&self, election: ElectionId, voter: &Voter) -> Result<Vec<(Mailing, Delivery)>, StoreError> {
         let (place, mut found) = (format!("{PATH_PREFIX}{}", sha256_hex(&voter.label)), Vec::new());
         for mailing in self.mailings(election).await? {
             let is_ahead = mailing.state == MailingState::Going

@@ -95,7 +95,7 @@ impl Mail {
     }
 
     /// Counts the voters who were mailed their current link by itself, from `since` on, and whom the `mailing` has not served.
-    pub(crate) async fn mailed_singly(&self, election: ElectionId, mailing: Option<u32>, since: Timestamp) -> Result<u64, Problem> {
+    pub async fn mailed_singly(&self, election: ElectionId, mailing: Option<u32>, since: Timestamp) -> Result<u64, Problem> {
         let (mut count, mut pager) = (0, Pager::new(self.store.as_ref(), tag(election), RecordKind::HelpHistory.prefix()));
         while let Some(page) = pager.page().await? {
             for (_, found) in &page {
@@ -124,7 +124,7 @@ impl Mail {
     }
 
     /// Records that an account gets a short link for a voter. Returns false if a recent entry says so already.
-    pub(crate) async fn note_short_link(
+    pub async fn note_short_link(
         &self,
         election: ElectionId,
         label: &str,

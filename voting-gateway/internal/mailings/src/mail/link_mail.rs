@@ -48,7 +48,7 @@ impl Mail {
     }
 
     /// Queues a voter's invitation. `by` names the organiser, unless anybody may have asked for it.
-    pub(crate) async fn mail_link(&self, election: ElectionId, voter: &Voter, by: Option<&str>) -> Result<Help, Problem> {
+    pub async fn mail_link(&self, election: ElectionId, voter: &Voter, by: Option<&str>) -> Result<Help, Problem> {
         let ticket = u32::from_be_bytes(random_bytes::<4>().map_err(Problem::internal)?);
         let delivery = Delivery::waiting(voter, self.clock.now());
         // The entry comes first, so that the sender finds it.

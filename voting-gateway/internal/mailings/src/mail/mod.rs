@@ -54,13 +54,13 @@ use voting_gateway_mail::template::Language;
 
 pub use compose::{Templates, sample, wording};
 pub use history::{Deed, Help};
-pub(crate) use nominations::{CallNews, NominationMail, NominationNews, NominationReader};
+pub use nominations::{CallNews, NominationMail, NominationNews, NominationReader};
 pub use notices::MailSettings;
 pub use outbox::Outbox;
 pub use outbox::StoredMail;
 pub use outstanding::Outstanding;
 pub use pause::Pause;
-pub(crate) use proxy_mail::ProxyNews;
+pub use proxy_mail::ProxyNews;
 pub use service::Mail;
 pub use standalone::{CustomTemplate, Invitation, Recipient};
 pub use standalone::{Occasion, WordedNotice};

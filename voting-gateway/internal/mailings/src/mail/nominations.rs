@@ -25,39 +25,39 @@ pub(super) const TAG: &str = RecordKind::NominationMail.tag();
 pub(super) const REWORDING_TAG: &str = RecordKind::RewordingMail.tag();
 
 /// What the call tells the members.
-pub(crate) struct CallNews {
-    pub(crate) called_at: Timestamp,
-    pub(crate) deadline: Timestamp,
-    pub(crate) support_deadline: Timestamp,
-    pub(crate) message: String,
+pub struct CallNews {
+    pub called_at: Timestamp,
+    pub deadline: Timestamp,
+    pub support_deadline: Timestamp,
+    pub message: String,
     /// Each post's title and seats. One whose vote has left the agenda has no seats.
-    pub(crate) posts: Vec<(String, u16)>,
+    pub posts: Vec<(String, u16)>,
     /// Whether every member may both propose and stand.
-    pub(crate) is_open_to_all: bool,
+    pub is_open_to_all: bool,
     /// The supporters that a candidate needs.
-    pub(crate) supporters: u32,
+    pub supporters: u32,
     /// `None` if the call is not for motions.
-    pub(crate) supporters_of_motions: Option<u32>,
+    pub supporters_of_motions: Option<u32>,
 }
 
 /// A queued mail about one nomination. It holds no link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct NominationMail {
-    pub(crate) election: ElectionId,
-    pub(crate) to: NominationReader,
+pub struct NominationMail {
+    pub election: ElectionId,
+    pub to: NominationReader,
     /// Whether the reader is the candidate.
     #[serde(default)]
-    pub(crate) is_to_nominee: bool,
+    pub is_to_nominee: bool,
     /// The candidate's name, or the motion's title.
-    pub(crate) name: String,
+    pub name: String,
     /// The title of the post. `None` for a motion.
-    pub(crate) post: Option<String>,
-    pub(crate) news: NominationNews,
+    pub post: Option<String>,
+    pub news: NominationNews,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum NominationReader {
+pub enum NominationReader {
     /// By their label.
     Member(String),
     Outsider {
@@ -69,7 +69,7 @@ pub(crate) enum NominationReader {
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum NominationNews {
+pub enum NominationNews {
     /// The proposer's name may be empty.
     Proposed { proposer: String, deadline: Timestamp },
     /// Without a refusal, it is admitted.
@@ -80,12 +80,12 @@ pub(crate) enum NominationNews {
 
 impl Mail {
     /// Returns the newest mailing of a call.
-    pub(crate) async fn last_call(&self, election: ElectionId) -> Result<Option<Mailing>, StoreError> {
+    pub async fn last_call(&self, election: ElectionId) -> Result<Option<Mailing>, StoreError> {
         Ok(self.mailings(election).await?.into_iter().rfind(|mailing| mailing.kind == Kind::Nominations))
     }
 
     /// Mails the call to everybody. If it has gone out in these words, it goes only to those who have missed it.
-    pub(crate) async fn send_call(
+    pub async fn send_call(
         &self,
         election: ElectionId,
         news: &CallNews,
@@ -111,7 +111,7 @@ impl Mail {
     }
 
     /// Stops the mailing of a call that is no longer true. One that has finished is marked too, so that nobody is sent it again.
-    pub(crate) async fn stop_calls(&self, election: ElectionId) -> Result<(), StoreError> {
+    pub async fn stop_calls(&self, election: ElectionId) -> Result<(), StoreError> {
         if let Some(last) = self.last_call(election).await?.filter(|last| last.state != MailingState::Stopped) {
             self.change_mailing(election, last.number, |mailing: &mut Mailing| mailing.state = MailingState::Stopped).await?;
         }
@@ -119,7 +119,7 @@ impl Mail {
     }
 
     /// Returns the templates of a call, in every language.
-    pub(crate) fn call_words(&self, news: &CallNews) -> Templates {
+    pub fn call_words(&self, news: &CallNews) -> Templates {
         let word = |language: Language| {
             let call = self.call_paragraphs(news, language).join("\n\n");
             let subject = language.template("mail-nominations-subject", &[]);
@@ -157,7 +157,7 @@ impl Mail {
     }
 
     /// Composes the call for one member, in their language or else the `usual` one.
-    pub(crate) async fn call_letter(
+    pub async fn call_letter(
         &self,
         (election, secret): (&ElectionState, &ElectionSecret),
         voter: &Voter,

@@ -137,12 +137,12 @@ impl Mail {
         self.queue_notice(Notice::Link(mail)).await
     }
 
-    pub(crate) async fn tell_of_nomination(&self, mail: NominationMail) -> Result<(), Problem> {
+    pub async fn tell_of_nomination(&self, mail: NominationMail) -> Result<(), Problem> {
         self.queue_notice(Notice::Nomination(mail)).await
     }
 
     /// Queues the mails to a reworded nomination's former supporters, of whom there may be thousands.
-    pub(crate) async fn tell_of_rewording(&self, mails: &[NominationMail]) -> Result<(), Problem> {
+    pub async fn tell_of_rewording(&self, mails: &[NominationMail]) -> Result<(), Problem> {
         if mails.is_empty() || !self.can_send().await? {
             return Ok(());
         }
@@ -159,7 +159,7 @@ impl Mail {
     }
 
     /// Queues a mail to each voter who has been struck. With the same time `at`, a repetition adds none that is still waiting.
-    pub(crate) async fn tell_of_strike(&self, election: ElectionId, labels: &[&str], at: Timestamp) -> Result<(), Problem> {
+    pub async fn tell_of_strike(&self, election: ElectionId, labels: &[&str], at: Timestamp) -> Result<(), Problem> {
         if !self.can_send().await? {
             return Ok(());
         }
@@ -411,7 +411,7 @@ impl Sender {
                     ops.push(single(tag, now.saturating_add(delay), id, &QueuedNotice { tries, claim: None, ..waiting })?);
                 }
                 Err(error) => {
-                    warn!(status = super::cause::codes_in(&error.to_string()), "a mail was refused");
+                    warn!(status = voting_gateway_mail::cause::codes_in(&error.to_string()), "a mail was refused");
                     if let (PostError::Undeliverable(reason), Notice::Recorded { election, label, .. }) = (&error, &waiting.notice)
                     {
                         let noted =

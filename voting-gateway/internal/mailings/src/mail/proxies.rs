@@ -57,7 +57,7 @@ fn put(key: StoreKey, value: Vec<u8>, condition: Condition) -> Op {
 
 impl Mail {
     /// Queues news for a holder about the members with these labels.
-    pub(crate) async fn tell_holder(
+    pub async fn tell_holder(
         &self,
         election: ElectionId,
         holder: &Participant,
@@ -77,7 +77,7 @@ impl Mail {
     }
 
     /// Queues the mail to a member whose holder has declined. It needs no limit, because each follows a grant of their own.
-    pub(crate) async fn tell_of_declined_proxy(
+    pub async fn tell_of_declined_proxy(
         &self,
         election: ElectionId,
         member: &Participant,

@@ -23,7 +23,7 @@ pub(super) const SET_ASIDE_TAG: &str = RecordKind::SetAsideMail.tag();
 
 /// What has become of a proxy, for its holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ProxyNews {
+pub enum ProxyNews {
     Granted,
     Ended,
 }

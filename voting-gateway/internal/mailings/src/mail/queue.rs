@@ -168,7 +168,7 @@ impl Delivery {
     }
 
     /// Returns an address other than `current` that has got this mail's link.
-    pub(crate) fn sent_elsewhere(&self, current: Option<&str>) -> Option<&str> {
+    pub fn sent_elsewhere(&self, current: Option<&str>) -> Option<&str> {
         if self.became == DeliveryStatus::Sent
             && let Some(address) = self.address.as_deref()
             && Some(address) != current
@@ -179,7 +179,7 @@ impl Delivery {
     }
 
     /// Whether the voter's link is still the one that they had at the time of this mail.
-    pub(crate) fn is_for_link_of(&self, voter: &Voter) -> bool {
+    pub fn is_for_link_of(&self, voter: &Voter) -> bool {
         (self.link, self.seed) == voter.link_id()
     }
 }

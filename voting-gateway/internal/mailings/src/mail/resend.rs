@@ -41,12 +41,12 @@ impl Mail {
     }
 
     /// Whether the organiser has mailed invitations. Until then, no mail that others can cause may have a member's link.
-    pub(crate) async fn has_mailed_links(&self, election: ElectionId) -> Result<bool, StoreError> {
+    pub async fn has_mailed_links(&self, election: ElectionId) -> Result<bool, StoreError> {
         Ok(self.last_invitation(election).await?.is_some())
     }
 
     /// Returns the call for nominations that the members were mailed, unless it was stopped, or an invitation has followed it.
-    pub(crate) async fn call_to_resend(&self, election: &ElectionState) -> Result<Option<Mailing>, StoreError> {
+    pub async fn call_to_resend(&self, election: &ElectionState) -> Result<Option<Mailing>, StoreError> {
         let is_draft = matches!(election.phase(), Phase::Draft | Phase::Ready);
         // A meeting takes nominations after its announcement too.
         let awaits_invitation = is_draft || (takes_votes(election.phase()) && !self.has_mailed_links(election.id()).await?);

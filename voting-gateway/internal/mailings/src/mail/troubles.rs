@@ -67,7 +67,7 @@ impl Mail {
     async fn send_at_once(&self, letter: Letter, trouble: Trouble) -> bool {
         let id = format!("h.{}", HEXLOWER.encode(&random_bytes::<12>().unwrap_or_default()));
         let Err(error) = self.hand_over_despite_store(&Letter { id, ..letter }).await.map_err(PostError::from) else { return true };
-        let status = super::cause::codes_in(&error.to_string());
+        let status = voting_gateway_mail::cause::codes_in(&error.to_string());
         tracing::warn!(?trouble, status, "an administrator could not be mailed");
         Retry::of(&error) == Retry::Never
     }

@@ -20,6 +20,7 @@ use voting_gateway_elections::elections::outcome::{Candidate, is_public};
 use voting_gateway_elections::elections::own_rules::default_option;
 use voting_gateway_elections::elections::preconditions::check_nominated;
 
+use super::early::check_decision_sets_aside;
 use super::hands::{check_in_hall, check_on_tie};
 use super::order::{
     already_decided, check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_undecided, check_unsettled,
@@ -273,7 +274,7 @@ impl Declaration {
         }
         check_not_being_amended(item)?;
         check_in_hall(outline, decision, &item.instructed_absentees(outline.meeting))?;
-        item.check_decision_sets_aside(self.sets_aside_early_ballots)
+        check_decision_sets_aside(item, self.sets_aside_early_ballots)
     }
 }
 

@@ -34,35 +34,33 @@ impl Meetings {
     }
 }
 
-impl Item<'_> {
-    /// Refuses a decision in place of a ballot that leaves out those who voted early, unless the chair has confirmed that.
-    pub(super) fn check_decision_sets_aside(&self, is_confirmed: bool) -> Result<(), Problem> {
-        if is_confirmed {
-            return Ok(());
-        }
-        let (counting, set_aside) = self.early_ballots();
-        let title = self.title();
-        if counting > 0 {
-            let detail =
-                format!("`{title}` has {}: call the vote, or confirm that early ballots will not count", early_ballots(counting));
-            return Err(Problem::new(Code::EarlyBallots, detail));
-        }
-        // When the vote was cancelled, these members were told that they could vote again.
-        if set_aside > 0 && self.own.decisions.is_empty() && self.vote().is_some_and(ElectionState::is_called) {
-            let proxies = if self.binds_holders() {
-                "and their proxies may not raise a hand for them"
-            } else {
-                "unless a proxy raises a hand for them"
-            };
-            let detail = format!(
-                "the cancelled vote on `{title}` had {}. Absent members have no say without a ballot, {proxies}: repeat the vote, \
-                 or confirm that early ballots will not count",
-                early_ballots(set_aside)
-            );
-            return Err(Problem::new(Code::EarlyBallots, detail));
-        }
-        Ok(())
+/// Refuses a decision in place of a ballot that leaves out those who voted early, unless the chair has confirmed that.
+pub(super) fn check_decision_sets_aside(item: &Item<'_>, is_confirmed: bool) -> Result<(), Problem> {
+    if is_confirmed {
+        return Ok(());
     }
+    let (counting, set_aside) = item.early_ballots();
+    let title = item.title();
+    if counting > 0 {
+        let detail =
+            format!("`{title}` has {}: call the vote, or confirm that early ballots will not count", early_ballots(counting));
+        return Err(Problem::new(Code::EarlyBallots, detail));
+    }
+    // When the vote was cancelled, these members were told that they could vote again.
+    if set_aside > 0 && item.own.decisions.is_empty() && item.vote().is_some_and(ElectionState::is_called) {
+        let proxies = if item.binds_holders() {
+            "and their proxies may not raise a hand for them"
+        } else {
+            "unless a proxy raises a hand for them"
+        };
+        let detail = format!(
+            "the cancelled vote on `{title}` had {}. Absent members have no say without a ballot, {proxies}: repeat the vote, \
+             or confirm that early ballots will not count",
+            early_ballots(set_aside)
+        );
+        return Err(Problem::new(Code::EarlyBallots, detail));
+    }
+    Ok(())
 }
 
 fn early_ballots(number: u64) -> String {

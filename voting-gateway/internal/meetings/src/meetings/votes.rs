@@ -86,7 +86,7 @@ impl Meetings {
     }
 
     /// Like [`Self::recast_vote`], for a charter that is made from the vote's own. It is refused if that has changed since.
-    pub(crate) async fn revise_vote(&self, meeting: &ElectionState, vote: &ElectionState, new: Charter) -> Result<(), Problem> {
+    pub async fn revise_vote(&self, meeting: &ElectionState, vote: &ElectionState, new: Charter) -> Result<(), Problem> {
         let is_unchanged = is_still(vote);
         let check = |now: Option<&ElectionState>| is_unchanged(now).and_then(|()| self.check_may_edit(vote, true));
         self.elections.define(fitted(meeting, same_subject(meeting, vote, new))?, &check).await

@@ -13,7 +13,7 @@ use voting_gateway_elections::agenda::Outline;
 use voting_gateway_elections::elections::disclosure::{Memo, forecast, warn_of_difference};
 
 /// The warnings of votes that have been called. Nothing that they depend on changes after the call.
-static CALLED: LazyLock<Memo<SecrecyWarning>> = LazyLock::new(Memo::new);
+static CALLED: LazyLock<Memo<SecrecyWarning>> = LazyLock::new(Memo::default);
 
 /// Returns what a vote may reveal if it is called now. `vote` is the one whose charter it has, if any.
 pub(super) fn warning_before(

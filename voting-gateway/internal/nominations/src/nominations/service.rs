@@ -66,7 +66,7 @@ pub(super) struct Changed {
 }
 
 /// Whether it is too late to change the ballot of an election, or the agenda of a meeting.
-pub(crate) fn is_over(election: &ElectionState) -> bool {
+pub fn is_over(election: &ElectionState) -> bool {
     match election.phase() {
         Phase::Draft => false,
         Phase::Ready | Phase::Scheduled | Phase::Open => !election.is_meeting(),

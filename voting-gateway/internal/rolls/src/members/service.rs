@@ -193,7 +193,7 @@ impl Members {
     }
 
     /// Returns the groups of the people who have or had these labels. The list may be outdated, so a roll must not rely on it.
-    pub(crate) async fn groups_as_listed(&self, labels: Vec<String>) -> Result<ListedGroups, Problem> {
+    pub async fn groups_as_listed(&self, labels: Vec<String>) -> Result<ListedGroups, Problem> {
         let (_, list) = self.current().await?;
         blocking(move || {
             let mut members = HashMap::new();
@@ -294,7 +294,7 @@ impl Members {
     }
 
     /// Guards the use of the list for a roll. An outdated one could bring back somebody who has left or was erased.
-    pub(crate) async fn check_current(&self) -> Result<(), Problem> {
+    pub async fn check_current(&self) -> Result<(), Problem> {
         let subject = Subject { election: None, topic: Topic::Members, bucket: None };
         if !self.store.outdated(&[subject]).await?.is_empty() {
             let detail = "the store has lost recent changes to the member list; an administrator must check it first";

@@ -113,14 +113,14 @@ impl Rolls {
     }
 
     /// Returns the audience with this name for a later election with the same voters, such as a run-off.
-    pub(crate) async fn inherited_audience(&self, election: &ElectionState, name: &str) -> Result<Option<Audience>, Problem> {
+    pub async fn inherited_audience(&self, election: &ElectionState, name: &str) -> Result<Option<Audience>, Problem> {
         let found = (0_u8..).zip(self.audiences(election).await?).find(|(_, audience)| audience.name == name);
         Ok(found.map(|(index, audience)| audience.inherited(election.id(), index)))
     }
 
     /// Stores and returns the audiences for the copy of a meeting: the declared ones, and those that `is_needed` names. A needed
     /// one that the store has lost is [unchosen](Audience::unchosen).
-    pub(crate) async fn copy_audiences(
+    pub async fn copy_audiences(
         &self,
         earlier: &ElectionState,
         copy: ElectionId,
@@ -142,7 +142,7 @@ impl Rolls {
     }
 
     /// Checks and stores the audiences of a draft. Call it before the draft is defined. `before` is the one that it replaces.
-    pub(crate) async fn draft_audiences(
+    pub async fn draft_audiences(
         &self,
         id: ElectionId,
         audiences: &[Audience],
@@ -218,7 +218,7 @@ impl Rolls {
     }
 
     /// Assigns every voter, and brings the sizes on the ledger up to date. It does nothing in an election without audiences.
-    pub(crate) async fn assign_audiences(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
+    pub async fn assign_audiences(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
         let election = self.current_election(id)?;
         if election.terms().audiences().is_empty() {
             return Ok(election);
@@ -236,7 +236,7 @@ impl Rolls {
 
     /// Like [`Self::assign_audiences`], after a change of a draft that stands even if this fails. Publication does it again, and
     /// reports what is wrong.
-    pub(crate) async fn try_assign_audiences(&self, id: ElectionId) {
+    pub async fn try_assign_audiences(&self, id: ElectionId) {
         if let Err(problem) = self.assign_audiences(id).await {
             tracing::debug!(election = %id, code = problem.code(), "the audiences are not up to date");
         }

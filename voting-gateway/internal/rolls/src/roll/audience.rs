@@ -98,7 +98,7 @@ impl Audience {
     }
 
     /// Whether one of these requests asks for this audience by its name alone.
-    pub(crate) fn is_named_in(&self, requests: &[NewAudience]) -> bool {
+    pub fn is_named_in(&self, requests: &[NewAudience]) -> bool {
         let mut bare = requests.iter().filter(|new| new.groups.is_empty() && new.except.is_empty());
         bare.any(|new| new.name.as_deref().is_some_and(|name| one_line(name) == self.name))
     }
@@ -111,7 +111,7 @@ impl Audience {
     }
 
     /// Whether its organiser has yet to say who is in it. No request can make such an audience.
-    pub(crate) fn is_unchosen(&self) -> bool {
+    pub fn is_unchosen(&self) -> bool {
         self.groups.is_empty() && self.except.is_empty()
     }
 

@@ -174,7 +174,7 @@ impl Rolls {
     ///
     /// Fails with `changed` if the election's context is no longer `expected_context`. `check` checks that the election can be held with
     /// its roll. `last_step` runs once nothing but the announcement is left.
-    pub(crate) async fn publish_election(
+    pub async fn publish_election(
         &self,
         id: ElectionId,
         expected_context: Digest,
@@ -234,7 +234,7 @@ impl Rolls {
     }
 
     /// Makes the checks of [`Self::publish_election`] ahead of it, and returns the size of the roll.
-    pub(crate) async fn check_publishable(
+    pub async fn check_publishable(
         &self,
         id: ElectionId,
         check: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
@@ -253,7 +253,7 @@ impl Rolls {
 
     /// Makes the checks of [`Self::publish_election`] without writing anything. Returns the size of the roll, and whether the ledger
     /// has that size and those of the audiences already.
-    pub(crate) async fn try_publication(
+    pub async fn try_publication(
         &self,
         draft: &ElectionState,
         check: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
@@ -368,7 +368,7 @@ async fn size_to_publish(store: &dyn Store, election: &ElectionState) -> Result<
 }
 
 /// Checks that late voters can be added.
-pub(crate) fn check_extendable(election: &ElectionState) -> Result<(), Problem> {
+pub fn check_extendable(election: &ElectionState) -> Result<(), Problem> {
     match election.phase() {
         _ if election.frozen_roll().is_some() => Err(Refusal::RollFrozen.into()),
         Phase::Scheduled | Phase::Open => Ok(()),

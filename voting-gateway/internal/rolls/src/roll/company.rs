@@ -20,10 +20,10 @@ const DISTINCTION_DIGITS: usize = 4;
 
 /// Somebody's name, as other members see it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct ShownName {
-    pub(crate) name: String,
+pub struct ShownName {
+    pub name: String,
     /// Present if somebody else has that name too.
-    pub(crate) distinction: Option<String>,
+    pub distinction: Option<String>,
 }
 
 impl fmt::Display for ShownName {
@@ -33,7 +33,7 @@ impl fmt::Display for ShownName {
 }
 
 /// What it takes to name any participant of one election without asking the store again.
-pub(crate) struct Company {
+pub struct Company {
     secret: ElectionSecret,
     appointments: Appointments,
     /// The pseudonym and the folded name of each representative, in the order of the appointments.
@@ -43,7 +43,7 @@ pub(crate) struct Company {
 
 impl Rolls {
     /// Returns the company of an election or a meeting. Without proxies, nobody is named to anybody else, and it costs nothing.
-    pub(crate) async fn company(&self, election: &ElectionState, secret: ElectionSecret) -> Result<Company, StoreError> {
+    pub async fn company(&self, election: &ElectionState, secret: ElectionSecret) -> Result<Company, StoreError> {
         let names = match election.terms().proxies() {
             Some(_) => self.namesakes.of(self.store.as_ref(), election).await?,
             None => Arc::default(),
@@ -56,39 +56,39 @@ impl Rolls {
 }
 
 impl Company {
-    pub(crate) const fn election(&self) -> ElectionId {
+    pub const fn election(&self) -> ElectionId {
         self.secret.election()
     }
 
-    pub(crate) const fn secret(&self) -> &ElectionSecret {
+    pub const fn secret(&self) -> &ElectionSecret {
         &self.secret
     }
 
-    pub(crate) fn pseudonym(&self, person: &Participant) -> Pseudonym {
+    pub fn pseudonym(&self, person: &Participant) -> Pseudonym {
         person.pseudonym(&self.secret)
     }
 
-    pub(crate) fn representatives(&self) -> &[Representative] {
+    pub fn representatives(&self) -> &[Representative] {
         &self.appointments.representatives
     }
 
-    pub(crate) fn representative(&self, pseudonym: &Pseudonym) -> Option<&Representative> {
+    pub fn representative(&self, pseudonym: &Pseudonym) -> Option<&Representative> {
         self.representatives().get(self.outsiders.iter().position(|(other, _)| other == pseudonym)?)
     }
 
-    pub(crate) fn is_chair(&self, person: &Participant) -> bool {
+    pub fn is_chair(&self, person: &Participant) -> bool {
         self.appointments.chair.as_ref().is_some_and(|chair| *chair == person.label())
     }
 
     /// Whether the member with this label may find and choose a holder. Another member's outsider is none of their business.
-    pub(crate) fn may_choose(&self, member: &str, holder: &Participant) -> bool {
+    pub fn may_choose(&self, member: &str, holder: &Participant) -> bool {
         match holder {
             Participant::Representative(Representative { named_by: Some(other), .. }) => other == member || self.is_chair(holder),
             _ => true,
         }
     }
 
-    pub(crate) fn shown(&self, person: &Participant) -> ShownName {
+    pub fn shown(&self, person: &Participant) -> ShownName {
         if person.name().is_empty() {
             return ShownName { name: person.listed().label, distinction: None };
         }

@@ -195,7 +195,7 @@ fn apply_listed(voter: &mut Voter, listed: &ListedVoter) {
 }
 
 /// Returns each differing field with its old and new value.
-pub(crate) fn differences(before: &Voter, after: &Voter) -> Vec<(&'static str, String, String)> {
+pub fn differences(before: &Voter, after: &Voter) -> Vec<(&'static str, String, String)> {
     let facts = |voter: &Voter| {
         let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
         [

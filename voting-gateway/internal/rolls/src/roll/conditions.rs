@@ -56,7 +56,7 @@ impl Rolls {
     }
 
     /// Checks a charter's conditions against the roll of `owner`: the election itself, or the meeting of a vote.
-    pub(crate) async fn check_conditions(&self, owner: &ElectionState, charter: &Charter) -> Result<(), Problem> {
+    pub async fn check_conditions(&self, owner: &ElectionState, charter: &Charter) -> Result<(), Problem> {
         self.check_conditions_among(owner, charter, None).await
     }
 

@@ -88,7 +88,7 @@ impl Rolls {
     }
 
     /// Sets or clears the reason why a voter's address is undeliverable. Returns whether the roll still has that address.
-    pub(crate) async fn set_undeliverable(
+    pub async fn set_undeliverable(
         &self,
         election: ElectionId,
         label: &str,

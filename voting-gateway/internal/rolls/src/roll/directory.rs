@@ -87,7 +87,7 @@ impl Directory {
         &self.people
     }
 
-    pub(crate) fn labels(&self) -> impl Iterator<Item = &str> {
+    pub fn labels(&self) -> impl Iterator<Item = &str> {
         self.people.iter().map(|person| &*person.label)
     }
 

@@ -30,7 +30,7 @@ impl Rolls {
     }
 
     /// Whether a draft takes the voters of an audience from an earlier election's roll.
-    pub(crate) async fn takes_audience_from(&self, draft: &ElectionState, earlier: ElectionId) -> Result<bool, StoreError> {
+    pub async fn takes_audience_from(&self, draft: &ElectionState, earlier: ElectionId) -> Result<bool, StoreError> {
         let audiences = self.stored_audiences(draft).await?;
         Ok(audiences.iter().flatten().any(|audience| audience.earlier.is_some_and(|(election, _)| election == earlier)))
     }

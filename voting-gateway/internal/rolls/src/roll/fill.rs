@@ -81,7 +81,7 @@ impl Rolls {
 
 impl Voter {
     /// Appends the voter's details to a list. Their link and their bounces stay behind.
-    pub(crate) fn copy_into(self, list: &mut List) {
+    pub fn copy_into(self, list: &mut List) {
         let Self { label, name, weight: units, decimals, email, language, postal, .. } = self;
         let (line, name) = (list.voters.len() as u64 + 1, Some(name).filter(|name| !name.is_empty()));
         list.decimals = list.decimals.max(decimals);

@@ -9,15 +9,15 @@ use super::audience::Record;
 use super::service::Rolls;
 
 /// The voters of an earlier roll for whom one of its groups is different in a draft, by name.
-pub(crate) struct GroupChange {
-    pub(crate) group: String,
-    pub(crate) left: Vec<String>,
-    pub(crate) joined: Vec<String>,
+pub struct GroupChange {
+    pub group: String,
+    pub left: Vec<String>,
+    pub joined: Vec<String>,
 }
 
 impl Rolls {
     /// Compares the groups that a draft shares with an earlier election, as the member list would fill them now.
-    pub(crate) async fn group_changes(&self, earlier: &ElectionState, draft: &ElectionState) -> Result<Vec<GroupChange>, Problem> {
+    pub async fn group_changes(&self, earlier: &ElectionState, draft: &ElectionState) -> Result<Vec<GroupChange>, Problem> {
         let audiences = self.audiences(draft).await?;
         let membership = self.membership_in(draft, &audiences).await?;
         let mut shared = Vec::new();
@@ -68,7 +68,7 @@ impl Rolls {
     }
 
     /// Returns who is in the audiences with these names, as far as the store still knows. An earlier draft may have had them.
-    pub(crate) async fn rules_of_audiences(&self, election: &ElectionState, names: &[String]) -> Result<Vec<NewAudience>, Problem> {
+    pub async fn rules_of_audiences(&self, election: &ElectionState, names: &[String]) -> Result<Vec<NewAudience>, Problem> {
         let (record, _) = Record::read(self.store.as_ref(), election.id()).await?;
         let mut known: Vec<_> = record.of(election).into_iter().flatten().collect();
         known.extend(record.drafted);

@@ -125,11 +125,11 @@ impl Rolls {
     }
 
     /// Notes that the member's step with this sequence number is a holder's refusal. The ledger shows only a revocation.
-    pub(crate) async fn note_declined(&self, election: ElectionId, member: &Pseudonym, step: u32) -> Result<(), StoreError> {
+    pub async fn note_declined(&self, election: ElectionId, member: &Pseudonym, step: u32) -> Result<(), StoreError> {
         self.store.put(declined_key(election, member, step)?, Vec::new(), Condition::Any, None).await
     }
 
-    pub(crate) async fn was_declined(&self, election: ElectionId, member: &Pseudonym, step: u32) -> Result<bool, StoreError> {
+    pub async fn was_declined(&self, election: ElectionId, member: &Pseudonym, step: u32) -> Result<bool, StoreError> {
         Ok(self.store.get(&declined_key(election, member, step)?).await?.is_some())
     }
 }

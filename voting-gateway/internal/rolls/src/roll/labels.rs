@@ -14,7 +14,7 @@ const MAX_INDEXES: usize = 32;
 
 impl Rolls {
     /// Returns the voter who has this pseudonym.
-    pub(crate) async fn voter_behind(&self, election: ElectionId, pseudonym: &Pseudonym) -> Result<Option<Voter>, StoreError> {
+    pub async fn voter_behind(&self, election: ElectionId, pseudonym: &Pseudonym) -> Result<Option<Voter>, StoreError> {
         match self.label_behind(election, pseudonym).await? {
             Some(label) => self.voter(election, &label).await,
             None => Ok(None),
@@ -22,7 +22,7 @@ impl Rolls {
     }
 
     /// Drops the labels of an erased election from memory.
-    pub(crate) async fn forget_labels(&self, election: ElectionId) {
+    pub async fn forget_labels(&self, election: ElectionId) {
         self.labels.indexes.lock().await.remove(&election);
     }
 

@@ -59,7 +59,7 @@ impl Rolls {
     }
 
     /// Like [`Self::request_late_voters`], for voters who are to be invited as soon as they are on the roll.
-    pub(crate) async fn request_invited_late_voters(
+    pub async fn request_invited_late_voters(
         &self,
         election: &ElectionState,
         account: &Account,

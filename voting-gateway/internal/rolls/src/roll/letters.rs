@@ -65,12 +65,12 @@ impl Rolls {
     }
 
     /// Whether any letter is marked as sent.
-    pub(crate) async fn has_letters_out(&self, election: ElectionId) -> Result<bool, StoreError> {
+    pub async fn has_letters_out(&self, election: ElectionId) -> Result<bool, StoreError> {
         Ok(!sent_letters(self.store.as_ref(), election).await?.is_empty())
     }
 
     /// Whether a letter with a voter's current code is marked as sent.
-    pub(crate) async fn is_letter_out(&self, election: ElectionId, voter: &Voter) -> Result<bool, StoreError> {
+    pub async fn is_letter_out(&self, election: ElectionId, voter: &Voter) -> Result<bool, StoreError> {
         let mark = LetterMark::of(voter);
         let bucket = BUCKETS.chars().nth(mark.bucket()).unwrap_or('0');
         let found = self.store.get(&key_of(election, bucket)?).await?;

@@ -14,7 +14,7 @@ use super::Size;
 const MAX_GUARDED_VOTERS: u64 = 100_000;
 
 /// Checks that an election's partner, if it has one, can still be sent a roll with this many voters.
-pub(crate) fn check_guardable(definition: &ElectionDefinition, voters: u64) -> Result<(), Problem> {
+pub fn check_guardable(definition: &ElectionDefinition, voters: u64) -> Result<(), Problem> {
     if voters <= MAX_GUARDED_VOTERS || PartnerName::of(definition).is_none() {
         return Ok(());
     }
@@ -26,7 +26,7 @@ pub(crate) fn check_guardable(definition: &ElectionDefinition, voters: u64) -> R
 }
 
 /// Checks that the sealed tally can still be decrypted if everyone on the roll votes.
-pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Result<(), Problem> {
+pub fn check_weight(definition: &ElectionDefinition, roll: Size) -> Result<(), Problem> {
     let (weight, most) = (roll.weight, max_weight(definition));
     if definition.secrecy.trustees().is_none() || weight <= most {
         return Ok(());
@@ -43,7 +43,7 @@ pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Resul
 }
 
 /// Checks that the rankings of everyone on the roll can be mixed, if the election has secret ones.
-pub(crate) fn check_mixable(election: &ElectionState, roll: Size) -> Result<(), Problem> {
+pub fn check_mixable(election: &ElectionState, roll: Size) -> Result<(), Problem> {
     let definition = election.definition();
     if !definition.is_mixed() {
         return Ok(());

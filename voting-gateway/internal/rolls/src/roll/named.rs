@@ -16,7 +16,7 @@ pub(super) type Found<T = Voter> = Result<T, (Code, String)>;
 
 impl Rolls {
     /// Finds a voter by their access code, or by the link that ends with it.
-    pub(crate) async fn by_code(&self, id: ElectionId, scanned: &str) -> Result<Found, StoreError> {
+    pub async fn by_code(&self, id: ElectionId, scanned: &str) -> Result<Found, StoreError> {
         Ok(self.participant_by_code(id, scanned).await?.and_then(|found| match found {
             Participant::Member(voter) => Ok(voter),
             Participant::Representative(_) => {
@@ -26,7 +26,7 @@ impl Rolls {
     }
 
     /// Like [`Self::by_code`], for the door, which also admits representatives.
-    pub(crate) async fn participant_by_code(&self, id: ElectionId, scanned: &str) -> Result<Found<Participant>, StoreError> {
+    pub async fn participant_by_code(&self, id: ElectionId, scanned: &str) -> Result<Found<Participant>, StoreError> {
         let mut reason = Code::PaperCodeMistyped;
         for code in AccessCode::readings(scanned) {
             let owner = self.owner_of(id, code).await?;
@@ -55,7 +55,7 @@ impl Rolls {
     }
 
     /// Returns the first `limit` voters whose name has all of these words.
-    pub(crate) async fn search_names(&self, id: ElectionId, words: &Search, limit: usize) -> Result<Vec<Voter>, StoreError> {
+    pub async fn search_names(&self, id: ElectionId, words: &Search, limit: usize) -> Result<Vec<Voter>, StoreError> {
         let directory = self.directory(id).await?;
         let labels: Vec<_> = directory.named(words).take(limit).collect();
         let mut voters = Vec::new();
@@ -82,7 +82,7 @@ impl Rolls {
     }
 
     /// Finds a voter by their label.
-    pub(crate) async fn by_label(&self, id: ElectionId, label: &str) -> Result<Found, StoreError> {
+    pub async fn by_label(&self, id: ElectionId, label: &str) -> Result<Found, StoreError> {
         // Addresses are on the roll in lower case.
         for spelling in [label.trim().to_owned(), label.trim().to_lowercase()] {
             if let Some(voter) = self.voter(id, &spelling).await? {

@@ -36,21 +36,21 @@ impl Rolls {
     }
 
     /// Returns the outdated parts of a roll.
-    pub(crate) async fn outdated_parts(&self, id: ElectionId) -> Result<Vec<Subject>, StoreError> {
+    pub async fn outdated_parts(&self, id: ElectionId) -> Result<Vec<Subject>, StoreError> {
         let mut subjects = Subject::all_of(Some(id));
         subjects.retain(|subject| subject.topic.is_of_roll());
         self.outdated_among(id, &subjects).await
     }
 
     /// Whether a voter's or a representative's entry may be outdated, or may be missing or present by mistake.
-    pub(crate) async fn is_entry_outdated(&self, id: ElectionId, label: &str) -> Result<bool, StoreError> {
+    pub async fn is_entry_outdated(&self, id: ElectionId, label: &str) -> Result<bool, StoreError> {
         let subjects = if is_label_of_representative(label) { vec![representatives_of(id)] } else { Subject::of_entry(id, label) };
         Ok(!self.outdated_among(id, &subjects).await?.is_empty())
     }
 
     /// Whether a single mail must be dropped, because its reader or their address is in doubt. It cannot wait without holding up
     /// the mails of every other election.
-    pub(crate) async fn withholds_mail(&self, id: ElectionId, label: &str) -> Result<bool, StoreError> {
+    pub async fn withholds_mail(&self, id: ElectionId, label: &str) -> Result<bool, StoreError> {
         let is_outdated = self.is_entry_outdated(id, label).await?;
         if is_outdated {
             tracing::warn!(election = %id, "a mail was not sent, because the store has lost recent changes to the roll");
@@ -59,7 +59,7 @@ impl Rolls {
     }
 
     /// Whether a mailing must wait for a repair. The news of a cancellation carries no link, and nobody would repair that roll.
-    pub(crate) async fn holds_mailings(&self, id: ElectionId) -> Result<bool, StoreError> {
+    pub async fn holds_mailings(&self, id: ElectionId) -> Result<bool, StoreError> {
         let is_cancelled = self.ledgers.chains().election(id).is_some_and(|election| election.phase() == Phase::Cancelled);
         Ok(!is_cancelled && self.is_outdated(id).await?)
     }
@@ -97,7 +97,7 @@ impl Rolls {
     }
 
     /// Guards what an organiser records for a voter, such as an arrival or a paper ballot. Naming them needs no link.
-    pub(crate) async fn check_entitled(&self, election: &ElectionState, label: &str) -> Result<(), Problem> {
+    pub async fn check_entitled(&self, election: &ElectionState, label: &str) -> Result<(), Problem> {
         let id = roll_id(election);
         let subject = Subject::of_voter(Topic::Voters, id, label);
         if self.outdated_among(id, &[subject]).await?.is_empty() {
@@ -166,7 +166,7 @@ impl Rolls {
 
     /// Whether an announced roll has another number of voters than the ledger says. This needs no notebook, so it also works for
     /// older elections, and after every gateway's disk is lost.
-    pub(crate) async fn is_miscounted(&self, id: ElectionId) -> Result<bool, Problem> {
+    pub async fn is_miscounted(&self, id: ElectionId) -> Result<bool, Problem> {
         if !self.differs_from_replica(id).await? {
             return Ok(false);
         }

@@ -61,7 +61,7 @@ impl Participant {
     }
 
     /// Returns their access code, unless their key was made offline.
-    pub(crate) fn code(&self, secret: &ElectionSecret) -> Option<AccessCode> {
+    pub fn code(&self, secret: &ElectionSecret) -> Option<AccessCode> {
         match self {
             Self::Member(voter) => voter.key.is_none().then(|| voter.code(secret)),
             Self::Representative(representative) => Some(representative.code(secret)),
@@ -69,21 +69,21 @@ impl Participant {
     }
 
     /// Returns their email address, unless it is known to fail.
-    pub(crate) fn working_address(&self) -> Option<&str> {
+    pub fn working_address(&self) -> Option<&str> {
         match self {
             Self::Member(voter) => voter.mail_address().filter(|_| voter.undeliverable.is_none()),
             Self::Representative(representative) => representative.email.as_deref(),
         }
     }
 
-    pub(crate) fn language(&self) -> Option<&str> {
+    pub fn language(&self) -> Option<&str> {
         match self {
             Self::Member(Voter { language, .. }) | Self::Representative(Representative { language, .. }) => language.as_deref(),
         }
     }
 
     /// Returns how often their link was replaced.
-    pub(crate) const fn replaced_links(&self) -> u32 {
+    pub const fn replaced_links(&self) -> u32 {
         match self {
             Self::Member(Voter { link, .. }) | Self::Representative(Representative { link, .. }) => *link,
         }
@@ -108,7 +108,7 @@ impl Rolls {
     }
 
     /// Finds whom the office means: a member by their label or by an address that is theirs alone, or a representative by their id.
-    pub(crate) async fn participant_named(&self, election: &ElectionState, typed: &str) -> Result<Participant, Problem> {
+    pub async fn participant_named(&self, election: &ElectionState, typed: &str) -> Result<Participant, Problem> {
         if let Ok(voter) = self.by_label(election.id(), typed).await? {
             return Ok(Participant::Member(voter));
         }

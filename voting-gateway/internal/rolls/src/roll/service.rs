@@ -111,7 +111,7 @@ impl Rolls {
     }
 
     /// Returns the voters whose label's hash begins with `hash`.
-    pub(crate) async fn voters_by_hash(&self, election: ElectionId, hash: &str) -> Result<Vec<Voter>, StoreError> {
+    pub async fn voters_by_hash(&self, election: ElectionId, hash: &str) -> Result<Vec<Voter>, StoreError> {
         find_by_hash_prefix(self.store.as_ref(), election, hash).await
     }
 
@@ -121,14 +121,14 @@ impl Rolls {
     }
 
     /// Returns the voters whose mail goes to this address. If more than `max` have it beside their label, they are left out.
-    pub(crate) async fn voters_at(&self, election: &ElectionState, address: &str, max: usize) -> Result<Vec<Voter>, StoreError> {
+    pub async fn voters_at(&self, election: &ElectionState, address: &str, max: usize) -> Result<Vec<Voter>, StoreError> {
         let mut voters = self.addresses.voters(self.store.as_ref(), election, address, max, self.clock.now()).await?;
         voters.extend(self.voter(election.id(), address).await?.filter(|voter| voter.email.is_none()));
         Ok(voters)
     }
 
     /// Whether another voter's mail goes to this voter's address too.
-    pub(crate) async fn shares_address(&self, election: &ElectionState, voter: &Voter) -> Result<bool, StoreError> {
+    pub async fn shares_address(&self, election: &ElectionState, voter: &Voter) -> Result<bool, StoreError> {
         if self.addresses.is_shared(self.store.as_ref(), election, voter, self.clock.now()).await? {
             return Ok(true);
         }
@@ -158,7 +158,7 @@ impl Rolls {
     }
 
     /// Like [`Self::search`], among the voters whose labels `is_included` accepts.
-    pub(crate) async fn search_among(
+    pub async fn search_among(
         &self,
         election: ElectionId,
         is_included: &(dyn Fn(&str) -> bool + Sync),

@@ -122,7 +122,7 @@ impl Rolls {
     /// Returns the voter with this label and a short link for them. In a draft, it leads to the nominations.
     ///
     /// A frozen roll is no obstacle: as with their lasting link, a voter can use the device whose key was certified in time.
-    pub(crate) async fn short_link(
+    pub async fn short_link(
         &self,
         election: &ElectionState,
         label: &str,

@@ -23,7 +23,7 @@ impl Rolls {
 
     /// Copies a roll to its replacement, with late voters and bounces. Pre-registered keys stay behind: certifying them would fix
     /// the draft's weights and groups, which may be the very mistake.
-    pub(crate) async fn hand_on(&self, earlier: ElectionId, id: ElectionId) -> Result<(), Problem> {
+    pub async fn hand_on(&self, earlier: ElectionId, id: ElectionId) -> Result<(), Problem> {
         let mut voters = Vec::new();
         let mut keep = |voter: Voter| {
             if voter.key.is_none() {
@@ -71,7 +71,7 @@ impl Rolls {
     }
 
     /// Returns a voter's entries in the elections that this one replaces, as far as their links admit to it.
-    pub(crate) async fn earlier_entries(&self, election: ElectionId, label: &str) -> Result<Vec<(ElectionId, Voter)>, StoreError> {
+    pub async fn earlier_entries(&self, election: ElectionId, label: &str) -> Result<Vec<(ElectionId, Voter)>, StoreError> {
         let mut entries = Vec::new();
         let mut later = vec![election];
         for earlier in self.lineage().predecessors(election) {

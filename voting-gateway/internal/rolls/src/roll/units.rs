@@ -33,7 +33,7 @@ impl Rolls {
     }
 
     /// Records the scale of a roll that is about to be erased, unless every voter has one vote.
-    pub(crate) async fn record_scale(&self, election: &ElectionState) -> Result<(), Problem> {
+    pub async fn record_scale(&self, election: &ElectionState) -> Result<(), Problem> {
         match stored_scale(self.store.as_ref(), election.id()).await? {
             Some(scale) if scale != Scale::WHOLE || is_weighted(election) => {
                 self.ledgers.ensure_record(election.id(), Record::WeightDecimals(scale.decimals())).await

@@ -8,18 +8,18 @@ use super::search::Limits;
 
 /// A contest's [cells](Bylaws::cells), and the bounds on their sums.
 #[derive(Debug, Clone)]
-pub(crate) struct Form {
-    pub(crate) cells: Contest,
+pub struct Form {
+    pub cells: Contest,
     bounds: Vec<Bound>,
 }
 
 impl Form {
-    pub(crate) fn of(contest: &Contest, bylaws: &Bylaws) -> Self {
+    pub fn of(contest: &Contest, bylaws: &Bylaws) -> Self {
         Self { cells: bylaws.cells(contest).into_owned(), bounds: bylaws.all_bounds(contest) }
     }
 
     /// Rankings are mixed, and then decrypted one by one.
-    pub(crate) fn has_sums(&self) -> bool {
+    pub fn has_sums(&self) -> bool {
         self.cells.method.form() != BallotForm::Ranking
     }
 
@@ -39,7 +39,7 @@ impl Form {
     }
 
     /// Whether the sums show that several ballots all say the same.
-    pub(crate) fn are_alike(&self, tally: &ContestTally) -> bool {
+    pub fn are_alike(&self, tally: &ContestTally) -> bool {
         let times = |each: u16| tally.weight.saturating_mul(each.into());
         let is_common = |total: u64, most: u64| total == 0 || total == most;
         let mut open = (0_u16..).zip(&tally.options).filter(|(_, total)| !is_common(**total, times(self.cells.max_score.max(1))));

@@ -26,14 +26,14 @@ use std::collections::BTreeMap;
 use voting_core::election::Contest;
 use voting_core::tally::ContestTally;
 
-pub(crate) use form::Form;
+pub use form::Form;
 use form::limits;
-pub(crate) use parts::{Classes, Part};
+pub use parts::{Classes, Part};
 use search::{Effort, Group};
 use sums::Sums;
 
 /// With fewer people than this, each can subtract their own votes from the result, and read the other's.
-pub(crate) const MIN_PEOPLE: u64 = 3;
+pub const MIN_PEOPLE: u64 = 3;
 /// Search steps for one result or one roll. They take a fraction of a second, and a request may be waiting.
 const MAX_STEPS: u64 = 4_000_000;
 
@@ -42,7 +42,7 @@ pub type Entitlements = BTreeMap<(u64, u32), u64>;
 
 /// What the weights tell about individual votes, from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Exposure {
+pub enum Exposure {
     /// Every voter could have chosen differently.
     Hidden,
     /// The search reached its bound.
@@ -53,7 +53,7 @@ pub(crate) enum Exposure {
 
 /// The number of voters of each weight.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Weights(BTreeMap<u64, u64>);
+pub struct Weights(BTreeMap<u64, u64>);
 
 impl Extend<u64> for Weights {
     fn extend<I: IntoIterator<Item = u64>>(&mut self, weights: I) {
@@ -73,13 +73,13 @@ impl FromIterator<u64> for Weights {
 
 impl Weights {
     /// Examines each contest of a result. `self` holds the weights of the counted ballots.
-    pub(crate) fn in_result(&self, forms: &[Form], tallies: &[ContestTally]) -> Vec<Exposure> {
+    pub fn in_result(&self, forms: &[Form], tallies: &[ContestTally]) -> Vec<Exposure> {
         self.examine(forms, tallies, Exposure::Undecided)
     }
 
     /// Like [`Self::in_result`], where each weight is that of several ballots that are taken to be alike. If the sums show that
     /// they were not, this has found nothing.
-    pub(crate) fn as_blocs_in_result(&self, forms: &[Form], tallies: &[ContestTally]) -> Vec<Exposure> {
+    pub fn as_blocs_in_result(&self, forms: &[Form], tallies: &[ContestTally]) -> Vec<Exposure> {
         self.examine(forms, tallies, Exposure::Hidden)
     }
 
@@ -99,12 +99,12 @@ impl Weights {
     }
 
     /// Like [`Self::on_roll`], for people who are in the hall, and so nearly all vote.
-    pub(crate) fn in_hall(&self, contest: &Contest) -> Exposure {
+    pub fn in_hall(&self, contest: &Contest) -> Exposure {
         let ballots = std::iter::once((limits(contest), contest.options.len()));
         forecast::exposure(&self.groups(), &forecast::IN_HALL, ballots, &mut Effort::new(MAX_STEPS))
     }
 
-    pub(crate) fn voters(&self) -> u64 {
+    pub fn voters(&self) -> u64 {
         self.0.values().sum()
     }
 
@@ -115,7 +115,7 @@ impl Weights {
 }
 
 /// The greatest common divisor. A 0 leaves the other number as it is.
-pub(crate) fn gcd(mut one: u64, mut other: u64) -> u64 {
+pub fn gcd(mut one: u64, mut other: u64) -> u64 {
     while other != 0 {
         (one, other) = (other, one % other);
     }

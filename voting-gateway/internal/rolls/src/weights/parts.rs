@@ -31,7 +31,7 @@ struct Class {
 }
 
 /// A contest's voters, by their groups.
-pub(crate) struct Classes<'a> {
+pub struct Classes<'a> {
     terms: &'a Terms,
     contest: usize,
     /// The bits of the groups that are added up.
@@ -40,7 +40,7 @@ pub(crate) struct Classes<'a> {
 }
 
 /// Some classes whose sums are known.
-pub(crate) struct Part<'a> {
+pub struct Part<'a> {
     of: &'a Classes<'a>,
     set: Set,
     /// The shares of its sums by weight and by head, each with its factor. If both are known, a weight is multiplied by more than any
@@ -51,7 +51,7 @@ pub(crate) struct Part<'a> {
 
 impl<'a> Classes<'a> {
     /// Takes entitlements, each with the number of voters who have it. Returns `None` if the contest has only its own sums.
-    pub(crate) fn of(terms: &'a Terms, contest: usize, voters: impl Iterator<Item = (Entitlement, u64)>) -> Option<Self> {
+    pub fn of(terms: &'a Terms, contest: usize, voters: impl Iterator<Item = (Entitlement, u64)>) -> Option<Self> {
         let mut further = further_sums(terms, contest).peekable();
         further.peek()?;
         let of_groups = further.filter_map(|(_, sum)| sum.audience).filter(|_| terms.question(contest).audience.is_none());
@@ -65,17 +65,17 @@ impl<'a> Classes<'a> {
     }
 
     /// Returns a voter's class, if they may answer.
-    pub(crate) fn class_of(&self, voter: Entitlement) -> Option<u32> {
+    pub fn class_of(&self, voter: Entitlement) -> Option<u32> {
         self.terms.may_answer(self.contest, voter).then_some(voter.audiences & self.groups)
     }
 
     /// Returns each class with its number of voters.
-    pub(crate) fn sizes(&self) -> impl Iterator<Item = (u32, u64)> {
+    pub fn sizes(&self) -> impl Iterator<Item = (u32, u64)> {
         self.classes.iter().map(|(bits, class)| (*bits, class.voters))
     }
 
     /// Names the classes that have fewer than `least` people. A class of everybody is no group.
-    pub(crate) fn small(&self, people: impl Iterator<Item = (u32, u64)>, least: u64, cause: GroupRisk) -> Vec<GroupDisclosure> {
+    pub fn small(&self, people: impl Iterator<Item = (u32, u64)>, least: u64, cause: GroupRisk) -> Vec<GroupDisclosure> {
         let name = |(class, people): (u32, u64)| {
             let mut found = self.name_of(class, cause);
             found.people = Some(people);
@@ -85,12 +85,12 @@ impl<'a> Classes<'a> {
     }
 
     /// Names one class.
-    pub(crate) fn name_of(&self, class: u32, cause: GroupRisk) -> GroupDisclosure {
+    pub fn name_of(&self, class: u32, cause: GroupRisk) -> GroupDisclosure {
         self.name(&Set::from([class]), cause)
     }
 
     /// Returns the parts, beginning with those of the fewest classes. `each` is the most that a ballot gives one option.
-    pub(crate) fn parts(&self, each: u16) -> Vec<Part<'_>> {
+    pub fn parts(&self, each: u16) -> Vec<Part<'_>> {
         let (by_head, by_weight) = self.given();
         let (by_head, by_weight) = (with_differences(&by_head), with_differences(&by_weight));
         let radix = self.radix(each);
@@ -153,22 +153,22 @@ impl<'a> Classes<'a> {
 }
 
 impl Part<'_> {
-    pub(crate) fn is_everyone(&self) -> bool {
+    pub fn is_everyone(&self) -> bool {
         self.set.len() == self.of.classes.len()
     }
 
-    pub(crate) fn name(&self, cause: GroupRisk) -> GroupDisclosure {
+    pub fn name(&self, cause: GroupRisk) -> GroupDisclosure {
         self.of.name(&self.set, cause)
     }
 
     /// Returns a voter's weight in [its sums](Self::tally), which is 0 if they are not in it.
-    pub(crate) fn weight_of(&self, voter: Entitlement) -> u64 {
+    pub fn weight_of(&self, voter: Entitlement) -> u64 {
         let is_in_it = self.of.class_of(voter).is_some_and(|class| self.set.contains(&class));
         if is_in_it { voter.weight * self.by_weight.1 + self.by_head.1 } else { 0 }
     }
 
     /// Works out its sums from all those of the election.
-    pub(crate) fn tally(&self, tallies: &[ContestTally]) -> ContestTally {
+    pub fn tally(&self, tallies: &[ContestTally]) -> ContestTally {
         let total = |figure: &dyn Fn(&ContestTally) -> u64| {
             let in_unit = |(shares, factor): &(Vec<Share>, u64)| {
                 let value = |share: &Share| i128::from(tallies.get(share.sum).map_or(0, figure)) * share.times / share.over;

@@ -6,14 +6,14 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 /// Returns the corrections that a charter needs if it repeats questions of `earlier` in their bound words.
-pub(crate) fn carried_corrections(earlier: &ElectionState, again: &Charter) -> Vec<Correction> {
+pub fn carried_corrections(earlier: &ElectionState, again: &Charter) -> Vec<Correction> {
     let mut carried = Vec::new();
     carry_corrections(&mut carried, earlier, again);
     carried
 }
 
 /// Like [`carried_corrections`], on top of those that were `carried` from the rounds before.
-pub(crate) fn carry_corrections(carried: &mut Vec<Correction>, earlier: &ElectionState, again: &Charter) {
+pub fn carry_corrections(carried: &mut Vec<Correction>, earlier: &ElectionState, again: &Charter) {
     for made in earlier.corrections() {
         let correction = &made.correction;
         let Some(place) = place_in(again, earlier.definition(), *correction.place()) else { continue };
@@ -27,7 +27,7 @@ pub(crate) fn carry_corrections(carried: &mut Vec<Correction>, earlier: &Electio
 
 /// Returns the round in which a vote's correction with this `index` was first made, if the vote only repeats it. `votes` are
 /// those of its meeting, the oldest first.
-pub(crate) fn carried_from(votes: &[&ElectionState], vote: &ElectionState, index: usize) -> Option<ElectionId> {
+pub fn carried_from(votes: &[&ElectionState], vote: &ElectionState, index: usize) -> Option<ElectionId> {
     let correction = &vote.corrections().get(index)?.correction;
     if vote.corrections().iter().take(index).any(|older| older.correction.place() == correction.place()) {
         return None;

@@ -13,7 +13,7 @@ pub struct Differences {
     /// Those in its title, dates, secrecy and attendance, which a copy is expected to have.
     pub(crate) setting: Vec<VoteDifference>,
     /// Those in what voters are asked, and in how their answers count.
-    pub(crate) ballot: Vec<VoteDifference>,
+    pub ballot: Vec<VoteDifference>,
 }
 
 impl Differences {

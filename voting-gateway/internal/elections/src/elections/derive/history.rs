@@ -16,7 +16,7 @@ pub(super) const BETWEEN_PARAGRAPHS: &str = "\n\n";
 
 /// The changes to a draft that were meant for that election alone.
 #[derive(Default)]
-pub(crate) struct History {
+pub struct History {
     pub(super) closing: Option<Closing>,
     /// A vote's charter before its chair had it counted by head.
     pub(super) weighted: Option<Charter>,
@@ -85,7 +85,7 @@ impl History {
     }
 
     /// Whether a vote was set up to be counted by weight, and its chair changed that.
-    pub(crate) const fn was_made_by_head(&self) -> bool {
+    pub const fn was_made_by_head(&self) -> bool {
         self.weighted.is_some()
     }
 }
@@ -114,7 +114,7 @@ fn retitled<'a>(before: &'a [Contest], after: &'a [Contest]) -> Vec<(&'a str, &'
 
 impl Elections {
     /// Returns an election's history. That of a replacement begins with the election that it replaces.
-    pub(crate) async fn history(&self, election: &ElectionState) -> Result<History, Problem> {
+    pub async fn history(&self, election: &ElectionState) -> Result<History, Problem> {
         let mut charters = self.drafts_of(election).await?;
         for earlier in self.rolls.lineage().predecessors(election.id()) {
             charters = [self.drafts_of(&earlier).await?, charters].concat();

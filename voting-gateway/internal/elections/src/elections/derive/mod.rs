@@ -26,19 +26,19 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::current_charter::{in_bound_words, is_withdrawn_for_office, reworded};
 
 pub(crate) use self::afresh::gone_from_lists;
-pub(crate) use self::corrections::{carried_corrections, carried_from, carry_corrections};
+pub use self::corrections::{carried_corrections, carried_from, carry_corrections};
 pub use self::differences::Differences;
-pub(crate) use self::history::History;
+pub use self::history::History;
 pub(crate) use self::posts::CalledPost;
 use self::sheet::{Sheet, with_sheets};
 pub(crate) use self::vacancy::{HandedOver, Holder, Vacancy};
-pub(crate) use self::words::{difference, in_every_language, listed, number_of};
+pub use self::words::{difference, in_every_language, listed, number_of};
 use super::labels::with_needed_labels;
 pub use voting_gateway_rolls::current_charter::standing;
 
 /// What a new charter starts from. In none of them can somebody who has withdrawn be elected.
 #[derive(Clone, Copy)]
-pub(crate) enum Start<'a> {
+pub enum Start<'a> {
     /// The same questions and options, in their corrected words.
     Corrected,
     /// The same, for the vote on an amendment. That has its own words, so only its rules are compared with the motion's.
@@ -65,7 +65,7 @@ pub struct Derived {
 }
 
 /// Makes a charter from `source`. `change` gives it whatever is new about it, such as its id.
-pub(crate) fn derive(
+pub fn derive(
     source: &ElectionState,
     start: Start<'_>,
     change: impl FnOnce(Charter) -> Result<Charter, Problem>,
@@ -79,7 +79,7 @@ pub(crate) fn derive(
 }
 
 /// Makes next year's copy of a meeting's vote. `mend` gets its charter in the bound words, and adds what all its rounds have put right.
-pub(crate) fn next_years_vote(
+pub fn next_years_vote(
     source: &ElectionState,
     history: &History,
     mend: impl FnOnce(Charter) -> Result<Charter, Problem>,

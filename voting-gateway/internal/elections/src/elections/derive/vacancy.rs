@@ -34,7 +34,7 @@ pub(crate) struct HandedOver {
 }
 
 /// The seats of a post that are to be filled.
-pub(crate) struct Vacancy<'a> {
+pub struct Vacancy<'a> {
     pub(crate) post: &'a CalledPost,
     pub(crate) seats: u16,
     /// Those who keep their seats.

@@ -7,7 +7,7 @@ use voting_wording::Language;
 /// The most names that one sentence lists.
 const MAX_NAMED: usize = 10;
 
-pub(crate) fn in_every_language(word: impl Fn(Language) -> String) -> VoteDifference {
+pub fn in_every_language(word: impl Fn(Language) -> String) -> VoteDifference {
     let mut worded = Fields::<VoteDifference> { message: String::new(), translations: Default::default() }.build();
     for language in Language::all() {
         if language == Language::ENGLISH {
@@ -20,17 +20,17 @@ pub(crate) fn in_every_language(word: impl Fn(Language) -> String) -> VoteDiffer
 }
 
 /// Words a message whose values are the same in every language.
-pub(crate) fn difference(id: &str, values: &[(&str, &str)]) -> VoteDifference {
+pub fn difference(id: &str, values: &[(&str, &str)]) -> VoteDifference {
     in_every_language(|language| language.say(id, values))
 }
 
 /// Returns the `$number` with which a message chooses between singular and plural.
-pub(crate) const fn number_of(count: usize) -> &'static str {
+pub const fn number_of(count: usize) -> &'static str {
     if count == 1 { "one" } else { "other" }
 }
 
 /// Joins names for a sentence, and only counts those that would make it too long.
-pub(crate) fn listed(names: &[impl AsRef<str>], language: Language) -> String {
+pub fn listed(names: &[impl AsRef<str>], language: Language) -> String {
     if names.len() <= MAX_NAMED + 1 {
         return language.list(names);
     }

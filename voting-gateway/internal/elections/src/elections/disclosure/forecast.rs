@@ -15,7 +15,7 @@ use super::groups::{MAX_NAMED, few};
 use crate::elections::by_head::{by_head, condition_by_weight};
 
 /// Examines each question of a sealed charter with those who are entitled to it.
-pub(crate) fn forecast(charter: &Charter, entitled: &[Voice]) -> SecrecyWarning {
+pub fn forecast(charter: &Charter, entitled: &[Voice]) -> SecrecyWarning {
     let terms = &charter.terms;
     let mut warning = Fields::<SecrecyWarning> {
         few: None,
@@ -64,7 +64,7 @@ fn weights(terms: &Terms, contest: usize, form: &Form, entitled: &[Voice]) -> (b
 
 /// Warns if so few people account for the difference between two electorates, overall or in a group, that the difference between
 /// the two results shows their votes. A member who now votes through somebody else is no difference.
-pub(crate) fn warn_of_difference(
+pub fn warn_of_difference(
     warning: &mut SecrecyWarning,
     Charter { definition, terms }: &Charter,
     one: &[Voice],

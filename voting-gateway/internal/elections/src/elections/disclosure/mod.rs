@@ -14,7 +14,7 @@
 //! [`Threshold`] is the only difference between an election and a hall.
 
 mod blocs;
-mod forecast;
+pub mod forecast;
 mod groups;
 mod memo;
 mod public;
@@ -23,8 +23,8 @@ mod result;
 use voting_core::state::ElectionState;
 use voting_gateway_rolls::weights::MIN_PEOPLE;
 
-pub(crate) use forecast::{forecast, warn_of_difference};
-pub(crate) use memo::Memo;
+pub use forecast::{forecast, warn_of_difference};
+pub use memo::Memo;
 pub use public::{has_public_sealed_ballots, has_unpublished_result, why_hidden};
 pub use result::{Disclosure, has_unexamined_figures};
 

@@ -17,7 +17,7 @@ use super::blocs::Blocs;
 use super::{Memo, Threshold, groups};
 
 /// The results that were examined, by the digest of their election's state.
-static EXAMINED: LazyLock<Memo<Disclosure>> = LazyLock::new(Memo::new);
+static EXAMINED: LazyLock<Memo<Disclosure>> = LazyLock::new(Memo::default);
 
 /// The ways in which a result would reveal individual votes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -10,13 +10,13 @@ use voting_gateway_rolls::current_charter::is_withdrawn_for_office;
 
 /// A person who stands, or has won.
 #[derive(Debug, Clone)]
-pub(crate) struct Candidate {
+pub struct Candidate {
     /// `None` for somebody who is no option, such as a person on a closed list.
-    pub(crate) option: Option<u16>,
+    pub option: Option<u16>,
     /// With its corrections.
-    pub(crate) name: String,
+    pub name: String,
     /// As the ballot has it.
-    pub(crate) original: String,
+    pub original: String,
     /// The label `person`.
     label: Option<String>,
 }
@@ -50,7 +50,7 @@ impl Candidate {
     }
 
     /// Returns the people who stand in a contest of an election.
-    pub(crate) fn all_in(election: &ElectionState, contest: u16) -> Vec<Self> {
+    pub fn all_in(election: &ElectionState, contest: u16) -> Vec<Self> {
         Self::placed_in(election, contest).into_iter().map(|(_, candidate)| candidate).collect()
     }
 
@@ -88,7 +88,7 @@ impl Candidate {
 }
 
 /// Returns the options of a contest whose candidates have withdrawn in `round`, which is another round on the same question.
-pub(crate) fn withdrawn_in(election: &ElectionState, contest: u16, round: &ElectionState, round_contest: u16) -> Vec<u16> {
+pub fn withdrawn_in(election: &ElectionState, contest: u16, round: &ElectionState, round_contest: u16) -> Vec<u16> {
     let Some(rules) = round.rules().contests.get(usize::from(round_contest)) else { return Vec::new() };
     let mut withdrawn = Vec::new();
     for candidate in Candidate::all_in(election, contest) {

@@ -13,7 +13,7 @@ use super::counted::{Counted, Seat};
 use crate::elections::disclosure::Memo;
 
 /// The seats after each casting vote. Finding them takes several counts.
-static SEATS: LazyLock<Memo<Vec<Seat>>> = LazyLock::new(Memo::new);
+static SEATS: LazyLock<Memo<Vec<Seat>>> = LazyLock::new(Memo::default);
 
 /// Returns all seats of the decision's question, also those that the ballots gave.
 pub(super) fn seats_after(vote: &ElectionState, decision: &Decision) -> Vec<Seat> {
@@ -34,12 +34,12 @@ pub(super) fn seats_after(vote: &ElectionState, decision: &Decision) -> Vec<Seat
 }
 
 /// Returns the options that have a seat after a casting vote, also those that the ballots elected.
-pub(crate) fn seated_options(vote: &ElectionState, decision: &Decision) -> Vec<u16> {
+pub fn seated_options(vote: &ElectionState, decision: &Decision) -> Vec<u16> {
     seats_after(vote, decision).iter().map(Seat::position).collect()
 }
 
 /// Whether a later vote with these contests leaves a casting vote standing, because it is only for the seats that are still open.
-pub(crate) fn is_for_seats_left(vote: &ElectionState, decision: &Decision, later: &[Contest]) -> bool {
+pub fn is_for_seats_left(vote: &ElectionState, decision: &Decision, later: &[Contest]) -> bool {
     let Some(tied) = vote.rules().contests.get(usize::from(decision.contest)) else { return false };
     let [again] = later else { return false };
     let seated = seated_options(vote, decision);

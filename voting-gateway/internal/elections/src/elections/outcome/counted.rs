@@ -9,7 +9,7 @@ use voting_core::state::ElectionState;
 use crate::elections::disclosure::Memo;
 
 /// The counts that were read, by the digest of their vote's state. A projector asks for the agenda four times a second.
-static READ: LazyLock<Memo<Arc<[Counted]>>> = LazyLock::new(Memo::new);
+static READ: LazyLock<Memo<Arc<[Counted]>>> = LazyLock::new(Memo::default);
 
 /// The certified result of one contest.
 #[derive(Clone)]

@@ -9,7 +9,7 @@ use voting_core::state::{ElectionState, LedgerState, Minuted, Record, VoteState}
 use super::counted::Counted;
 
 /// The rounds on one question.
-pub(crate) struct History<'a> {
+pub struct History<'a> {
     pub(crate) state: &'a LedgerState,
     pub(crate) title: &'a str,
     /// The election and the contest that first asked it. A topic, or a matter from the floor, has none.
@@ -21,7 +21,7 @@ pub(crate) struct History<'a> {
 }
 
 /// A round by ballots.
-pub(crate) struct Ballot<'a> {
+pub struct Ballot<'a> {
     pub(crate) vote: &'a ElectionState,
     /// The index of the question in that vote.
     pub(crate) contest: u16,
@@ -32,7 +32,7 @@ pub(crate) struct Ballot<'a> {
 }
 
 /// A decision that the chair has declared.
-pub(crate) struct Ruled<'a> {
+pub struct Ruled<'a> {
     pub(crate) minuted: &'a Minuted,
     pub(crate) decision: &'a Decision,
     /// The index of the round whose tie it decides. `None` if it takes the place of a ballot.
@@ -112,7 +112,7 @@ impl<'a> History<'a> {
 }
 
 /// Whether a vote's result is public: with its figures, or because the chair has announced it.
-pub(crate) fn is_public(state: &LedgerState, vote: &ElectionState) -> bool {
+pub fn is_public(state: &LedgerState, vote: &ElectionState) -> bool {
     match vote.phase() {
         Phase::Published => true,
         Phase::Tallied => state.find_record(vote.id(), &Record::VerdictOnly).is_some(),
@@ -142,7 +142,7 @@ impl Ruled<'_> {
 
 /// Returns the index of the question in a meeting's vote that a contest of the vote that follows it asks again. The ledger sees to it
 /// that both have the same words.
-pub(crate) fn same_question(earlier: &ElectionDefinition, later: &ElectionDefinition, contest: u16) -> u16 {
+pub fn same_question(earlier: &ElectionDefinition, later: &ElectionDefinition, contest: u16) -> u16 {
     if later.contests.len() == earlier.contests.len() {
         return contest;
     }
@@ -157,7 +157,7 @@ pub(crate) fn same_question(earlier: &ElectionDefinition, later: &ElectionDefini
 
 /// Whether a meeting's vote is for the seats that the one which it follows has left open. The ledger does not say: it is if it asks
 /// less, and none of the winners stands again.
-pub(crate) fn is_run_off(earlier: &ElectionState, later: &ElectionState, contest: u16) -> bool {
+pub fn is_run_off(earlier: &ElectionState, later: &ElectionState, contest: u16) -> bool {
     if earlier.phase() != Phase::Published {
         return false;
     }

@@ -14,10 +14,10 @@ mod counted;
 mod history;
 mod offices;
 mod settled;
-pub(crate) mod unvoted;
+pub mod unvoted;
 
-pub(crate) use candidate::{Candidate, withdrawn_in};
-pub(crate) use casting_vote::{is_for_seats_left, seated_options};
-pub(crate) use history::{Ballot, History, Ruled, is_public, is_run_off, same_question};
-pub(crate) use offices::{Barred, Offices, check_offices_are_traceable, exclude_each_other};
-pub(crate) use settled::{Settled, seat_names};
+pub use candidate::{Candidate, withdrawn_in};
+pub use casting_vote::{is_for_seats_left, seated_options};
+pub use history::{Ballot, History, Ruled, is_public, is_run_off, same_question};
+pub use offices::{Barred, Offices, check_offices_are_traceable, exclude_each_other};
+pub use settled::{Settled, seat_names};

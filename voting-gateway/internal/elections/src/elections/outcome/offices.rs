@@ -14,13 +14,13 @@ use super::unvoted::posts_in;
 
 /// The offices that cannot be held together with one question's.
 #[derive(Default)]
-pub(crate) struct Offices(Vec<Settled>);
+pub struct Offices(Vec<Settled>);
 
 /// A candidate, and the office that stands in their way.
-pub(crate) struct Barred {
-    pub(crate) candidate: Candidate,
+pub struct Barred {
+    pub candidate: Candidate,
     /// The title of its question.
-    pub(crate) office: String,
+    pub office: String,
 }
 
 impl Offices {
@@ -33,7 +33,7 @@ impl Offices {
     }
 
     /// Returns those of the `candidates` who hold one of the offices.
-    pub(crate) fn barred(&self, candidates: &[Candidate]) -> Vec<Barred> {
+    pub fn barred(&self, candidates: &[Candidate]) -> Vec<Barred> {
         self.find(candidates, |office| &office.holders)
     }
 
@@ -87,12 +87,12 @@ impl Offices {
 }
 
 /// Whether nobody may win both of two questions on one ballot. It is the later one whose rules say so.
-pub(crate) fn exclude_each_other(terms: &Terms, one: u16, other: u16) -> bool {
+pub fn exclude_each_other(terms: &Terms, one: u16, other: u16) -> bool {
     one != other && terms.bylaws(one.max(other).into()).one_office
 }
 
 /// Refuses a ballot on which the count would miss an office under `one_office`: one that a motion gives, or that went without a vote.
-pub(crate) fn check_offices_are_traceable(charter: &Charter) -> Result<(), Problem> {
+pub fn check_offices_are_traceable(charter: &Charter) -> Result<(), Problem> {
     let contests = charter.rules().contests;
     for (at, contest) in contests.iter().enumerate() {
         let bylaws = charter.terms.bylaws(at);

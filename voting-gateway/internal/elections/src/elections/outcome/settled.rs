@@ -16,8 +16,8 @@ use super::history::{Ballot, History, Step, is_public};
 use super::unvoted::called_seats;
 
 /// What stands on a question.
-pub(crate) struct Settled {
-    pub(crate) outcome: QuestionOutcome,
+pub struct Settled {
+    pub outcome: QuestionOutcome,
     /// The winners who are people.
     pub(crate) holders: Vec<Candidate>,
     /// Those who stand in a round whose result is not public yet.
@@ -192,7 +192,7 @@ impl Fold<'_, '_> {
 }
 
 /// Returns the name of each seat, in the order in which a decision without ballots gives them out.
-pub(crate) fn seat_names(bylaws: &Bylaws) -> Vec<String> {
+pub fn seat_names(bylaws: &Bylaws) -> Vec<String> {
     bylaws.named_seats.iter().flat_map(|named| std::iter::repeat_n(named.name.clone(), named.seats.into())).collect()
 }
 

@@ -27,18 +27,18 @@ pub(super) struct Post<'a> {
 }
 
 /// Says that nobody stands for a post.
-pub(crate) fn describe_vacant(language: Language, title: &str) -> String {
+pub fn describe_vacant(language: Language, title: &str) -> String {
     language.say("result-nominations-nobody", &[("post", title)])
 }
 
 /// Says who is elected without a vote, and whether some of the `seats` stay vacant.
-pub(crate) fn describe_unopposed(language: Language, title: &str, names: &[String], seats: u16) -> String {
+pub fn describe_unopposed(language: Language, title: &str, names: &[String], seats: u16) -> String {
     let elected = elected(language, title, &language.list(names));
     if names.len() < usize::from(seats) { format!("{elected} {}", describe_vacancies(language, seats)) } else { elected }
 }
 
 /// Says that fewer stand than there are seats.
-pub(crate) fn describe_vacancies(language: Language, seats: u16) -> String {
+pub fn describe_vacancies(language: Language, seats: u16) -> String {
     vacancies(language, &seats.to_string())
 }
 
@@ -79,7 +79,7 @@ fn translation<'a>(election: &'a ElectionState, title: &str, language: Language)
 }
 
 /// Refuses an edit of a draft after which the result would miss one of its posts without a vote.
-pub(crate) fn check_posts_are_kept(draft: &ElectionState, new: &Charter) -> Result<(), Problem> {
+pub fn check_posts_are_kept(draft: &ElectionState, new: &Charter) -> Result<(), Problem> {
     let contests = &new.definition.contests;
     let mut before = posts_in(&draft.definition().description, &draft.definition().contests);
     before.retain(|post| !post.is_among(contests));
@@ -113,7 +113,7 @@ fn lost_post<'p, 'a>(before: &'p [Post<'a>], after: &[Post<'_>]) -> Option<&'p P
 }
 
 /// Refuses an edit of a draft after which the result would miss the seats that nobody was nominated for.
-pub(crate) fn check_vacancies_are_kept(draft: &ElectionState, new: &Charter) -> Result<(), Problem> {
+pub fn check_vacancies_are_kept(draft: &ElectionState, new: &Charter) -> Result<(), Problem> {
     for (old_at, old) in (0..=u16::MAX).zip(&draft.definition().contests) {
         let Some(called) = called_seats(draft, old_at) else { continue };
         for (at, contest) in new.definition.contests.iter().enumerate() {

@@ -18,7 +18,7 @@ use crate::elections::disclosure::Memo;
 use crate::elections::outcome::unvoted::posts_without_vote;
 
 /// The post that each election fills. An id leads only forwards, so finding that takes a pass over the chain. It never changes.
-static POSTS: LazyLock<Memo<Option<(ElectionId, u16)>>> = LazyLock::new(Memo::new);
+static POSTS: LazyLock<Memo<Option<(ElectionId, u16)>>> = LazyLock::new(Memo::default);
 
 /// An election for vacant seats.
 pub(in crate::elections) struct ByElection {
@@ -57,7 +57,7 @@ impl RunOffs<'_> {
     }
 
     /// Returns the first round and the post whose vacant seats an election is for.
-    pub(crate) fn post_filled_by(&self, later: &ElectionState) -> Option<(Arc<ElectionState>, u16)> {
+    pub fn post_filled_by(&self, later: &ElectionState) -> Option<(Arc<ElectionState>, u16)> {
         let original = self.lineage.predecessors(later.id()).last().map_or(later.id(), |replaced| replaced.id());
         let state = self.ledgers.chains().of(original).replica.state();
         let key = Digest::of_parts("vacant post", &[self.secret, &original.0]);

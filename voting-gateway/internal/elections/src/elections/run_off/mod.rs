@@ -30,7 +30,7 @@ use voting_gateway_rolls::roll::Unlisted;
 
 pub(super) use self::by_elections::ByElection;
 pub use self::offer::Offer;
-pub(crate) use self::offer::Since;
+pub use self::offer::Since;
 pub(super) use self::offer::choices_for;
 use self::offer::narrowed;
 pub(super) use self::own_rules::after_round;
@@ -58,7 +58,7 @@ impl Elections {
     }
 
     /// Returns the offer for a contest outside a meeting, or the reason why it has none.
-    pub(crate) fn offer(&self, election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
+    pub fn offer(&self, election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
         let offer = Offer::after(election, contest, &self.run_offs().since(election, contest))?;
         // A by-election that came after the run-off is for other seats.
         if self.run_off_of(election.id(), contest).is_none() {
@@ -68,7 +68,7 @@ impl Elections {
     }
 
     /// Chooses among the run-offs on offer. Once a contest has one, no other can be chosen until that is deleted or cancelled.
-    pub(crate) fn choose_run_off(
+    pub fn choose_run_off(
         &self,
         earlier: &ElectionState,
         contest: u16,
@@ -106,7 +106,7 @@ impl Elections {
     }
 
     /// Returns the election with proxies whose run-off or replacement this is, or the cancelled run-off that it follows.
-    pub(crate) fn earlier_round_with_proxies(&self, run_off: &ElectionState) -> Option<Arc<ElectionState>> {
+    pub fn earlier_round_with_proxies(&self, run_off: &ElectionState) -> Option<Arc<ElectionState>> {
         let has_proxies = |election: &ElectionState| election.terms().proxies().is_some() && !election.is_meeting();
         if !has_proxies(run_off) {
             return None;
@@ -137,7 +137,7 @@ impl Elections {
     }
 
     /// Returns the id for asking all of a vote's questions again. It is that of a run-off for a contest that cannot exist.
-    pub(crate) fn repetition_id(&self, earlier: ElectionId) -> Option<ElectionId> {
+    pub fn repetition_id(&self, earlier: ElectionId) -> Option<ElectionId> {
         self.run_offs().current_id(earlier, u16::MAX)
     }
 
@@ -173,7 +173,7 @@ impl Elections {
 
     /// Returns a run-off's charter: the earlier one with a single question, and without a term for the key. It starts from the
     /// whole, so that every other rule carries over.
-    pub(crate) fn run_off_charter(
+    pub fn run_off_charter(
         &self,
         earlier: &ElectionState,
         Charter { definition: before, terms: asked }: Charter,

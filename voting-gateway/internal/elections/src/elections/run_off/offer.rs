@@ -14,13 +14,13 @@ use crate::elections::outcome::Offices;
 
 /// What has happened since a contest was counted.
 #[derive(Default)]
-pub(crate) struct Since {
+pub struct Since {
     /// The options that have a seat after the chair's casting vote, if there was one.
-    pub(crate) seated: Vec<u16>,
+    pub seated: Vec<u16>,
     /// The options that were withdrawn in another round.
-    pub(crate) withdrawn: Vec<u16>,
+    pub withdrawn: Vec<u16>,
     /// Their holders do not stand again.
-    pub(crate) offices: Offices,
+    pub offices: Offices,
 }
 
 /// The seats that a contest has left unfilled, and those who could fill them.

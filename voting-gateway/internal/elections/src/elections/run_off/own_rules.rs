@@ -19,11 +19,11 @@ use crate::elections::outcome::Candidate;
 use crate::elections::own_rules::{self, default_option, is_given, name_seats};
 
 /// The order of each count that has left seats open. Finding it takes as long as the count.
-static ORDERS: LazyLock<Memo<Option<Vec<Vec<u16>>>>> = LazyLock::new(Memo::new);
+static ORDERS: LazyLock<Memo<Option<Vec<Vec<u16>>>>> = LazyLock::new(Memo::default);
 
 impl Offer {
     /// Returns the offer for a contest, or the reason why it has none.
-    pub(crate) fn after(election: &ElectionState, contest: u16, since: &Since) -> Result<Self, Problem> {
+    pub fn after(election: &ElectionState, contest: u16, since: &Since) -> Result<Self, Problem> {
         if election.phase() != Phase::Published {
             return Err(Problem::new(Code::WrongPhase, "a run-off can only follow a published result"));
         }

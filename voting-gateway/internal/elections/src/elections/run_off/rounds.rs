@@ -21,7 +21,7 @@ use crate::elections::disclosure::Memo;
 use crate::elections::outcome::{Ballot, Candidate, History, Offices, Settled, exclude_each_other, unvoted};
 
 /// What each election is the run-off of. An id leads only forwards, so finding that takes a pass over the chain. It never changes.
-static EARLIER: LazyLock<Memo<Option<(ElectionId, u16)>>> = LazyLock::new(Memo::new);
+static EARLIER: LazyLock<Memo<Option<(ElectionId, u16)>>> = LazyLock::new(Memo::default);
 
 /// An election, and the index of a contest in it.
 pub(super) type Round = (Arc<ElectionState>, u16);
@@ -70,7 +70,7 @@ impl<'a> RunOffs<'a> {
     }
 
     /// Whether an election is the first round after nominations. A run-off only has the same description.
-    pub(crate) fn follows_nominations(&self, election: &ElectionState) -> bool {
+    pub fn follows_nominations(&self, election: &ElectionState) -> bool {
         let had_nominations = |version: &ElectionState| version.terms().nominations().is_some();
         // A replacement loses that term once its options change.
         let is_nominated =
@@ -170,7 +170,7 @@ impl<'a> RunOffs<'a> {
     }
 
     /// Whether the last round of a question has a run-off that is still a draft.
-    pub(crate) fn has_draft(&self, first: &ElectionState, contest: u16) -> bool {
+    pub fn has_draft(&self, first: &ElectionState, contest: u16) -> bool {
         let run_off = match self.after(first, contest).pop() {
             Some((last, at)) => self.of(last.id(), at),
             None => self.of(first.id(), contest),
@@ -179,7 +179,7 @@ impl<'a> RunOffs<'a> {
     }
 
     /// Returns what stands on a question of a first round, after all its run-offs.
-    pub(crate) fn settled(&self, first: &Arc<ElectionState>, contest: u16) -> Option<Settled> {
+    pub fn settled(&self, first: &Arc<ElectionState>, contest: u16) -> Option<Settled> {
         let mut rounds = vec![(Arc::clone(first), contest)];
         rounds.extend(self.after(first, contest));
         settle(&self.ledgers.chains().of(first.id()).replica.state(), &rounds)

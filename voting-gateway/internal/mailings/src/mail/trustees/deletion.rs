@@ -29,7 +29,7 @@ pub(in crate::mail) struct KeyDeletion {
 
 impl Mail {
     /// Queues a mail to each trustee whose key no other election needs. Call it before the trustees' addresses are erased.
-    pub(crate) async fn ask_to_delete_keys(&self, election: &ElectionState) -> Result<(), Problem> {
+    pub async fn ask_to_delete_keys(&self, election: &ElectionState) -> Result<(), Problem> {
         let (record, _) = record::find(self.store.as_ref(), election.id()).await?;
         let fallbacks = self.fallbacks(election).await?;
         let shared = shared_keys(&self.ledgers.chains().snapshot(), election);

@@ -17,7 +17,7 @@ use crate::meetings::service::Meetings;
 impl Meetings {
     /// Gives the draft `id` these rules, and the place and the agenda of a meeting that has these votes. Returns how
     /// the copies of those differ.
-    pub(crate) async fn copy_agenda(
+    pub async fn copy_agenda(
         &self,
         original: &ElectionState,
         votes: Vec<Arc<ElectionState>>,
@@ -37,7 +37,7 @@ impl Meetings {
     }
 
     /// Removes the files that this gateway does not have from a charter.
-    pub(crate) async fn without_missing_files(&self, Charter { definition, terms }: Charter) -> Result<Charter, Problem> {
+    pub async fn without_missing_files(&self, Charter { definition, terms }: Charter) -> Result<Charter, Problem> {
         let (audiences, mut questions, mut notes) = (terms.audiences().to_vec(), Vec::new(), Vec::new());
         for (at, contest) in definition.contests.iter().enumerate() {
             questions.push(self.with_stored_files(contest, terms.question(at), &mut notes).await?);

@@ -22,18 +22,18 @@ const fn marks_of(id: ElectionId) -> Subject {
 }
 
 impl Rolls {
-    pub(crate) async fn has_lost_marks(&self, id: ElectionId) -> Result<bool, StoreError> {
+    pub async fn has_lost_marks(&self, id: ElectionId) -> Result<bool, StoreError> {
         Ok(!self.outdated_among(id, &[marks_of(id)]).await?.is_empty())
     }
 
     /// Whether the roll or the representatives are outdated.
-    pub(crate) async fn has_lost_links(&self, id: ElectionId) -> Result<bool, StoreError> {
+    pub async fn has_lost_links(&self, id: ElectionId) -> Result<bool, StoreError> {
         let are_representatives_outdated = !self.outdated_among(id, &[representatives_of(id)]).await?.is_empty();
         Ok(self.is_outdated(id).await? || are_representatives_outdated)
     }
 
     /// Guards a key while marks are lost. It refuses those that [`Self::renew_lost_marks`] may yet mark, and no others.
-    pub(crate) async fn check_unmarked_key(&self, id: ElectionId, key: &PublicKey) -> Result<(), Problem> {
+    pub async fn check_unmarked_key(&self, id: ElectionId, key: &PublicKey) -> Result<(), Problem> {
         let election = self.current_election(id)?;
         let Some(owner) = signer_of(&election, key) else { return Ok(()) };
         if !is_key_in_use(&election, &owner) {
@@ -73,7 +73,7 @@ impl Rolls {
     }
 
     /// Marks every key that may have lost its mark. It does nothing while the roll or the representatives are outdated too.
-    pub(crate) async fn renew_lost_marks(&self, id: ElectionId) -> Result<(), Problem> {
+    pub async fn renew_lost_marks(&self, id: ElectionId) -> Result<(), Problem> {
         if !self.has_lost_marks(id).await? || self.has_lost_links(id).await? || self.is_miscounted(id).await? {
             return Ok(());
         }

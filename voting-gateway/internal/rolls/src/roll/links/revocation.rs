@@ -53,7 +53,7 @@ pub(super) fn can_replace_key(election: &ElectionState, owner: &Pseudonym) -> bo
 
 impl Rolls {
     /// How long a gateway may go by the marks that it has read. Whoever sets one waits that long.
-    pub(crate) const MARKS_TTL: Duration = Duration::from_secs(1);
+    pub const MARKS_TTL: Duration = Duration::from_secs(1);
 
     /// Stops the present key of a voter or a representative. Once it returns, no gateway takes a ballot under that key.
     ///
@@ -114,11 +114,11 @@ impl Rolls {
     }
 
     /// Returns the keys that only the gateways refuse.
-    pub(crate) async fn marked_keys(&self, id: ElectionId) -> Result<Vec<PublicKey>, StoreError> {
+    pub async fn marked_keys(&self, id: ElectionId) -> Result<Vec<PublicKey>, StoreError> {
         RecordKind::RevokedKey.list(self.store.as_ref(), &[&id], |_| true).await
     }
 
-    pub(crate) async fn is_key_marked(&self, id: ElectionId, key: &PublicKey) -> Result<bool, StoreError> {
+    pub async fn is_key_marked(&self, id: ElectionId, key: &PublicKey) -> Result<bool, StoreError> {
         Ok(self.store.get(&mark_of(id, key)?).await?.is_some())
     }
 

@@ -12,7 +12,7 @@ use crate::roll::Rolls;
 
 impl Rolls {
     /// Returns `None` if a new link would leave nothing behind, or if voting is over.
-    pub(crate) fn link_use(&self, election: &ElectionState, voter: &Pseudonym) -> Option<LinkUse> {
+    pub fn link_use(&self, election: &ElectionState, voter: &Pseudonym) -> Option<LinkUse> {
         if election.phase() > Phase::Open {
             return None;
         }

@@ -33,7 +33,7 @@ impl Rolls {
     }
 
     /// Returns the risks of striking voters.
-    pub(crate) async fn risks_of_striking(
+    pub async fn risks_of_striking(
         &self,
         election: &ElectionState,
         voters: &[StruckVoter],
@@ -75,7 +75,7 @@ impl Rolls {
 }
 
 /// Returns the risks of withdrawing an option or, with `person`, somebody on a closed list.
-pub(crate) fn risks_of_withdrawal(election: &ElectionState, contest: u16, option: u16, person: Option<u16>) -> Vec<ChangeRisk> {
+pub fn risks_of_withdrawal(election: &ElectionState, contest: u16, option: u16, person: Option<u16>) -> Vec<ChangeRisk> {
     let at = usize::from(contest);
     let before = standing(election);
     let mut after = before.clone();

@@ -13,6 +13,6 @@ mod changes;
 mod electorate;
 mod examination;
 
-pub(crate) use changes::risks_of_withdrawal;
+pub use changes::risks_of_withdrawal;
 pub(super) use electorate::Electorate;
 pub(super) use examination::examine;

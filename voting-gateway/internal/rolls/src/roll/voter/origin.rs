@@ -146,12 +146,12 @@ impl Voter {
     }
 
     /// Whether the address has changed since the link was made.
-    pub(crate) fn has_moved(&self) -> bool {
+    pub fn has_moved(&self) -> bool {
         self.origin.made_for.zip(self.details()).is_some_and(|(first, now)| first.address != now.address)
     }
 
     /// Whether they had another name when the link was made.
-    pub(crate) fn is_renamed(&self) -> bool {
+    pub fn is_renamed(&self) -> bool {
         let Some((first, now)) = self.origin.made_for.zip(self.details()) else { return false };
         first.name != now.name && first.name != short_hash("")
     }
