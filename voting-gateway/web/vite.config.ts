@@ -69,6 +69,17 @@ const tablesOfForms: Plugin = {
   },
 };
 
+/** Each module gets a copy of the generated limits. They would otherwise be a chunk, which costs every visitor a line in the table of routes. */
+const copiesOfLimits: Plugin = {
+  name: 'copies-of-limits',
+  apply: 'build',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /\/api\/limits$/ },
+    handler: (id, importer = '') => `${id}.ts?${importer.replace(/^.*\/src\/|\W/g, '')}`,
+  },
+};
+
 /**
  * The chunk `casting` gets its own copy of modules that other pages use too. Those pages would otherwise load all of it, and it would
  * hold the exports that only they need. Only a module without state may be listed.
@@ -110,7 +121,7 @@ const transform = { assumptions: { setPublicClassFields: true } };
 const PROOF_TESTS = ['sdk/src/{audit,sealing}/**/*.test.ts', 'sdk/src/ballot/{epochs,receipt.vectors}.test.ts', 'src/pages/trustee/tasks.test.ts'];
 
 export default defineConfig({
-  plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesForCasting, leanCurve],
+  plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesOfLimits, copiesForCasting, leanCurve],
   // Safari 14.0 lacks logical shorthands, and Vite cannot rewrite those that hold a variable. Every language here runs left to right.
   css: { postcss: { plugins: [logical()] } },
   // Relative URLs work below any base path. The gateway rewrites those in index.html.
@@ -154,7 +165,7 @@ export default defineConfig({
             { name: 'facts', test: /\/src\/pages\/(elections\/(FrozenRoll|RollExtensions|WithdrawnOptions)|paper\/index|sealed\/(index|sealing\.ts))|\/src\/services\/(results|secrecy)\.ts/ },
             { name: 'files', test: /\/src\/pages\/files\/(index|LinkedText|links)\.tsx?$/ },
             { name: 'mistakes', test: /\/src\/pages\/(cancelled\/index|mistakes\/words)\.tsx?$/ },
-            { name: 'outcome', test: /\/src\/(i18n\/inLanguage|pages\/(result\/outcome|meeting\/(business|Declared|titles|outcome)))\.tsx?$/ },
+            { name: 'outcome', test: /\/src\/(i18n\/inLanguage|pages\/(result\/(outcome|hands)|meeting\/(business|Declared|titles|outcome)))\.tsx?$/ },
             { name: 'lists', test: /\/src\/pages\/admin\/(PagedTable|list\/upload)|\/src\/api\/repeatable\.ts/ },
           ],
         },

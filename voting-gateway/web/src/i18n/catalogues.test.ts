@@ -1,11 +1,14 @@
+import { join } from 'node:path';
 import { createTranslator } from 'use-intl/core';
 import { describe, expect, it } from 'vitest';
 import { METHODS } from 'voting-sdk/api/counting';
 import { LOCALES } from '../preferences';
+import { readMessages } from './fluent';
+import { messageIdIn } from './plugin';
 
 const files = import.meta.glob<object>('../../../locales/*/*.json', { eager: true, import: 'default' });
 
-function allTexts(locale: string): object {
+function written(locale: string): object {
   const own = Object.entries(files).map(([path, texts]) => [...path.split(/[/.]/).slice(-3, -1), texts] as [string, string, object]);
   return Object.assign({}, ...own.filter(([tag]) => tag === locale).map(([, name, texts]) => (name === 'base' ? texts : { [name]: texts })));
 }
@@ -24,6 +27,30 @@ function slots(text: string): string[] {
   return [...new Set(found)].sort();
 }
 
+type Texts = { [key: string]: string | Texts };
+
+/** The keys of the texts that come from Fluent messages, and the ids of those. */
+const shared = new Map(flat(written('en')).flatMap(([key, text]) => (messageIdIn(text) ? [[key, text.slice(1)]] : [])));
+
+/** Returns what a language has of its own: the texts of its pages, and the Fluent messages that they use. */
+function allTexts(locale: string): object {
+  const messages = readMessages(join(import.meta.dirname, '../../../locales', locale));
+  const texts = structuredClone(written(locale)) as Texts;
+  for (const [key, id] of shared) {
+    const path = key.split('.');
+    const name = path.pop() ?? '';
+    let group = texts;
+    for (const step of path) {
+      group[step] ??= {};
+      group = group[step] as Texts;
+    }
+    const message = messages(id);
+    if (message === undefined) delete group[name];
+    else group[name] = message;
+  }
+  return texts;
+}
+
 const english = new Map(flat(allTexts('en')));
 
 /** The sections that no voter or trustee needs. */
@@ -35,7 +62,18 @@ const ANSWERS = /^admin\.(questions\.(yes|no)|statutes\.(motion\.(for|against)|r
 
 describe('catalogues', () => {
   it('have every text in German', () => {
-    expect(flat(allTexts('de')).map(([key]) => key)).toEqual([...english.keys()]);
+    const keys = flat(written('en')).map(([key]) => key);
+    expect(flat(written('de')).map(([key]) => key)).toEqual(keys.filter((key) => !shared.has(key)));
+    expect(new Set(flat(allTexts('de')).map(([key]) => key))).toEqual(new Set(keys));
+  });
+
+  it('repeat no sentence of a Fluent message about results, rules or notices', () => {
+    const files = Object.values(import.meta.glob<string>('../../../locales/en/*.ftl', { eager: true, query: '?raw', import: 'default' }));
+    const sentences = [...files.join('\n').matchAll(/^(?:result|minutes|mail-notice)-\S+ = (.{30,})$/gm)];
+    const bare = (text = ''): string => text.replace(/\{.*?\}|\.$/g, '');
+    const known = new Set(sentences.map(([, text]) => bare(text)).filter((text) => text.length > 20));
+    expect(known.size).toBeGreaterThan(100);
+    expect(flat(written('en')).filter(([, text]) => known.has(bare(text)))).toEqual([]);
   });
 
   it('name every count method', () => {

@@ -3,9 +3,11 @@ import { createRoot } from 'react-dom/client';
 import { IntlProvider, useTranslations } from 'use-intl';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Locale } from '../preferences';
-import de from '../../../locales/de/base.json';
-import en from '../../../locales/en/base.json';
+import { catalogueOf } from './catalogues';
 import { loadTexts, Section, withTexts } from './sections';
+
+const de = await catalogueOf('de');
+const en = await catalogueOf('en');
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
 

@@ -56,7 +56,7 @@ test.describe('how a result came about', () => {
     const [tie] = contest.ties;
     assert.deepEqual([contest.ties.length, tie.purpose, tie.by, tie.options], [1, 'election', 'lot', [0, 1]]);
     assert.deepEqual(await linesOf(page, 'How the tie was broken'), [
-      `Ada and Ben were tied, and not all of them could be elected. Chosen: ${namesOf(contest, tie.picked)}. This was decided by lot, and anyone can check the draw.`,
+      `Ada and Ben were tied. Placed first by lot: ${namesOf(contest, tie.picked)}. Anyone can check the draw.`,
     ]);
     await audit(page, 'a tie');
     await context.close();

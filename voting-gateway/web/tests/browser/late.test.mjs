@@ -103,7 +103,7 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   const { page: stranger } = await openWindow(browser, app.url, PHONE);
   await stranger.goto(`/app/elections/${id}/result`);
   await stranger.getByText('Ada: “Ada has died & is missed”').waitFor();
-  await stranger.getByText('Bob is elected', { exact: false }).first().waitFor();
+  await stranger.getByText('Elected: Bob', { exact: false }).first().waitFor();
   await stranger.getByRole('row', { name: /Ada 1 .* Withdrawn/ }).waitFor();
   await audit(stranger, 'a result without a candidate who was left out');
   assert.deepEqual(faults, []);

@@ -85,7 +85,7 @@ test('two trustees shuffle and decrypt a secret ranking', async () => {
   await shows(ann, 'One more trustee must shuffle');
   await shows(chair, 'Has shuffled the rankings');
   const ben = await trusteeArrives('Ben');
-  for (const page of [chair, phone]) await shows(page, 'Grace is elected.');
+  for (const page of [chair, phone]) await shows(page, 'Elected: Grace.');
   for (const page of [ann, ben]) await shows(page, '1 secret vote has been counted.');
 });
 
@@ -125,7 +125,7 @@ for (const way of ['Secret ballot', 'By name']) {
       await shows(chair, 'Only 2 people used one of the two ways to vote, online or paper.');
       await press(chair, 'Publish the figures');
     }
-    for (const page of [chair, phone]) await shows(region(page, title), 'Carried: 3 for, 2 against');
+    for (const page of [chair, phone]) await shows(region(page, title), 'The motion is carried. 3 for, 2 against');
     await teller.context().close();
   });
 }

@@ -225,7 +225,8 @@ function motion({ isSecret = false, majority = SIMPLE, course } = {}) {
   };
   const sentenceOf = ({ winner, totals, abstentions }) => {
     const [inFavour, against, blank] = [totals.For, totals.Against, abstentions].map((votes) => votes.toLocaleString('en-GB'));
-    return `${winner ? 'Carried' : 'Rejected'}: ${inFavour} for, ${against} against, ${blank} abstention${abstentions === 1 ? '' : 's'}.`;
+    const abstained = `${abstentions === 0 ? 'no' : blank} abstention${abstentions === 1 ? '' : 's'}`;
+    return `The motion is ${winner ? 'carried' : 'rejected'}. ${inFavour} for, ${against} against, ${abstained}.`;
   };
   const count = (ballots) => Register.countMotion(ballots, majority);
   return hold({ title, isSecret, answers: MOODS[held.length % MOODS.length], open, count, sentenceOf, course });
@@ -241,7 +242,8 @@ const election = (title, opener, answers) =>
       if (opener.startsWith('Run-off')) await press(chair.getByRole('dialog'), 'Open the vote');
     },
     count: (ballots) => Register.countElection(ballots, [...new Set(answers)]),
-    sentenceOf: ({ winner }) => (winner ? `Elected: ${winner}.` : 'No option reached the required majority, so nobody is elected.'),
+    sentenceOf: ({ winner }) =>
+      winner ? `Elected: ${winner}.` : 'Nobody is elected, because nobody reached the required majority.',
   });
 
 test('members grant proxies and arrive, until there is a quorum', async () => {

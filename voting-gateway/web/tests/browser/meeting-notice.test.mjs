@@ -244,7 +244,7 @@ test('the motion is amended by a show of hands, and carried by the casting vote'
   await shows(screen.locator('del'), '60');
   await shows(screen.locator('ins'), '55');
   await decide('Decide without a ballot', 'Carried', { For: 2, Against: 1 });
-  await shows(screen, 'Carried by a show of hands.');
+  await shows(screen, 'Carried on a show of hands: 2 for, 1 against');
   await shows(screen, 'Declared by the chair');
 
   await step('Put to the vote as amended: Fees');
@@ -281,7 +281,7 @@ test('the sole candidate is elected unopposed, and the meeting closes', JOURNEY,
   await step('Next: Treasurer');
   await button(chair, 'Vote For or Against: Treasurer').waitFor();
   await decide('Decide without a ballot', 'Elected unopposed: Eva Bjørk');
-  await shows(screen, 'Eva Bjørk is elected unopposed.');
+  await shows(screen, 'Elected unopposed: Eva Bjørk.');
   await press(chair, 'Close the meeting');
   await confirm(chair, 'Close the meeting');
   await shows(phones.Ada, 'The meeting has ended');

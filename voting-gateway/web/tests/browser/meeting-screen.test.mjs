@@ -150,7 +150,7 @@ test('shows the question and its turnout, and catches up after the server is kil
 
   // Five of the six votes cast would carry it, but five of the eight members do not.
   await chair(`/votes/${fee.id}/close`);
-  await shows(screen, 'Rejected: 5 for, 1 against, 1 abstention.');
+  await shows(screen, 'The motion is rejected. 5 for, 1 against, 1 abstention.');
   assert.deepEqual(await screen.locator('.bar-line').allTextContents(), ['For5', 'Against1', 'Abstentions1']);
   await fits('result');
   await audit(screen, 'a result on the projector');
@@ -173,7 +173,7 @@ test('shows a secret election without a majority, and its run-off', async () => 
   await shows(screen, 'Cleo');
   await fits('candidates');
   await elect(first, ['Ada', 'Ada', 'Ada', 'Ada', 'Ben', 'Ben', 'Ben', 'Cleo']);
-  await shows(screen, 'No option reached the required majority, so nobody is elected.');
+  await shows(screen, 'Nobody is elected, because nobody reached the required majority.');
   await fits('no-majority');
 
   const second = await chair(`/votes/${first.id}/repeat`, { keep: 'top-two' });

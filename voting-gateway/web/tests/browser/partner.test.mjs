@@ -143,7 +143,7 @@ test('guards an election with a partner, whose pages check it and take an object
 
   await page.goto(guarded);
   await sees(page, `${HOME} runs this election.`);
-  await sees(page, 'Ada is elected.');
+  await sees(page, 'Elected: Ada.');
   await sees(page, '1 member has objected');
   await page.getByLabel('Ballot code').fill(code);
   await button(page, 'Check').click();

@@ -71,12 +71,12 @@ test('a result begins with a sentence, and a secretary files it', async ({ brows
   const link = `${app.url}/vote/${id}#${links[0].code}`;
   await runVoting(app.url, ['vote', link, '--contest', '1:Mina Park', '--contest', '2:Yes', '--yes']);
   await call(app.url, 'POST', `/elections/${id}/close`, {}, PEOPLE.admin);
-  await page.getByText('Mina Park is elected.').waitFor();
-  await page.getByText('The new statutes: The answer is Yes.').waitFor();
+  await page.getByText('Elected: Mina Park.').waitFor();
+  await page.getByText('The new statutes: Decision: Yes.').waitFor();
   await page.getByRole('region', { name: 'The new statutes' }).getByText('Needs at least two thirds of the votes cast').waitFor();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download the figures' }).click()]);
   const sheet = await readFile(await download.path(), 'utf8');
-  assert.match(sheet, /Treasurer,Mina Park,1,100.0 %,Elected,Most votes win,Mina Park is elected.,1,1\r\nTreasurer,'=Ann,0/);
+  assert.match(sheet, /Treasurer,Mina Park,1,100.0 %,Elected,Most votes win,Elected: Mina Park.,1,1\r\nTreasurer,'=Ann,0/);
   await readMinutes(page, 'Minutes: Annual meeting', 'Turnout 1 (100.0%)', 'Mina Park 1 100.0% Elected', 'Returning officer');
   assert.deepEqual(await sticksOut(page), []);
   await page.goto(`/app/elections/${id}/minutes`);

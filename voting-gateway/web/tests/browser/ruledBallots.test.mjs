@@ -122,7 +122,7 @@ test('two organisers strike a voter, the roll is declared final, and the tie tha
     await button(page, 'Record the decision').click();
     await office.until(id, ({ phase }) => phase === 'tallied' || phase === 'published');
     await page.goto(`/app/admin/${id}/result`);
-    await page.getByText('Bob is elected.').waitFor();
+    await page.getByText('Elected: Bob.').waitFor();
     // The strikes come with a part of the page that loads on demand.
     await page.getByText('No longer a member').waitFor();
     assert.match(await page.locator('main').innerText(), /The chair, by casting vote.*No longer a member/s);

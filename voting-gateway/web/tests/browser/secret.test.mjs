@@ -156,10 +156,10 @@ test('takes a club from an empty server to a secret ranked result, with no step 
   await isPlain(page, 'the finished overview');
   await openTab(page, 'Result');
   await page.getByRole('link', { name: 'Result page' }).click();
-  await page.getByText('Grace is elected.').waitFor();
-  await page.getByText('whoever operates it could have decrypted ballots').waitFor();
+  await page.getByText('Elected: Grace.').waitFor();
+  await page.getByText('its operator could have decrypted ballots').waitFor();
   await isPlain(page, 'the result');
-  await page.getByText('The rankings were shuffled').waitFor();
+  await page.getByText('Rankings were shuffled before decryption').waitFor();
   await readMinutes(page, 'Elected: Grace', 'its operator could have decrypted ballots', 'Rankings were shuffled');
 
   // No honest client seals an invalid ranking, so this one is put into the account that the gateway sends.

@@ -280,17 +280,18 @@ test('counts once two tellers agree, and gets what the test counted', async () =
 
 test('says so in the result, the spreadsheet and the minutes', async () => {
   const [, youth, motion] = EXPECTED.sums;
-  const verdict = `${EXPECTED.isCarried ? 'Carried' : 'Rejected'}: ${motion.votes[0]} for, ${motion.votes[1]} against, ${motion.blank} abstentions.`;
+  const ruling = `The motion is ${EXPECTED.isCarried ? 'carried' : 'rejected'}.`;
+  const verdict = `${ruling} ${motion.votes[0]} for, ${motion.votes[1]} against, ${motion.blank || 'no'} abstentions.`;
   const rule = 'Needs at least three quarters of the votes cast';
   const readsRight = async (page, what) => {
-    await shows(page, `Board: ${EXPECTED.board.join(' and ')} are elected. 1 seat stays vacant`);
-    await shows(page, `Amend the statutes: ${EXPECTED.isCarried ? 'Carried' : 'Rejected'}.`);
-    await shows(page, `Chair: ${EXPECTED.chair} is elected.`);
+    await shows(page, `Board: Elected: ${EXPECTED.board.join(' and ')}. 1 seat stays vacant`);
+    await shows(page, `Amend the statutes: ${ruling}`);
+    await shows(page, `Chair: Elected: ${EXPECTED.chair}.`);
     const [ofYouth, ofMotion] = [1, 2].map((at) => page.getByRole('region', { name: QUESTIONS[at].title, exact: true }));
     await shows(ofYouth, `Only for “Youth”: ${youth.ballots} of 125 voted`);
     await shows(ofYouth, `Minimum turnout: 13 of the 125 voters (10%) had to take part, and ${youth.ballots} did. Reached.`);
-    await shows(ofYouth, /Includes 3 paper ballots, counted by .+ and .+\./);
-    for (const text of [rule, 'Includes 12 paper ballots', `${motion.ballots} ballots, 1 invalid`]) await shows(ofMotion, text);
+    await shows(ofYouth, /Paper ballots included: 3, counted by .+ and .+\./);
+    for (const text of [rule, 'Paper ballots included: 12', `${motion.ballots} ballots, 1 invalid`]) await shows(ofMotion, text);
     assert.doesNotMatch(await ofMotion.innerText(), /Most votes win/);
     await isAccessible(page, what);
   };

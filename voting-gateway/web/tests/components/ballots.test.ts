@@ -57,7 +57,7 @@ it('scores, pressed and typed, are counted as they were given', async () => {
   expect(figures(budget, 'elected')).toEqual({ Choir: false, Band: true });
   await visit(`/app/elections/${id}/result`);
   await find('row', /Band 107 35\.7% Elected/);
-  await sees('Hall and Café were tied, and not all of them could be elected');
+  await sees('Hall and Café were tied. Placed first');
 });
 
 it.each(['dhondt', 'sainte-lague'])('votes for lists are counted, and give seats: %s', async (method) => {

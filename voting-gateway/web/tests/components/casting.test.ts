@@ -335,7 +335,7 @@ it('shows no success in a meeting for a ballot that was replaced, or cast elsewh
   await sees('A vote has already been cast in your name');
   expect(all('.notice-success')).toEqual([]);
   await close(boat);
-  await sees('1 voter’s ballot was replaced from another device.');
+  await sees('Number of voters whose ballot was replaced from another device: 1.');
 });
 
 it('warns above an early ballot that a sum could give the member away', async () => {

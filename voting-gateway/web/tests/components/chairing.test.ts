@@ -1,7 +1,7 @@
 // What the chair does besides calling votes, and what the projector shows of it.
 import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
-import de from '../../../locales/de/chair.json';
+import { sectionOf } from '../../src/i18n/catalogues';
 import {
   all,
   allByRole,
@@ -27,6 +27,8 @@ import {
   visit,
   voting,
 } from './kit';
+
+const de = await sectionOf('chair', 'de');
 
 const MEMBERS = [0, 1, 2, 3].map((member) => `rower${member}@example.org`);
 const FEE = { title: 'Fees', motion: true, text: 'The fee is 60 euros a year.' };
@@ -95,11 +97,11 @@ it('goes through the agenda by shows of hands, and takes a mistake back', async 
   await sees('That outcome needs more hands for than against.');
   expect(allByRole('button', 'Casting vote for')).toEqual([]);
   await answer('Rejected');
-  await sees('Rejected by a show of hands.');
+  await sees('Rejected on a show of hands');
   await press('Take this decision back');
   await answer('Take it back');
   await decide('Carried unopposed');
-  await sees('Carried unopposed.');
+  await sees('Carried without objection.');
 
   await press('Next: Board');
   await sees('Ada, Bob and Cem');
@@ -109,10 +111,10 @@ it('goes through the agenda by shows of hands, and takes a mistake back', async 
   await sees('Untick those who are not elected: at least 1');
   await untick('Bob');
   await answer('Those ticked are elected');
-  await sees('Ada and Cem are elected by a show of hands.');
+  await sees('Elected on a show of hands: Ada and Cem');
   expect(rows()).toEqual(['1. Report (Done)', '2. Fees (Done)', '3. Board (Done)']);
   await project();
-  await sees('Ada and Cem are elected by a show of hands.');
+  await sees('Elected on a show of hands: Ada and Cem');
   await sees('Declared by the chair');
 });
 
@@ -159,7 +161,7 @@ it('amends a motion, and warns before its early ballots are set aside', async ()
   await sees('0 of 3 have voted');
   await project();
   await sees('The fee is 55 euros a year.');
-  await sees('1 early ballot was set aside');
+  await sees('Early votes that were set aside and not counted: 1.');
 });
 
 it('refuses hands that contradict the outcome, and says when it could not check the rule', async () => {
@@ -195,7 +197,7 @@ it('takes motions from the floor: one to amend, and one that tied hands leave to
   await fill('For', '2');
   await fill('Against', '2');
   await answer('Casting vote for');
-  await sees('Carried by the chair’s casting vote.');
+  await sees('Carried on the chair’s casting vote, after a tied show of hands (2 for, 2 against');
   await find('button', 'Next: Buy a boat');
   expect((await stored()).agenda?.[1]?.decisions[0]).toMatchObject({ title: 'Break for tea', hands: { in_favour: 2, against: 2 } });
 });
@@ -210,7 +212,7 @@ it('never calls a tied ballot rejected while the chair has a casting vote', asyn
   await post(`/votes/${items[0]}/close`);
   await project();
   await sees('The vote is tied, so the chair has the casting vote.');
-  expect(shownText()).not.toContain('Rejected');
+  expect(shownText()).not.toMatch(/Rejected|is rejected/);
 
   await chair();
   await press('Give your casting vote');
@@ -301,7 +303,7 @@ it('offers a sole candidate as unopposed or as For and Against, and changes the 
 
   await press('1. Treasurer');
   await decide('Elected unopposed: Ada');
-  await sees('Ada is elected unopposed.');
+  await sees('Elected unopposed: Ada.');
   await press('3. Auditor');
   await press('Vote For or Against: Auditor');
   await answer('Open the vote');

@@ -4,7 +4,7 @@ import type { ContestResult, Method, Pairs } from 'voting-sdk/api/types';
 import { all, finalResult, importElection, sees, textOf, visit } from './kit';
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva'];
-const BY_LOT = 'This was decided by lot, and anyone can check the draw.';
+const BY_LOT = 'Anyone can check the draw.';
 
 const namesOf = (places: number[] = []): string => new Intl.ListFormat('en-GB').format(places.map((place) => `${NAMES[place]}`));
 
@@ -28,7 +28,7 @@ it('says that an earlier step decided who was excluded', async () => {
   const { ties = [] } = await openResult('scottish-stv', {}, ['6 1', '3 2 1', '2 3 1', '1 4 3']);
   expect(ties[0]).toMatchObject({ purpose: 'exclusion', by: 'earlier-round', round: 1, decided_in: 0, picked: [2] });
   expect(await linesOf('How the tie was broken')).toEqual([
-    'Step 2: Ben and Cleo were tied for last place. Excluded: Cleo. This was decided by their totals in step 1.',
+    'Step 2: Ben and Cleo were tied. Excluded on the totals of step 1: Cleo.',
   ]);
 });
 
@@ -36,7 +36,7 @@ it('reports a tie between lists that more votes broke', async () => {
   const { ties, decided_by_lot: drawn } = await openResult('dhondt', { candidates: 2, seats: 2 }, ['4 1', '2 2']);
   expect([ties, drawn]).toEqual([[{ round: 1, purpose: 'election', options: [0, 1], picked: [0], by: 'more-votes' }], []]);
   expect(await linesOf('How the tie was broken')).toEqual([
-    'Step 2: Ada and Ben were tied for the next seat. It went to Ada. Their averages were equal, and a list with more votes comes first.',
+    'Step 2: Ada and Ben were tied for the last seat, with the same average. The higher number of votes decided in favour of Ada.',
   ]);
 });
 
@@ -48,12 +48,10 @@ it('tells ties about surpluses and exclusions apart, and leaves out those about 
     .filter(({ purpose }) => purpose !== 'order')
     .map((tie) => {
       const [tied, picked] = [namesOf(tie.options), namesOf(tie.picked)];
-      const said: Record<string, string> = {
-        exclusion: `${tied} were tied for last place. Excluded: ${picked}.`,
-        surplus: `${tied} had equal surpluses. The surplus of ${picked} was transferred first.`,
-      };
-      const how = tie.by === 'lot' ? BY_LOT : `This was decided by their totals in step ${Number(tie.decided_in) + 1}.`;
-      return `Step ${Number(tie.round) + 1}: ${said[tie.purpose]} ${how}`;
+      const said: Record<string, string> = { exclusion: 'Excluded', surplus: 'Surplus transferred first' };
+      const how =
+        tie.by === 'lot' ? `by lot: ${picked}. ${BY_LOT}` : `on the totals of step ${Number(tie.decided_in) + 1}: ${picked}.`;
+      return `Step ${Number(tie.round) + 1}: ${tied} were tied. ${said[tie.purpose]} ${how}`;
     });
   expect(await linesOf('ties were broken')).toEqual(expected);
 });
@@ -69,6 +67,6 @@ it('lists the comparisons of ranked pairs in order, and which one closes a circl
   expect(skipped).toHaveLength(1);
   expect(await linesOf('from strongest to weakest', 'ul li')).toEqual(skipped);
   expect(await linesOf('How the tie')).toEqual([
-    `Several comparisons between Ada, Ben and Cleo were equally strong. One that ${namesOf(ties[0]?.picked)} won was counted first. ${BY_LOT}`,
+    `Several comparisons between Ada, Ben and Cleo were equally strong. One that ${namesOf(ties[0]?.picked)} won was counted first (by lot). ${BY_LOT}`,
   ]);
 });

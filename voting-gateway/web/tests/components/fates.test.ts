@@ -65,7 +65,7 @@ it('keeps the receipt of a ballot that another device has replaced, and says so 
   await sees('Your ballot was replaced from another device');
   await signIn('admin');
   await visit(`/app/elections/${id}/result`);
-  await sees('1 voter’s ballot was replaced from another device.');
+  await sees('Number of voters whose ballot was replaced from another device: 1.');
 });
 
 it('does not pass off a ballot from elsewhere as one from this browser', async () => {

@@ -233,7 +233,7 @@ it('mails the results with one press, offers an editable file, and lists the dec
   await visit(`/app/meetings/${id}/minutes`);
   const decisions = shownText(await find('region', 'Decisions'));
   expect(decisions).toMatch(
-    /Amendment 1.*The motion as amended We spend five thousand\. Carried by a show of hands\. Declared by the chair/,
+    /Amendment 1.*The motion as amended We spend five thousand\. Carried on a show of hands\. Declared by the chair/,
   );
   expect(shownText()).not.toMatch(/Raffle|Secretary|editable/);
 });

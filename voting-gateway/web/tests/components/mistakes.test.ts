@@ -100,7 +100,7 @@ describe('a correction', () => {
     await finalResult(id);
     await visit(`/app/elections/${id}/result`);
     await sees(MENDED);
-    await sees('Ada Lovelace (corrected from Ada Lovelase) is elected.');
+    await sees('Elected: Ada Lovelace (corrected from Ada Lovelase).');
   });
 
   it("of a meeting's vote is on the members' page", async () => {
@@ -165,7 +165,7 @@ describe('a replacement', () => {
     await arrivesAt(`/app/elections/${next}/vote`);
     await sees(/that ballot does not count\. Please vote again\./);
     await sees(`Reason for the cancellation: ${REASON}`);
-    await sees('Somebody may have seen the interim result before voting was stopped.');
+    await sees('Somebody may have seen the running totals before voting was stopped.');
     await user.click(await find('radio', 'Bob'));
     await review();
     await cast();

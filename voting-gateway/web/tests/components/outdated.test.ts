@@ -9,7 +9,7 @@ it('tells everybody of an outdated roll and of its repairs, and only organisers 
   alter<Election>(`/elections/${id}`, (election) => ({ ...election, roll_outdated: true, roll_repairs: repairs }));
   await visit(`/app/elections/${id}`);
   await sees('The list of voters is out of date');
-  expect(document.body.textContent).toContain('Their reason: “A replica lagged”');
+  expect(document.body.textContent).toContain('Reason: A replica lagged');
   expect(document.body.textContent).not.toContain('voting repair');
 
   await signIn('admin');

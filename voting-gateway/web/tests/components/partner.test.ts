@@ -206,7 +206,7 @@ it('names the partner to voters, waits for it, and puts its alarms and objection
   await visit(`/app/elections/${counted}/result`);
   await sees('2 members have objected');
   await sees('The voting server was restored to an earlier state');
-  await sees('Secret vote, guarded together with Riverside Club');
+  await sees('Secret ballot. The voting server and its partner, Riverside Club, each held half the key');
   expect((await find('link', 'See what Riverside Club has recorded')).getAttribute('href')).toBe(PAGE);
   await switchLanguage('fr');
   await sees('2 bulletins');

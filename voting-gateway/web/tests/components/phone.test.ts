@@ -156,7 +156,7 @@ it('shows one ballot at a time, and stays awake until the meeting adjourns', asy
   expect(shownText()).not.toMatch(/Boat|Shed|Vote early/);
 
   await post(`/votes/${pump}/close`, {});
-  await sees(/^Carried/);
+  await sees(/^The motion is carried/);
   await post('/adjourn', { to: '2040-06-01T17:00:00Z', tell_members: false });
   await sees('The meeting is adjourned', 'main');
   expect(shownText()).toMatch(/Your link stays valid, and so do any proxies and early votes.*Continues on: Friday,? 1 June 2040/);
@@ -232,7 +232,7 @@ it('follows an amendment, asks again for a ballot that it set aside, and shows t
   await sees('Carried on the chair’s casting vote.');
   await visit(`/app/elections/${amended.id}/result`);
   await sees('Carried on the chair’s casting vote.');
-  expect(shownText()).not.toContain('Rejected');
+  expect(shownText()).not.toMatch(/Rejected|is rejected/);
 });
 
 it('lets a member choose the chair or a namesake, give instructions, and learn of a declined proxy', async () => {

@@ -59,7 +59,7 @@ it.each([
 
 it('says that the quorum was missed, and not that nobody has the majority', async () => {
   await closeAndRead(await openElection('Motion', motion({ majority: 'two-thirds', quorum_percent: 50 })));
-  await sees('Too few people voted, so nothing is decided.');
+  await sees('Nothing is decided, because the quorum was not met.');
   await sees('Minimum turnout: 2 of the 3 voters (50%) had to take part, and 0 did. Not reached.');
   expect(allByText(/majority/i)).toHaveLength(0);
 });
@@ -103,7 +103,8 @@ it('says that a tied motion has failed, and speaks of no lot', async () => {
   }
   signOut();
   await closeAndRead(id);
-  await sees('Yes and No are tied, so the motion has failed.');
+  await sees('The motion fails, because the vote is tied.');
+  await sees('Yes and No were tied.');
   expect(allByText(/\blot\b/)).toHaveLength(0);
 });
 

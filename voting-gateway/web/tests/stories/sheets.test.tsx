@@ -7,10 +7,12 @@ import { createRoot } from 'react-dom/client';
 import { IntlProvider } from 'use-intl';
 import { expect, it, vi } from 'vitest';
 import type { Election } from 'voting-sdk/api/types';
-import base from '../../../locales/en/base.json';
-import result from '../../../locales/en/result.json';
+import { catalogueOf, sectionOf } from '../../src/i18n/catalogues';
 import type { Account, OptionAccount } from '../../src/pages/result/account';
 import { SheetButton } from '../../src/pages/result/SheetButton';
+
+const base = await catalogueOf('en');
+const result = await sectionOf('result', 'en');
 
 const RESULTS = process.env.VOTING_STORY_RESULTS ?? '../../target/tmp/story-results.jsonl';
 
@@ -78,21 +80,27 @@ const NAMES = new Intl.ListFormat('en');
 function verdictOf(account: Account): string {
   const { verdict, kind, options, vacant_seats: vacant, unfilled_seats: unfilled } = account;
   const winners = options.filter(({ mark }) => mark === 'won');
-  const names = NAMES.format(winners.map(({ name, seats }) => (kind === 'lists' ? `${counted(seats, 'seat')} for ${name}` : name)));
-  if (verdict === 'withheld') return 'The result is withheld, because too few voted online to keep their votes secret.';
-  if (verdict === 'answered') return `The answer is ${names}.`;
+  const names = NAMES.format(winners.map(({ name, seats }) => (kind === 'lists' ? `${name} (${seats})` : name)));
+  if (verdict === 'withheld') {
+    return account.paper
+      ? 'There is no result. The paper ballots alone do not decide it, and the online ballots were too few to be opened without revealing votes.'
+      : 'There is no result. So few voted that counting could have revealed their votes.';
+  }
+  if (verdict === 'answered') return `Decision: ${names}.`;
   if (verdict === 'carried' || verdict === 'rejected') {
     const [inFavour, against] = options.map(({ votes }) => inVotes(votes, account));
-    const abstentions = counted(inVotes(account.blank, account), 'abstention');
-    return `${verdict === 'carried' ? 'Carried' : 'Rejected'}: ${inFavour} for, ${against} against, ${abstentions}.`;
+    const abstentions = counted(account.blank === 0 ? 'no' : inVotes(account.blank, account), 'abstention');
+    return `The motion is ${verdict}. ${inFavour} for, ${against} against, ${abstentions}.`;
   }
-  if (kind === 'motion' || kind === 'answers') {
-    if (verdict === 'no-quorum') return 'No decision, because too few people voted.';
-    return verdict === 'no-votes' ? 'No decision, because no valid votes were cast.' : 'Rejected.';
-  }
-  if (verdict !== 'elected' && verdict !== 'vacant') return 'Nobody is elected.';
-  if (kind === 'lists') return `${names}.`;
-  const sentences = [verdict === 'vacant' ? 'Nobody is elected.' : `${names} ${winners.length === 1 ? 'is' : 'are'} elected.`];
+  if (verdict === 'no-quorum') return 'Nothing is decided, because the quorum was not met.';
+  if (verdict === 'no-votes') return 'Nothing is decided, because no valid votes were cast.';
+  const isProposal = kind === 'motion' || kind === 'answers';
+  const failure = isProposal ? 'The motion fails' : 'Nobody is elected';
+  if (verdict === 'tied') return `${failure}, because the vote is tied.`;
+  if (verdict === 'no-majority') return `${failure}, because ${isProposal ? 'no answer' : 'nobody'} reached the required majority.`;
+  if (verdict === 'nobody-qualified') return `${isProposal ? 'No answer wins' : failure}, because of the rules for this question.`;
+  if (kind === 'lists') return winners.length > 0 ? `Seats: ${names}.` : 'Nobody is elected.';
+  const sentences = [verdict === 'vacant' ? 'Nobody is elected.' : `Elected: ${names}.`];
   if (vacant > 0) sentences.push(`${counted(vacant, 'seat')} ${vacant === 1 ? 'stays' : 'stay'} vacant, and nominations re-open.`);
   if (unfilled > 0) sentences.push(`${counted(unfilled, 'seat')} ${unfilled === 1 ? 'is' : 'are'} not filled.`);
   return sentences.join(' ');

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
-import texts from '../../../../locales/en/cancelled.json';
-import { SERVER_REASONS } from './Translated';
+import { SERVER_REASONS } from 'voting-sdk/api/reasons';
+import { sectionOf } from '../../i18n/catalogues';
+
+const texts = await sectionOf('cancelled', 'en');
 
 it('shows each of the server’s reasons in English as the ledger has it', () => {
-  expect(Object.fromEntries([...SERVER_REASONS].map(([sentence, key]) => [key, sentence]))).toEqual(texts);
+  expect(SERVER_REASONS).toEqual(texts);
 });

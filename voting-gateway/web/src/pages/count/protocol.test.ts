@@ -1,11 +1,13 @@
 import { expect, expectTypeOf, it } from 'vitest';
 import { METHODS, STATUTES } from 'voting-sdk/api/counting';
-import adminDe from '../../../../locales/de/admin.json';
-import adminEn from '../../../../locales/en/admin.json';
-import countDe from '../../../../locales/de/count.json';
-import countEn from '../../../../locales/en/count.json';
+import { sectionOf } from '../../i18n/catalogues';
 import { settingsOf } from '../admin/settings';
 import { hasDecidingLot, columnName, optionsToRead, optionsToSend, stemOf, defaultMethod, type CountOptions, type FileSummary } from './protocol';
+
+const adminDe = await sectionOf('admin', 'de');
+const adminEn = await sectionOf('admin', 'en');
+const countDe = await sectionOf('count', 'de');
+const countEn = await sectionOf('count', 'en');
 
 const told = (method: FileSummary['method']): FileSummary => ({ method }) as FileSummary;
 

@@ -3,12 +3,14 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
 import type { Contest } from 'voting-sdk/api/types';
-import de from '../../../../locales/de/base.json';
-import en from '../../../../locales/en/base.json';
-import result from '../../../../locales/en/result.json';
+import { catalogueOf, sectionOf } from '../../i18n/catalogues';
 import { useRuleName } from '../result/useRuleName';
 import { contestOf } from '../vote/testing';
 import { RuleLines } from './RuleLines';
+
+const de = await catalogueOf('de');
+const en = await catalogueOf('en');
+const result = await sectionOf('result', 'en');
 
 function render(node: ReactNode, locale = 'en'): HTMLElement {
   const box = document.createElement('div');
@@ -63,7 +65,7 @@ it('heads a result with the rule that decided it', () => {
   const twoThirds = { thresholds: { ...thresholds, majority: 'two-thirds' } } as const;
   expect(nameOf(contestOf('Yes No', twoThirds))).toBe('Needs at least two thirds of the votes cast');
   expect(nameOf(contestOf('a b', { ...twoThirds, method: 'approval' }))).toBe(
-    'Approval: most approvals win · Needs at least two thirds of the votes cast',
+    'Approval voting · Needs at least two thirds of the votes cast',
   );
   expect(nameOf(motion(1, 1))).toBe('Needs at least 100\u00a0% of the votes cast');
   expect(nameOf(contestOf('a b'))).toBe('Most votes win');

@@ -33,7 +33,9 @@ const motion = (summary: string, rounds: QuestionOutcome['rounds']): QuestionOut
 
 it('leads with the casting vote, and never calls its tie a rejection', async () => {
   const text = await textOf(motion('Carried on the chair’s casting vote.', castFor('').rounds), [countOf('e', rejected)]);
-  expect(text).toMatch(/^BoatCarried on the chair’s casting vote\.Declared by the chairThe ballot was tied\./);
+  expect(text).toMatch(
+    /^BoatCarried on the chair’s casting vote\.Declared by the chair\. The ballots show only the tie\.The ballot was tied\./,
+  );
   expect(text).not.toMatch(/rejected/i);
 });
 
@@ -45,7 +47,7 @@ it('leads with the outcome of the last round, and says what became of the others
   ]);
   const text = await textOf(outcome, [countOf('a', carried), { id: 'b', phase: 'cancelled' }, countOf('c', rejected)]);
   expect(text).toMatch(
-    /^BoatThe motion is rejected\.Vote 1This round no longer counts.*Vote 2.*cancelled.*Vote 3This round: Rejected/,
+    /^BoatThe motion is rejected\.Vote 1This round no longer counts.*Vote 2.*cancelled.*Vote 3This round: The motion is rejected/,
   );
   expect(text).not.toMatch(/carried/i);
 });
@@ -53,7 +55,7 @@ it('leads with the outcome of the last round, and says what became of the others
 it('marks hands as the chair’s word, and promises no result of the vote that they replaced', async () => {
   const outcome = motion('Carried by a show of hands.', [{ kind: 'hands', status: 'stands', contest: 0 }]);
   expect(await textOf(outcome, [{ id: 'a', phase: 'draft' }], 'Buy two.')).toMatch(
-    /^Amendment to “Boat”Buy two\.Carried by a show of hands\.Declared by the chair$/,
+    /^Amendment to “Boat”Buy two\.Carried by a show of hands\.Declared by the chair\. There are no ballots to check this against\.$/,
   );
 });
 

@@ -3,8 +3,9 @@ import { useLocale, useTranslations } from 'use-intl';
 import '../../styles/voteResult.css';
 import { inLanguage } from '../../i18n/inLanguage';
 import { Section } from '../../i18n/sections';
-import { formatList } from '../../ui/format';
+import { formatList, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
+import { useHands } from '../result/hands';
 import { type AgendaItem, type Decision, stands } from './business';
 
 /** It loads its own texts, so a page needs no section for it. */
@@ -28,16 +29,29 @@ export function SetAside({ item }: { item: AgendaItem | undefined }) {
 
 function SetAsideWords({ item }: { item: AgendaItem }) {
   const t = useTranslations('result.declared');
-  return <p>{t(item.set_aside_by === 'repeat' ? 'firstRoundOnly' : 'setAside', { count: item.set_aside })}</p>;
+  const ballots = formatNumber(item.set_aside, useRegion());
+  return <p>{t(item.set_aside_by === 'repeat' ? 'firstRoundOnly' : 'setAside', { ballots })}</p>;
+}
+
+/** States the outcome and how it was reached, as in "Carried on a show of hands: 12 for, 3 against." */
+function useSentenceOf({ outcome: ruling, by, elected, hands }: Decision): string {
+  const t = useTranslations('result.declared');
+  const names = formatList(elected, useRegion());
+  const write = useHands('result');
+  // Nothing can be rejected without opposition.
+  const outcome = t(ruling === 'rejected' ? `${by === 'unopposed' ? 'hands' : by}.rejected` : `${by}.${ruling}`, { names });
+  if (!hands) return t('plain', { outcome });
+  const values = { outcome, hands: write(hands.in_favour, hands.against, hands.abstaining) };
+  if (by === 'casting-vote') return t('afterTie', values);
+  return t(ruling === 'elected' ? 'named' : 'counted', values);
 }
 
 function Words({ decision }: { decision: Decision }) {
   const t = useTranslations('result.declared');
   const locale = useLocale();
-  const region = useRegion();
-  const { outcome, by, elected, hands, unchecked } = decision;
+  const { contest, unchecked } = decision;
   const rules = inLanguage(decision.unchecked_rules, locale);
-  const sentence = t(outcome, { by: t(`by.${by}`), count: elected.length, names: formatList(elected, region) });
+  const sentence = useSentenceOf(decision);
   if (!stands(decision)) {
     return (
       <div>
@@ -51,16 +65,7 @@ function Words({ decision }: { decision: Decision }) {
   return (
     <div role="status">
       <p className="vote-result-sentence">{sentence}</p>
-      {hands && (
-        <p>
-          {t(hands.abstaining === undefined ? 'hands' : 'handsAndAbstentions', {
-            inFavour: hands.in_favour,
-            against: hands.against,
-            count: hands.abstaining ?? 0,
-          })}
-        </p>
-      )}
-      <p className="muted">{t('mark')}</p>
+      <p className="muted">{t(contest === undefined ? 'mark' : 'markAfterTie')}</p>
       {rules && <p>{rules.join(' ')}</p>}
       {unchecked && <p>{t(`unchecked.${unchecked}`)}</p>}
     </div>

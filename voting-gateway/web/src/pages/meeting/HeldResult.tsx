@@ -2,10 +2,9 @@
 import { useTranslations } from 'use-intl';
 import '../../styles/voteResult.css';
 import { Section } from '../../i18n/sections';
-import { formatList } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
 import { MisleadingSides } from '../result/MisleadingSides';
 import { partOf } from '../result/outcome';
+import { useWinners } from '../result/Sentences';
 import { Verdict as RoundVerdict } from '../result/Verdict';
 import type { Meeting, MeetingVote, Verdict } from './api';
 import { outcomesAround } from './business';
@@ -29,7 +28,6 @@ export function HeldResult(props: HeldResultProps) {
 
 function Verdicts({ vote: { id, title, verdicts }, meeting, isBelowSummary }: HeldResultProps) {
   const t = useTranslations('result.held');
-  const ofUnopened = useTranslations('result.unopened');
   const describe = useOutcome();
   if (verdicts === undefined) return <p>{t('waiting')}</p>;
   return (
@@ -50,7 +48,7 @@ function Verdicts({ vote: { id, title, verdicts }, meeting, isBelowSummary }: He
               </p>
             )}
             <MisleadingSides sides={verdict.misleading_sides} />
-            {verdict.inconclusive && <p>{ofUnopened('not-ruled-out')}</p>}
+            {verdict.inconclusive && <p>{t('inconclusive')}</p>}
           </div>
         );
       })}
@@ -61,15 +59,15 @@ function Verdicts({ vote: { id, title, verdicts }, meeting, isBelowSummary }: He
 
 function useOutcome(): (verdict: Verdict) => string {
   const t = useTranslations('result');
-  const region = useRegion();
+  const named = useWinners();
   return ({ outcome, winners }) => {
-    const list = (name: (winner: Verdict['winners'][number]) => string): string => formatList(winners.map(name), region);
-    const names = list(({ name }) => name);
-    if (outcome === 'answered') return t('sentence.answered', { name: names });
+    const names = winners.map(({ name }) => name);
+    if (outcome === 'answered') return named('answered', names);
     // The outcome does not say why, and a quorum may be missed although everyone present has voted.
     if (outcome === 'undecided') return t('held.undecided');
     if (outcome !== 'elected') return t(`sentence.${outcome}`);
-    if (winners.every(({ seats }) => seats === 1)) return t('sentence.elected', { count: winners.length, names });
-    return t('sentence.seats', { lists: list(({ name, seats }) => t('sentence.list', { name, count: seats })) });
+    if (winners.every(({ seats }) => seats === 1)) return named('elected', names);
+    const lists = winners.map(({ name, seats }) => `${name} (${seats})`);
+    return named('seats', lists);
   };
 }

@@ -14,7 +14,7 @@ import { Skeleton } from '../../ui/Skeleton';
 import { useVotes } from '../../ui/votes';
 import { answerIn } from '../elections/useTranslated';
 import { type Account, decidingOf, hasTotals, type OptionAccount, scaleOf } from '../result/account';
-import { DecisionNotice, reasonIn } from '../result/Decision';
+import { TiedNames } from '../result/Decision';
 import { Explanations } from '../result/Explanations';
 import { lengthsOf } from '../result/lengths';
 import { MisleadingSides } from '../result/MisleadingSides';
@@ -85,15 +85,15 @@ interface QuestionProps {
 }
 
 function Question({ vote, counted, corrections, part, isBelowSummary, isNamed, mostBars }: QuestionProps) {
-  const t = useTranslations('result.decision');
   const account = useCorrectedNames(corrections)(counted);
   const describe = useSentence();
   const { rule } = useTerms()(account);
-  // "Nobody is elected" leaves a hall asking why.
-  const givesReason = reasonIn(account) && (account.kind === 'candidates' || account.kind === 'lists');
-  // Everyone present may have voted, so a missed quorum is not put down to the turnout.
-  const noQuorum = account.verdict === 'no-quorum' && t('other-quorum', { question: String(!givesReason) });
-  const verdict = noQuorum || (givesReason ? <DecisionNotice account={account} /> : describe(account));
+  const verdict = (
+    <>
+      {describe(account)}
+      <TiedNames account={account} />
+    </>
+  );
   return (
     <div className="vote-result stack">
       {isNamed && <p className="vote-result-title">{account.title}</p>}

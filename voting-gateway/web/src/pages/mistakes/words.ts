@@ -24,7 +24,7 @@ export function correctedName(name: string, corrections: Correction[]): string |
 
 export function changeOf(t: Translate, correction: Correction): string {
   const { before, after } = excerptsOf(correction);
-  return before === '' ? t('adds', { after }) : t('replaces', { before, after });
+  return before === '' ? t('adds', { new: after }) : t('replaces', { old: before, new: after });
 }
 
 function placeOf(t: Translate, { vote, place, question }: Correction): string {

@@ -6,7 +6,7 @@ import type { MessageKey } from '../../i18n/messages';
 import { Section } from '../../i18n/sections';
 import '../../styles/result.css';
 import { Button } from '../../ui/Button';
-import { formatList } from '../../ui/format';
+import { formatList, formatWithZone } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { TimeText } from '../../ui/TimeText';
@@ -37,6 +37,7 @@ export function Alarms({ standing: { alarms, waits_for: wait }, onAccept, votes 
 
 function AlarmNotice({ alarm, title, onAccept }: { alarm: Alarm; title?: string } & Pick<AlarmsProps, 'onAccept'>): ReactNode {
   const t = useTranslations('partner.alarms');
+  const region = useRegion();
   const { id, at, accepted_at: acceptedAt, can_accept: canAccept } = alarm;
   const awaitsDecision = canAccept && !acceptedAt;
   return (
@@ -46,7 +47,7 @@ function AlarmNotice({ alarm, title, onAccept }: { alarm: Alarm; title?: string 
       {awaitsDecision && <p>{t('ifAccepted')}</p>}
       <p className="small">
         {t.rich('noticed', { time: () => <TimeText iso={at} /> })}{' '}
-        {acceptedAt && t.rich('accepted', { time: () => <TimeText iso={acceptedAt} /> })}
+        {acceptedAt && t('accepted', { at: formatWithZone(acceptedAt, region) })}
       </p>
       {awaitsDecision && onAccept && <Button onClick={() => onAccept(id)}>{t('accept')}</Button>}
     </Notice>

@@ -10,7 +10,7 @@ import { type Account, decidingOf, hasDroppedOut, hasTotals, type OptionAccount,
 import { Ruled } from '../elections/Extras';
 import { answerIn } from '../elections/useTranslated';
 import { CountsView, type Working } from './CountsView';
-import { DecisionFigures, DecisionNotice } from './Decision';
+import { DecisionFigures, TiedNames } from './Decision';
 import { lengthsOf } from './lengths';
 import { ListsView } from './ListsView';
 import { MisleadingSides } from './MisleadingSides';
@@ -59,12 +59,12 @@ export function ContestView({ election, account, working, isPartial }: ContestVi
       <Unopened account={account} />
       {verdict === 'withheld' && !unopened && (
         <Notice title={t('result.withheldTitle')}>
-          <p>{isWithheldForGroup(account) ? t('result.withheldForGroup') : t('result.withheldBody', { count: ballots })}</p>
+          {!isWithheldForGroup(account) && <p>{t('result.withheldBody', { count: ballots })}</p>}
         </Notice>
       )}
       {verdict !== 'withheld' && (
         <ScaleContext.Provider value={scaleOf(account)}>
-          {!isPartial && <DecisionNotice account={account} />}
+          {!isPartial && <TiedNames account={account} />}
           <ListsView account={account} />
           <Figures account={account} contest={election?.contests[account.contest]} id={id} />
           <ShareNote account={account} />

@@ -6,41 +6,35 @@ import { Notice } from '../../ui/Notice';
 import { useVotes } from '../../ui/votes';
 import { NAMED } from '../elections/majority';
 import { type Account, scaleOf } from './account';
-import { missesOtherQuorum } from './ownRules';
 
 const REASONS = ['no-quorum', 'no-majority', 'tied', 'no-votes', 'nobody-qualified'] as const;
 
 /** The verdict, if it is a reason why nothing has won. */
 export const reasonIn = ({ verdict }: Account) => REASONS.find((reason) => reason === verdict);
 
-const tiedIn = ({ options, ties }: Account): string[] =>
-  options
-    .filter(({ option }) => ties.some(({ between, ended_by: by }) => by === 'nothing' && between.includes(option)))
-    .map(({ name }) => name);
+/** Says who was tied, if that left a question without a winner. A tie between the people on a list is not between options. */
+function useTiedNames(account: Account | undefined): string | undefined {
+  const t = useTranslations('result.ties');
+  const locale = useRegion();
+  if (account?.verdict !== 'tied') return undefined;
+  const isTied = (option: number): boolean => account.ties.some(({ between, ended_by: by }) => by === 'nothing' && between.includes(option));
+  const names = account.options.filter(({ option }) => isTied(option)).map(({ name }) => name);
+  return names.length > 0 ? t('between', { names: formatList(names, locale) }) : undefined;
+}
 
 /** Says why a round had no winner, but not what follows from that, because another round may decide. */
 export function useBareReason(account: Account | undefined): string | undefined {
   const t = useTranslations('result.reasons');
-  const locale = useRegion();
+  const tied = useTiedNames(account);
   if (account === undefined || account.kind === 'motion') return undefined;
   const reason = reasonIn(account);
-  const tied = tiedIn(account);
-  return reason && t(reason, { count: tied.length, names: formatList(tied, locale) });
+  return tied ?? (reason && t(reason));
 }
 
-/** Explains why a contest has no winner. */
-export function DecisionNotice({ account }: { account: Account }) {
-  const t = useTranslations('result.decision');
-  const locale = useRegion();
-  const { kind } = account;
-  const reason = reasonIn(account);
-  if (reason === undefined) return null;
-  const tied = tiedIn(account);
-  const words = { names: formatList(tied, locale), question: String(kind === 'motion' || kind === 'answers') };
-  if (reason === 'tied' && account.poll) return <Notice title={t('tied-poll', words)} />;
-  // A tie between lists, or between people on one, need not be between options. The explanations name them.
-  const isOfLists = reason === 'tied' && tied.length === 0 && account.rules !== undefined;
-  return <Notice title={t(missesOtherQuorum(account) ? 'other-quorum' : isOfLists ? 'tied-on-lists' : reason, words)} />;
+/** Adds the names that the verdict on a tie lacks. */
+export function TiedNames({ account }: { account: Account }) {
+  const tied = useTiedNames(account);
+  return tied && <Notice title={tied} />;
 }
 
 const NAMES = ['simple', 'two-thirds', 'absolute'] as const;

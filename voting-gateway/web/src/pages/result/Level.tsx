@@ -11,6 +11,8 @@ export function Level({ election }: { election: Election }) {
   const name = partnerOf(election.sealing)?.name;
   const secrecy = secrecyLevel(election);
   if (secrecy === 'open' && election.meeting !== undefined) return t('byName');
-  const level = name ? t('partner', { name }) : t(secrecy, { threshold, count: trustees.length });
+  const level = name
+    ? `${t('secretBallot')} ${t('partner', { partner: name })}`
+    : t(secrecy, { threshold, count: trustees.length });
   return [level, hasWeakThreshold(election) && caveats('weak'), isMixed(election) && t('mixed')].filter(Boolean).join(' ');
 }

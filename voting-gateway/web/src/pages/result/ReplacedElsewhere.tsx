@@ -4,10 +4,13 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, ElectionResult } from 'voting-sdk/api/types';
 import { getResults } from '../../services/results';
+import { formatNumber } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
 
 export function ReplacedElsewhere({ voters }: { voters: number | undefined }): ReactNode {
   const t = useTranslations('result');
-  return voters ? <p>{t('replacedElsewhere', { count: voters })}</p> : null;
+  const region = useRegion();
+  return voters ? <p>{t('replacedElsewhere', { voters: formatNumber(voters, region) })}</p> : null;
 }
 
 /** A result from the live channel lacks the number, so it is fetched if any ballot can have been replaced. */

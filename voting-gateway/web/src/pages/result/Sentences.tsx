@@ -2,66 +2,80 @@ import type { ReactNode } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import type { ElectionResult } from 'voting-sdk/api/types';
 import { inLanguage } from '../../i18n/inLanguage';
-import { formatDecimal, formatList } from '../../ui/format';
+import { formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { type Account, scaleOf } from './account';
 import { Explanations } from './Explanations';
+import { useHands } from './hands';
 import { MisleadingSides } from './MisleadingSides';
 import { OtherResult } from './OtherResult';
 import { partOf, type QuestionOutcome } from './outcome';
-import { findingsOf, isWithheldForGroup, missesOtherQuorum } from './ownRules';
+import { findingsOf, isWithheldForGroup } from './ownRules';
 import { useSeatedName } from './useNames';
 import { OtherRounds, Verdict } from './Verdict';
+
+/** Returns a function that names winners in a sentence, as in "Elected: Ada and Bob." */
+export function useWinners(): (label: 'elected' | 'answered' | 'seats', names: string[]) => string {
+  const t = useTranslations('result.sentence');
+  const locale = useRegion();
+  return (label, names) => t('plain', { outcome: t('labelled', { label: t(label), value: formatList(names, locale) }) });
+}
 
 /** Returns a function that puts a verdict into words. A motion's has its figures, unless it `isBrief`. */
 export function useSentence(isBrief = false): (account: Account) => string {
   const t = useTranslations('result.sentence');
   const locale = useRegion();
   const seatedName = useSeatedName();
+  const named = useWinners();
+  const hands = useHands('result');
   return (account) => {
     const { verdict, kind, options, blank, vacant_seats: vacant, unfilled_seats: unfilled } = account;
     const winners = options.filter(({ mark }) => mark === 'won');
-    const names = formatList(winners.map(({ name, seat }) => (seat ? `${name} (${seat})` : name)), locale);
+    const names = winners.map(({ name, seat }) => (seat ? `${name} (${seat})` : name));
     switch (verdict) {
       case 'pending':
         return '';
       case 'withheld':
-        return t(isWithheldForGroup(account) ? 'withheldForGroup' : 'withheld');
+        if (isWithheldForGroup(account)) return t('withheldForGroup');
+        return t(account.paper ? 'withheldBesidePaper' : 'withheld');
       case 'answered':
-        return t(account.poll ? 'mostVotes' : 'answered', { name: names });
+        if (account.poll) return t('labelled', { label: t('mostVotes'), value: formatList(names, locale) });
+        return named('answered', names);
       case 'carried':
       case 'rejected': {
         if (isBrief) return t(verdict);
-        const scale = scaleOf(account);
-        const votes = (units = 0): string => formatDecimal(scale.text(units), locale);
-        const figures = { inFavour: votes(options[0]?.votes), against: votes(options[1]?.votes), votes: votes(blank) };
-        return t('motion', { carried: String(verdict === 'carried'), count: blank / scale.one, ...figures });
+        const votes = (units = 0): string => scaleOf(account).text(units);
+        const figures = hands(votes(options[0]?.votes), votes(options[1]?.votes), votes(blank));
+        return `${t(verdict)} ${t('plain', { outcome: figures })}`;
       }
       case 'elected':
-      case 'vacant':
+      case 'vacant': {
         if (kind === 'lists') {
           const people = findingsOf(account)?.seated.filter(({ list }) => list !== null) ?? [];
           return [
-            t('seats', { lists: formatList(winners.map(({ name, seats }) => t('list', { name, count: seats })), locale) }),
-            people.length > 0 && t('elected', { count: people.length, names: formatList(people.map((one) => seatedName(account, one)), locale) }),
+            winners.length > 0 ? named('seats', winners.map(({ name, seats }) => `${name} (${seats})`)) : t('nobody'),
+            people.length > 0 && named('elected', people.map((one) => seatedName(account, one))),
             account.rules && unfilled > 0 && t('unfilled', { count: unfilled }),
           ]
             .filter(Boolean)
             .join(' ');
         }
+        const reopened = account.without_reopening ? 0 : vacant;
+        const open = vacant + unfilled - reopened;
         return [
-          verdict === 'elected' ? t('elected', { count: winners.length, names }) : t('nobody'),
-          vacant > 0 && t(account.without_reopening ? 'vacant' : 'reopened', { count: vacant }),
-          unfilled > 0 && t('unfilled', { count: unfilled }),
+          verdict === 'elected' ? named('elected', names) : t('nobody'),
+          reopened > 0 && t('reopened', { count: reopened }),
+          open > 0 && t('unfilled', { count: open }),
         ]
           .filter(Boolean)
           .join(' ');
+      }
+      case 'no-quorum':
+      case 'no-votes':
+        return t(verdict);
       default:
-        if (kind === 'candidates' || kind === 'lists') return t('nobody');
-        if (verdict === 'no-votes') return t('noVotes');
         if (account.poll) return t('tiedPoll');
-        if (missesOtherQuorum(account)) return t('noQuorum');
-        return t(verdict === 'no-quorum' ? 'undecided' : 'rejected');
+        return t(`${kind === 'candidates' || kind === 'lists' ? 'candidates' : 'proposal'}.${verdict}`);
     }
   };
 }

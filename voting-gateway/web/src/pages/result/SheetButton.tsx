@@ -60,7 +60,7 @@ export function SheetButton({ election, accounts, counted = accounts, outcomes, 
       [t('columns.tellers'), paper && formatList(paper.tellers, region)],
       [
         t('columns.unopened'),
-        unopened?.effect && `${t('unopened.count', { count: unopened.ballots })} ${t(`unopened.${unopened.effect}`)}`,
+        unopened?.effect && `${t('unopened.count', { ballots: unopened.ballots })} ${t(`unopened.${unopened.effect}`)}`,
       ],
       [t('columns.note'), election.weight_decimals_unknown ? t('unitsUnknown') : undefined],
     ];

@@ -17,13 +17,16 @@ export function TiesView({ account, hasSteps }: { account: Account; hasSteps: bo
   const names = (places: number[]): string => formatList(places.map((place) => nameIn(account, place)), locale);
   const words = ({ round, between, stake, ended_by: by, picked, narrowed_to: left, decided_in: earlier = 0 }: Account['ties'][number]): string => {
     const narrowed = left && t('narrowed', { names: names(left) });
-    const what = stake === 'precedence' && account.kind === 'lists' ? 'seat' : stake;
+    const tied = t('between', { names: names(between) });
+    if (by === 'nothing') return [tied, t('fails'), narrowed].filter(Boolean).join(' ');
+    const values = { names: names(between), picked: names(picked) };
+    const how = t(`by.${by === 'more-votes' ? 'rule' : by}`, { round: earlier + 1 });
+    const sentences: (string | false | undefined)[] = [hasSteps && t('round', { round: round + 1 })];
     // Only between lists do more votes follow equal averages.
-    const how = by === 'more-votes' && account.kind !== 'lists' ? 'rule' : by;
-    const sentences =
-      how === 'nothing'
-        ? [t('fails', { names: names(between) }), narrowed]
-        : [hasSteps && t('round', { round: round + 1 }), t(what, { names: names(between), picked: names(picked) }), narrowed, t(`by.${how}`, { round: earlier + 1 })];
+    if (by === 'more-votes' && account.kind === 'lists') sentences.push(t('lists', values), narrowed);
+    else if (stake === 'comparison') sentences.push(t('comparison', { ...values, by: how }), narrowed);
+    else sentences.push(tied, narrowed, t(stake, { by: how, names: values.picked }));
+    if (by === 'lot') sentences.push(t('checkable'));
     return sentences.filter(Boolean).join(' ');
   };
   return (

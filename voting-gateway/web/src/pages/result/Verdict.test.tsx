@@ -1,6 +1,7 @@
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { show } from '../ruled/testing';
+import type { Account } from './account';
 import { ContestView } from './ContestView';
 import { CountsView } from './CountsView';
 import { Level } from './Level';
@@ -17,7 +18,7 @@ async function textOf(outcome: QuestionOutcome, account = tied): Promise<string 
 
 it('leads with the casting vote, and marks it as the chair’s word', async () => {
   expect(await textOf(castFor('Bob'))).toBe(
-    'Chair: Elected on the chair’s casting vote: Bob.Declared by the chairThe ballot was tied.',
+    'Chair: Elected on the chair’s casting vote: Bob.Declared by the chair. The ballots show only the tie.The ballot was tied.',
   );
 });
 
@@ -27,7 +28,7 @@ it('leads a first round with the winner of its run-off', async () => {
     { kind: 'run-off', status: 'stands', vote: 'f', contest: 0 },
   ];
   expect(await textOf({ ...castFor('Bob'), rounds, summary: { en: 'Elected: Bob.' } })).toBe(
-    'Chair: Elected: Bob.This round: A tie could not be broken.See the run-off',
+    'Chair: Elected: Bob.This round: The ballot was tied.See the run-off',
   );
   expect(screen.getByRole('link').getAttribute('href')).toBe('/app/elections/f/result');
   expect(withMarksOf(partOf([{ ...castFor('Bob'), rounds }], 'e', 0), tied)).toEqual(tied);
@@ -55,20 +56,20 @@ it('says whom a run-off has added to the winners of the first round', async () =
     { name: 'Bob', seats: 1, round: 1 },
   ];
   const outcome = endingIn('run-off', { winners, summary: { en: 'Elected: Ada and Bob.' } });
-  expect(await textOf(outcome, bobWins)).toContain('Elected: Ada and Bob.This round: Bob is elected.');
+  expect(await textOf(outcome, bobWins)).toContain('Elected: Ada and Bob.This round: Elected: Bob.');
 });
 
 it('gives the verdict of a repeated motion once', async () => {
   const outcome = endingIn('repeat', { winners: [], summary: { en: 'The motion is carried.' } });
   expect(await textOf(outcome, accountOf([], { kind: 'motion', verdict: 'carried' }))).toBe(
-    'Chair: Carried.See the previous round',
+    'Chair: The motion is carried.See the previous round',
   );
 });
 
 it('does not say below the winner of a run-off that nobody is elected', async () => {
   await show(<ContestView account={{ ...tied, verdict: 'no-majority' }} working={undefined} isPartial />, ['result']);
   await screen.findByRole('table');
-  expect(document.body.textContent).not.toContain('nobody is elected');
+  expect(document.body.textContent).not.toMatch(/nobody is elected/i);
 });
 
 it('compares nobody with a candidate who has withdrawn', async () => {
@@ -103,4 +104,11 @@ it('marks nobody as elected in a round that was repeated', () => {
   const won = accountOf([{ name: 'Ada', mark: 'won', seats: 1 }, { name: 'Bob' }, { name: 'Cyd', mark: 'withdrawn' }]);
   const marks = withMarksOf(partOf([outcome], 'e', 0), won).options.map(({ mark }) => mark);
   expect(marks).toEqual([undefined, undefined, 'withdrawn']);
+});
+
+it.each([false, true])('names those who were tied, unless the outcome takes more than this count: %s', async (isPartial) => {
+  const ties: Account['ties'] = [{ round: 0, between: [0, 1], stake: 'precedence', ended_by: 'nothing', picked: [] }];
+  await show(<ContestView account={{ ...tied, ties }} working={undefined} isPartial={isPartial} />, ['result']);
+  await screen.findByRole('table');
+  expect(document.body.textContent.includes('Ada and Bob were tied.')).toBe(!isPartial);
 });

@@ -12,12 +12,14 @@ import { isBallot, isPartial, neighboursOf, type Part, type QuestionOutcome } fr
 export function Summary({ outcome: { summary, rounds } }: { outcome: QuestionOutcome }): ReactNode {
   const t = useTranslations('result.declared');
   const locale = useLocale();
+  const declared = rounds.find((round) => !isBallot(round) && round.status === 'stands');
+  const isAfterTie = declared?.kind === 'casting-vote' && rounds.some((round) => isBallot(round) && round.vote === declared.vote);
   return (
     <div role="status">
       <p className="vote-result-sentence">
         <strong>{inLanguage(summary, locale)}</strong>
       </p>
-      {rounds.some((round) => !isBallot(round) && round.status === 'stands') && <p className="muted">{t('mark')}</p>}
+      {declared && <p className="muted">{t(isAfterTie ? 'markAfterTie' : 'mark')}</p>}
     </div>
   );
 }
@@ -44,7 +46,7 @@ export function Verdict(props: VerdictProps): ReactNode {
     );
   }
   if (part.outcome.winners.length > 0) return <Summary outcome={part.outcome} />;
-  // The count's own verdict says the same as the summary, and adds a motion's figures or the reason why nobody has won.
+  // The count's own verdict says the same as the summary, and adds a motion's figures.
   return (
     <div className="vote-result-sentence" role="status">
       {children}

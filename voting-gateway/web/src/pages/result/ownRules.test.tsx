@@ -62,12 +62,12 @@ it('shows each count by itself, with its quota, and no zero for somebody left ou
 it.each([
   ['candidates', [{ name: 'Bob', option: 1, seats: 1 }], false, 'would elect Bob.'],
   ['candidates', [], false, 'would elect nobody.'],
-  ['candidates', [], true, 'would wait for a person to decide a tie.'],
-  ['motion', [], false, 'would reject the motion.'],
+  ['candidates', [], true, 'a person would have to decide a tie.'],
+  ['motion', [], false, 'the motion would not be carried.'],
 ] as const)('says what today’s count would decide: %s, %j, %s', async (kind, winners, awaits, said) => {
   const account = accountOf([ADA, { name: 'Bob' }], { kind, other_result: { winners: [...winners], awaits_tie: awaits } });
   await show(<Sentences accounts={[account]} />, ['result']);
-  expect((await screen.findByText(/stands as certified/)).textContent).toContain(said);
+  expect((await screen.findByText(/certified under the earlier counting rules/)).textContent).toContain(said);
 });
 
 it.each(['carried', 'pending'] as const)('warns once of a motion that lists No first: %s', async (verdict) => {
@@ -142,8 +142,8 @@ it('says that the steps of a list method are seats, and gives each winning avera
 });
 
 it.each([
-  ['elected', 1, 'Chair: Ada is elected. 1 seat is not filled.'],
-  ['nobody-qualified', 0, 'Chair: Nobody is elected.Explained in en.'],
+  ['elected', 1, 'Chair: Elected: Ada. 1 seat is not filled.'],
+  ['nobody-qualified', 0, 'Chair: Nobody is elected, because of the rules for this question.Explained in en.'],
 ] as const)('tells of a vacant seat once: %s', async (verdict, unfilled, said) => {
   const account = under(accountOf([ADA], { verdict, unfilled_seats: unfilled }), {}, { vacant: 1 });
   await show(<Sentences election="e" accounts={[{ ...account, explanations: ['The count left 1 seat vacant.'] }]} />, ['result']);
@@ -155,7 +155,7 @@ it('does not re-open nominations for None of the above', async () => {
   await show(<Sentences accounts={[accountOf([none], { verdict: 'vacant', vacant_seats: 2, without_reopening: true })]} />, [
     'result',
   ]);
-  await screen.findByText('Nobody is elected. 2 seats stay vacant.');
+  await screen.findByText('Nobody is elected. 2 seats are not filled.');
 });
 
 it('shows no votes and the share of yes', async () => {
@@ -181,15 +181,15 @@ it('names the people on lists', async () => {
     [<Sentences key="sentences" accounts={[account]} />, <ContestView key="figures" account={account} working={undefined} />],
     ['result'],
   );
-  await screen.findByText('1 seat for Red. Ada is elected.');
+  await screen.findByText('Seats: Red (1). Elected: Ada.');
   expect(screen.getByRole('table', { name: /Lists and their people/ }).textContent).toContain('Red1AdaRob (corrected from Bob)');
 });
 
 it.each([
-  ['no-quorum', 'A quorum was not reached, so nobody is elected.'],
-  ['nobody-qualified', 'Under this question’s rules, nobody is elected.'],
+  ['no-quorum', 'Nothing is decided, because the quorum was not met.'],
+  ['nobody-qualified', 'Nobody is elected, because of the rules for this question.'],
 ] as const)('gives the true reason for %s', async (verdict, reason) => {
-  await show(<ContestView account={under(accountOf([{ name: 'Ada' }], { verdict }), {})} working={undefined} />, ['result']);
+  await show(<Sentences accounts={[under(accountOf([{ name: 'Ada' }], { verdict }), {})]} />, ['result']);
   await screen.findByText(reason);
 });
 

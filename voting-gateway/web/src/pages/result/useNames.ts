@@ -14,7 +14,7 @@ export function useCorrectedNames(corrections: Election['corrections']): (accoun
       const original = nameIn(account, one.option);
       const corrected = correctedName(corrections, account.contest, one.option) ?? original;
       if (corrected === original || one.name !== original) return one;
-      return { ...one, name: t('corrected', { corrected, original }) };
+      return { ...one, name: t('corrected', { new: corrected, old: original }) };
     });
     return { ...translated, options };
   };
@@ -25,7 +25,7 @@ export function usePersonName(): (account: Account, original: string) => string 
   const t = useTranslations('result.own');
   return ({ corrected_people: people = [] }, original) => {
     const person = people.find((one) => one.original === original);
-    return person ? t('corrected', { corrected: person.corrected, original }) : original;
+    return person ? t('corrected', { new: person.corrected, old: original }) : original;
   };
 }
 

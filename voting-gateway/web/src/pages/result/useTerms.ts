@@ -1,6 +1,6 @@
 /** Puts into words by which rule a question was decided, and among whom. */
 import { useTranslations } from 'use-intl';
-import { formatList, formatShare } from '../../ui/format';
+import { formatList, formatNumber, formatShare } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { shareOf } from '../../ui/share';
 import type { Account } from './account';
@@ -24,9 +24,9 @@ export function useTerms(): (account: Account) => Terms {
       audience !== undefined &&
         t('group', { name: audience, count: ballots, roll: voters, share: formatShare(shareOf(ballots, voters), locale) }),
       isByHead && t('byHead'),
-      struck !== undefined && t('own.struck', { count: struck }),
+      struck !== undefined && t('own.struck', { voters: formatNumber(struck, locale) }),
       // Only their number: the votes of a few paper ballots, shown apart, could give voters away.
-      paper !== undefined && t('paper', { count: paper.ballots, tellers: formatList(paper.tellers, locale) }),
+      paper !== undefined && t('paper', { count: formatNumber(paper.ballots, locale), tellers: formatList(paper.tellers, locale) }),
     ];
     return {
       rule,

@@ -2,12 +2,14 @@ import { createElement, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
-import result from '../../../../locales/en/result.json';
+import { sectionOf } from '../../i18n/catalogues';
 import type { Account } from './account';
 import { useSentence } from './Sentences';
 import { TiesView } from './TiesView';
 import { accountOf } from './testing';
 import { Unopened } from './Unopened';
+
+const result = await sectionOf('result', 'en');
 
 function textOf(node: ReactNode): string {
   const box = document.createElement('div');
@@ -21,17 +23,17 @@ const Sentence = ({ account }: { account: Account }): string => useSentence()(ac
 const ADA = { name: 'Ada', votes: 25, mark: 'won', seats: 1 } as const;
 
 it.each<[Partial<Account>, string]>([
-  [{ vacant_seats: 2, unfilled_seats: 1 }, 'Ada is elected. 2 seats stay vacant, and nominations re-open. 1 seat is not filled.'],
-  [{ kind: 'lists' }, '1 seat for Ada.'],
-  [{ verdict: 'no-majority' }, 'Nobody is elected.'],
-  [{ kind: 'answers', verdict: 'answered' }, 'The answer is Ada.'],
+  [{ vacant_seats: 2, unfilled_seats: 1 }, 'Elected: Ada. 2 seats stay vacant, and nominations re-open. 1 seat is not filled.'],
+  [{ kind: 'lists' }, 'Seats: Ada (1).'],
+  [{ verdict: 'no-majority' }, 'Nobody is elected, because nobody reached the required majority.'],
+  [{ kind: 'answers', verdict: 'answered' }, 'Decision: Ada.'],
   [{ kind: 'answers', verdict: 'answered', poll: true }, 'Most votes: Ada'],
-  [{ kind: 'answers', verdict: 'tied', poll: true }, 'No decision, because the vote is tied.'],
-  [{ kind: 'answers', verdict: 'no-votes', poll: true }, 'No decision, because no valid votes were cast.'],
-  [{ kind: 'answers', verdict: 'tied' }, 'Rejected.'],
-  [{ kind: 'answers', verdict: 'no-votes' }, 'No decision, because no valid votes were cast.'],
-  [{ kind: 'motion', verdict: 'no-quorum' }, 'No decision, because too few people voted.'],
-  [{ kind: 'motion', verdict: 'rejected', decimals: 1, blank: 10 }, 'Rejected: 2.5 for, 0.3 against, 1 abstention.'],
+  [{ kind: 'answers', verdict: 'tied', poll: true }, 'Nothing is decided, because the vote is tied.'],
+  [{ kind: 'answers', verdict: 'no-votes', poll: true }, 'Nothing is decided, because no valid votes were cast.'],
+  [{ kind: 'answers', verdict: 'tied' }, 'The motion fails, because the vote is tied.'],
+  [{ kind: 'answers', verdict: 'no-votes' }, 'Nothing is decided, because no valid votes were cast.'],
+  [{ kind: 'motion', verdict: 'no-quorum' }, 'Nothing is decided, because the quorum was not met.'],
+  [{ kind: 'motion', verdict: 'rejected', decimals: 1, blank: 10 }, 'The motion is rejected. 2.5 for, 0.3 against, 1 abstention.'],
 ])('says the verdict, whatever the figures suggest: %j', (fields, sentence) => {
   expect(textOf(createElement(Sentence, { account: accountOf([ADA, { votes: 3 }], fields) }))).toBe(sentence);
 });
@@ -42,7 +44,7 @@ it('says between whom a lot was drawn', () => {
   ];
   const account = accountOf([ADA, { name: 'Ben' }, { name: 'Cleo' }], { ties });
   expect(textOf(createElement(TiesView, { account, hasSteps: true }))).toMatch(
-    /Step 2: .* Excluded: Cleo\. Earlier steps had narrowed the tie to Ben and Cleo\. This was decided by lot/,
+    /Step 2: .* Earlier steps had narrowed the tie to Ben and Cleo\. Excluded by lot: Cleo\. Anyone can check/,
   );
 });
 

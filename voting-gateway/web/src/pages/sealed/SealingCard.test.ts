@@ -5,10 +5,12 @@ import { IntlProvider } from 'use-intl';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election, Sealing } from 'voting-sdk/api/types';
-import base from '../../../../locales/en/base.json';
-import sealed from '../../../../locales/en/sealed.json';
+import { catalogueOf, sectionOf } from '../../i18n/catalogues';
 import { type SecrecyStatus, secrecyQuery } from '../../services/secrecy';
 import { SealingCard } from './SealingCard';
+
+const base = await catalogueOf('en');
+const sealed = await sectionOf('sealed', 'en');
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
 

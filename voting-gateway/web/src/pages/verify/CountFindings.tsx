@@ -96,8 +96,8 @@ export function QuestionFacts({ question, translatedFor }: { question: QuestionO
       {!!recount?.drawn.length && <p>{t('rules.drawn', { names: formatList(recount.drawn, locale) })}</p>}
       {unopened && <p>{t(`count.unopened.${unopened}`)}</p>}
       {misleadingSides && (
-        <Notice tone="warning" title={t('count.sides.title')}>
-          <p>{t('count.sides.body', misleadingSides)}</p>
+        <Notice tone="warning">
+          <p>{t('count.sides', misleadingSides)}</p>
         </Notice>
       )}
       {today && (

@@ -1,11 +1,13 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { describe, expect, it } from 'vitest';
-import base from '../../../../locales/de/base.json';
-import verify from '../../../../locales/de/verify.json';
-import english from '../../../../locales/en/base.json';
-import verifyInEnglish from '../../../../locales/en/verify.json';
+import { catalogueOf, sectionOf } from '../../i18n/catalogues';
 import { Findings } from './Findings';
+
+const base = await catalogueOf('de');
+const verify = await sectionOf('verify', 'de');
+const english = await catalogueOf('en');
+const verifyInEnglish = await sectionOf('verify', 'en');
 
 const won = (name: string, list: string | null = null) => ({
   elected: [{ who: { name }, seat: null, list }],

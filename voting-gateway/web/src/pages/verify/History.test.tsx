@@ -1,8 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
-import verify from '../../../../locales/en/verify.json';
+import { sectionOf } from '../../i18n/catalogues';
 import { Incidents } from './History';
+
+const verify = await sectionOf('verify', 'en');
 
 it('shows a correction beside its original words, and the nominations’ hash', () => {
   const place = { kind: 'option', question: 0, option: 1 } as const;

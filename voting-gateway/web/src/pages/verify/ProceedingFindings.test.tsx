@@ -5,12 +5,14 @@ import { expect, it } from 'vitest';
 import { Scale } from 'voting-sdk/api/scale';
 import type { Minuted, MinutedDecision } from 'voting-sdk/audit/minuted';
 import type { VoteSummary } from 'voting-sdk/audit/votes';
-import verify from '../../../../locales/en/verify.json';
+import { sectionOf } from '../../i18n/catalogues';
 import { castFor } from '../result/testing';
 import { CountFindings } from './CountFindings';
 import { ProceedingFindings } from './ProceedingFindings';
 import { StatedOutcomes } from './StatedOutcome';
 import { VoteFacts } from './VoteFindings';
+
+const verify = await sectionOf('verify', 'en');
 
 function render(children: ReactNode): HTMLElement {
   const box = document.createElement('div');

@@ -4,6 +4,7 @@ import type { Minuted, MinutedAdjournment, MinutedAmendment, MinutedDecision } f
 import type { Ruling } from 'voting-sdk/audit/proceeding';
 import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
+import { useHands } from '../result/hands';
 
 export function ProceedingFindings({ proceedings }: { proceedings: Minuted[] }) {
   const t = useTranslations('verify.proceedings');
@@ -36,12 +37,8 @@ export function useRulingText(): (ruling: Ruling) => string {
 function Decision({ title, wording, manner, hands, ruling, amends, retraction }: MinutedDecision) {
   const t = useTranslations('verify');
   const outcome = useRulingText()(ruling);
-  const figures =
-    hands &&
-    t(hands.abstaining === null ? 'proceedings.counted' : 'proceedings.countedAll', {
-      ...hands,
-      abstaining: hands.abstaining ?? 0,
-    });
+  const write = useHands('verify');
+  const figures = hands && write(hands.inFavour, hands.against, hands.abstaining ?? undefined);
   return (
     <>
       <h4>{amends === null ? t('proceedings.decision', { title }) : t('proceedings.onAmendment', { motion: amends })}</h4>

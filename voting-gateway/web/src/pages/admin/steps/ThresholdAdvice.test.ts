@@ -2,8 +2,10 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
-import admin from '../../../../../locales/en/admin.json';
+import { sectionOf } from '../../../i18n/catalogues';
 import { ThresholdAdvice } from './ThresholdAdvice';
+
+const admin = await sectionOf('admin', 'en');
 
 const trustees = ['Ann', 'Ben', 'Cem', 'Dan'].map((name) => ({ name }));
 

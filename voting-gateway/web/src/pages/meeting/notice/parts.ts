@@ -1,5 +1,6 @@
 /** Words a meeting's notice for its page and its letter. The mail says the same: see voting-gateway/internal/mail/src/template/notice.rs. */
 import type { MessageKeys, NestedKeyOf } from 'use-intl';
+import { MAX_PROXIES_HELD } from 'voting-sdk/api/limits';
 import type { Schemas } from 'voting-sdk/api/types';
 import { inLanguage } from '../../../i18n/inLanguage';
 import type { Sections } from '../../../i18n/messages';
@@ -27,8 +28,6 @@ export interface Style {
   medium: 'page' | 'letter';
 }
 
-/** The highest limit on one holder's proxies, which organisers choose if they want none. */
-const NO_PROXY_LIMIT = 1_000;
 const NAMED_SHARES = ['1/2', '2/3', '3/4'] as const;
 
 /** Writes a time so that it can be read anywhere, and at any later date. */
@@ -74,7 +73,7 @@ function itemParts(item: Item, number: number, { t, region, medium }: Style): Pa
   const questions = item.questions.flatMap(({ title, seats, audience, text, candidates, attachments, rules }): Part[] => {
     const terms = [
       (title !== item.title || item.questions.length > 1) && title,
-      seats > 1 && t('seats', { count: seats }),
+      seats > 1 && t('labelled', { label: t('seats'), value: seats }),
       audience && t('audience', { name: audience }),
     ];
     return [
@@ -98,12 +97,13 @@ function itemParts(item: Item, number: number, { t, region, medium }: Style): Pa
 function proxyWords({ proxies, rules, items, chairTakesProxies }: MeetingNotice, { t, medium }: Style): string | undefined {
   if (!proxies) return undefined;
   // With `either`, a holder of little weight may have more.
-  const isLimited = !proxies.either && proxies.most_held !== NO_PROXY_LIMIT;
+  // Organisers who want no limit choose the highest.
+  const isLimited = !proxies.either && proxies.most_held !== MAX_PROXIES_HELD;
   return sentences(
     t(`${medium}.proxy`),
     chairTakesProxies && t('proxies.chair'),
     rules.outside_holders && t('proxies.outsider'),
-    isLimited && t('proxies.limit', { count: proxies.most_held }),
+    isLimited && t(proxies.most_held === 1 ? 'proxies.limitOne' : 'proxies.limit', { count: proxies.most_held }),
     items.some((item) => item.early_voting) && t('proxies.instructions'),
   );
 }
@@ -118,18 +118,18 @@ function quorumWords(key: Key, rule: QuorumRule, style: Style): string | undefin
   const { t, region } = style;
   const { members, of_members: ofMembers, of_weight: ofWeight } = rule;
   const conditions = [
-    members ? t('rules.members', { count: members }) : [],
-    ofMembers ? t('rules.ofMembers', { share: shareWords(ofMembers, style) }) : [],
-    ofWeight ? t('rules.ofVotes', { share: shareWords(ofWeight, style) }) : [],
+    members ? t('rules.at-least', { part: formatNumber(members, region), base: t('rules.ofMembers') }) : [],
+    ofMembers ? shareWords(ofMembers, t('rules.ofMembers'), style) : [],
+    ofWeight ? shareWords(ofWeight, t('rules.ofVotes'), style) : [],
   ].flat();
   if (conditions.length === 0) return undefined;
   return sentences(t(key, { quorum: formatList(conditions, region) }), rule.counts_proxies === false && t('rules.inPerson'));
 }
 
-function shareWords({ numerator, denominator, comparison }: Fraction, { t, region }: Style): string {
+function shareWords({ numerator, denominator, comparison }: Fraction, base: string, { t, region }: Style): string {
   const fraction = `${numerator}/${denominator}`;
   const named = NAMED_SHARES.find((one) => one === fraction);
   // A percentage is used only if it is exact.
   const figure = 10_000 % denominator === 0 ? `${formatNumber((numerator * 100) / denominator, region)}\u00a0%` : fraction;
-  return t(`rules.${comparison}`, { part: named ? t(`rules.parts.${named}`) : figure });
+  return t(`rules.${comparison}`, { part: named ? t(`rules.parts.${named}`) : figure, base });
 }

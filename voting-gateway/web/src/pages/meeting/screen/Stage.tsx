@@ -74,7 +74,7 @@ function Welcome({ meeting }: { meeting: Meeting }) {
   return (
     <>
       <h2>{t(isUnderWay ? 'underWay' : 'welcome')}</h2>
-      <p>{phase === 'open' ? t('waiting') : start ? t('startsAt', { at: formatDateTime(start, region) }) : t('notStarted')}</p>
+      <p>{phase === 'open' ? t('waiting') : start ? t('startsAt', { opens: formatDateTime(start, region) }) : t('notStarted')}</p>
       {agenda.some(isOutstanding) && (
         <>
           <h3>{t(isUnderWay ? 'remaining' : 'agenda')}</h3>
