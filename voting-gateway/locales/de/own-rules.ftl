@@ -13,6 +13,7 @@ result-nobody-qualified = Nach den Regeln dieser Frage ist niemand gewählt.
 result-no-answer-qualified = Nach den Regeln dieser Frage gewinnt keine Antwort.
 result-one-office-in-meeting = Wer in einer früheren Abstimmung dieser Versammlung gewählt wurde, bleibt unberücksichtigt.
 result-entitled-with-absent = Zu den Stimmberechtigten zählen in diesen Regeln auch die abwesenden Mitglieder.
+result-struck-from-question = Aus dem Wählerverzeichnis gestrichen: { $voters }. Diese Personen und ihre Stimmzettel sind in keiner Zahl enthalten.
 result-struck = Aus dem Wählerverzeichnis gestrichen: { $voters }. Diese Personen und ihre Stimmzettel sind in keiner Zahl enthalten. Angegebene Gründe: { $reasons }.
 result-struck-reason = „{ $reason }“ ({ $voters })
 result-struck-otherwise = andere Gründe ({ $voters })

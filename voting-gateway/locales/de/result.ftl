@@ -31,9 +31,11 @@ result-rule-seats = Sitze
 result-rule-by-head = Eine Stimme pro Person
 result-rule-audience = Nur für „{ $name }“ (stimmberechtigt: { $count })
 result-rule-own = Vorbehaltlich der eigenen Regeln dieser Frage
+result-rule-further = Es gelten weitere Regeln
 result-rule-more-for = Mehr Ja- als Nein-Stimmen
 result-rule-at-least = Mindestens { $part } { $base }
 result-rule-more-than = Mehr als { $part } { $base }
+result-needed-unknown = ohne das Gesamtgewicht des Wählerverzeichnisses nicht bekannt
 
 result-part-1-2 = die Hälfte
 result-part-2-3 = zwei Drittel
@@ -75,6 +77,8 @@ result-tie-lists = { $names } lagen beim letzten Sitz mit derselben Höchstzahl 
 result-tie-by-lot = durch Los
 result-tie-by-order = nach der vorab ausgelosten Reihenfolge
 result-tie-by-earlier-step = nach dem Stand eines früheren Schritts
+result-tie-by-person = durch die Entscheidung einer Person
+result-tie-by-rule = nach den Regeln der Frage
 result-tie-fails = Die Regeln sehen kein Los vor, deshalb gewinnt niemand von ihnen.
 result-tie-lot = Bei Stimmengleichheit hat das Los entschieden.
 

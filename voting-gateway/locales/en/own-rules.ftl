@@ -13,6 +13,7 @@ result-nobody-qualified = Nobody is elected, because of the rules for this quest
 result-no-answer-qualified = No answer wins, because of the rules for this question.
 result-one-office-in-meeting = Anyone who has been elected in an earlier vote of this meeting is left out.
 result-entitled-with-absent = In these rules, those entitled include the members who are absent.
+result-struck-from-question = Voters struck from the voter list: { $voters }. No figure includes them or their ballots.
 result-struck = Voters struck from the voter list: { $voters }. No figure includes them or their ballots. Reasons given: { $reasons }.
 result-struck-reason = “{ $reason }” ({ $voters })
 result-struck-otherwise = other reasons ({ $voters })

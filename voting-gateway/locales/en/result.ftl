@@ -37,9 +37,11 @@ result-rule-seats = Seats
 result-rule-by-head = One vote per person
 result-rule-audience = Only for “{ $name }” (entitled to vote: { $count })
 result-rule-own = Subject to this question’s own rules
+result-rule-further = Further rules apply
 result-rule-more-for = More votes for than against
 result-rule-at-least = At least { $part } { $base }
 result-rule-more-than = More than { $part } { $base }
+result-needed-unknown = not known without the total weight of the voter list
 
 ## Shares that have a name
 
@@ -90,6 +92,8 @@ result-tie-lists = { $names } were tied for the last seat, with the same average
 result-tie-by-lot = by lot
 result-tie-by-order = by the order drawn beforehand
 result-tie-by-earlier-step = on the figures of an earlier step
+result-tie-by-person = by a person’s decision
+result-tie-by-rule = under the question’s rules
 result-tie-fails = The rules allow no lot, so none of them wins.
 result-tie-lot = A tie was decided by lot.
 

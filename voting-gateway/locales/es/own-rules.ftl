@@ -13,6 +13,7 @@ result-nobody-qualified = Nadie resulta elegido, debido a las reglas de esta pre
 result-no-answer-qualified = No gana ninguna respuesta, debido a las reglas de esta pregunta.
 result-one-office-in-meeting = Queda fuera quien haya resultado elegido en una votación anterior de esta asamblea.
 result-entitled-with-absent = En estas reglas, el censo incluye a los miembros ausentes.
+result-struck-from-question = Personas excluidas del censo: { $voters }. Ninguna cifra las incluye, ni tampoco sus papeletas.
 result-struck = Personas excluidas del censo: { $voters }. Ninguna cifra las incluye, ni tampoco sus papeletas. Motivos indicados: { $reasons }.
 result-struck-reason = «{ $reason }» ({ $voters })
 result-struck-otherwise = otros motivos ({ $voters })

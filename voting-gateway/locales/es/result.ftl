@@ -31,9 +31,11 @@ result-rule-seats = Puestos
 result-rule-by-head = Un voto por persona
 result-rule-audience = Solo para «{ $name }» (con derecho a voto: { $count })
 result-rule-own = Sin perjuicio de las reglas propias de esta pregunta
+result-rule-further = Se aplican otras reglas
 result-rule-more-for = Más votos a favor que en contra
 result-rule-at-least = Al menos { $part } { $base }
 result-rule-more-than = Más de { $part } { $base }
+result-needed-unknown = se desconoce sin el peso total del censo
 
 result-part-1-2 = la mitad
 result-part-2-3 = dos tercios
@@ -75,6 +77,8 @@ result-tie-lists = Empate entre { $names } por el último puesto, con el mismo c
 result-tie-by-lot = por sorteo
 result-tie-by-order = según el orden sorteado de antemano
 result-tie-by-earlier-step = según las cifras de un paso anterior
+result-tie-by-person = por decisión de una persona
+result-tie-by-rule = según las reglas de la pregunta
 result-tie-fails = Las reglas no admiten sorteo, así que no gana ninguna de estas opciones.
 result-tie-lot = Un empate se resolvió por sorteo.
 

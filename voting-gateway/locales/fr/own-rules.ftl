@@ -13,6 +13,7 @@ result-nobody-qualified = Personne n’est élu, en raison des règles de cette 
 result-no-answer-qualified = Aucune réponse ne l’emporte, en raison des règles de cette question.
 result-one-office-in-meeting = Toute personne élue lors d’un vote précédent de cette assemblée est écartée.
 result-entitled-with-absent = Dans ces règles, les inscrits comprennent les membres absents.
+result-struck-from-question = Personnes radiées de la liste électorale : { $voters }. Aucun chiffre ne tient compte d’elles ni de leurs bulletins.
 result-struck = Personnes radiées de la liste électorale : { $voters }. Aucun chiffre ne tient compte d’elles ni de leurs bulletins. Motifs indiqués : { $reasons }.
 result-struck-reason = « { $reason } » ({ $voters })
 result-struck-otherwise = d’autres motifs ({ $voters })

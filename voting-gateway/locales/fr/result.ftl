@@ -31,9 +31,11 @@ result-rule-seats = Sièges
 result-rule-by-head = Une voix par personne
 result-rule-audience = Réservé à « { $name } » (inscrits : { $count })
 result-rule-own = Sous réserve des règles propres à cette question
+result-rule-further = D’autres règles s’appliquent
 result-rule-more-for = Plus de voix pour que de voix contre
 result-rule-at-least = Au moins { $part } { $base }
 result-rule-more-than = Plus de { $part } { $base }
+result-needed-unknown = inconnue sans le poids total de la liste électorale
 
 result-part-1-2 = la moitié
 result-part-2-3 = deux tiers
@@ -75,6 +77,8 @@ result-tie-lists = Égalité entre { $names } pour le dernier siège, avec la m�
 result-tie-by-lot = par tirage au sort
 result-tie-by-order = selon l’ordre tiré au sort à l’avance
 result-tie-by-earlier-step = selon les chiffres d’une étape précédente
+result-tie-by-person = par la décision d’une personne
+result-tie-by-rule = selon les règles de la question
 result-tie-fails = Les règles excluent le tirage au sort : aucune de ces options ne l’emporte.
 result-tie-lot = Une égalité a été départagée par tirage au sort.
 

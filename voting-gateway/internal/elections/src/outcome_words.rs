@@ -3,9 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use voting_api::{OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, PlainVerdict, QuestionOutcome, RoundKind, RoundStatus};
+use voting_api::{
+    DecidedBy, DecisionOutcome, OutcomeRound, OutcomeVerdict, OutcomeWait, OutcomeWinner, PlainVerdict, QuestionOutcome, RoundKind,
+    RoundStatus,
+};
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
+use voting_gateway_statements::counted::misleading_sides;
+use voting_gateway_statements::declared::phrase;
 use voting_wording::{Language, Verdict};
 
 /// The summary of every question that has not been put. Most of an agenda has it, and a projector asks four times a second.
@@ -59,6 +64,16 @@ fn is_standing_ballot(round: &OutcomeRound) -> bool {
     round.status == RoundStatus::Stands && round.is_ballot()
 }
 
+/// Returns how a round was decided, unless that was by ballots.
+const fn manner(kind: RoundKind) -> Option<DecidedBy> {
+    match kind {
+        RoundKind::Hands => Some(DecidedBy::Hands),
+        RoundKind::Unopposed => Some(DecidedBy::Unopposed),
+        RoundKind::CastingVote => Some(DecidedBy::CastingVote),
+        _ => None,
+    }
+}
+
 struct Words<'a> {
     outcome: &'a QuestionOutcome,
     subject: Subject<'a>,
@@ -75,8 +90,7 @@ impl Words<'_> {
             sentences.push(self.language.text("result-outcome-inconclusive"));
         }
         if let Some(sides) = &self.outcome.misleading_sides {
-            sentences
-                .push(self.language.say("result-misleading-sides", &[("first", &sides.in_favour), ("second", &sides.against)]));
+            sentences.push(misleading_sides(sides, self.language));
         }
         sentences.join(" ")
     }
@@ -94,14 +108,11 @@ impl Words<'_> {
         let outcome = self.outcome;
         let last_round = self.last_standing();
         let last = last_round.map(|round| round.kind);
-        let id = match (outcome.verdict, last) {
+        let id = match (outcome.verdict, last.and_then(manner)) {
             (OutcomeVerdict::Elected, _) => return self.elected(),
             (OutcomeVerdict::Answered, _) => return self.answered(last),
-            (OutcomeVerdict::Carried, Some(RoundKind::CastingVote)) => return vec![self.declared("result-casting-carried", &[])],
-            (OutcomeVerdict::Carried, Some(RoundKind::Hands)) => return vec![self.declared("result-hands-carried", &[])],
-            (OutcomeVerdict::Carried, Some(RoundKind::Unopposed)) => return vec![self.declared("result-unopposed-carried", &[])],
-            (OutcomeVerdict::Rejected, Some(RoundKind::CastingVote)) => return vec![self.declared("result-casting-rejected", &[])],
-            (OutcomeVerdict::Rejected, Some(RoundKind::Hands)) => return vec![self.declared("result-hands-rejected", &[])],
+            (OutcomeVerdict::Carried, Some(by)) => return vec![self.declared(by, DecisionOutcome::Carried, &[])],
+            (OutcomeVerdict::Rejected, Some(by)) => return vec![self.declared(by, DecisionOutcome::Rejected, &[])],
             (OutcomeVerdict::Carried, _) if self.subject.is_amendment => "mail-figures-amendment-carried",
             (OutcomeVerdict::Rejected, _) if self.subject.is_amendment => "mail-figures-amendment-rejected",
             (OutcomeVerdict::Carried, _) => "result-carried",
@@ -136,15 +147,10 @@ impl Words<'_> {
             };
             sentences.push(self.with_full_stop(&self.language.verdict(&verdict)));
         }
-        let manners = [
-            (RoundKind::Unopposed, "result-unopposed-elected"),
-            (RoundKind::Hands, "result-hands-elected"),
-            (RoundKind::CastingVote, "result-casting-elected"),
-        ];
-        for (kind, id) in manners {
-            let declared = names(self.winners(|round| round.kind == kind));
+        for by in [DecidedBy::Unopposed, DecidedBy::Hands, DecidedBy::CastingVote] {
+            let declared = names(self.winners(|round| manner(round.kind) == Some(by)));
             if !declared.is_empty() {
-                sentences.push(self.declared(id, &declared));
+                sentences.push(self.declared(by, DecisionOutcome::Elected, &declared));
             }
         }
         if self.outcome.rounds.iter().any(|round| self.only_names_seats(round)) {
@@ -251,8 +257,8 @@ impl Words<'_> {
         None
     }
 
-    fn declared(&self, id: &str, names: &[String]) -> String {
-        self.with_full_stop(&self.language.say(id, &[("names", &self.language.list(names))]))
+    fn declared(&self, by: DecidedBy, outcome: DecisionOutcome, names: &[String]) -> String {
+        self.with_full_stop(&phrase(self.language, by, outcome, names))
     }
 
     fn with_full_stop(&self, phrase: &str) -> String {

@@ -7,23 +7,24 @@ use voting_api::{ElectionPartner, GuardAlarm, GuardAlarmKind};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_core::time::Timestamp;
 use voting_gateway_mail::template::{Language, format_time};
+use voting_gateway_statements::objections::Objections;
 
 /// More alarms would bury the result. The partner's page has them all.
 const MAX_LISTED_ALARMS: usize = 10;
 
 /// The partner of an election, a meeting or one of its votes, for one reader.
-pub(crate) struct PartnerWords<'a> {
-    pub(crate) state: &'a LedgerState,
-    pub(crate) election: &'a ElectionState,
-    pub(crate) partner: &'a ElectionPartner,
-    pub(crate) language: Language,
-    pub(crate) zone: Tz,
+pub struct PartnerWords<'a> {
+    pub state: &'a LedgerState,
+    pub election: &'a ElectionState,
+    pub partner: &'a ElectionPartner,
+    pub language: Language,
+    pub zone: Tz,
 }
 
 impl PartnerWords<'_> {
     /// Returns what must be read before the result: a paragraph for each alarm, accepted or not, and one about any objections,
     /// or about members who could not make any.
-    pub(crate) fn reservations(&self, now: Timestamp) -> Vec<String> {
+    pub fn reservations(&self, now: Timestamp) -> Vec<String> {
         let id = self.election.id().to_string();
         let applies = |alarm: &&GuardAlarm| self.election.is_meeting() || alarm.vote.as_ref().is_none_or(|vote| *vote == id);
         let alarms: Vec<_> = self.partner.standing.alarms.iter().filter(applies).collect();
@@ -32,30 +33,17 @@ impl PartnerWords<'_> {
         if earlier > 0 {
             paragraphs.push(self.language.say("result-partner-alarm-earlier", &[("count", &self.language.number(earlier as u64))]));
         }
-        match self.partner.standing.objections {
-            Some(0) if self.is_nobody_told() => paragraphs.push(self.reach(now)),
-            None | Some(0) => {}
-            Some(count) => paragraphs.push(format!("{} {}", self.objections(count, now), self.reach(now))),
-        }
-        if self.partner.standing.awaits_scrutineer {
-            let at = format_time(now, self.zone, self.language);
-            paragraphs.push(self.language.say("result-partner-not-told", &[("partner", self.name()), ("at", &at)]));
-        }
+        paragraphs.extend(self.objections(now).reservations());
         paragraphs
     }
 
     /// Says how many members could object, and that none has. That can wait until after the result.
-    pub(crate) fn no_objections(&self, now: Timestamp) -> Option<String> {
-        if self.partner.standing.objections != Some(0) || self.is_nobody_told() {
-            return None;
-        }
-        let at = format_time(now, self.zone, self.language);
-        let none = self.language.say("result-partner-objections-none", &[("partner", self.name()), ("at", &at)]);
-        Some(format!("{} {none}", self.reach(now)))
+    pub fn no_objections(&self, now: Timestamp) -> Option<String> {
+        self.objections(now).none()
     }
 
     /// Says who held the key, and introduces the address of the partner's page.
-    pub(crate) fn introduction(&self) -> String {
+    pub fn introduction(&self) -> String {
         let is_secret = |one: &ElectionState| one.definition().secrecy.trustees().is_some();
         let halves = if self.election.is_meeting() {
             let has_secret_vote = self.state.votes_of(self.election).any(|vote| vote.is_called() && is_secret(vote));
@@ -69,41 +57,6 @@ impl PartnerWords<'_> {
 
     fn name(&self) -> &str {
         &self.partner.partner.name
-    }
-
-    fn is_nobody_told(&self) -> bool {
-        self.partner.standing.notices.as_ref().is_some_and(|notices| notices.told == 0)
-    }
-
-    /// Says how many members were told, and until when they can object.
-    fn reach(&self, now: Timestamp) -> String {
-        let words = self.language;
-        let Some(notices) = &self.partner.standing.notices else {
-            let uncounted = words.say("result-partner-told-unknown", &[("partner", self.name())]);
-            return format!("{uncounted} {}", self.period(now));
-        };
-        let at = format_time(now, self.zone, words);
-        let told = words.number(notices.told);
-        let members = words.number(notices.members);
-        let count =
-            words.say("result-partner-told", &[("partner", self.name()), ("at", &at), ("told", &told), ("members", &members)]);
-        format!("{count} {}", self.period(now))
-    }
-
-    fn period(&self, now: Timestamp) -> String {
-        let words = self.language;
-        let standing = &self.partner.standing;
-        let until = standing.notices.as_ref().and_then(|notices| notices.objections_until.as_deref());
-        match (until, standing.erased_at.as_deref(), &standing.notices) {
-            (Some(until), ..) if until.parse::<Timestamp>().is_ok_and(|until| until > now) => {
-                words.say("result-partner-period-until", &[("until", &self.time(until))])
-            }
-            (Some(until), ..) | (None, Some(until), _) => words.say("result-partner-period-over", &[("until", &self.time(until))]),
-            (None, None, Some(notices)) => {
-                words.say("result-partner-period-days", &[("days", &words.number(u64::from(notices.objection_days)))])
-            }
-            (None, None, None) => words.text("result-partner-period-until-erased"),
-        }
     }
 
     fn alarm(&self, alarm: &GuardAlarm) -> String {
@@ -131,13 +84,17 @@ impl PartnerWords<'_> {
         is_own.then(|| vote.charter().definition_in(self.language.as_str()).title)
     }
 
-    fn objections(&self, count: u64, now: Timestamp) -> String {
-        let (words, at) = (self.language, format_time(now, self.zone, self.language));
-        let id = if count == 1 { "result-partner-objections-one" } else { "result-partner-objections" };
-        let number = words.say(id, &[("partner", self.name()), ("at", &at), ("count", &words.number(count))]);
-        let scope = self.election.meeting_id().map(|_| words.text("result-partner-objections-of-meeting"));
-        let effect = words.text("result-partner-objections-stay");
-        [Some(number), scope, Some(effect)].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    fn objections(&self, now: Timestamp) -> Objections<'_, impl Fn(Timestamp) -> String> {
+        let zone = self.zone;
+        let language = self.language;
+        Objections {
+            standing: &self.partner.standing,
+            partner: self.name(),
+            is_of_vote: self.election.meeting_id().is_some(),
+            now,
+            time: move |at: Timestamp| format_time(at, zone, language),
+            language: *language,
+        }
     }
 
     fn time(&self, at: &str) -> String {

@@ -111,7 +111,7 @@ impl Language {
         let parts = [
             (needs.is_none() || rule.method != PLURALITY).then_some(method),
             needs,
-            rule.has_own_rules.then(|| self.text("result-rule-own")),
+            rule.has_own_rules.then(|| self.text("result-rule-further")),
             (rule.seats > 1).then(|| self.labelled("result-rule-seats", &self.number(rule.seats))),
             rule.is_by_head.then(|| self.text("result-rule-by-head")),
             rule.audience.map(|(name, size)| self.say("result-rule-audience", &[("name", name), ("count", &self.number(size))])),
@@ -164,7 +164,7 @@ mod tests {
         assert_eq!(line(usual), "Rule: Most votes win");
         assert_eq!(line(Rule { is_motion: true, ..usual }), "Rule: More votes for than against");
         assert_eq!(line(Rule { is_by_head: true, ..Rule::new("our-own", 2) }), "Rule: our-own · Seats: 2 · One vote per person");
-        assert_eq!(line(Rule { has_own_rules: true, ..usual }), "Rule: Most votes win · Subject to this question’s own rules");
+        assert_eq!(line(Rule { has_own_rules: true, ..usual }), "Rule: Most votes win · Further rules apply");
         let majority = Some(Majority::new((2, 3), true, Base::Members));
         assert_eq!(
             line(Rule { majority, audience: Some(("Youth", 1200)), ..usual }),

@@ -22,6 +22,8 @@ pub enum Verdict {
     Seats(Vec<(String, u16)>),
     /// Nobody is elected, and no reason is given.
     Nobody,
+    /// Nothing is decided, and no reason is given.
+    Undecided,
     /// The turnout was too low.
     NoQuorum,
     /// No valid vote was cast.
@@ -79,6 +81,7 @@ impl Language {
             Verdict::Carried => "result-carried",
             Verdict::Rejected => "result-rejected",
             Verdict::Nobody => "result-nobody",
+            Verdict::Undecided => "result-outcome-undecided",
             Verdict::NoQuorum => "result-no-quorum",
             Verdict::NoVotes => "result-no-votes",
             Verdict::NoMajority { is_proposal: true } => "result-failed-no-majority",
@@ -91,6 +94,16 @@ impl Language {
             Verdict::Withheld { has_paper: false } => "result-withheld",
             Verdict::WithheldForGroup => "result-withheld-for-group",
         })
+    }
+
+    /// Like [`Self::verdict`], for a vote on an amendment.
+    #[must_use]
+    pub fn verdict_on_amendment(self, verdict: &Verdict) -> String {
+        match verdict {
+            Verdict::Carried => self.text("mail-figures-amendment-carried"),
+            Verdict::Rejected | Verdict::Tied { .. } | Verdict::NoMajority { .. } => self.text("mail-figures-amendment-rejected"),
+            _ => self.verdict(verdict),
+        }
     }
 
     /// Writes a sentence on the seats that went to "re-open nominations", and one on those that nobody won, if there are any.

@@ -130,26 +130,19 @@ impl Words {
     }
 
     fn tie(self, question: &Question, tie: &Tie) -> String {
-        let between = self.texts.say("result-tie-between", &[("names", &self.names(question, &tie.between))]);
         let by = match tie.by {
-            TieBreak::Lot => "result-tie-by-lot",
-            TieBreak::Order => "result-tie-by-order",
-            TieBreak::EarlierStep if question.kind == Kind::Lists => {
-                let (names, picked) = (self.names(question, &tie.between), self.names(question, &tie.picked));
-                return self.texts.say("result-tie-lists", &[("names", &names), ("picked", &picked)]);
-            }
-            TieBreak::EarlierStep => "result-tie-by-earlier-step",
-            TieBreak::Nothing => return format!("{between} {}", self.texts.text("result-tie-fails")),
+            TieBreak::Lot => wording::TieBreak::Lot,
+            TieBreak::Order => wording::TieBreak::Order,
+            TieBreak::EarlierStep if question.kind == Kind::Lists => wording::TieBreak::MoreVotes,
+            TieBreak::EarlierStep => wording::TieBreak::EarlierStep,
+            TieBreak::Nothing => wording::TieBreak::Nothing,
         };
         let purpose = match tie.purpose {
-            Purpose::Precedence => "result-tie-precedence",
-            Purpose::Exclusion => "result-tie-exclusion",
-            Purpose::Surplus => "result-tie-surplus",
+            Purpose::Precedence => wording::TiePurpose::Precedence,
+            Purpose::Exclusion => wording::TiePurpose::Exclusion,
+            Purpose::Surplus => wording::TiePurpose::Surplus,
         };
-        format!(
-            "{between} {}",
-            self.texts.say(purpose, &[("by", &self.texts.text(by)), ("names", &self.names(question, &tie.picked))])
-        )
+        self.texts.tie(&names_at(question, &tie.between), &names_at(question, &tie.picked), purpose, by)
     }
 
     /// Names an option. The server gives a motion English answers, whatever the language of its meeting.
@@ -162,6 +155,10 @@ impl Words {
     }
 
     pub(super) fn names(self, question: &Question, options: &[usize]) -> String {
-        self.texts.list(&options.iter().filter_map(|&at| Some(&question.options.get(at)?.name)).collect::<Vec<_>>())
+        self.texts.list(&names_at(question, options))
     }
+}
+
+fn names_at(question: &Question, options: &[usize]) -> Vec<String> {
+    options.iter().filter_map(|&at| Some(question.options.get(at)?.name.clone())).collect()
 }

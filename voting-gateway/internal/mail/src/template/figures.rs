@@ -1,13 +1,11 @@
 //! The account of a result, in words and figures for a mail.
 
-use voting_api::{
-    AnnouncedOutcome, DecidingFigure, MajorityAccount, MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict,
-    QuestionKind, ResultAccount, Scale, TieEnding, UnopenedEffectModel,
-};
+use voting_api::{DecidingFigure, OptionAccount, OptionMark, PlainVerdict, QuestionKind, ResultAccount, Scale, TieEnding};
 use voting_core::count::working::Working;
-use voting_core::count::{BallotForm, CountMethodId, Edition, Round};
+use voting_core::count::{CountMethodId, Edition, Round};
 use voting_core::election::Contest;
-use voting_wording::{Base, Majority, Rule, Unopened, Verdict};
+use voting_gateway_statements::counted::{Counted, misleading_sides, with_detail};
+use voting_wording::Verdict;
 
 use super::Language;
 use super::own_rules::{self, OwnRules};
@@ -74,26 +72,26 @@ impl Question<'_> {
             DecidingFigure::Victories => "result-victories",
             _ => "result-votes",
         };
-        let verdict = self.own().verdict().unwrap_or_else(|| self.verdict());
+        let verdict = self.counted().verdict();
         let (title, outcome, rule) = (one_line(&self.texts.title), self.outcome(&verdict), self.rule());
         let own_rules = self.own().rules();
-        let explanations = self.own().other_result().into_iter().chain(self.own().explanations()).collect();
+        let explanations = self.counted().other_result().into_iter().chain(self.own().explanations()).collect();
         let columns = [language.text("result-option"), language.text(unit)];
         if account.verdict == PlainVerdict::Withheld {
-            let note = self.unopened().unwrap_or_default();
+            let note = self.counted().unopened().unwrap_or_default();
             return Figures { title, outcome, columns, note, rule, own_rules, ..Figures::default() };
         }
         let mut rows = self.rows();
         let mut note = vec![language.say("mail-figures-ballots", &[("ballots", &language.number(account.ballots))])];
         if account.blank > 0 && !self.is_motion() {
-            note.push(language.labelled("result-blank", &self.votes(account.blank)) + ".");
+            note.push(language.labelled("result-blank", &self.counted().votes(account.blank)) + ".");
         }
         note.extend(self.quota());
         let withdrawn = account.options.iter().filter(|option| option.mark == Some(OptionMark::Withdrawn));
         note.extend(withdrawn.map(|option| language.labelled("result-withdrawn", &self.name(option)) + "."));
         let unfilled = if self.statement.is_some() { 0 } else { account.unfilled_seats };
-        note.extend(self.own().vacancies(unfilled));
-        note.extend(self.unopened());
+        note.extend(self.counted().vacancies(unfilled));
+        note.extend(self.counted().unopened());
         // The explanations of findings have every tie.
         let has_lot = account.findings.is_none() && account.tied(TieEnding::Lot).next().is_some();
         note.extend(has_lot.then(|| language.text("result-tie-lot")));
@@ -104,26 +102,11 @@ impl Question<'_> {
 
     /// Nothing here may hint at the figures: no order of finishing, and no reason why nobody has won.
     pub(super) fn outcome_only(&self) -> Figures {
-        let (announced, language) = (self.account.announced(), self.language);
-        let mut winners: Vec<_> = self.account.winners().collect();
-        winners.sort_by_key(|winner| winner.option);
-        let winners = winners.into_iter().map(|winner| (self.name(winner), winner.seats));
-        let caveat = announced.inconclusive.and_then(|_| self.unopened());
-        let verdict = match announced.outcome {
-            AnnouncedOutcome::Carried => Verdict::Carried,
-            AnnouncedOutcome::Rejected => Verdict::Rejected,
-            AnnouncedOutcome::Elected if self.account.kind == QuestionKind::Lists => {
-                self.own().announced_people().unwrap_or_else(|| Verdict::Seats(winners.collect()))
-            }
-            AnnouncedOutcome::Elected => Verdict::Elected(winners.map(|(name, _)| name).collect()),
-            AnnouncedOutcome::Answered => Verdict::Answered(winners.map(|(name, _)| name).collect()),
-            AnnouncedOutcome::Undecided => self.verdict(),
-            _ => Verdict::Nobody,
-        };
+        let caveat = self.account.announced().inconclusive.and_then(|_| self.counted().unopened());
         Figures {
             title: one_line(&self.texts.title),
-            outcome: self.outcome(&verdict),
-            note: caveat.into_iter().chain([language.text("result-outcome-only")]).collect::<Vec<_>>().join(" "),
+            outcome: self.outcome(&self.counted().announced()),
+            note: caveat.into_iter().chain([self.language.text("result-outcome-only")]).collect::<Vec<_>>().join(" "),
             rule: self.rule(),
             own_rules: self.own().rules(),
             explanations: self.own().missed_quorum(),
@@ -134,6 +117,10 @@ impl Question<'_> {
     fn own(&self) -> OwnRules<'_> {
         let Self { account, texts: contest, working, edition, scale, is_in_meeting, language, .. } = *self;
         OwnRules { account, contest, working, edition, scale, is_in_meeting, language: *language }
+    }
+
+    fn counted(&self) -> Counted<'_> {
+        self.own().counted()
     }
 
     /// States the quota of a single transferable vote.
@@ -149,53 +136,30 @@ impl Question<'_> {
 
     fn outcome(&self, verdict: &Verdict) -> String {
         let language = self.language;
-        let outcome = match (self.statement, verdict) {
-            (Some(statement), _) => tidy_lines(statement),
-            (None, Verdict::Carried) if self.is_amendment => language.text("mail-figures-amendment-carried"),
-            (None, Verdict::Rejected | Verdict::Tied { .. } | Verdict::NoMajority { .. }) if self.is_amendment => {
-                language.text("mail-figures-amendment-rejected")
-            }
-            _ => language.verdict(verdict),
+        let outcome = match self.statement {
+            Some(statement) => tidy_lines(statement),
+            None if self.is_amendment => one_line(&language.verdict_on_amendment(verdict)),
+            None => one_line(&language.verdict(verdict)),
         };
-        let mut lines = vec![outcome];
-        lines.extend(own_rules::misleading_sides(self.account, *language));
-        lines.join("\n")
+        match &self.account.misleading_sides {
+            Some(sides) => format!("{outcome}\n{}", one_line(&misleading_sides(sides, *language))),
+            None => outcome,
+        }
     }
 
     fn rule(&self) -> String {
-        let (account, method) = (self.account, CountMethodId::from(self.account.method));
-        let mut rule = Rule::new(own_rules::method(account), account.seats);
-        rule.majority = account.majority.map(majority);
-        rule.is_motion = self.is_motion();
-        rule.has_points = method.form() == BallotForm::Scores;
-        rule.is_by_head = account.by_head;
-        rule.audience = account.audience.as_deref().map(|name| (name, account.entitled.voters));
-        rule.has_own_rules = !self.own().rules().is_empty();
-        one_line(&self.language.rule(rule))
-    }
-
-    fn unopened(&self) -> Option<String> {
-        let unopened = self.account.unopened?;
-        let effect = match unopened.effect? {
-            UnopenedEffectModel::Harmless => Unopened::Harmless,
-            UnopenedEffectModel::Decisive => Unopened::Decisive,
-            _ => Unopened::NotRuledOut,
-        };
-        Some(self.language.unopened(unopened.ballots, effect))
+        one_line(&self.counted().rule(!self.own().rules().is_empty()))
     }
 
     fn rows(&self) -> Vec<Row> {
         let row = |option: &OptionAccount| Row {
-            name: option
-                .list
-                .as_ref()
-                .map_or_else(|| self.name(option), |list| own_rules::with_detail(&self.name(option), &one_line(list))),
+            name: one_line(&with_detail(&self.name(option), option.list.as_deref())),
             votes: self.figure(option),
             has_won: option.mark == Some(OptionMark::Won),
         };
         let abstentions = self.is_motion().then(|| Row {
             name: self.language.text("result-abstentions"),
-            votes: self.votes(self.account.blank),
+            votes: self.counted().votes(self.account.blank),
             has_won: false,
         });
         let standing = self.account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn));
@@ -211,65 +175,31 @@ impl Question<'_> {
             return if has_figure && votes != "0" { format!("{votes} ({excluded})") } else { excluded };
         }
         if !has_figure {
-            let votes = self.votes(option.votes);
+            let votes = self.counted().votes(option.votes);
             let id = if option.left_out.is_some() { "mail-figures-left-out" } else { "mail-figures-passed-on" };
             return self.language.say(id, &[("votes", &votes)]);
         }
         let share = option.share.as_ref().map(|share| format!(" ({})", self.language.percent(share)));
         let votes = match option.against {
-            Some(no) => self.language.say("mail-figures-yes-no", &[("yes", &self.votes(option.votes)), ("no", &self.votes(no))]),
+            Some(no) => self
+                .language
+                .say("mail-figures-yes-no", &[("yes", &self.counted().votes(option.votes)), ("no", &self.counted().votes(no))]),
             None => self.language.decimal(&option.deciding),
         };
         votes + &share.unwrap_or_default()
-    }
-
-    fn verdict(&self) -> Verdict {
-        let (account, is_proposal) = (self.account, self.account.kind.is_proposal());
-        let winners = account.winners();
-        match account.verdict {
-            PlainVerdict::Elected if account.kind == QuestionKind::Lists => {
-                Verdict::Seats(winners.map(|list| (self.name(list), list.seats)).collect())
-            }
-            PlainVerdict::Elected => Verdict::Elected(winners.map(|option| self.name(option)).collect()),
-            PlainVerdict::Answered => Verdict::Answered(winners.map(|option| self.name(option)).collect()),
-            PlainVerdict::Carried => Verdict::Carried,
-            PlainVerdict::Rejected => Verdict::Rejected,
-            PlainVerdict::NoQuorum => Verdict::NoQuorum,
-            PlainVerdict::NoMajority => Verdict::NoMajority { is_proposal },
-            PlainVerdict::Tied => Verdict::Tied { is_proposal },
-            PlainVerdict::NoVotes => Verdict::NoVotes,
-            PlainVerdict::Withheld if account.is_withheld_for_group() => Verdict::WithheldForGroup,
-            PlainVerdict::Withheld => Verdict::Withheld { has_paper: account.paper.is_some() },
-            _ => Verdict::Nobody,
-        }
     }
 
     fn name(&self, option: &OptionAccount) -> String {
         match (self.is_motion(), option.option) {
             (true, 0) => self.language.text("result-for"),
             (true, _) => self.language.text("result-against"),
-            (false, at) => one_line(self.texts.options.get(usize::from(at)).map_or(&option.name, |translated| &translated.name)),
+            (false, _) => one_line(&self.counted().name(option)),
         }
-    }
-
-    fn votes(&self, units: u64) -> String {
-        self.language.decimal(&self.account.scale().format(units))
     }
 
     fn is_motion(&self) -> bool {
         self.account.kind == QuestionKind::Motion
     }
-}
-
-fn majority(MajorityAccount { rule, includes_absent, .. }: MajorityAccount) -> Majority {
-    let base = match rule.base {
-        MajorityOf::Cast => Base::Cast,
-        MajorityOf::WithAbstentions => Base::WithAbstentions,
-        MajorityOf::Entitled if includes_absent => Base::Members,
-        MajorityOf::Entitled => Base::Entitled,
-        MajorityOf::Present => Base::Present,
-    };
-    Majority::new((rule.numerator, rule.denominator), rule.comparison == MajorityComparison::AtLeast, base)
 }
 
 #[cfg(test)]
@@ -478,7 +408,7 @@ mod tests {
         );
         let figures = question(&account, &texts).figures(15);
         assert_eq!(figures.outcome, "Elected: Bob (Blue) and Ada (Red)");
-        assert_eq!(figures.rule, "Rule: Party lists (largest remainders) · Subject to this question’s own rules · Seats: 2");
+        assert_eq!(figures.rule, "Rule: Party lists (largest remainders) · Further rules apply · Seats: 2");
         assert_eq!(question(&account, &texts).outcome_only().outcome, "Elected: Ada and Bob");
     }
 

@@ -1,16 +1,15 @@
 //! Words what an organisation's own rules add to a result. Mails and minutes both use it, so that they cannot disagree.
 
-use voting_api::{
-    CorrectedName, DecidingFigure, OptionAccount, OptionMark, OtherWinnerAccount, PlainVerdict, QuestionKind, ResultAccount, Scale,
-};
+use voting_api::{CorrectedName, DecidingFigure, OptionAccount, OptionMark, ResultAccount, Scale};
+use voting_core::count::Edition;
 use voting_core::count::bylaws::{Base, Measure};
 use voting_core::count::internal::QuestionRules;
 use voting_core::count::working::Working;
-use voting_core::count::{CountMethodId, Edition};
 use voting_core::election::Contest;
 use voting_core::entry::Determination;
 use voting_core::state::ElectionState;
-use voting_wording::{Language, Verdict};
+use voting_gateway_statements::counted::Counted;
+use voting_wording::Language;
 
 use crate::one_line;
 use crate::rule_words::in_language;
@@ -34,7 +33,12 @@ pub struct OwnRules<'a> {
     pub language: Language,
 }
 
-impl OwnRules<'_> {
+impl<'a> OwnRules<'a> {
+    /// Returns what is said of the question whether or not it has such rules.
+    pub fn counted(&self) -> Counted<'a> {
+        Counted { account: self.account, shown: &self.contest.options, language: self.language }
+    }
+
     /// Reads the rules back. They are public even while the figures are not.
     pub fn rules(&self) -> Vec<String> {
         let Some(bylaws) = self.account.bylaws() else { return Vec::new() };
@@ -55,47 +59,6 @@ impl OwnRules<'_> {
         in_language(&sentences, self.language)
     }
 
-    /// Says what today's counting rules would decide, if earlier ones certified another result. It is only for readers of the figures.
-    pub fn other_result(&self) -> Option<String> {
-        let language = self.language;
-        let other = self.account.other_result.as_ref()?;
-        let names: Vec<String> = other.winners.iter().map(|winner| self.other_winner(winner)).collect();
-        let outcome = match self.account.kind {
-            _ if names.is_empty() && other.awaits_tie => language.text("result-other-tie"),
-            QuestionKind::Motion if names.is_empty() => language.text("result-other-rejected"),
-            QuestionKind::Motion => language.text("result-other-carried"),
-            QuestionKind::Answers if names.is_empty() => language.text("result-other-no-proposal"),
-            QuestionKind::Answers => language.say("result-other-chosen", &[("names", &language.list(&names))]),
-            _ if names.is_empty() => language.text("result-other-nobody"),
-            _ => language.say("result-other-elected", &[("names", &language.list(&names))]),
-        };
-        let mut sentences = vec![language.text("result-other-rules"), outcome];
-        if other.awaits_tie && !names.is_empty() {
-            sentences.push(language.text("result-other-then-tie"));
-        }
-        Some(sentences.join(" "))
-    }
-
-    fn other_winner(&self, winner: &OtherWinnerAccount) -> String {
-        let Some(option) = winner.option.and_then(|option| self.contest.options.get(usize::from(option))) else {
-            return one_line(&winner.name);
-        };
-        if self.account.kind != QuestionKind::Lists {
-            return one_line(&option.name);
-        }
-        let seats = self.language.labelled("result-rule-seats", &self.language.number(winner.seats));
-        format!("{} ({seats})", one_line(&option.name))
-    }
-
-    /// Says how many seats stay empty. `unfilled` are those that no option has won.
-    pub fn vacancies(&self, unfilled: u16) -> Vec<String> {
-        let vacant = self.account.vacant_seats;
-        if self.account.without_reopening.is_some() {
-            return self.language.vacancies(0, unfilled.saturating_add(vacant));
-        }
-        self.language.vacancies(vacant, unfilled)
-    }
-
     /// Says how many took part and how many were needed, if that is why nothing is decided. It tells nothing about any ballot, so it
     /// is also for readers who may only know the outcome.
     pub fn missed_quorum(&self) -> Vec<String> {
@@ -108,51 +71,6 @@ impl OwnRules<'_> {
         sentences.retain(|sentence| sentence.id() != "no-quorum");
         in_language(&sentences, self.language)
     }
-
-    /// Returns the verdict, if a poll or the rules change how it is stated. Winners have the name of their seat or of their list.
-    pub fn verdict(&self) -> Option<Verdict> {
-        if self.account.is_withheld_for_group() {
-            return Some(Verdict::WithheldForGroup);
-        }
-        if self.account.poll == Some(true) {
-            return match self.account.verdict {
-                PlainVerdict::Answered => {
-                    Some(Verdict::MostVotes(self.account.winners().map(|winner| one_line(self.name(winner))).collect()))
-                }
-                PlainVerdict::Tied => Some(Verdict::TiedPoll),
-                _ => None,
-            };
-        }
-        let (account, findings) = (self.account, self.account.findings()?);
-        let with =
-            |name: &str, detail: Option<&String>| one_line(&detail.map_or(name.to_owned(), |detail| with_detail(name, detail)));
-        let names: Vec<String> = match account.verdict {
-            PlainVerdict::NobodyQualified => return Some(Verdict::NobodyQualified { is_proposal: account.kind.is_proposal() }),
-            PlainVerdict::Elected if account.kind == QuestionKind::Lists => {
-                findings.seated.iter().map(|seated| with(&seated.who.name, seated.list.as_ref())).collect()
-            }
-            PlainVerdict::Elected => {
-                account.winners().map(|winner| with(self.name(winner), winner.seat.as_ref().or(winner.list.as_ref()))).collect()
-            }
-            _ => Vec::new(),
-        };
-        (!names.is_empty()).then_some(Verdict::Elected(names))
-    }
-
-    /// Names the people to whom lists have given their seats, without the order in which they won.
-    pub fn announced_people(&self) -> Option<Verdict> {
-        let has_people = self.account.kind == QuestionKind::Lists && !self.account.findings()?.seated.is_empty();
-        has_people.then(|| Verdict::Elected(self.account.announced().winners.iter().map(|winner| one_line(&winner.name)).collect()))
-    }
-
-    fn name<'b>(&'b self, option: &'b OptionAccount) -> &'b str {
-        self.contest.options.get(usize::from(option.option)).map_or(option.name.as_str(), |shown| shown.name.as_str())
-    }
-}
-
-/// Adds a list or a seat to a name. A corrected name already ends in brackets, and gets no second pair.
-pub(super) fn with_detail(name: &str, detail: &str) -> String {
-    if name.ends_with(')') { format!("{name} – {detail}") } else { format!("{name} ({detail})") }
 }
 
 /// Returns the account and the working of each question, in which people on closed lists have their corrected names.
@@ -170,12 +88,6 @@ pub fn as_read(election: &ElectionState, scale: Scale, language: Language) -> Ve
         questions.push((account, working));
     }
     questions
-}
-
-/// Warns of a motion whose options count against what they say. It tells nothing about any ballot, so it is for every reader.
-pub fn misleading_sides(account: &ResultAccount, language: Language) -> Option<String> {
-    let sides = account.misleading_sides.as_ref()?;
-    Some(language.say("result-misleading-sides", &[("first", &one_line(&sides.in_favour)), ("second", &one_line(&sides.against))]))
 }
 
 /// Whether an option's deciding figure says something. It is 0 for those who are out of the last count, whatever votes they had.
@@ -226,15 +138,6 @@ pub fn read_back(edition: Edition, question: QuestionRules<'_>, place: Place, la
         rules.push(language.text("result-entitled-with-absent"));
     }
     rules
-}
-
-/// Returns the id under which the catalogues name the method that has really counted.
-pub fn method(account: &ResultAccount) -> &str {
-    match &account.counted_by {
-        Some(method) => method.name.as_str(),
-        None if account.bylaws().is_some_and(|bylaws| bylaws.ballot.is_yes_no()) => "yes-no",
-        None => CountMethodId::from(account.method).as_str(),
-    }
 }
 
 /// Says how many voters were struck from the roll and why, if any were.

@@ -8,12 +8,13 @@ use voting_core::entry::Wording;
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::{ElectionState, LedgerState, Position};
+use voting_gateway_elections::agenda;
 use voting_gateway_elections::elections::RunOffs;
 use voting_gateway_elections::elections::outcome::is_public;
 use voting_gateway_elections::elections::outcome::unvoted::describe_vacant;
 use voting_gateway_elections::partner_words::PartnerWords;
-use voting_gateway_elections::{agenda, decision_words};
 use voting_gateway_mail::template::{Caption, Draft, Figures, Language, Results, Statement};
+use voting_gateway_statements::declared;
 
 use super::service::Mail;
 
@@ -202,7 +203,7 @@ impl Report<'_> {
 
     /// Returns the id of a label, and an amendment's changes or else its whole wording.
     fn proposal(&self, amendment: &AmendmentModel) -> (&'static str, String) {
-        let changes = decision_words::changes(&amendment.changes);
+        let changes = declared::changes(&amendment.changes);
         if !(1..=MAX_LISTED_CHANGES).contains(&changes.len()) {
             return ("mail-figures-wording", amendment.wording.clone());
         }
@@ -232,8 +233,8 @@ impl Report<'_> {
         let mut lines = vec![round.summary_in(tag)?.to_owned()];
         for decision in agenda::casting_votes(self.meeting, vote) {
             if decision.contest == Some(round.contest) {
-                lines.push(decision_words::sentence(*self.language, &decision));
-                lines.push(decision_words::chairs_word(*self.language, &decision));
+                lines.push(declared::sentence(*self.language, &decision));
+                lines.push(declared::chairs_word(*self.language, &decision));
             }
         }
         if is_only_vote {
@@ -245,9 +246,9 @@ impl Report<'_> {
     }
 
     fn declaration(&self, decision: &DecisionModel) -> String {
-        let mut lines = vec![decision_words::sentence(*self.language, decision)];
+        let mut lines = vec![declared::sentence(*self.language, decision)];
         lines.extend(decision.unchecked_rules.get(self.language.as_str()).map(|rules| rules.join(" ")));
-        lines.push(decision_words::chairs_word(*self.language, decision));
+        lines.push(declared::chairs_word(*self.language, decision));
         lines.join("\n")
     }
 }

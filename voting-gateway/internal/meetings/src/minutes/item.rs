@@ -6,7 +6,7 @@ use voting_core::entry::Proceeding;
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
 use voting_gateway_elections::agenda::{casting_votes, corrected_wording, decision_rules, wording_of};
-use voting_gateway_elections::decision_words::{chairs_word, changes, sentence};
+use voting_gateway_statements::declared::{chairs_word, changes, sentence};
 use voting_minutes::proceedings::{Amendment, Ballot, Declaration, Entry, Item, Note};
 use voting_minutes::{End, Meeting};
 

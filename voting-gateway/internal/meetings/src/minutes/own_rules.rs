@@ -5,6 +5,7 @@ use voting_core::count::bylaws::TieStep;
 use voting_core::count::findings::{Findings, Seated};
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template::{self, own_rules};
+use voting_gateway_statements::counted::Counted;
 use voting_minutes::{OwnRules, Standing};
 use voting_wording::{Language, Verdict};
 
@@ -34,15 +35,16 @@ pub(super) fn of(election: &ElectionState, scale: Scale, language: Language) -> 
 fn described(worded: own_rules::OwnRules<'_>) -> OwnRules {
     let own_rules::OwnRules { account, language, .. } = worded;
     let findings = account.findings().unwrap_or_default();
-    let vacancies = worded.vacancies(account.unfilled_seats);
+    let counted = worded.counted();
     let mut own = OwnRules::default();
     (own.rules, own.explanations) = (worded.rules(), worded.explanations());
-    own.outcome = worded.verdict().map(|verdict| [vec![language.verdict(&verdict)], vacancies].concat().join("\n"));
-    own.announced = worded
-        .announced_people()
-        .or(account.is_withheld_for_group().then_some(Verdict::WithheldForGroup))
-        .map(|verdict| language.verdict(&verdict));
-    own.other_result = worded.other_result();
+    own.outcome = outcome(counted);
+    // The minutes' model cannot say these two.
+    let has_people = account.kind == QuestionKind::Lists && !findings.seated.is_empty();
+    if has_people || account.is_withheld_for_group() {
+        own.announced = Some(language.verdict(&counted.announced()));
+    }
+    own.other_result = counted.other_result();
     own.is_without_reopening = account.without_reopening.is_some();
     own.missed_quorum = worded.missed_quorum();
     own.has_lot = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Lot);
@@ -51,6 +53,22 @@ fn described(worded: own_rules::OwnRules<'_>) -> OwnRules {
         own.people = people(&findings);
     }
     own
+}
+
+/// States the verdict and the empty seats, unless the minutes have more to go on.
+fn outcome(counted: Counted<'_>) -> Option<String> {
+    let verdict = counted.verdict();
+    match verdict {
+        // They introduce the table of the lists' seats instead.
+        Verdict::Seats(_) => return None,
+        Verdict::WithheldForGroup | Verdict::NobodyQualified { .. } => {}
+        // They know whether it is an amendment, and whether that awaits a casting vote.
+        _ if counted.account.kind == QuestionKind::Motion => return None,
+        _ => {}
+    }
+    let mut lines = vec![counted.language.verdict(&verdict)];
+    lines.extend(counted.vacancies(counted.account.unfilled_seats));
+    Some(lines.join("\n"))
 }
 
 fn standing(option: &OptionAccount) -> Standing {

@@ -2,15 +2,16 @@
 
 use voting_api::{
     DecidingFigure, MajorityAccount, MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict, QuestionKind,
-    QuorumAccount, QuorumBase, ResultAccount, TieAccount, TieEnding, TieStake, UnopenedBallots, UnopenedEffectModel,
+    QuorumAccount, QuorumBase, ResultAccount, TieAccount, TieEnding, TieStake,
 };
 use voting_core::count::{BallotForm, CountMethodId, Role};
 use voting_core::election::ElectionDefinition;
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template;
+use voting_gateway_statements::counted::{self, Counted, misleading_sides};
 use voting_minutes::{Base, Choice, Decision, Headcount, Kind, Majority, Purpose, Question, Quorum, Rule, Tie, TieBreak, Unit};
-use voting_wording::{Language, Unopened};
+use voting_wording::Language;
 
 /// Describes a contest. `texts` is the definition in `language`. Returns `None` if it is not counted.
 pub(super) fn of(
@@ -78,16 +79,11 @@ pub(super) fn of(
         // Under its own rules, a question's explanations have its ties.
         ties: account.ties.iter().filter(|_| account.findings.is_none()).map(|one| tie(one, &order)).collect(),
     };
-    if let Some(UnopenedBallots { ballots, effect: Some(effect), .. }) = account.unopened {
-        let effect = match effect {
-            UnopenedEffectModel::Harmless => Unopened::Harmless,
-            UnopenedEffectModel::Decisive => Unopened::Decisive,
-            _ => Unopened::NotRuledOut,
-        };
-        add_remark(&mut question, &language.unopened(ballots, effect));
+    if let Some(unopened) = (Counted { account, shown: &texts.options, language }).unopened() {
+        add_remark(&mut question, &unopened);
     }
-    if let Some(warning) = template::own_rules::misleading_sides(account, language) {
-        add_remark(&mut question, &warning);
+    if let Some(sides) = &account.misleading_sides {
+        add_remark(&mut question, &misleading_sides(sides, language));
     }
     Some(question)
 }
@@ -114,7 +110,7 @@ fn kind(account: &ResultAccount) -> Kind {
 fn rule(account: &ResultAccount) -> Rule {
     let method = CountMethodId::from(account.method);
     Rule {
-        method: template::own_rules::method(account).to_owned(),
+        method: counted::method(account).to_owned(),
         unit: match method.form() {
             BallotForm::Marks => Unit::Votes,
             BallotForm::Scores => Unit::Points,
