@@ -1,8 +1,10 @@
 //! Words what a secret vote may reveal, what its result does reveal, and a verdict that is announced without figures.
 
 use voting_client::api::full::DisclosureModel;
-use voting_client::api::{AnnouncedOutcome, AnnouncedVerdict, MissedQuorum, ParsedElection, SecrecyWarning};
+use voting_client::api::{AnnouncedVerdict, MissedQuorum, ParsedElection, SecrecyWarning};
 use voting_core::election::Contest;
+use voting_gateway_statements::counted::announced;
+use voting_wording::Language;
 
 use crate::decision::describe_misleading_sides;
 use crate::output::pluralize;
@@ -27,40 +29,26 @@ pub(crate) fn warnings(warning: &SecrecyWarning) -> Vec<String> {
     [few, weights, repeat].into_iter().flatten().chain(warning.groups.iter().map(ToString::to_string)).collect()
 }
 
-/// Says that a vote cannot reach the quorum in its own rules. Only the ledger's units of weights are known here, so it omits those.
+/// Says that a vote cannot reach the quorum in its rules. Only the ledger's units of weights are known here, so it omits those.
 pub(crate) fn missed_quorum(MissedQuorum { group, by_weight, needed, attending, .. }: &MissedQuorum) -> String {
     let of_group = group.as_ref().map(|group| format!(" of `{group}`")).unwrap_or_default();
     let figures = if *by_weight { String::new() } else { format!(" ({attending} of the {needed} needed)") };
-    format!("too few members{of_group} attend for this vote's own quorum{figures}, so it would decide nothing")
+    format!("too few members{of_group} attend for this vote's quorum{figures}, so it would decide nothing")
 }
 
 /// Formats what was decided, a line for each question.
 pub(crate) fn describe_verdicts(verdicts: &[AnnouncedVerdict]) -> String {
-    let lines = verdicts.iter().map(|verdict| {
-        let caveat = match verdict.inconclusive {
-            Some(true) => " The paper ballots decide. The online vote might have changed the outcome.",
-            _ => "",
-        };
-        let warning = verdict.misleading_sides.as_ref().map(|sides| describe_misleading_sides(sides) + "\n").unwrap_or_default();
-        format!("{}: {}{caveat}\n{warning}", verdict.title, describe_outcome(verdict))
-    });
-    lines.collect::<String>() + "Only the outcome was announced. The figures could show how members voted.\n"
-}
-
-fn describe_outcome(verdict: &AnnouncedVerdict) -> String {
-    let winners = verdict.winners.iter().map(|winner| match winner.seats {
-        0 | 1 => winner.name.clone(),
-        seats => format!("{} ({seats} seats)", winner.name),
-    });
-    let winners = winners.collect::<Vec<_>>().join(", ");
-    match verdict.outcome {
-        AnnouncedOutcome::Carried => "The motion is carried.".to_owned(),
-        AnnouncedOutcome::Rejected => "The motion is rejected.".to_owned(),
-        AnnouncedOutcome::Elected => format!("Elected: {winners}."),
-        AnnouncedOutcome::Answered => format!("The answer is {winners}."),
-        AnnouncedOutcome::Nobody => "Nobody is elected.".to_owned(),
-        _ => "Nothing is decided.".to_owned(),
+    let language = Language::ENGLISH;
+    let mut lines = Vec::new();
+    for verdict in verdicts {
+        lines.push(format!("{}: {}", verdict.title, language.verdict(&announced(verdict))));
+        if verdict.inconclusive == Some(true) {
+            lines.push(language.text("result-outcome-inconclusive"));
+        }
+        lines.extend(verdict.misleading_sides.as_ref().map(describe_misleading_sides));
     }
+    lines.push(language.text("result-outcome-only"));
+    lines.join("\n") + "\n"
 }
 
 /// Returns a warning if the result would reveal how individuals voted.
@@ -107,6 +95,7 @@ fn too_few(people: u64, has_paper: bool) -> String {
 #[cfg(test)]
 mod tests {
     use serde_json::{from_value, json};
+    use voting_client::api::AnnouncedOutcome;
     use voting_core::election::CountMethodId;
 
     use super::*;

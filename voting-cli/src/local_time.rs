@@ -1,8 +1,9 @@
 //! Reads times from the command line, and formats them in the user's time zone.
 
-use chrono::{DateTime, Local, TimeDelta, TimeZone, Timelike as _};
+use chrono::{DateTime, Datelike as _, Local, TimeDelta, TimeZone, Timelike as _};
 use voting_client::draft_file::{self, TimeError};
 use voting_core::Timestamp;
+use voting_wording::{Language, Time};
 
 use crate::session::now;
 
@@ -15,6 +16,13 @@ pub(crate) fn format_relative(moment: Timestamp) -> String {
         (Some(moment), Some(now)) => phrase(&moment, &now),
         _ => moment.to_string(),
     }
+}
+
+/// Formats a time for the catalogue's messages, which put it after "on".
+pub(crate) fn format_in_full(moment: Timestamp) -> String {
+    let Some(local) = in_zone(moment, &Local) else { return moment.to_string() };
+    let zone = local.offset().to_string();
+    Language::ENGLISH.time(Time::new((local.year(), local.month(), local.day()), (local.hour(), local.minute()), &zone))
 }
 
 /// Formats a time for a table.

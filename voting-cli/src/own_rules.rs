@@ -16,7 +16,7 @@ use crate::output::Output;
 use crate::state;
 
 /// The heading of these options in the help.
-pub(crate) const HEADING: &str = "Your own rules";
+pub(crate) const HEADING: &str = "Further rules";
 
 /// The ids of these options.
 pub(crate) const IDS: [&str; 6] = ["labels", "at_most", "at_least", "stv_limits", "substitutes", "quota"];

@@ -11,10 +11,13 @@ use voting_client::office::Election;
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
 use voting_gateway::{Remedy, Stop, Stopped};
+use voting_gateway_statements::objections::Objections;
+use voting_wording::Language;
 
 use crate::election::is_meeting;
-use crate::local_time::format_relative;
+use crate::local_time::{format_in_full, format_relative};
 use crate::output::{Output, join_with_and, pluralize};
+use crate::session::now;
 
 /// A voter's ballot is dealt with, and news of the partner is not worth a longer wait.
 const VOTERS_PATIENCE: Duration = Duration::from_secs(5);
@@ -99,55 +102,24 @@ pub(crate) fn describe(status: &Status, phase: Phase) -> String {
     if phase >= Phase::Scheduled {
         lines.push(format!("{name} publishes its own record of this at {}", status.page));
     }
-    lines.extend(describe_standing(&status.standing, &status.titles));
+    lines.extend(describe_standing(name, &status.standing, &status.titles));
     format!("\n{}\n", lines.join("\n"))
 }
 
-/// Returns a sentence for each thing that a partner reports.
-pub(crate) fn describe_standing(standing: &GuardStanding, titles: &Titles) -> Vec<String> {
-    let wait = standing.waits_for.map(|wait| format!("Before it decrypts, the partner is waiting for {}.", describe_wait(wait)));
-    let is_nobody_told = standing.notices.as_ref().is_some_and(|notices| notices.told == 0);
-    let told = standing.objections.map(|_| describe_reach(standing));
-    let objections = standing.objections.and_then(|number| match number {
-        0 if is_nobody_told => None,
-        0 => Some("No member has objected to what was recorded in their name.".to_owned()),
-        _ => Some(format!(
-            "{} objected to what was recorded in their name. An objection does not remove a ballot.",
-            pluralize(number, "member has", "members have")
-        )),
-    });
-    let untold = standing.awaits_scrutineer.then(|| {
-        "The members have not been told what was recorded in their name, because the scrutineer has not approved their addresses."
-            .to_owned()
-    });
-    let struck =
-        standing.struck.map(|number| format!("{} been struck from the roll.", pluralize(number, "voter has", "voters have")));
-    standing
-        .alarms
-        .iter()
-        .map(|alarm| describe_alarm(alarm, titles))
-        .chain(wait)
-        .chain(struck)
-        .chain(told)
-        .chain(objections)
-        .chain(untold)
-        .collect()
-}
-
-/// Says how many members were told, and until when they can object.
-fn describe_reach(standing: &GuardStanding) -> String {
-    let told = match &standing.notices {
-        Some(notices) => format!("Members told by email: {} of {}.", notices.told, notices.members),
-        None => "The partner has not reported how many members it reached.".to_owned(),
-    };
-    let until = standing.notices.as_ref().and_then(|notices| notices.objections_until.as_ref()).or(standing.erased_at.as_ref());
-    match (until, &standing.notices) {
-        (Some(until), _) => format!("{told} Deadline for objections: {}.", time(until)),
-        (None, Some(notices)) => {
-            format!("{told} They can object for at least {} days after voting ends.", notices.objection_days)
-        }
-        (None, None) => format!("{told} They can object until the personal data is erased."),
+/// Returns a paragraph for each thing that the partner with this name reports.
+pub(crate) fn describe_standing(partner: &str, standing: &GuardStanding, titles: &Titles) -> Vec<String> {
+    let mut lines: Vec<String> = standing.alarms.iter().map(|alarm| describe_alarm(alarm, titles)).collect();
+    if let Some(wait) = standing.waits_for {
+        lines.push(format!("Before it decrypts, the partner is waiting for {}.", describe_wait(wait)));
     }
+    if let Some(number) = standing.struck {
+        lines.push(format!("{} been struck from the roll.", pluralize(number, "voter has", "voters have")));
+    }
+    let objections =
+        Objections { standing, partner, is_of_vote: false, now: now(), time: format_in_full, language: Language::ENGLISH };
+    lines.extend(objections.reservations());
+    lines.extend(objections.none());
+    lines
 }
 
 fn describe_sum(sum: &ExposingSum) -> String {
@@ -343,7 +315,7 @@ mod tests {
     #[test]
     fn a_result_says_if_the_members_were_not_told() {
         let text = describe(&status(false, &json!({"awaits_scrutineer": true})), Phase::Published);
-        assert!(text.contains("The members have not been told"), "{text}");
+        assert!(text.contains("Riverside had not told the members"), "{text}");
     }
 
     #[test]

@@ -2,46 +2,34 @@
 
 use voting_client::api::full::Meeting;
 use voting_client::api::{
-    AgendaItem, AmendmentModel, AmendmentStatus, DecidedBy, DecisionModel, DecisionOutcome, HandCount, OpenTie, QuestionOutcome,
-    TextChange, TextRun,
+    AgendaItem, AmendmentModel, AmendmentStatus, DecisionModel, OpenTie, QuestionOutcome, TextChange, TextRun,
 };
+use voting_core::Timestamp;
+use voting_gateway_statements::declared::{chairs_word, sentence};
+use voting_wording::Language;
 
-use crate::output::{join_with_and, pluralize, sanitize};
+use crate::local_time::format_in_full;
+use crate::output::join_with_and;
 
 /// Formats what stands on a question as a line.
 pub(crate) fn describe_outcome(outcome: &QuestionOutcome) -> String {
-    format!("Outcome: {}\n", sanitize(outcome.summary_in("en")))
+    Language::ENGLISH.labelled("result-outcome", outcome.summary_in("en")) + "\n"
 }
 
-/// Formats a decision as a line, which always says whose word it is.
+/// Formats a decision as text, which always says whose word it is.
 pub(crate) fn describe_decision(decision: &DecisionModel) -> String {
-    let outcome = match decision.outcome {
-        DecisionOutcome::Carried => "carried".to_owned(),
-        DecisionOutcome::Rejected => "rejected".to_owned(),
-        DecisionOutcome::Elected => format!("{} elected", join_with_and(decision.elected.as_slice())),
-        _ => "decided".to_owned(),
-    };
-    let manner = match decision.by {
-        DecidedBy::Hands => "by a show of hands",
-        DecidedBy::Unopposed => "unopposed",
-        DecidedBy::CastingVote => "by the casting vote",
-        _ => "without a ballot",
-    };
-    let hands = decision.hands.map(|hands| format!(", with {}", describe_hands(hands))).unwrap_or_default();
-    let taken_back = decision.retracted_because.as_ref().map(|reason| format!(" TAKEN BACK: {reason}")).unwrap_or_default();
-    let unchecked = decision.unchecked_reason.as_ref().map(|reason| format!(" Rule not checked: {reason}.")).unwrap_or_default();
-    format!("Decision (the chair's word): {outcome} {manner}{hands}.{unchecked}{taken_back}\n")
+    let language = Language::ENGLISH;
+    let declared = format!("{} {}", sentence(language, decision), chairs_word(language, decision));
+    let Some(at) = &decision.retracted_at else { return declared + "\n" };
+    let at = at.parse::<Timestamp>().map_or_else(|_| at.clone(), format_in_full);
+    let reason = decision.retracted_because.as_deref().unwrap_or_default();
+    let retraction = language.say("minutes-decision-retracted", &[("at", &at), ("reason", reason)]);
+    format!("{retraction}\n{}\n", language.labelled("minutes-decision-was", &declared))
 }
 
 /// Like [`describe_decision`], with the number that `voting meetings retract --decision` takes.
 pub(crate) fn describe_numbered_decision(decision: &DecisionModel) -> String {
     format!("{} [entry {} of the record]\n", describe_decision(decision).trim_end(), decision.number)
-}
-
-/// Formats the figures of a show of hands.
-pub(crate) fn describe_hands(hands: HandCount) -> String {
-    let abstentions = hands.abstaining.map(|number| format!(", {}", pluralize(number, "abstention", "abstentions")));
-    format!("{} for, {} against{}", hands.in_favour, hands.against, abstentions.unwrap_or_default())
 }
 
 /// Formats an amendment with its change marked, and the decisions on it. `heading` names it.

@@ -5,6 +5,7 @@ use voting_core::count::Edition;
 use voting_core::count::bylaws::{BallotKind, Bylaws, Labelled};
 use voting_core::count::internal::QuestionRules;
 use voting_core::election::{BallotForm, Contest, CountMethodId, Precedence, Presentation, ProxyRules, Question, Terms};
+use voting_wording::Language;
 
 use crate::decision::{ABSTAIN, BY_HEAD, rules};
 
@@ -51,7 +52,7 @@ pub(crate) fn rule_sentences(question: QuestionRules<'_>, edition: Edition, is_f
     let mut rules = Vec::new();
     for sentence in question.sentences(edition) {
         if is_first_in_vote && sentence.id() == "one-office" {
-            rules.push("Anyone who has been elected in an earlier vote of this meeting is left out.".to_owned());
+            rules.push(Language::ENGLISH.text("result-one-office-in-meeting"));
         } else {
             rules.push(sentence.to_string());
         }

@@ -6,13 +6,14 @@ use voting_gateway::api::{
     CorrectionModel, DecidingFigure, OptionAccount, ParsedElection, PlainVerdict, QuestionKind, ResultAccount, RoundModel, Scale,
     WithdrawalModel,
 };
+use voting_wording::Language;
 
 use crate::client::Client;
 use crate::decision::Wording;
 use crate::decisions::describe_strikes;
 use crate::disclosure::revealed;
 use crate::exit::Result;
-use crate::output::{pluralize, sanitize, table, table_of};
+use crate::output::{sanitize, table, table_of};
 use crate::proceedings::{describe_decision, describe_outcome, describe_ties_of};
 use crate::question::{indented, rule_sentences};
 use crate::{mistakes, restores, units};
@@ -33,9 +34,9 @@ pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<
     Ok((result, text))
 }
 
-/// Says how many voters had a ballot replaced from another device. It can begin a sentence, or continue one.
+/// Says how many voters had a ballot replaced from another device.
 pub(crate) fn describe_replaced_elsewhere(voters: u64) -> String {
-    format!("{} replaced from another device", pluralize(voters, "voter's ballot was", "voters' ballots were"))
+    Language::ENGLISH.say("result-replaced-elsewhere", &[("voters", &Language::ENGLISH.number(voters))])
 }
 
 /// Marks the corrected names wherever a result has names. `contests` are needed if any has rules of its own.
@@ -131,7 +132,7 @@ fn result_text(
     }
     let mut text = String::new();
     for post in &result.posts_without_vote {
-        text.push_str(&format!("{}\nOutcome: {}\n\n", sanitize(&post.title), sanitize(post.summary_in("en"))));
+        text.push_str(&format!("{}\n{}\n\n", post.title, Language::ENGLISH.labelled("result-outcome", post.summary_in("en"))));
     }
     for (contest, account) in result.contests.iter().zip(accounts) {
         let outcome = result.outcomes.iter().find(|outcome| outcome.contest == account.contest);
@@ -145,7 +146,7 @@ fn result_text(
         let round = outcome.and_then(|outcome| outcome.round_of(&result.election_id));
         let casting_votes = result.casting_votes.iter().filter(|decision| decision.contest == Some(account.contest));
         let decided: String = casting_votes.map(describe_decision).collect();
-        let counted = Wording(account).lines_on(if outlook.is_amendment { "amendment" } else { "motion" });
+        let counted = Wording(account).lines_on(outlook.is_amendment);
         match round.and_then(|round| round.summary_in("en")) {
             None if decided.is_empty() => text.push_str(&counted),
             summary => {
@@ -161,7 +162,7 @@ fn result_text(
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
         text.push_str(&format!("{} was left out of the count at {at}: {}\n", sanitize(name), sanitize(reason)));
     }
-    text.extend(result.replaced_elsewhere.map(|voters| describe_replaced_elsewhere(voters) + ".\n"));
+    text.extend(result.replaced_elsewhere.map(|voters| describe_replaced_elsewhere(voters) + "\n"));
     let is_unpublished = result.phase() == Ok(Phase::Tallied);
     if is_unpublished && !reasons.is_empty() {
         return format!("{text}This result is held back, so take care before you pass it on.{reasons}\n");
@@ -407,8 +408,8 @@ mod tests {
         }))
         .unwrap();
         let text = text_of(&result);
-        assert!(text.contains("66.7 %") && text.contains("4 ballots, 1 of them blank"), "{text}");
-        assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
+        assert!(text.contains("66.7 %") && text.contains("Ballots: 4\nBlank: 1"), "{text}");
+        assert!(text.contains("still open") && !text.to_lowercase().contains("elected"), "nobody is elected before the close");
         assert!(!text.contains("by lot"), "no seat depends on it: {text}");
         let mut waiting = result.clone();
         waiting.phase = Phase::Closed.to_string();
@@ -423,17 +424,18 @@ mod tests {
         result.is_final = true;
         result.contests[0].options[1].votes = 2;
         let text = text_of(&result);
-        assert!(text.contains("elected") && text.contains("by lot between Bob and Ada."), "{text}");
+        assert!(text.contains("elected") && text.contains("Ada and Bob were tied. Placed first by lot: Bob."), "{text}");
         result.contests[0].ties[0].by = "more-votes".to_owned();
-        assert!(
-            text_of(&result)
-                .contains("Ada and Bob were tied for the last seat. The higher number of votes decided in favour of Bob.")
-        );
+        assert!(text_of(&result).contains(
+            "Ada and Bob were tied for the last seat, with the same average. The higher number of votes decided in favour of Bob."
+        ));
         result.contests[0].decision = Some(Decision::NoQuorum);
         let missed = text_of(&result);
-        assert!(missed.contains("nobody is elected") && !missed.contains("tied"), "{missed}");
+        assert!(missed.contains("Nothing is decided") && !missed.contains("tied"), "{missed}");
         result.contests[0].decision = Some(Decision::Tied);
-        assert!(text_of(&result).contains("A tie between Bob and Ada: nobody is elected."));
+        let tied = text_of(&result);
+        assert!(tied.contains("Ada and Bob were tied.") || tied.contains("Bob and Ada were tied."), "{tied}");
+        assert!(tied.contains("Nobody is elected, because the vote is tied."), "{tied}");
         result.phase = Phase::Tallied.to_string();
         let unpublished = text_of(&result);
         assert!(unpublished.contains("This result is not published yet.") && !unpublished.contains("final"), "{unpublished}");

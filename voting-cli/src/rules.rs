@@ -50,7 +50,7 @@ impl MarkArgs {
 /// Settings of the count method that apply to all ballots.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct SettingArgs {
-    /// A file with your own rules, in TOML or JSON, or the name of a statute; other options override it
+    /// A file of rules, in TOML or JSON, or the name of a statute; other options override it
     #[arg(long, value_name = "FILE|NAME", value_parser = RulesParser { takes_saved: false })]
     rules: Option<RulesChoice>,
     #[arg(long = Setting::Unranked.name(), value_name = Setting::Unranked.values(), help = Setting::Unranked.about())]
@@ -128,8 +128,7 @@ pub(crate) fn only_statutes(rules: clap::Arg) -> clap::Arg {
 
 /// Widens `--rules` for a command that can ask a server.
 pub(crate) fn or_saved(rules: clap::Arg) -> clap::Arg {
-    let help =
-        "A file with your own rules, or the name of saved ones (see `voting rules`) or of a statute; other options override it";
+    let help = "A file of rules, or the name of saved ones (see `voting rules`) or of a statute; other options override it";
     rules.help(help).value_parser(RulesParser { takes_saved: true })
 }
 

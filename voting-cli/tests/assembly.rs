@@ -20,31 +20,30 @@ const CASES: [Case; 4] = [
         rules: &["--majority", "absolute", "--quorum", "80", "--quorum-of", "weight"],
         weights: [70, 20, 10],
         votes: [Some("Yes"), Some("blank"), None],
-        said: "2 ballots with 90 votes, 20 of them blank\n\
-               Percentages are of the total weight of the roll, cast or not: 100\n\
-               quorum reached: 80 % of all votes on the roll (100 in total) are 80, and 90 were cast\n\
-               absolute majority reached: 51 votes needed\n",
+        said: "Rule: More than half of the votes of everyone entitled to vote\nBallots: 2 (votes: 90)\nBlank: 20\n\
+               Base for percentages: 100\nQuorum: met (votes: 90, needed: 80)\nMajority needed: 51\n",
     },
     Case {
         title: "Budget",
         rules: &[],
         weights: [1, 1, 1],
         votes: [Some("Yes"), Some("No"), None],
-        said: "2 ballots\nA tie between Yes and No: the motion has failed.\n",
+        said: "Ballots: 2\nYes and No were tied. The rules allow no lot, so none of them wins.\n\
+               The motion fails, because the vote is tied.\n",
     },
     Case {
         title: "Statutes",
         rules: &["--majority", "two-thirds", "--quorum", "50"],
         weights: [1, 1, 1],
         votes: [Some("Yes"), None, None],
-        said: "1 ballot\nquorum missed: 50 % of 3 voters are 2, and 1 has voted\nThe quorum was not reached: nothing is decided.\n",
+        said: "Ballots: 1\nQuorum: not met (members: 1, needed: 2)\nNothing is decided, because the quorum was not met.\n",
     },
     Case {
         title: "Shed",
         rules: &["--ties", "lot"],
         weights: [5, 5, 1],
         votes: [Some("Yes"), Some("No"), None],
-        said: "2 ballots with 10 votes\nPercentages are of the total weight of the ballots that are not blank: 10\n",
+        said: "Ballots: 2 (votes: 10)\nBase for percentages: 10\n",
     },
 ];
 
@@ -62,8 +61,8 @@ fn a_server_and_a_bundle_say_alike_what_decided() {
         for told in [&result, &verified] {
             assert!(told.contains(&format!("\n{}", case.said)), "{}:\n{told}", case.title);
         }
-        assert_eq!(result.contains("by lot between"), case.title == "Shed", "{result}");
-        assert_eq!(verified.contains("by lot between"), case.title == "Shed", "{verified}");
+        assert_eq!(result.contains("Placed first by lot"), case.title == "Shed", "{result}");
+        assert_eq!(verified.contains("Placed first by lot"), case.title == "Shed", "{verified}");
     }
 }
 

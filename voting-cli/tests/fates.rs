@@ -35,7 +35,7 @@ fn every_check_tells_a_member_that_another_device_has_replaced_their_ballot() {
     assert_eq!(json!([own[0]["fate"], own[1]["fate"]]), json!(["replaced", "counts"]));
 
     secretary.line("elections close Board").exits(0);
-    let count = "1 voter's ballot was replaced from another device";
+    let count = "Number of voters whose ballot was replaced from another device: 1.";
     secretary.line("elections results Board").exits(0).says(count);
     let bundle = secretary.path("board.bundle").display().to_string();
     secretary.run(&["export", &id, "-o", &bundle]).exits(0);

@@ -42,7 +42,7 @@ fn each_vote_has_its_withdrawals_restores_lots_and_fingerprint() {
     assert_eq!((&motion["withdrawals"][0]["reason"], &chair["restores"][0]["waited"]), (&json!("A mistake"), &json!(false)));
     let fingerprint = format!("Result fingerprint: {}", chair["report_digest"].as_str().unwrap());
     for said in
-        ["Against was left out of the count", "The server was restored", "decided by lot between Bob and Ada.", &fingerprint]
+        ["Against was left out of the count", "The server was restored", "were tied. Placed first by lot: Bob.", &fingerprint]
     {
         assert!(text.contains(said), "{said}: {text}");
     }

@@ -43,7 +43,7 @@ fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
     {
         owners.run(&["vote", &links[owner], "--choice", choice]).exits(0).says(&format!("your votes: {votes}\n"));
     }
-    chair.line("meetings close-vote Owners").exits(0).says("432.75").says("4 ballots with 700 votes");
+    chair.line("meetings close-vote Owners").exits(0).says("432.75").says("Ballots: 4 (votes: 700)");
     chair.line("meetings ask Owners --title Heads --motion --by-name --by-head").exits(0);
     owners.run(&["vote", &links["1"], "--choice", "For"]).exits(0);
     assert!(!chair.line("meetings close-vote Owners").exits(0).stdout.contains(" 0.01"), "a head is a whole vote");

@@ -58,9 +58,9 @@ fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
     let bundle = admin.path("amend.bundle").display().to_string();
     admin.run(&["export", &id, "-o", &bundle]).exits(0);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
-        let result = admin.run(command).exits(0).says("5 ballots, including 1 abstention").says("The motion is carried.");
-        let result = result.says("majority (at least 3/4 of the votes cast) reached: 3 votes needed");
-        assert!(!result.stdout.contains("elected") && !result.stdout.contains("plurality"), "{result:?}");
+        let result = admin.run(command).exits(0).says("Ballots: 5\nAbstentions: 1").says("The motion is carried.");
+        let result = result.says("Rule: At least three quarters of the votes cast").says("Majority needed: 3");
+        assert!(!result.stdout.to_lowercase().contains("elected") && !result.stdout.contains("plurality"), "{result:?}");
     }
     assert_eq!(admin.json(&["elections", "results", &id])["contests"][0]["required_majority"]["denominator"], 4);
     let saved = admin.json(&["elections", "files", &id, "-o", &admin.path("papers").display().to_string()]);
@@ -80,8 +80,11 @@ fn voters_answer_only_their_own_questions_and_an_export_counts_like_the_election
         { "title": "Discharge", "motion": true, "majority": "simple", "audience": { "except": ["2"] } },
     ]});
     let id = draft(&office, &format!("--file {}", admin.write("meeting.json", meeting.to_string())));
-    let shown =
-        admin.run(&["elections", "show", &id]).exits(0).says("Ada [photo, statement]").says("only for: Section: Youth (3 voters)");
+    let shown = admin
+        .run(&["elections", "show", &id])
+        .exits(0)
+        .says("Ada [photo, statement]")
+        .says("Only for “Section: Youth” (entitled to vote: 3)");
     shown.says("a seat that “Nobody” wins stays vacant");
     admin.run(&["elections", "publish", &id]).exits(0).says("only 3 voters may answer `Youth seat`, so its result may reveal");
     admin.run(&["elections", "open", &id]).exits(0);
@@ -127,7 +130,7 @@ fn a_question_that_too_few_answered_is_withheld() {
     let bundle = admin.path("meeting.bundle").display().to_string();
     admin.run(&["export", &id, "-o", &bundle]).exits(0);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
-        admin.run(command).exits(0).says("The result is withheld: with only 1 ballot");
+        admin.run(command).exits(0).says("Ballots: 1\nThere is no result. So few voted");
     }
     assert_eq!(admin.json(&["verify", &bundle])["withheld"], json!([1]));
     admin.line(&format!("export {id} --format csv --question 2 -o {bundle}.csv")).exits(2).says("never decrypted");
@@ -173,7 +176,7 @@ fn the_paper_part_is_told_apart_and_its_tellers_are_named() {
     }
     secretary.line("elections close Board").exits(0).says("is published");
 
-    secretary.line("elections results Board").exits(0).says("3 ballots\n2 of them on paper, counted by ");
+    secretary.line("elections results Board").exits(0).says("Ballots: 3\nPaper ballots included: 2, counted by ");
     secretary.line(&format!("export Board -o {bundle}")).exits(0);
     let paper = secretary.json(&["verify", &bundle])["paper"].clone();
     assert_eq!((&paper["ballots"], &paper["replaced"]), (&json!(2), &json!(1)), "{paper}");

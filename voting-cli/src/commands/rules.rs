@@ -22,7 +22,7 @@ use crate::saved_rules::{find, parse};
 
 const MISSING: &str = "there are no saved rules";
 
-/// Check your own rules, and save them for later elections
+/// Check a file of rules, and save it for later elections
 ///
 /// Rules are a short file in TOML or JSON: conditions, limits on who wins together, lists, and steps for ties. Give the file, or the
 /// name under which you have saved it, to --rules of `voting elections create` or `voting meetings ask`.

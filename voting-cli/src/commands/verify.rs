@@ -265,20 +265,19 @@ fn describe(report: &Report, election: Option<&ElectionState>, shown: &Shown<'_>
     text
 }
 
-/// `proposal` is what a motion is called, which may be an amendment.
-fn describe_contest(account: &ResultAccount, contests: &[Contest], is_in_meeting: bool, proposal: &str) -> String {
+fn describe_contest(account: &ResultAccount, contests: &[Contest], is_in_meeting: bool, is_amendment: bool) -> String {
     let title = &account.title;
     let words = Wording(account);
     let rules = rules_of(account, contests, is_in_meeting);
     if account.options.is_empty() {
-        return format!("\n{title}\n{rules}{}", words.lines_on(proposal));
+        return format!("\n{title}\n{rules}{}", words.lines_on(is_amendment));
     }
     let (options, method) =
         (options_table(account), counted_by(CountMethodId::from(account.method), &account.bylaws().unwrap_or_default()));
     // A proposal is decided by its majority, which the lines below state. The method's name would suggest another rule.
     let is_by_majority = account.kind == QuestionKind::Motion || (account.kind.is_proposal() && account.majority.is_some());
     let by = method.filter(|_| !is_by_majority).map(|method| format!(" by {method}")).unwrap_or_default();
-    let mut text = format!("\n{title}, recounted here{by}\n{rules}{options}\n{}", words.lines_on(proposal));
+    let mut text = format!("\n{title}, recounted here{by}\n{rules}{options}\n{}", words.lines_on(is_amendment));
     if account.rules.is_none() && account.quorum.is_some_and(|quorum| quorum.percent == 0 && !quorum.reached) {
         text.push_str(
             "This question has no quorum, but was certified as having missed one, as earlier versions did by mistake. \
@@ -348,7 +347,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));
     }
     text.extend(election.and_then(|election| describe_units(election, scale)));
-    text.extend(election.map(|election| describe_outcome(summary.report.as_ref(), election, scale, "motion")));
+    text.extend(election.map(|election| describe_outcome(summary.report.as_ref(), election, scale, false)));
     text.extend(election.map(|meeting| describe_votes(&shown.votes, meeting.proceedings(), scale)));
     text.extend(shown.proceedings.as_ref().map(|proceedings| proceedings.describe(scale)));
     text.extend(election.and_then(Steps::of).map(|steps| format!("\n{}", steps.describe())));
@@ -377,11 +376,11 @@ fn describe_units(election: &ElectionState, scale: Scale) -> Option<String> {
 }
 
 /// Formats the recounted contests of an election or a vote, the fingerprint that its minutes have, and its paper ballots.
-fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState, scale: Scale, proposal: &str) -> String {
+fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState, scale: Scale, is_amendment: bool) -> String {
     let accounts = if report.is_some() { ResultAccount::of_election(election, scale) } else { Vec::new() };
     let mut text: String = accounts
         .iter()
-        .map(|account| describe_contest(account, &election.rules().contests, election.vote().is_some(), proposal))
+        .map(|account| describe_contest(account, &election.rules().contests, election.vote().is_some(), is_amendment))
         .collect();
     text.extend(report.map(|report| format!("\nResult fingerprint: {}\n", report.digest())));
     text.extend(PaperPart::of(election).map(|paper| format!("\n{}", paper.describe())));

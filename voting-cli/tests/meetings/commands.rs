@@ -109,7 +109,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     for (member, choice) in [(&ann, "Ada"), (&ann, "Ada --for dan"), (&ann, "Bob --for Eve"), (&ben, "Bob"), (&cem, "Cyd")] {
         member.line(&format!("vote LINK --choice {choice}")).exits(0).says("Your vote is recorded.");
     }
-    admin.line("meetings close-vote Spring --wait 60").exits(0).says("nobody is elected").says("voting meetings repeat");
+    admin.line("meetings close-vote Spring --wait 60").exits(0).says("Nobody is elected").says("voting meetings repeat");
     admin.line("meetings repeat Spring --keep top-two").exits(0);
     ann.line("vote LINK --choice Ada --for-all").exits(0);
     ben.line("vote LINK --choice Cyd").exits(2).says("not an option");
@@ -122,14 +122,14 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     let look = held.stdout.lines().find_map(|line| line.strip_prefix("To look at the figures privately: voting ")).unwrap();
     admin.line(look).exits(0).says("Ada");
     ben.line("meetings show Spring").exits(0).says("The result is held back");
-    admin.line("meetings announce-vote Spring").exits(0).says("Elected: Ada.");
-    ben.line("meetings show Spring").exits(0).says("Elected: Ada.").says("Only the outcome was announced.");
+    admin.line("meetings announce-vote Spring").exits(0).says("Elected: Ada\n");
+    ben.line("meetings show Spring").exits(0).says("Elected: Ada\n").says("Only the outcome was announced.");
     assert_eq!(votes_for(&admin.json(&["meetings", "publish-vote", "Spring"])["result"], "Ada"), 3);
 
     // Three of five are less than two thirds of those present, although nobody is against.
     admin.line("meetings ask Spring --title Boat --motion --majority 2/3 --majority-of present --by-name").exits(0);
     ann.line("vote LINK --choice For --for-all").exits(0);
-    admin.line("meetings close-vote Spring").exits(0).says("4 votes needed").says("The motion is rejected.");
+    admin.line("meetings close-vote Spring").exits(0).says("Majority needed: 4").says("The motion is rejected.");
     assert_eq!(votes_for(&admin.json(&["elections", "results", "Boat"]), "For"), 3);
     assert_eq!(votes_for(&admin.json(&["meetings", "results", "Spring"]), "For"), 3, "the vote that was called last");
     admin.line("elections results Spring").exits(3).says("is a meeting").says("voting meetings show");

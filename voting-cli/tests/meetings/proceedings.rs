@@ -141,7 +141,7 @@ fn amend(admin: &Person, ann: &Member, ben: &Member) {
     tied.says("check it once the figures of the meeting's other votes are public");
     let hint = closed.stdout.lines().find_map(|line| line.strip_prefix("  voting ")).unwrap();
     admin.line(&format!("{hint} --carried")).exits(0).says("Amendment to `Boat`");
-    let decided = admin.line(&results).exits(0).says("Decision (the chair's word): carried by the casting vote");
+    let decided = admin.line(&results).exits(0).says("Carried on the chair’s casting vote. Declared by the chair.");
     let decided = decided.says("Outcome: Carried on the chair’s casting vote.").says("Before the casting vote");
     assert!(!decided.stdout.contains("can still"), "{decided:#?}");
 
@@ -156,29 +156,26 @@ fn amend(admin: &Person, ann: &Member, ben: &Member) {
 fn decide(admin: &Person) {
     admin.line("meetings agenda take-up Spring 1").exits(0).says("Before the meeting: Report");
     admin.line("meetings decide Spring --by hands").exits(2).says("add --carried");
-    admin.line("meetings decide Spring --by unopposed").exits(0).says("Report\n").says("carried unopposed");
+    admin.line("meetings decide Spring --by unopposed").exits(0).says("Report\n").says("Carried without objection.");
 
     let tied: Vec<_> = "meetings decide Spring --title Flag --by hands --rejected --for 1 --against 1".split(' ').collect();
     typed(admin, &tied, &[("[y/N] ", "n\n")]).exits(2).says("--by casting-vote").says("nothing was recorded");
     let dues = "meetings decide Spring --title dues --by hands --rejected --for 1 --against 2";
     admin.line(dues).exits(3).says("--set-aside-early-ballots");
     for _ in 0..2 {
-        admin
-            .line(&format!("{dues} --set-aside-early-ballots"))
-            .exits(0)
-            .says("rejected by a show of hands, with 1 for, 2 against");
+        admin.line(&format!("{dues} --set-aside-early-ballots")).exits(0).says("Rejected on a show of hands: 1 for, 2 against");
     }
-    admin.line("meetings decide Spring Treasurer --by unopposed").exits(0).says("Ada elected unopposed");
+    admin.line("meetings decide Spring Treasurer --by unopposed").exits(0).says("Elected unopposed: Ada.");
     admin.line("meetings open-vote Spring Treasurer").exits(3).says("voting meetings retract");
-    admin.line("meetings retract Spring Treasurer --reason Objection").exits(0).says("TAKEN BACK: Objection");
+    admin.line("meetings retract Spring Treasurer --reason Objection").exits(0).says("and has no effect. Reason: Objection");
     admin.line("meetings retract Spring Treasurer --reason Objection").exits(2).says("no decision stands");
-    admin.line("meetings decide Spring Treasurer --by hands --elected ada").exits(0).says("Ada elected by a show of hands");
+    admin.line("meetings decide Spring Treasurer --by hands --elected ada").exits(0).says("Elected on a show of hands: Ada.");
     // The beginning of an item's title is not that item.
     assert_eq!(admin.json(&["meetings", "decide", "Spring", "--title", "Treasure", "--by", "hands", "--carried"])["by"], "hands");
     assert_eq!(titles(admin, "Spring"), ["Report", "Boat", "Dues", "Treasurer", "Treasure"]);
 
     let shown = admin.line("meetings show Spring").exits(0).says("Amendment 1: withdrawn").says("Amendment 2: carried");
-    shown.says("(the chair's word)").says(" of the record]").says("decided without a ballot").says("topic, from the floor");
+    shown.says("Declared by the chair.").says(" of the record]").says("decided without a ballot").says("topic, from the floor");
 }
 
 fn write_the_minutes(admin: &Person) {

@@ -138,7 +138,7 @@ fn finish_the_nominations(club: &Stored, admin: &Person) {
 }
 
 fn finish_the_meeting(club: &Stored, admin: &Person) {
-    admin.line("meetings show Spring").exits(0).says("Pier").says("carried by a show of hands, with 3 for, 2 against");
+    admin.line("meetings show Spring").exits(0).says("Pier").says("Carried on a show of hands: 3 for, 2 against");
     admin.line("meetings open Spring").exits(0).says("resumed");
     admin.line("meetings check-in Spring 1 2 3 4 5").exits(0);
     admin.line("meetings open-vote Spring Boat").exits(0).says("as amended:\n│ Spend 500 euros.");

@@ -72,8 +72,8 @@ Fields of --output json:
   ballots    total, valid, blank, invalid; with --weighted they are weights, and heads is the number
   lots       seed, and its source in from: file, seed or text. A given text becomes the seed by
              SHA-256 with the tag voting/count-seed/v1. With --lot-question, also question
-  ties       lot or fail, unless your own rules have steps for them
-  decision   elected, no_quorum, no_majority (also if your own rules let nobody win), tied or
+  ties       lot or fail, unless further rules have steps for them
+  decision   elected, no_quorum, no_majority (also if further rules let nobody win), tied or
              no_votes
   share_of   the votes that equal 100%
   elected    names, in order of election; the people, if lists have any
@@ -105,7 +105,7 @@ Fields of --output json:
              and decides_a_seat
   command    repeats the count
 
-  Under your own rules, verdict is left out, the rounds show whom the method alone elected, and
+  Under further rules, verdict is left out, the rounds show whom the method alone elected, and
   the options of a list election are its lists. There are also:
 
   rules      the rules, as a document that --rules reads; the name of a statute is then in statute

@@ -109,7 +109,9 @@ board.toml with two questions:
   title = \"Amend section 5\"
   motion = true
   majority = \"3/4\"")]
-#[command(after_help = "--help has the options for majorities, quorums, own rules, groups, photos, trustees, paper and proxies.")]
+#[command(
+    after_help = "--help has the options for majorities, quorums, further rules, groups, photos, trustees, paper and proxies."
+)]
 #[command(mut_arg("file", |file| file.conflicts_with_all(IN_FILE)), mut_args(arranged))]
 pub(super) struct Args {
     #[command(flatten)]

@@ -37,7 +37,8 @@ pub(super) async fn save(args: &Args, link: &GuardedLink, context: &Context) -> 
             ("sha256", hash.clone()),
             ("kept by", format!("{} ({})", page.partner_name, client.address())),
         ];
-        let standing: Vec<String> = describe_standing(&page.standing, &titles).into_iter().map(|line| line + "\n").collect();
+        let standing: Vec<String> =
+            describe_standing(&page.partner_name, &page.standing, &titles).into_iter().map(|line| line + "\n").collect();
         format!(
             "{}{}Check it with: voting verify {} --genesis {genesis}{option}\n",
             fields(&rows),

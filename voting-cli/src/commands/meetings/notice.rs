@@ -6,6 +6,7 @@ use serde::Serialize;
 use voting_client::api::{AttachmentModel, MeetingNotice, NoticeChange, NoticeItem, NoticeQuestion};
 use voting_client::{Link, ViewingLink};
 use voting_core::{Digest, ElectionId, Timestamp};
+use voting_wording::Language;
 
 use super::show::{describe_quorum_rule, describe_rules, in_one_line};
 use crate::client::Client;
@@ -182,10 +183,11 @@ fn describe_item(item: &NoticeItem) -> String {
 }
 
 fn describe_question(question: &NoticeQuestion) -> String {
+    let language = Language::ENGLISH;
     let mut text = match question.seats {
         _ if question.motion => "A motion.\n".to_owned(),
         0 | 1 => String::new(),
-        seats => format!("For {seats} seats.\n"),
+        seats => language.labelled("result-rule-seats", &language.number(seats)) + "\n",
     };
     text.push_str(&describe_text(&question.text, &question.attachments));
     for candidate in &question.candidates {
@@ -199,7 +201,7 @@ fn describe_question(question: &NoticeQuestion) -> String {
         text.push_str(&format!("- {}{about}{files}\n", candidate.name));
     }
     text.extend(question.rules.get("en").into_iter().flatten().map(|rule| format!("{rule}\n")));
-    text.extend(question.audience.as_ref().map(|name| format!("Limited to: {name}\n")));
+    text.extend(question.audience.as_ref().map(|name| language.only_for(name) + "\n"));
     text
 }
 

@@ -99,9 +99,15 @@ fn describe(pairing: &Pairing, titles: &Titles, is_listed: impl Fn(&PairedElecti
         }
     }
     rows.extend(pairing.problem.clone().map(|problem| ("problem", problem)));
+    // A pairing has only the name of the other server.
+    let partner = if pairing.role == PairingRole::Home { "this server" } else { pairing.name.as_str() };
     let mut text = fields(&rows);
     text.extend(
-        pairing.elections.iter().filter(|election| is_listed(election)).map(|election| describe_election(election, titles)),
+        pairing
+            .elections
+            .iter()
+            .filter(|election| is_listed(election))
+            .map(|election| describe_election(partner, election, titles)),
     );
     text
 }
@@ -128,10 +134,10 @@ fn describe_telling(pairing: &Pairing) -> String {
     }
 }
 
-fn describe_election(election: &PairedElection, titles: &Titles) -> String {
+fn describe_election(partner: &str, election: &PairedElection, titles: &Titles) -> String {
     let PairedElection { id, title, phase, page, standing, .. } = election;
     let mut lines = vec![format!("\n  {title} ({id}) is {phase}"), page.clone()];
-    lines.extend(describe_standing(standing, titles));
+    lines.extend(describe_standing(partner, standing, titles));
     lines.extend(
         standing.key_destroyed_at.as_deref().map(|at| format!("The partner destroyed its half of the key at {}.", time(at))),
     );

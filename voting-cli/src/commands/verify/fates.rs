@@ -58,7 +58,7 @@ impl Fates {
     pub(super) fn describe(&self) -> String {
         let mut text = String::new();
         for ReplacedElsewhere { title, voters, .. } in &self.replaced_elsewhere {
-            text.push_str(&format!("\nIn `{}`, {}.\n", sanitize(title), describe_replaced_elsewhere(*voters)));
+            text.push_str(&format!("\n{}\n{}\n", sanitize(title), describe_replaced_elsewhere(*voters)));
         }
         text
     }

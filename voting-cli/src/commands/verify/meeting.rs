@@ -244,7 +244,7 @@ impl<'a> VotePart<'a> {
             wordings.unwrap_or_default(),
             describe_history(self.state),
             self.wording.describe(),
-            describe_outcome(self.report, self.state, scale, if self.is_on_amendment { "amendment" } else { "motion" })
+            describe_outcome(self.report, self.state, scale, self.is_on_amendment)
         )
     }
 }

@@ -5,14 +5,15 @@ use voting_client::api::{HandCount, QuorumStatus, Scale};
 use voting_client::audit::{MeetingRecord, wording_of};
 use voting_core::declared::Judgement;
 use voting_core::election::Headcount;
-use voting_core::entry::{Amendment, Decision, Manner, Proceeding, Ruling};
+use voting_core::entry::{Amendment, Decision, Proceeding};
 use voting_core::state::{ElectionState, Minuted, Proceedings};
 use voting_core::{ElectionId, Timestamp};
+use voting_gateway_statements::declared;
+use voting_wording::Language;
 
 use super::rules::{all_rules, amendment_rules};
 use crate::meeting::{describe_members, describe_quorum, quorum_status};
-use crate::output::{fields, join_with_and, pluralize};
-use crate::proceedings::describe_hands;
+use crate::output::{fields, pluralize};
 
 /// The proceedings that bear on what a meeting has decided.
 #[derive(Default, Serialize)]
@@ -245,7 +246,7 @@ impl<'a> DecisionPart<'a> {
     fn describe(&self, scale: Scale) -> String {
         let mut rows = vec![("outcome", describe_ruling(self.decision))];
         let hands = self.decision.hands.map(|hands| HandCount::new(hands.in_favour, hands.against, hands.abstaining));
-        rows.extend(hands.map(|hands| ("hands", describe_hands(hands))));
+        rows.extend(hands.map(|hands| ("hands", declared::figures(Language::ENGLISH, hands))));
         rows.extend(self.rules.iter().map(|rule| ("rule", rule.clone())));
         rows.extend(self.not_checked.clone().map(|why| ("not checked", why)));
         rows.push(("recorded", self.moment.at.to_string()));
@@ -286,19 +287,8 @@ pub(super) fn describe_decisions_on(vote: &ElectionState, all: &Proceedings) -> 
 }
 
 fn describe_ruling(decision: &Decision) -> String {
-    let outcome = match &decision.ruling {
-        Ruling::Carried => "carried".to_owned(),
-        Ruling::Rejected => "rejected".to_owned(),
-        Ruling::Elected(names) => format!("{} elected", join_with_and(names.as_slice())),
-        _ => "decided".to_owned(),
-    };
-    let manner = match decision.manner {
-        Manner::Hands => "by a show of hands",
-        Manner::Unopposed => "unopposed",
-        Manner::CastingVote => "by the chair's casting vote",
-        _ => "without a ballot",
-    };
-    format!("{outcome} {manner}")
+    let (by, outcome, elected) = declared::read(decision);
+    declared::phrase(Language::ENGLISH, by, outcome, &elected)
 }
 
 /// Marks every line of an officer's text, so that none can pass for a finding of the verifier.
