@@ -33,5 +33,6 @@ mod tests;
 mod view;
 
 pub use admission::{Visitor, nominee_with};
+pub use call::MAX_WORDS;
 pub use service::Nominations;
-pub(crate) use service::is_over;
+pub use service::is_over;
