@@ -84,7 +84,7 @@ it('where too few have voted', async () => {
   await closeElection(id);
   await signIn('alice');
   await visit(`/app/elections/${id}/result`);
-  await sees('the quorum was not met');
+  await sees('too few people voted');
   await expectPlain();
   await expectPlainAt(`/app/elections/${id}`, '/app/results');
 });

@@ -59,7 +59,7 @@ it.each([
 
 it('says that the quorum was missed, and not that nobody has the majority', async () => {
   await closeAndRead(await openElection('Motion', motion({ majority: 'two-thirds', quorum_percent: 50 })));
-  await sees('Nothing is decided, because the quorum was not met.');
+  await sees('No decision, because too few people voted.');
   await sees('Minimum turnout: 2 of the 3 voters (50%) had to take part, and 0 did. Not reached.');
   expect(allByText(/majority/i)).toHaveLength(0);
 });

@@ -10,7 +10,7 @@ import { useHands } from './hands';
 import { MisleadingSides } from './MisleadingSides';
 import { OtherResult } from './OtherResult';
 import { partOf, type QuestionOutcome } from './outcome';
-import { findingsOf, isWithheldForGroup } from './ownRules';
+import { findingsOf, isWithheldForGroup, missesOtherQuorum } from './ownRules';
 import { useSeatedName } from './useNames';
 import { OtherRounds, Verdict } from './Verdict';
 
@@ -71,6 +71,8 @@ export function useSentence(isBrief = false): (account: Account) => string {
           .join(' ');
       }
       case 'no-quorum':
+        // An election's voters need not know the word "quorum".
+        return t(isBrief && !missesOtherQuorum(account) ? 'tooFewVoted' : verdict);
       case 'no-votes':
         return t(verdict);
       default:

@@ -18,6 +18,10 @@ export const hasNoVotes = ({ options }: Pick<Account, 'options'>): boolean => op
 /** Whether the highest share of yes wins. */
 export const isByShare = (account: Pick<Account, 'rules'>): boolean => rulesOf(account).ballot === 'yes-no-by-share';
 
+/** Whether the quorum that was missed is about something other than the turnout, such as attendance or one group. */
+export const missesOtherQuorum = ({ verdict, rules, quorum }: Account): boolean =>
+  verdict === 'no-quorum' && rules !== undefined && !quorum;
+
 /** Whether a limit gave a seat to somebody other than the method did, or to nobody. The rounds do not show that. */
 export function isChangedByLimits(account: Account): boolean {
   const { passed_over: passed = [], shortfalls = [] } = findingsOf(account) ?? {};
