@@ -71,8 +71,8 @@ fn the_tutorial_sets_up_a_server_and_rehearses_its_loss() {
 fn the_minutes_name_only_options_that_exist() {
     let help = Person::at(&nobody()).line("verify --help").exits(0).stdout;
     for language in ["de", "en", "es", "fr"] {
-        let texts = read(&format!("voting-gateway/locales/{language}/minutes.ftl"))
-            + &read("voting-gateway/minutes/src/wording/votes.rs");
+        let texts =
+            read(&format!("voting-gateway/locales/{language}/minutes.ftl")) + &read("voting-gateway/minutes/src/wording/votes.rs");
         let options: Vec<_> = texts.split([' ', ',', '"']).filter(|word| word.starts_with("--")).collect();
         assert!(!options.is_empty() && options.iter().all(|option| help.contains(option)), "{language}: {options:?}");
     }

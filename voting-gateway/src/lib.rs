@@ -98,7 +98,6 @@ mod state;
 #[cfg(feature = "testing")]
 pub mod testing;
 
-pub use accounts::welcome::welcome_link;
 pub use accounts::{Account, AccountError, Accounts, PasswordRule, Role};
 pub use assembly::{LocalOffice, LocalOfficeError, Notice, Server, ServerBuilder, StartError, StopError, WebSettings, local_url};
 pub use config::Config;
@@ -110,6 +109,7 @@ pub use server::proxies::{ParseProxyError, Proxies};
 pub use sign_in::SignIn;
 pub use state::{Backend, Check, GatewayState};
 pub use voting_api::codes::CODES;
+pub use voting_gateway_accounts::accounts::welcome::welcome_link;
 pub use voting_gateway_accounts::auth::policy::SignInError;
 pub use voting_gateway_accounts::auth::{office, proofs};
 pub use voting_gateway_base::limits::Limits;

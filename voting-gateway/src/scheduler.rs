@@ -30,8 +30,8 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::disclosure::Disclosure;
 use voting_gateway_elections::elections::partnered::is_decrypted_by_servers;
 use voting_gateway_elections::elections::preconditions;
+use voting_gateway_mailings::mail;
 
-use crate::mail;
 use crate::state::GatewayState;
 
 /// How often to check for due steps.

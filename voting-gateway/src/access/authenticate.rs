@@ -9,13 +9,13 @@ use voting_gateway_accounts::auth::office;
 use voting_gateway_accounts::auth::scopes::as_reader;
 use voting_gateway_accounts::auth::sessions::{ACCESS_TTL, REFRESH_TTL};
 use voting_gateway_accounts::auth::tokens;
+use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::roll::ShortCode;
 
 use super::links;
 use super::service::Access;
 use crate::accounts::{Account, Role};
-use crate::audit;
 
 /// Returns the bearer token of a request.
 pub(crate) fn bearer_token(headers: &HeaderMap) -> Option<&str> {

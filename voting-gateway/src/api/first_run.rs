@@ -7,11 +7,11 @@ use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
 use voting_api::full::{CopySetupState, Fields, NewCopySetup};
+use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 
 use super::models::{CopySetupSource, FirstAdministrator, NewFirstAdministrator};
 use crate::accounts::Role;
-use crate::audit;
 use crate::state::GatewayState;
 
 pub(crate) struct FirstRunApi(pub(super) GatewayState);

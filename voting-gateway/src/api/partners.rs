@@ -11,11 +11,11 @@ use voting_api::{
     PartnerOffer,
 };
 use voting_gateway_accounts::auth::caller::Caller;
+use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::BallotName;
 
 use crate::accounts::Role;
-use crate::audit;
 use crate::state::GatewayState;
 
 pub(crate) struct PartnersApi(pub(super) GatewayState);

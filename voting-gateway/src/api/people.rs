@@ -10,6 +10,7 @@ use voting_api::codes::Code;
 use voting_gateway_accounts::accounts::{UpdateOutcome, is_placeholder};
 use voting_gateway_accounts::auth::caller::Caller;
 use voting_gateway_accounts::auth::mail::AccountMail as _;
+use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
 
@@ -17,7 +18,6 @@ use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 use super::paging::Paging;
 use super::sender::Sender;
 use crate::accounts::{Account, AccountError, Role};
-use crate::audit;
 use crate::mail::PersonMail;
 use crate::state::GatewayState;
 

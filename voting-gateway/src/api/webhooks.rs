@@ -4,12 +4,12 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_gateway_base::audit;
 use voting_gateway_base::limits::page_len;
 use voting_gateway_base::problem::Problem;
 
 use super::models::{AddedWebhook, NewWebhook, WebhookDeliveries, WebhookDelivery, WebhookList};
 use crate::accounts::Role;
-use crate::audit;
 use crate::state::GatewayState;
 
 pub(crate) struct WebhooksApi(pub(super) GatewayState);

@@ -8,10 +8,10 @@ use serde_json::Value;
 use voting_api::codes::Code;
 use voting_core::ids::Digest;
 use voting_gateway_accounts::auth::caller::{Caller, Credential};
+use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 
 use crate::access::bearer_token;
-use crate::audit;
 use crate::idempotency::operations::{Handling, handling, remembers_refusals};
 use crate::idempotency::{Admission, Answer, Attempt, Claim, Key, Outcome, mark_resumed};
 use crate::state::GatewayState;

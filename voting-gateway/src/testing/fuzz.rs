@@ -20,8 +20,8 @@ use voting_gateway_mail::bounce::report::Report;
 use voting_gateway_partner::{invitation, wire};
 use voting_gateway_rolls::roll;
 
+use crate::live;
 use crate::middleware::strict_json;
-use crate::{backup, live};
 
 /// The first targets of this crate. Their number is part of a released type, so later ones are in [`MORE_TARGETS`].
 pub const TARGETS: [Target; 8] = [
@@ -141,9 +141,9 @@ pub fn bounce(data: &[u8]) {
 
 /// Checks that the checksum of an accepted backup covers all its bytes, and the readers of the continuous copy.
 pub fn backup_file(data: &[u8]) {
-    backup::copy::fuzz(data);
-    backup::moving::fuzz(data);
-    match backup::verify_bytes(data) {
+    voting_gateway_backup::copy::fuzz(data);
+    voting_gateway_backup::moving::fuzz(data);
+    match voting_gateway_backup::verify_bytes(data) {
         Ok(summary) => {
             assert_eq!(summary.bytes, data.len() as u64, "a backup is read to its end");
             let text = std::str::from_utf8(data).expect("a backup is text");
@@ -202,7 +202,8 @@ fn backups() -> Vec<Seed> {
         let _ = writeln!(text, "{{\"records\":{count},\"sha256\":\"{sum}\"}}");
         seeds.push(Seed::new("gateway_backup", format!("{count}-records"), text));
     }
-    seeds.extend(backup::samples::of(&fixture().chain).map(|(name, bytes)| Seed::new("gateway_backup", name, bytes)));
+    seeds
+        .extend(voting_gateway_backup::samples::of(&fixture().chain).map(|(name, bytes)| Seed::new("gateway_backup", name, bytes)));
     seeds
 }
 

@@ -43,9 +43,9 @@ pub use rebuild::{Rebuild, Rebuilt};
 pub(crate) use records::classify;
 pub use restore::{Options, RestoreSummary, restore};
 pub use start_error::StartError;
-pub(crate) use voting_gateway_base::store::RecordKind;
 pub use summary::{Metadata, ServerSummary, Summary};
 pub use target::{Location, NetworkStore, OpenError};
+pub(crate) use voting_gateway_base::store::RecordKind;
 pub use voting_gateway_ledger::backend::AUDIT_NAME;
 
 /// The version of the format for a whole server.

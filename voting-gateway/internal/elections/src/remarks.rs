@@ -5,12 +5,7 @@ use voting_api::{CorrectionModel, ReplacedElection, RollRepair, WordingPlace};
 use voting_gateway_mail::template::{Language, format_time};
 
 /// Returns a paragraph about the replaced election, if there is one, and one for each correction.
-pub fn paragraphs(
-    replaced: Option<&ReplacedElection>,
-    corrections: &[CorrectionModel],
-    words: Language,
-    zone: Tz,
-) -> Vec<String> {
+pub fn paragraphs(replaced: Option<&ReplacedElection>, corrections: &[CorrectionModel], words: Language, zone: Tz) -> Vec<String> {
     let corrected = corrections.iter().filter(|made| made.carried_from.is_none()).map(|made| correction(made, words, zone));
     replaced.map(|earlier| replacement(earlier, words)).into_iter().chain(corrected).collect()
 }

@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use voting_api::{DecidedBy, DecisionModel, DecisionOutcome, HandCount, UncheckedBecause};
+use voting_api::full::Fields;
+use voting_api::{DecisionModel, HandCount, UncheckedBecause};
 use voting_core::declared::{Judgement, Moment, Untold, judge, vote_of};
-use voting_core::entry::{Decision, Hands, Manner, Proceeding, Ruling};
+use voting_core::entry::{Decision, Hands, Proceeding};
 use voting_core::ids::{Digest, ItemId};
 use voting_core::state::{ElectionState, LedgerState, Minuted, VoteState};
+use voting_gateway_statements::declared;
 use voting_wording::Language;
 
 use super::decision_rules::decision_rules;
@@ -15,12 +17,12 @@ use super::rules::quorum_status;
 use crate::elections::disclosure::Memo;
 
 /// Judging a decision takes a pass over the attendance, and every view of its meeting asks.
-static JUDGED: LazyLock<Memo<Judgement>> = LazyLock::new(Memo::new);
+static JUDGED: LazyLock<Memo<Judgement>> = LazyLock::new(Memo::default);
 
 /// A decision on the ledger.
-pub(crate) struct Declared<'a> {
-    pub(crate) minuted: &'a Minuted,
-    pub(crate) decision: &'a Decision,
+pub struct Declared<'a> {
+    pub minuted: &'a Minuted,
+    pub decision: &'a Decision,
     /// The item, the amendment or the tied vote. The ledger may name a cancelled round instead, whose names and rules apply.
     pub(super) subject: ItemId,
     /// Whether it is a casting vote on a tie of ballots.
@@ -53,7 +55,7 @@ pub fn casting_votes(meeting: &ElectionState, vote: &ElectionState) -> Vec<Decis
 
 impl<'a> Declared<'a> {
     /// Returns all of a meeting's decisions, the oldest first.
-    pub(crate) fn all(state: &'a LedgerState, meeting: &'a ElectionState) -> Vec<Self> {
+    pub fn all(state: &'a LedgerState, meeting: &'a ElectionState) -> Vec<Self> {
         let has_one_office = state.votes_of(meeting).flat_map(|vote| vote.terms().all_bylaws()).any(|bylaws| bylaws.one_office);
         let mut all: Vec<Self> = Vec::new();
         for minuted in meeting.proceedings().iter() {
@@ -78,7 +80,7 @@ impl<'a> Declared<'a> {
     }
 
     /// Whether it has not been taken back.
-    pub(crate) const fn stands(&self) -> bool {
+    pub const fn stands(&self) -> bool {
         self.retraction.is_none()
     }
 
@@ -88,34 +90,30 @@ impl<'a> Declared<'a> {
         self.minuted.position < call.position && self.retraction.is_some_and(|(minuted, _)| call.position < minuted.position)
     }
 
-    pub(crate) fn model(&self) -> DecisionModel {
+    pub fn model(&self) -> DecisionModel {
         let Self { minuted, decision, .. } = *self;
-        let mut model = DecisionModel::default();
-        model.number = minuted.number;
-        model.subject = self.subject.to_string();
-        model.contest = self.is_on_ballot.then_some(decision.contest);
-        model.title = decision.title.clone();
-        model.wording = decision.wording.clone();
-        model.by = match decision.manner {
-            Manner::Unopposed => DecidedBy::Unopposed,
-            Manner::CastingVote => DecidedBy::CastingVote,
-            _ => DecidedBy::Hands,
-        };
-        model.outcome = match &decision.ruling {
-            Ruling::Carried => DecisionOutcome::Carried,
-            Ruling::Elected(_) => DecisionOutcome::Elected,
-            _ => DecisionOutcome::Rejected,
-        };
-        if let Ruling::Elected(names) = &decision.ruling {
-            model.elected.clone_from(names);
+        let (by, outcome, elected) = declared::read(decision);
+        let mut model = Fields::<DecisionModel> {
+            number: minuted.number,
+            subject: self.subject.to_string(),
+            contest: self.is_on_ballot.then_some(decision.contest),
+            title: decision.title.clone(),
+            wording: decision.wording.clone(),
+            by,
+            outcome,
+            elected,
+            hands: decision.hands.map(hand_count),
+            at: minuted.timestamp.to_string(),
+            present: minuted.present.into(),
+            represented: minuted.represented.into(),
+            quorum: quorum_status(minuted.quorum),
+            retracted_at: self.retraction.map(|(minuted, _)| minuted.timestamp.to_string()),
+            retracted_because: self.retraction.map(|(_, reason)| reason.to_owned()),
+            unchecked: None,
+            unchecked_reason: None,
+            unchecked_rules: Default::default(),
         }
-        model.hands = decision.hands.map(hand_count);
-        model.at = minuted.timestamp.to_string();
-        model.present = minuted.present.into();
-        model.represented = minuted.represented.into();
-        model.quorum = quorum_status(minuted.quorum);
-        model.retracted_at = self.retraction.map(|(minuted, _)| minuted.timestamp.to_string());
-        model.retracted_because = self.retraction.map(|(_, reason)| reason.to_owned());
+        .build();
         if let Some((because, reason)) = self.unchecked() {
             model.unchecked = Some(because);
             model.unchecked_reason = Some(reason);

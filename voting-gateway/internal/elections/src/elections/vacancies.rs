@@ -105,12 +105,7 @@ fn seats_of(by_elections: &[(ByElection, HandedOver)]) -> u16 {
 
 impl Elections {
     /// Returns the posts of a first round, given what stands on each of its questions. `is_empty` says that nobody stood in it.
-    pub async fn posts_in(
-        &self,
-        vote: &Arc<ElectionState>,
-        outcomes: &[Settled],
-        is_empty: bool,
-    ) -> Result<Vec<Post>, Problem> {
+    pub async fn posts_in(&self, vote: &Arc<ElectionState>, outcomes: &[Settled], is_empty: bool) -> Result<Vec<Post>, Problem> {
         let history = self.history(vote).await?;
         let mut posts = Vec::new();
         for (number, called) in (0_u16..).zip(CalledPost::all_in(vote, &history)) {

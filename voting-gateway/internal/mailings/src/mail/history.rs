@@ -124,13 +124,7 @@ impl Mail {
     }
 
     /// Records that an account gets a short link for a voter. Returns false if a recent entry says so already.
-    pub async fn note_short_link(
-        &self,
-        election: ElectionId,
-        label: &str,
-        by: &str,
-        account: &str,
-    ) -> Result<bool, Problem> {
+    pub async fn note_short_link(&self, election: ElectionId, label: &str, by: &str, account: &str) -> Result<bool, Problem> {
         let deed = Deed::ShortLinkMade { account: account.to_owned() };
         let (help, is_new) = (Help { at: self.clock.now(), by: Some(by.to_owned()), deed }, AtomicBool::new(false));
         self.change_history(election, label, &|history| {

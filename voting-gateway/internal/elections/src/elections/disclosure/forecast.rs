@@ -64,12 +64,7 @@ fn weights(terms: &Terms, contest: usize, form: &Form, entitled: &[Voice]) -> (b
 
 /// Warns if so few people account for the difference between two electorates, overall or in a group, that the difference between
 /// the two results shows their votes. A member who now votes through somebody else is no difference.
-pub fn warn_of_difference(
-    warning: &mut SecrecyWarning,
-    Charter { definition, terms }: &Charter,
-    one: &[Voice],
-    other: &[Voice],
-) {
+pub fn warn_of_difference(warning: &mut SecrecyWarning, Charter { definition, terms }: &Charter, one: &[Voice], other: &[Voice]) {
     for at in 0..definition.contests.len() {
         let (before, now) = (by_member(terms, at, one), by_member(terms, at, other));
         let gone = before.values().filter(|voice| !now.contains_key(&voice.member));

@@ -33,11 +33,7 @@ impl Rolls {
     }
 
     /// Returns the risks of striking voters.
-    pub async fn risks_of_striking(
-        &self,
-        election: &ElectionState,
-        voters: &[StruckVoter],
-    ) -> Result<Vec<ChangeRisk>, Problem> {
+    pub async fn risks_of_striking(&self, election: &ElectionState, voters: &[StruckVoter]) -> Result<Vec<ChangeRisk>, Problem> {
         let before = self.electorate(election).await?;
         let mut after = before.clone();
         let mut takes_out_ballots = false;
