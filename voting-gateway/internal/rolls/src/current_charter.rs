@@ -93,7 +93,7 @@ fn text_at<'a>(
 }
 
 /// Returns the rules of `before` for `after`, whose options are the same but may be spelt differently.
-pub(crate) fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Bylaws {
+pub fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Bylaws {
     let rename = |name: &mut String| {
         if let Some((_, new)) = before.options.iter().zip(&after.options).find(|(old, _)| old.name == *name) {
             name.clone_from(&new.name);
