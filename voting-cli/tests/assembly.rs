@@ -28,7 +28,7 @@ const CASES: [Case; 4] = [
         rules: &[],
         weights: [1, 1, 1],
         votes: [Some("Yes"), Some("No"), None],
-        said: "Ballots: 2\nYes and No were tied. The rules allow no lot, so none of them wins.\n\
+        said: "Ballots: 2\nYes and No were tied. The rules allow no lot, so the count ended there.\n\
                The motion fails, because the vote is tied.\n",
     },
     Case {

@@ -213,3 +213,13 @@ fn a_seat_that_a_limit_leaves_unfilled_is_told_from_a_chosen_vacancy() {
     assert!(text.contains("1 seat stays vacant: the voters chose “None of the above”. 1 seat is not filled.\n"), "{text}");
     assert!(!text.contains("The count left"), "{text}");
 }
+
+#[test]
+fn a_tie_is_not_said_to_decide_what_it_does_not() {
+    let circle = count("method = 'ranked-pairs'", "1: Ada > Bob > Cyd\n1: Bob > Cyd > Ada\n1: Cyd > Ada > Bob\n").text();
+    assert!(!circle.contains("in favour of"), "{circle}");
+    let mut unbroken = counter("method = 'scottish-stv'\nseats = 3");
+    unbroken.rules.ties = Some(voting_count::Ties::Fail);
+    let surpluses = count_with(unbroken, "10: Ada > Cyd\n10: Bob > Dan\n2: Cyd\n2: Dan\n").unwrap().text();
+    assert!(surpluses.contains("so the count ended there"), "{surpluses}");
+}

@@ -30,7 +30,6 @@ result-rule-label = Regel
 result-rule-seats = Sitze
 result-rule-by-head = Eine Stimme pro Person
 result-rule-audience = Nur für „{ $name }“ (stimmberechtigt: { $count })
-result-rule-own = Vorbehaltlich der eigenen Regeln dieser Frage
 result-rule-further = Es gelten weitere Regeln
 result-rule-more-for = Mehr Ja- als Nein-Stimmen
 result-rule-at-least = Mindestens { $part } { $base }
@@ -79,7 +78,8 @@ result-tie-by-order = nach der vorab ausgelosten Reihenfolge
 result-tie-by-earlier-step = nach dem Stand eines früheren Schritts
 result-tie-by-person = durch die Entscheidung einer Person
 result-tie-by-rule = nach den Regeln der Frage
-result-tie-fails = Die Regeln sehen kein Los vor, deshalb gewinnt niemand von ihnen.
+result-tie-comparison = Mehrere Vergleiche zwischen { $names } waren gleich deutlich. Zuerst zählte einer, den { $picked } gewann ({ $by }).
+result-tie-fails = Die Regeln sehen kein Los vor, deshalb endete die Auszählung hier.
 result-tie-lot = Bei Stimmengleichheit hat das Los entschieden.
 
 result-unopened = Online-Stimmzettel, die versiegelt bleiben, weil es für das Wahlgeheimnis zu wenige waren: { $ballots }.

@@ -48,6 +48,7 @@ report-tie-for-seat = Seat { $number }: { $tie }
 report-tie-harmless = { $names } were tied, but no seat depends on it.
 report-tie-narrowed = Earlier stages narrowed the tie to { $names }.
 report-tie-ranked = They were ranked { $by }: { $names }.
+report-tie-victories = The order of equally strong victories was decided { $by }.
 report-tie-by-stage = by how they stood in stage { $number }
 report-tie-among = { $by } between { $names }
 report-tie-all-seated = { $names } were tied with the same average, and each got a seat for it.

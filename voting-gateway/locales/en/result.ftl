@@ -36,7 +36,6 @@ result-rule-label = Rule
 result-rule-seats = Seats
 result-rule-by-head = One vote per person
 result-rule-audience = Only for “{ $name }” (entitled to vote: { $count })
-result-rule-own = Subject to this question’s own rules
 result-rule-further = Further rules apply
 result-rule-more-for = More votes for than against
 result-rule-at-least = At least { $part } { $base }
@@ -94,7 +93,8 @@ result-tie-by-order = by the order drawn beforehand
 result-tie-by-earlier-step = on the figures of an earlier step
 result-tie-by-person = by a person’s decision
 result-tie-by-rule = under the question’s rules
-result-tie-fails = The rules allow no lot, so none of them wins.
+result-tie-comparison = Several comparisons between { $names } were equally strong. One that { $picked } won was counted first ({ $by }).
+result-tie-fails = The rules allow no lot, so the count ended there.
 result-tie-lot = A tie was decided by lot.
 
 ## Online ballots that stay sealed beside those on paper

@@ -30,7 +30,6 @@ result-rule-label = Regla
 result-rule-seats = Puestos
 result-rule-by-head = Un voto por persona
 result-rule-audience = Solo para «{ $name }» (con derecho a voto: { $count })
-result-rule-own = Sin perjuicio de las reglas propias de esta pregunta
 result-rule-further = Se aplican otras reglas
 result-rule-more-for = Más votos a favor que en contra
 result-rule-at-least = Al menos { $part } { $base }
@@ -56,7 +55,7 @@ result-point-base-present = de los puntos que podían dar los miembros presentes
 result-point-base-members = de los puntos que podían dar todos los miembros, presentes o no
 result-point-base-group = de los puntos que podían dar todos los miembros del grupo, presentes o no
 
-result-method-plurality = Mayoría simple
+result-method-plurality = Mayoría relativa
 result-method-approval = Voto por aprobación
 result-method-score = Voto por puntuación
 result-method-instant-runoff = Segunda vuelta instantánea
@@ -79,7 +78,8 @@ result-tie-by-order = según el orden sorteado de antemano
 result-tie-by-earlier-step = según las cifras de un paso anterior
 result-tie-by-person = por decisión de una persona
 result-tie-by-rule = según las reglas de la pregunta
-result-tie-fails = Las reglas no admiten sorteo, así que no gana ninguna de estas opciones.
+result-tie-comparison = Varias comparaciones entre { $names } tenían la misma fuerza. Primero se contó una que ganó { $picked } ({ $by }).
+result-tie-fails = Las reglas no admiten sorteo, así que el escrutinio terminó ahí.
 result-tie-lot = Un empate se resolvió por sorteo.
 
 result-unopened = Papeletas en línea que siguen selladas por ser muy pocas para mantener el secreto: { $ballots }.

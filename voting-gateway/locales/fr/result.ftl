@@ -30,7 +30,6 @@ result-rule-label = Règle
 result-rule-seats = Sièges
 result-rule-by-head = Une voix par personne
 result-rule-audience = Réservé à « { $name } » (inscrits : { $count })
-result-rule-own = Sous réserve des règles propres à cette question
 result-rule-further = D’autres règles s’appliquent
 result-rule-more-for = Plus de voix pour que de voix contre
 result-rule-at-least = Au moins { $part } { $base }
@@ -79,7 +78,8 @@ result-tie-by-order = selon l’ordre tiré au sort à l’avance
 result-tie-by-earlier-step = selon les chiffres d’une étape précédente
 result-tie-by-person = par la décision d’une personne
 result-tie-by-rule = selon les règles de la question
-result-tie-fails = Les règles excluent le tirage au sort : aucune de ces options ne l’emporte.
+result-tie-comparison = Plusieurs duels entre { $names } étaient de même force. L’un de ceux remportés par { $picked } a été compté en premier ({ $by }).
+result-tie-fails = Les règles excluent le tirage au sort : le dépouillement s’est donc arrêté là.
 result-tie-lot = Une égalité a été départagée par tirage au sort.
 
 result-unopened = Bulletins en ligne restés scellés, car trop peu nombreux pour garantir le secret : { $ballots }.

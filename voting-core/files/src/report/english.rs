@@ -37,6 +37,7 @@ macro_rules! message {
     ("report-tie-in-stage", $($gaps:tt)*) => { format!("Stage {number}: {tie}", $($gaps)*) };
     ("report-tie-narrowed", $($gaps:tt)*) => { format!("Earlier stages narrowed the tie to {names}.", $($gaps)*) };
     ("report-tie-ranked", $($gaps:tt)*) => { format!("They were ranked {by}: {names}.", $($gaps)*) };
+    ("report-tie-victories", $($gaps:tt)*) => { format!("The order of equally strong victories was decided {by}.", $($gaps)*) };
     ("report-vacant", count = $count:expr) => { match $count { count @ 1 => format!("{count} seat stays vacant"), count => format!("{count} seats stay vacant") } };
     ("report-vacant-by-choice", $($gaps:tt)*) => { format!("{vacant}: the voters chose “{name}”.", $($gaps)*) };
     ("result-answer") => { "Decision" };
@@ -54,7 +55,7 @@ macro_rules! message {
     ("result-rejected") => { "The motion is rejected." };
     ("result-reopened", count = $count:expr) => { match $count { count @ 1 => format!("{count} seat stays vacant, and nominations re-open."), count => format!("{count} seats stay vacant, and nominations re-open.") } };
     ("result-tie-between", $($gaps:tt)*) => { format!("{names} were tied.", $($gaps)*) };
-    ("result-tie-fails") => { "The rules allow no lot, so none of them wins." };
+    ("result-tie-fails") => { "The rules allow no lot, so the count ended there." };
     ("result-tied") => { "Nobody is elected, because the vote is tied." };
     ("result-unfilled", count = $count:expr) => { match $count { count @ 1 => format!("{count} seat is not filled."), count => format!("{count} seats are not filled.") } };
     ("sentence-a-candidate") => { "a candidate" };

@@ -1,7 +1,7 @@
 //! Chooses the sentences about the ties of a count.
 
 use voting_count::text::join_with_and;
-use voting_count::{ListTie, Tie, TieBreak, TiePurpose};
+use voting_count::{CountMethodId, ListTie, Tie, TieBreak, TiePurpose};
 
 use super::english::message;
 use super::file_count::FileCount;
@@ -96,6 +96,7 @@ fn ending(counted: &FileCount, tie: &Tie) -> Option<String> {
     Some(match tie.purpose {
         TiePurpose::Exclusion => message!("sentence-tie-exclusion", by = by, picked = picked),
         _ if tie.picked.len() == tie.options.len() => message!("report-tie-ranked", by = by, names = picked),
+        _ if counted.method == CountMethodId::RankedPairs => message!("report-tie-victories", by = by),
         TiePurpose::Surplus => message!("sentence-tie-surplus", by = by, picked = picked),
         TiePurpose::Election | TiePurpose::Order => message!("sentence-tie-election", by = by, picked = picked),
     })

@@ -180,6 +180,7 @@ impl Counted<'_> {
         let purpose = match tie.stake {
             TieStake::Exclusion => TiePurpose::Exclusion,
             TieStake::Surplus => TiePurpose::Surplus,
+            TieStake::Comparison => TiePurpose::Comparison,
             _ => TiePurpose::Precedence,
         };
         let by = match tie.ended_by {

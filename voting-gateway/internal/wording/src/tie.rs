@@ -12,6 +12,8 @@ pub enum TiePurpose {
     Exclusion,
     /// To have its surplus transferred first.
     Surplus,
+    /// To have one of several equally strong victories counted first. That does not make it the winner.
+    Comparison,
 }
 
 /// What ended a tie.
@@ -30,7 +32,7 @@ pub enum TieBreak {
     Person,
     /// Another step of the question's rules.
     Rule,
-    /// Nothing: none of the tied options wins.
+    /// Nothing: the count ended there.
     Nothing,
 }
 
@@ -50,11 +52,29 @@ impl Language {
             TieBreak::MoreVotes => return self.say("result-tie-lists", &[("names", &names), ("picked", &picked)]),
             TieBreak::Nothing => return format!("{tied} {}", self.text("result-tie-fails")),
         };
+        let by = self.text(by);
         let purpose = match purpose {
+            TiePurpose::Comparison => {
+                return self.say("result-tie-comparison", &[("names", &names), ("picked", &picked), ("by", &by)]);
+            }
             TiePurpose::Precedence => "result-tie-precedence",
             TiePurpose::Exclusion => "result-tie-exclusion",
             TiePurpose::Surplus => "result-tie-surplus",
         };
-        format!("{tied} {}", self.say(purpose, &[("by", &self.text(by)), ("names", &picked)]))
+        format!("{tied} {}", self.say(purpose, &[("by", &by), ("names", &picked)]))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tie_that_decides_no_seat_names_no_winner_and_no_loser() {
+        let tied = ["Ada".to_owned(), "Bob".to_owned()];
+        let comparison = Language::ENGLISH.tie(&tied, &tied[..1], TiePurpose::Comparison, TieBreak::Lot);
+        assert!(comparison.ends_with("One that Ada won was counted first (by lot)."), "{comparison}");
+        let surplus = Language::ENGLISH.tie(&tied, &[], TiePurpose::Surplus, TieBreak::Nothing);
+        assert_eq!(surplus, "Ada and Bob were tied. The rules allow no lot, so the count ended there.");
     }
 }

@@ -215,7 +215,7 @@ test.describe('an annual meeting', () => {
     await press(door, 'Close the vote');
     await door.getByText('1 member has not voted yet.').waitFor();
     await confirm(door, 'Close the vote');
-    await door.getByText('The motion is rejected. 2 for, 0 against').waitFor();
+    await door.getByText('Rejected. 2 for, 0 against').waitFor();
     await press(door, 'Repeat the vote');
     await confirm(door, 'Open the vote');
     await door.getByText('0 of 3 have voted').waitFor();
@@ -238,7 +238,7 @@ test.describe('an annual meeting', () => {
     await press(chair, 'Close the vote');
     // Two people have cast the three ballots.
     await press(vote, 'Publish the figures');
-    await vote.getByText('The motion is carried. 2 for, 1 against').waitFor();
+    await vote.getByText('Carried. 2 for, 1 against').waitFor();
     assert.equal(await vote.getByText('Who voted how').count(), 0);
 
     await chair.getByLabel('Wording of the motion').fill('Sell the old clocks');

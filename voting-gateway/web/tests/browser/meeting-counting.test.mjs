@@ -125,7 +125,7 @@ for (const way of ['Secret ballot', 'By name']) {
       await shows(chair, 'Only 2 people used one of the two ways to vote, online or paper.');
       await press(chair, 'Publish the figures');
     }
-    for (const page of [chair, phone]) await shows(region(page, title), 'The motion is carried. 3 for, 2 against');
+    for (const page of [chair, phone]) await shows(region(page, title), 'Carried. 3 for, 2 against');
     await teller.context().close();
   });
 }

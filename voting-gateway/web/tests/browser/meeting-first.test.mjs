@@ -105,6 +105,6 @@ test('takes the secretary eleven presses, and a member three', JOURNEY, async ()
 
   await press(page, 'Close the vote');
   await shows(page, 'Voting has closed · Secret ballot');
-  await shows(page, 'The motion is carried. 3 for, 0 against');
+  await shows(page, 'Carried. 3 for, 0 against');
   assert.deepEqual([faults, ...members.map((member) => member.faults)].flat(), []);
 });

@@ -228,7 +228,7 @@ test('a holder casts one ballot for each member, the same or not, until a proxy 
   await meeting.post(`/votes/${roof}/close`, {});
   await hears(ada, 'The result is held back: Mend the roof');
   await meeting.post(`/votes/${roof}/announce`, {});
-  await sees(ada, 'The motion is carried.');
+  await sees(ada, 'Carried.');
   await hears(ada, 'The result is ready: Mend the roof');
   assert.deepEqual(await countOf(roof), { For: 3, Against: 0 });
 

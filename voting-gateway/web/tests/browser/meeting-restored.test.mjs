@@ -64,7 +64,7 @@ test('open pages tell of what a restore has lost', async ({ browser, defer }) =>
   await castVote(voter);
   await voted(voter);
   await post(`/votes/${boat}/close`);
-  await shows(screen, 'The motion is rejected.');
+  await shows(screen, 'Rejected.');
   await press(dee, 'Check in');
   await shows(dee, 'You are checked in');
   await ask('Paint the shed');

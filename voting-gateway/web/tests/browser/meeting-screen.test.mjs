@@ -150,7 +150,7 @@ test('shows the question and its turnout, and catches up after the server is kil
 
   // Five of the six votes cast would carry it, but five of the eight members do not.
   await chair(`/votes/${fee.id}/close`);
-  await shows(screen, 'The motion is rejected. 5 for, 1 against, 1 abstention.');
+  await shows(screen, 'Rejected. 5 for, 1 against, 1 abstention.');
   assert.deepEqual(await screen.locator('.bar-line').allTextContents(), ['For5', 'Against1', 'Abstentions1']);
   await fits('result');
   await audit(screen, 'a result on the projector');
@@ -212,7 +212,7 @@ test('has public minutes with each vote in the order of its call, and no names',
   assert.match(first, /^Vote by name · .*? \d\d:\d\d(–\d\d:\d\d)? /);
   assert.match(first, /Present: 7 · Represented by proxy: 1 · Entitled to vote: 8 · Quorum: met \(members: 8, needed: 7\)/);
   assert.match(first, /At least two thirds of the votes present, represented or cast early/);
-  assert.match(first, /The motion is rejected\..*For 5 .*Against 1 .*Abstentions 1 Ballots: 7 · Base for percentages: 8/);
+  assert.match(first, /Rejected\..*For 5 .*Against 1 .*Abstentions 1 Ballots: 7 · Base for percentages: 8/);
   assert.match(second, /^Secret vote · From the floor · \d.*Nobody was elected in this round, so it went to a run-off/);
   assert.match(third, /^Secret vote · From the floor · Follows vote 2.*Elected: Ben/);
   assert.match(fourth, /^Secret vote · From the floor · \d.*This vote was cancelled\./);

@@ -79,12 +79,12 @@ test('tells shareholders their weight in each question, and one of them that the
   });
   await finish(id);
   await visit(`/app/elections/${id}/result`, async (page) => {
-    await shows(page, 'Discharge Ben: The motion is carried.');
+    await shows(page, 'Discharge Ben: Carried.');
     await page
       .getByRole('table', { name: 'Discharge Ben' })
       .getByRole('row', { name: /^For 70 / })
       .waitFor();
-    await shows(page, 'Move the office: The motion is rejected.');
+    await shows(page, 'Move the office: Rejected.');
     await page
       .getByRole('table', { name: 'Move the office' })
       .getByRole('row', { name: /^Abstentions 1 / })

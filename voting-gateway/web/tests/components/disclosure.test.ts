@@ -76,7 +76,7 @@ it('lets the chair announce only the outcome, and publish the figures later', as
   await sees('Only 1 person voted.');
   expect(shownText()).not.toMatch(/Carried|is carried/);
   await toggle('Look at the figures privately');
-  await sees('The motion is carried. 1 for, 0 against');
+  await sees('Carried. 1 for, 0 against');
   await visit(`/app/elections/${vote.id}/result`);
   await sees('Not published yet');
   expect(shownText()).not.toContain('Final');
@@ -84,13 +84,13 @@ it('lets the chair announce only the outcome, and publish the figures later', as
   await press('Announce only the outcome');
   await sees('Only the outcome was announced');
   await project('Only the outcome was announced');
-  expect(shownText()).toMatch(/The motion is carried\./);
+  expect(shownText()).toMatch(/Carried\./);
   expect(shownText()).not.toContain('1 for');
 
   await chair();
   await press('Publish the figures');
   await gone(() => allByText('Publish the figures'));
-  await project('The motion is carried. 1 for, 0 against');
+  await project('Carried. 1 for, 0 against');
 });
 
 it('lets the chair mail the results of a closed meeting, also while a vote is held', async () => {

@@ -156,7 +156,7 @@ it('shows one ballot at a time, and stays awake until the meeting adjourns', asy
   expect(shownText()).not.toMatch(/Boat|Shed|Vote early/);
 
   await post(`/votes/${pump}/close`, {});
-  await sees(/^The motion is carried/);
+  await sees(/^Carried/);
   await post('/adjourn', { to: '2040-06-01T17:00:00Z', tell_members: false });
   await sees('The meeting is adjourned', 'main');
   expect(shownText()).toMatch(/Your link stays valid, and so do any proxies and early votes.*Continues on: Friday,? 1 June 2040/);

@@ -33,7 +33,7 @@ it.each<[Partial<Account>, string]>([
   [{ kind: 'answers', verdict: 'tied' }, 'The motion fails, because the vote is tied.'],
   [{ kind: 'answers', verdict: 'no-votes' }, 'Nothing is decided, because no valid votes were cast.'],
   [{ kind: 'motion', verdict: 'no-quorum' }, 'Nothing is decided, because the quorum was not met.'],
-  [{ kind: 'motion', verdict: 'rejected', decimals: 1, blank: 10 }, 'The motion is rejected. 2.5 for, 0.3 against, 1 abstention.'],
+  [{ kind: 'motion', verdict: 'rejected', decimals: 1, blank: 10 }, 'Rejected. 2.5 for, 0.3 against, 1 abstention.'],
 ])('says the verdict, whatever the figures suggest: %j', (fields, sentence) => {
   expect(textOf(createElement(Sentence, { account: accountOf([ADA, { votes: 3 }], fields) }))).toBe(sentence);
 });
