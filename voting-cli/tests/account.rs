@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::support::Person;
-use crate::support::browser::{self, Browser, SECRETARY};
-use crate::support::server::{PASSWORD, Server};
+use crate::support::browser::{self, Browser};
+use crate::support::server::{PASSWORD, SECRETARY, Server};
 use crate::support::terminal::typed;
 
 /// A command that needs a confirmation.

@@ -72,8 +72,7 @@ fn hold(case: &Case, admin: &Person, voters: &[Person; 3]) {
     let [alice, bob, carol] = case.weights;
     let roll = format!("email,weight\nalice@example.com,{alice}\nbob@example.com,{bob}\ncarol@example.com,{carol}\n");
     admin.with_stdin(&roll, &["voters", "import", "-", "--election", case.title]).exits(0);
-    admin.run(&["elections", "publish", case.title]).exits(0);
-    admin.run(&["elections", "open", case.title]).exits(0);
+    admin.publish_and_open(case.title);
     for (voter, vote) in voters.iter().zip(case.votes) {
         match vote {
             Some("blank") => voter.run(&["vote", case.title, "--blank"]).exits(0),

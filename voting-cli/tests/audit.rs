@@ -10,7 +10,7 @@ fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
     let copy = file.display().to_string();
     let create = ["elections", "create", "--title", "Audited", "--open", "--candidate", "Ada", "--candidate", "Bob"];
     admin.run(&create).exits(0);
-    let first = admin.run(&["audit", "save", &copy, "--output", "json"]).exits(0).json();
+    let first = admin.json(&["audit", "save", &copy]);
     assert_eq!(first["lines"], first["signed"]);
     let older = admin.path("older.head");
     std::fs::copy(admin.path("log.jsonl.head"), &older).unwrap();
@@ -20,7 +20,7 @@ fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
     let network = network.kill_and_restart();
     admin.run(&["login", "--email", "admin@example.com"]).exits(2); // no password on standard input
     let admin_again = network.person("admin@example.com", "adminpass");
-    let second = admin_again.run(&["audit", "save", &copy, "--output", "json"]).exits(0).json();
+    let second = admin_again.json(&["audit", "save", &copy]);
     assert!(second["lines"].as_u64() > first["lines"].as_u64(), "{second}");
     let head = older.display().to_string();
     let verified = admin_again.run(&["audit", "verify", &copy, "--head", &head]).exits(0).stdout;

@@ -10,7 +10,8 @@ use voting_core::Canonical as _;
 
 use crate::support::deployment::{person, voting};
 use crate::support::network::Network;
-use crate::support::{Ended, Person};
+use crate::support::session::Session;
+use crate::support::{Ended, Person, text};
 
 /// Matches the Redis keys, in every namespace, of data that exists only in the store.
 const ACCOUNT_KEYS: &str = "*:account:*";
@@ -26,10 +27,6 @@ fn login(url: &str, name: &str) -> u16 {
     request(url, "POST /auth/login", &[], &body).unwrap().status
 }
 
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
-
 /// Returns how many values were restored, already identical, different but left unchanged, and overwritten.
 fn numbers(ended: &Ended) -> [u64; 4] {
     let json = ended.json();
@@ -43,9 +40,7 @@ fn revisions_in(file: &Path) -> u64 {
 
 /// A draft with a roll of its own.
 fn draft(admin: &Person, voters: usize) -> String {
-    let create =
-        ["elections", "create", "--title", "Draft", "--open", "--candidate", "Ada", "--candidate", "Bob", "--output", "json"];
-    let id = admin.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
+    let id = admin.draft("Draft", &["--open"]);
     let csv: String = (0..voters).map(|n| format!("voter-{n}@example.com\n")).collect();
     admin.with_stdin(&format!("email\n{csv}"), &["voters", "import", "-", "--election", &id]).exits(0);
     id
@@ -53,23 +48,20 @@ fn draft(admin: &Person, voters: usize) -> String {
 
 /// Fetches a roll's voters as an administrator.
 fn roll(url: &str, election: &str) -> Value {
-    let body = r#"{"email":"admin@example.com","password":"adminpass"}"#;
-    let session = request(url, "POST /auth/login", &[], body).unwrap().json();
-    let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
-    let path = format!("GET /elections/{election}/voters?limit=1000");
-    let answer = request(url, &path, &[("authorization", &bearer)], "").unwrap();
+    let session = Session::of(url, "admin@example.com", "adminpass");
+    let answer = session.request(&format!("GET /elections/{election}/voters?limit=1000"), "");
     assert_eq!(answer.status, 200, "{answer:?}");
     answer.json()
 }
 
 /// Alice signs in, votes in the first election, and holds a receipt that proves it.
 fn alice_votes(alice: &Person) {
-    let elections = alice.run(&["elections", "list", "--output", "json"]).exits(0).json();
+    let elections = alice.json(&["elections", "list"]);
     let id = elections[0]["id"].as_str().unwrap();
-    let shown = alice.run(&["elections", "show", id, "--output", "json"]).exits(0).json();
+    let shown = alice.json(&["elections", "show", id]);
     let choice = shown["contests"][0]["options"][0]["name"].as_str().unwrap().to_owned();
     alice.run(&["vote", id, "--choice", &choice, "--yes"]).exits(0);
-    let receipts = alice.run(&["receipt", "verify", "--output", "json"]).exits(0).json();
+    let receipts = alice.json(&["receipt", "verify"]);
     assert_eq!(receipts[0]["ballot_checked"], true, "{receipts}");
 }
 
@@ -96,7 +88,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
         assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
     }
     admin.run(&create).exits(2); // it is not overwritten
-    assert_eq!(admin.run(&["backup", "verify", text(&file), "--output", "json"]).exits(0).json(), made);
+    assert_eq!(admin.json(&["backup", "verify", text(&file)]), made);
 
     let restore = ["backup", "restore", text(&file), "--config", config, "--output", "json"];
     let records = 144 + revisions_in(&file);
@@ -133,11 +125,11 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     assert_eq!(roll(&url, &draft), before);
     let admin = person(&network, 0, "admin@example.com", "adminpass");
     admin.run(&["elections", "publish", &draft]).exits(0);
-    let shown = admin.run(&["elections", "show", &draft, "--output", "json"]).exits(0).json();
+    let shown = admin.json(&["elections", "show", &draft]);
     assert_eq!(shown["roll_size"], 120, "the count of the roll is that of its voters: {shown}");
     // A new backup has the same content as the original.
     let again = admin.path("again.backup");
-    let again = admin.run(&["backup", "create", "--config", config, "-o", text(&again), "--output", "json"]).exits(0).json();
+    let again = admin.json(&["backup", "create", "--config", config, "-o", text(&again)]);
     assert_eq!((&again["accounts"], &again["voters"]), (&made["accounts"], &made["voters"]));
 }
 

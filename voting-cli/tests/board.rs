@@ -12,7 +12,7 @@ use voting_core::board::{BoardTree, Checkpoint, SignedCheckpoint, TileId, tiles_
 
 use crate::support::network::Network;
 use crate::support::rollback::Snapshot;
-use crate::support::{Ended, Person, nobody};
+use crate::support::{Ended, Person, nobody, text};
 
 /// An open election on which the demo's voters vote.
 struct Board {
@@ -29,13 +29,10 @@ impl Board {
 
     fn open_at(network: Network) -> Self {
         let admin = network.person("admin@example.com", "adminpass");
-        let create =
-            ["elections", "create", "--title", "Seen", "--open", "--results", "voters", "--candidate", "Ada", "--candidate", "Bob"];
-        let id = admin.run(&[&create[..], &["--output", "json"]].concat()).exits(0).json()["id"].as_str().unwrap().to_owned();
+        let id = admin.draft("Seen", &["--open", "--results", "voters"]);
         let roll = "email,name\nalice@example.com,Alice\nbob@example.com,Bob\ncarol@example.com,Carol\n";
         admin.with_stdin(roll, &["voters", "import", "-", "--election", &id]).exits(0);
-        admin.run(&["elections", "publish", &id]).exits(0);
-        admin.run(&["elections", "open", &id]).exits(0);
+        admin.publish_and_open(&id);
         let observer = Person::at(&network.url);
         Self { network, id, observer }
     }
@@ -47,7 +44,7 @@ impl Board {
     }
 
     fn copy(&self, person: &Person, dir: &Path) -> Value {
-        person.run(&["board", "copy", &self.id, text(dir), "--output", "json"]).exits(0).json()
+        person.json(&["board", "copy", &self.id, text(dir)])
     }
 
     /// A checkpoint of another history, signed by a quorum whose keys the test has.
@@ -62,15 +59,6 @@ impl Board {
 }
 
 /// Returns the error code from the JSON output.
-fn code_of(ended: &Ended) -> String {
-    let error: Value = serde_json::from_str(ended.stderr.lines().last().unwrap()).unwrap();
-    error["error"]["code"].as_str().unwrap().to_owned()
-}
-
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
-
 fn files(dir: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(dir).unwrap() {
@@ -153,7 +141,7 @@ fn authorities_that_sign_two_histories_are_found_out() {
     fs::write(dir.join(tile.to_string()), other.tile(tile).unwrap()).unwrap();
     board.vote("bob");
     let found = board.observer.run(&["board", "copy", &board.id, text(&dir), "--output", "json"]).exits(5);
-    assert_eq!(code_of(&found), "history_changed", "{found:?}");
+    assert_eq!(found.error_code(), "history_changed", "{found:?}");
     assert!(found.stderr.contains("the first 1 ballots") && dir.join("conflict/checkpoint").exists(), "{found:?}");
     // Both checkpoints verify on their own, so the signers cannot deny the conflict.
     let conflict = dir.join("conflict");
@@ -172,7 +160,7 @@ fn authorities_that_sign_two_histories_are_found_out() {
     }
     fs::write(longer.join("checkpoint"), board.forged(5, tree.root())).unwrap();
     let found = board.observer.run(&["board", "copy", &board.id, text(&longer), "--output", "json"]).exits(5);
-    assert_eq!(code_of(&found), "history_changed", "{found:?}");
+    assert_eq!(found.error_code(), "history_changed", "{found:?}");
 }
 
 #[test]
@@ -181,7 +169,7 @@ fn what_is_no_copy_of_this_board_is_refused_by_name() {
     board.vote("alice");
     let dir = board.observer.path("board");
     board.copy(&board.observer, &dir);
-    let code = |args: &[&str]| code_of(&board.observer.run(&[args, &["--output", "json"]].concat()).exits(5));
+    let code = |args: &[&str]| board.observer.run(&[args, &["--output", "json"]].concat()).exits(5).error_code();
     let copy = ["board", "copy", &board.id, text(&dir)];
     let good = fs::read_to_string(dir.join("checkpoint")).unwrap();
 
@@ -242,7 +230,7 @@ fn a_witness_cosigns_what_only_grew_and_readers_ask_for_it() {
     let board = Board::open_at(Network::witnessed(&witness.key));
     let dir = board.observer.path("board");
     let copy = ["board", "copy", &board.id, text(&dir), "--witness", &witness.key, "--output", "json"];
-    assert_eq!(code_of(&board.observer.run(&copy).exits(3)), "not_witnessed");
+    assert_eq!(board.observer.run(&copy).exits(3).error_code(), "not_witnessed");
     board.vote("alice");
     assert_eq!(witness.looks(&board, &board.id).exits(0).json()[0]["size"], 1);
     board.vote("bob");
@@ -268,10 +256,10 @@ fn a_witness_cosigns_what_only_grew_and_readers_ask_for_it() {
     // Neither the reader nor the gateway accepts one witness in place of another.
     let stranger = Witness::new();
     assert_eq!(
-        code_of(&board.observer.run(&[&verify[..], &[&stranger.key, "--output", "json"]].concat()).exits(5)),
+        board.observer.run(&[&verify[..], &[&stranger.key, "--output", "json"]].concat()).exits(5).error_code(),
         "checkpoint_witnesses"
     );
-    assert_eq!(code_of(&stranger.looks(&board, &board.id).exits(3)), "not_a_witness");
+    assert_eq!(stranger.looks(&board, &board.id).exits(3).error_code(), "not_a_witness");
     let wrong = board.observer.run(&[&verify[..], &["witness.example.org+1+2"]].concat()).exits(2);
     assert!(wrong.stderr.contains("hexadecimal"), "{wrong:?}");
 }
@@ -294,12 +282,12 @@ fn a_witness_that_remembers_another_history_cosigns_nothing() {
     assert_eq!(fs::read_to_string(remembered.join("checkpoint")).unwrap(), before, "it does not forget");
     let dir = board.observer.path("board");
     let copy = ["board", "copy", &board.id, text(&dir), "--witness", &witness.key, "--output", "json"];
-    assert_eq!(code_of(&board.observer.run(&copy).exits(3)), "not_witnessed");
+    assert_eq!(board.observer.run(&copy).exits(3).error_code(), "not_witnessed");
 }
 
 /// Runs the `mv` that an error recommends, and returns where the old copy is kept.
 fn move_aside_as_told(refused: &Ended) -> PathBuf {
-    assert_eq!(code_of(refused), "history_changed", "{refused:?}");
+    assert_eq!(refused.error_code(), "history_changed", "{refused:?}");
     assert!(refused.stderr.contains("The server reports that it was restored at 20"), "{refused:?}");
     let quoted: Vec<_> = refused.stderr.rsplit_once("mv ").unwrap().1.split('\'').collect();
     fs::rename(quoted[1], quoted[3]).unwrap();
@@ -351,10 +339,10 @@ fn a_restore_is_refused_and_explained_until_the_old_copy_is_moved_aside() {
     carol.run(&["export", &board.id, "-o", text(&bundle)]).exits(0);
     let lost = bob.run(&["verify", text(&bundle), "--output", "json"]).exits(5).says("vote again while the election is open");
     assert_eq!(
-        (code_of(&lost).as_str(), &lost.json()["summary"]["restores"][0]["may_have_lost_ballots"]),
+        (lost.error_code().as_str(), &lost.json()["summary"]["restores"][0]["may_have_lost_ballots"]),
         ("ballot_lost", &true.into())
     );
-    bob.with_stdin("bobpass\n", &["login", "--email", "bob@example.com"]).exits(0);
+    bob.sign_in("bob@example.com", "bobpass");
     bob.run(&["vote", &board.id, "--choice", "Bob"]).exits(0);
     admin.run(&["elections", "close", &board.id]).exits(0);
     bob.run(&["export", &board.id, "-o", text(&bundle), "--force"]).exits(0);
@@ -367,7 +355,7 @@ fn a_voter_saves_a_proof_that_holds_without_a_server() {
     let board = Board::open();
     let (alice, bob) = (board.vote("alice"), board.vote("bob"));
     let code_held = |person: &Person| {
-        let held = person.run(&["receipt", "show", "--output", "json"]).exits(0).json();
+        let held = person.json(&["receipt", "show"]);
         held[0]["code"].as_str().unwrap().to_owned()
     };
     let (code, proof) = (code_held(&alice), alice.path("ballot.tlog-proof"));
@@ -386,7 +374,7 @@ fn a_voter_saves_a_proof_that_holds_without_a_server() {
     drop(board.network);
     let verify = ["receipt", "verify", text(&proof), "--output", "json"];
     assert_eq!(alice.run(&verify).exits(0).json(), saved);
-    assert_eq!(code_of(&bob.run(&verify).exits(5)), "not_in_log", "it is for none of his");
+    assert_eq!(bob.run(&verify).exits(5).error_code(), "not_in_log", "it is for none of his");
     let other = Person::at(&nobody());
     let nothing_held = other.run(&["receipt", "verify", text(&proof), "--genesis", text(&genesis)]).exits(2);
     assert!(nothing_held.stderr.contains("no ballot of it is held here"), "{nothing_held:?}");
@@ -395,7 +383,7 @@ fn a_voter_saves_a_proof_that_holds_without_a_server() {
     let whole = fs::read_to_string(&proof).unwrap();
     let refused = |changed: &str| {
         fs::write(&proof, changed).unwrap();
-        code_of(&alice.run(&verify).exits(5))
+        alice.run(&verify).exits(5).error_code()
     };
     assert_eq!(refused(&whole.replace("index 0", "index 1")), "not_in_log");
     assert_eq!(refused(&whole.replacen("tlog-proof@v1", "tlog-proof@v1 ", 1)), "malformed_log_proof");

@@ -1,7 +1,6 @@
 //! Adds chains to a network of processes, and kills its parts while people vote on them.
 
 use std::net::TcpListener;
-use std::path::Path;
 
 use serde_json::Value;
 use voting_cluster::deploy::{ChainSettings, ClusterSettings, NodeSettings, Overrides};
@@ -12,15 +11,11 @@ use voting_cluster::testing::{Deployment, Part, http};
 use voting_core::PartitionId;
 use voting_core::epoch::change::ApprovedChange;
 
-use crate::support::Person;
 use crate::support::deployment::{person, voting};
 use crate::support::history::finished;
 use crate::support::network::Network;
 use crate::support::running::Running;
-
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
+use crate::support::{Person, text};
 
 fn chains(network: &Deployment) -> Vec<Value> {
     let listed = http::get(&network.urls()[0], "/network/chains").map(|answer| answer.json());
@@ -53,25 +48,11 @@ fn approved(admin: &Person, network: &Deployment, words: &[&str], by: &[usize]) 
 
 /// Opens an election for the demonstration's voters, and asserts which chain it is on.
 fn open_on(chain: u16, admin: &Person) -> String {
-    let created = admin.json(&[
-        "elections",
-        "create",
-        "--title",
-        "Treasurer",
-        "--candidate",
-        "Ada",
-        "--candidate",
-        "Bob",
-        "--open",
-        "--closes",
-        "+7d",
-    ]);
-    let id = created["id"].as_str().unwrap().to_owned();
+    let id = admin.draft("Treasurer", &["--open", "--closes", "+7d"]);
     assert_eq!(PartitionId::of_election(id.parse().unwrap()), PartitionId(chain));
     let roll = "email\nalice@example.com\nbob@example.com\ncarol@example.com\n";
     admin.with_stdin(roll, &["voters", "import", "-", "--election", &id]).exits(0);
-    admin.run(&["elections", "publish", &id]).exits(0);
-    admin.run(&["elections", "open", &id]).exits(0);
+    admin.publish_and_open(&id);
     id
 }
 

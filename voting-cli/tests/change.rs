@@ -21,14 +21,14 @@ fn approved(admin: &Person, network: &Deployment, file: &str, words: &[&str], by
     let mut shown = shown;
     for number in by {
         let key = key_file(network, &format!("authority-{number}"));
-        shown = admin.run(&["cluster", "change", "approve", file, "--key", &key, "--output", "json"]).exits(0).json();
+        shown = admin.json(&["cluster", "change", "approve", file, "--key", &key]);
     }
     assert_eq!(shown["approved"].as_array().unwrap().len(), by.len());
     shown
 }
 
 fn evening(person: &Person) -> String {
-    let elections = person.run(&["elections", "list", "--output", "json"]).exits(0).json();
+    let elections = person.json(&["elections", "list"]);
     let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
     elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned()
 }
@@ -76,11 +76,10 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     admin.run(&["cluster", "change", "approve", &file, "--key", &key_file(&network, "authority-3")]).exits(0);
     let mut altered: ApprovedChange = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
     altered.content.epoch.quorum = 5;
-    let other = admin.path("altered.json").display().to_string();
-    std::fs::write(&other, serde_json::to_vec(&altered).unwrap()).unwrap();
+    let other = admin.write("altered.json", serde_json::to_vec(&altered).unwrap());
     let forged = admin.run(&["cluster", "change", "submit", &other]).exits(2);
     assert!(forged.stderr.contains("an approval does not hold"), "{}", forged.stderr);
-    let now = admin.run(&["cluster", "change", "submit", &file, "--output", "json"]).exits(0).json();
+    let now = admin.json(&["cluster", "change", "submit", &file]);
     assert!(now["first_height"].as_u64().unwrap() > 1, "{now}");
 
     // Alice's receipt is from the old epoch and Bob's from the new one. Both verify.
@@ -88,7 +87,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     for voter in [&alice, &bob] {
         voter.run(&["receipt", "verify"]).exits(0);
     }
-    let trusted = bob.run(&["trust", "--output", "json"]).exits(0).json();
+    let trusted = bob.json(&["trust"]);
     assert_eq!((&trusted["changes"], trusted["authorities"].as_array().unwrap().len()), (&1.into(), 5));
     let again = admin.run(&["cluster", "change", "submit", &file]).exits(2);
     assert!(again.stderr.contains("leads to epoch 1, the next one is 2"), "{}", again.stderr);
@@ -112,7 +111,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
         status["epoch"] == 2 && names == ["authority-1", "authority-2", "authority-3", "authority-4"]
     });
 
-    let log = admin.run(&["audit", "show", "--last", "1000", "--output", "json"]).exits(0).json();
+    let log = admin.json(&["audit", "show", "--last", "1000"]);
     let changes = log.as_array().unwrap().iter().filter(|record| record["what"] == "epoch").map(|record| &record["outcome"]);
     assert_eq!(changes.collect::<Vec<_>>(), ["epoch 1", "epoch 2"]);
 
@@ -120,7 +119,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     admin.run(&["elections", "close", &election]).exits(0);
     let bundle = carol.path("evening.bundle").display().to_string();
     carol.run(&["export", &election, "-o", &bundle]).exits(0);
-    let verified = carol.run(&["verify", &bundle, "--output", "json"]).exits(0).json();
+    let verified = carol.json(&["verify", &bundle]);
     assert_eq!((&verified["summary"]["epoch"], &verified["summary"]["counts"]["voted"]), (&2.into(), &3.into()));
     assert_eq!(verified["summary"]["authorities"].as_array().unwrap().len(), 5);
 }

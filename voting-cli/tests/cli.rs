@@ -146,7 +146,7 @@ fn signing_in_takes_the_password_from_stdin_or_a_file_and_keeps_a_private_sessio
     let file = person.path("password").display().to_string();
     let login = person.run(&["login", "--email", "alice@example.com", "--password-file", &file, "--output", "json"]).exits(0);
     assert_eq!(login.json(), support::user());
-    assert_eq!(person.run(&["whoami", "--output", "json"]).exits(0).json()["email"], "alice@example.com");
+    assert_eq!(person.json(&["whoami"])["email"], "alice@example.com");
     let session = &person.files("session.json")[0];
     #[cfg(unix)]
     assert_eq!(std::os::unix::fs::MetadataExt::mode(&session.metadata().unwrap()) & 0o777, 0o600);
@@ -218,7 +218,7 @@ fn the_simulator_tells_the_story_of_a_run_and_writes_its_events() {
     let messages: Vec<_> = events.iter().filter(|event| event["event"] == "message").collect();
     assert!(messages.iter().all(|message| nodes.contains(&message["from"]) && nodes.contains(&message["to"])));
     assert!(messages.iter().any(|message| message["arrives_ms"].is_null()) && messages.len() > 500, "some are lost");
-    let again = person.run(&["simulate", "--seed", "7", "--trace", "--output", "json"]).exits(0).json();
+    let again = person.json(&["simulate", "--seed", "7", "--trace"]);
     assert!(text.contains(again["story"][0].as_str().unwrap()), "{again}");
 
     let too_many = ["--authorities", "5", "--quorum", "3", "--liars", "twins=1"];
@@ -303,13 +303,13 @@ fn a_network_other_than_the_pinned_one_is_refused() {
     let person = Person::at(&first.url);
     let refused = person.run(&["trust", "--genesis", &other]).exits(5);
     assert!(refused.stderr.contains("nothing was pinned"), "{refused:?}");
-    assert_eq!(person.run(&["trust", "--genesis", &digest, "--output", "json"]).exits(0).json()["genesis"], digest.as_str());
+    assert_eq!(person.json(&["trust", "--genesis", &digest])["genesis"], digest.as_str());
     first.state().chain.genesis.network = "another".to_owned();
     let doctor = person.run(&["doctor", "--output", "json"]).exits(1).json();
     let finding = doctor.as_array().unwrap().iter().find(|finding| finding["check"] == "genesis").unwrap();
     assert!(finding["ok"] == false && finding["fix"].as_str().unwrap().contains("voting trust --forget"), "{finding}");
     person.run(&["trust", "--forget"]).exits(0);
-    assert_eq!(person.run(&["trust", "--output", "json"]).exits(0).json()["genesis"], other.as_str());
+    assert_eq!(person.json(&["trust"])["genesis"], other.as_str());
 }
 
 #[test]
@@ -317,17 +317,17 @@ fn bundles_are_verified_offline_and_damage_is_named() {
     let stub = Stub::start();
     let person = Person::at(&stub.url);
     let path = person.path("e.bundle").display().to_string();
-    let export = person.run(&["export", "Test election 1", "-o", &path, "--output", "json"]).exits(0).json();
+    let export = person.json(&["export", "Test election 1", "-o", &path]);
     assert_eq!(export["bytes"].as_u64().unwrap(), std::fs::metadata(&path).unwrap().len());
     assert!(person.run(&["export", "Test election 1", "-o", &path]).exits(2).stderr.contains("--force"));
 
     let offline = Person::at(&nobody());
-    let report = offline.run(&["verify", &path, "--output", "json"]).exits(0).json();
+    let report = offline.json(&["verify", &path]);
     assert_eq!((&report["summary"]["genesis_pinned"], &report["failure"]), (&Value::Bool(false), &Value::Null));
     let text = offline.run(&["verify", &path]).exits(0).stdout;
     assert!(text.contains("Every check holds.") && text.contains("NOT pinned"), "{text}");
     let digest = stub.state().chain.genesis.digest().to_string();
-    let pinned = offline.run(&["verify", &path, "--genesis", &digest, "--output", "json"]).exits(0).json();
+    let pinned = offline.json(&["verify", &path, "--genesis", &digest]);
     assert_eq!(pinned["summary"]["genesis_pinned"], true);
     let foreign = offline.run(&["verify", &path, "--genesis", &"0".repeat(64)]).exits(5);
     assert!(foreign.stderr.contains("(genesis) failed"), "{foreign:?}");

@@ -66,7 +66,7 @@ fn an_election_runs_on_machines_whose_clocks_are_minutes_apart() {
     }
     let (file, ballots) = (admin.path("ward.blt").display().to_string(), BALLOTS.to_string());
     admin.run(&["generate", "blt", "--seed", "7", "--ballots", &ballots, "--candidates", "5", "-o", &file]).exits(0);
-    let imported = admin.run(&["import", &file, "--concurrency", "8", "--wait", "200", "--output", "json"]).exits(0).json();
+    let imported = admin.json(&["import", &file, "--concurrency", "8", "--wait", "200"]);
     let mut noted = Notes::new();
     noted.note_all(acknowledged(&admin)).unwrap_or_else(|violation| panic!("{violation}"));
     let genesis = network.genesis().digest().to_string();

@@ -15,15 +15,13 @@ use voting_cluster::testing::{Deployment, Part, Process, Spawn};
 use voting_core::ballot::SignedBallot;
 use voting_core::{Canonical as _, PartitionId};
 
-use crate::support::Person;
 use crate::support::deployment::{person, voting};
 use crate::support::history::{Arriving, acknowledged, held_back, holds, proved, wait_until};
 use crate::support::running::Running;
+use crate::support::{PATIENCE, Person};
 
 /// The number of ballots in each of the two imports.
 const BALLOTS: usize = if cfg!(debug_assertions) { 900 } else { 6_000 };
-/// The timeout for every wait.
-const PATIENCE: Duration = Duration::from_secs(60);
 /// Faults of a round.
 const FAULTS: [Kind; 6] =
     [Kind::KillAuthority, Kind::KillGateway, Kind::KillMaster, Kind::KillAuthority, Kind::KillGateway, Kind::PauseMaster];
@@ -138,7 +136,7 @@ struct Signed {
 
 /// Signs a ballot for the first option and keeps it, without sending it.
 fn sign(person: &Person, election: &str) -> Signed {
-    let shown = person.run(&["elections", "show", election, "--output", "json"]).exits(0).json();
+    let shown = person.json(&["elections", "show", election]);
     let choice = shown["contests"][0]["options"][0]["name"].as_str().unwrap().to_owned();
     let body = person.run(&["vote", election, "--choice", &choice, "--sign-only"]).exits(0).stdout;
     let value: Value = serde_json::from_str(&body).unwrap();
@@ -154,7 +152,7 @@ fn voters(network: &Deployment) -> [Person; 3] {
 
 /// The elections of the demonstration.
 fn demo_elections(person: &Person) -> [String; 2] {
-    let elections = person.run(&["elections", "list", "--output", "json"]).exits(0).json();
+    let elections = person.json(&["elections", "list"]);
     assert!(elections.to_string().contains("Summer outing"), "a new network has the newer samples too: {elections}");
     [0, 1].map(|n| elections[n]["id"].as_str().unwrap().to_owned())
 }

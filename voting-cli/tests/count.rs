@@ -25,12 +25,6 @@ fn person() -> Person {
     Person::at(&nobody())
 }
 
-fn write(person: &Person, name: &str, text: &str) -> String {
-    let path = person.path(name);
-    std::fs::write(&path, text).unwrap();
-    path.display().to_string()
-}
-
 fn data(name: &str) -> String {
     Path::new(DATA).join(name).display().to_string()
 }
@@ -79,7 +73,7 @@ fn a_file_is_counted_in_any_encoding_that_programs_write() {
 #[test]
 fn what_a_file_was_taken_for_is_told_and_what_it_lacks_can_be_said() {
     let person = person();
-    let file = write(&person, "answers.csv", "Favourite,Runner-up,Seat\nAda,Bob,4\nBob,Ada,2\nAda,,1\n");
+    let file = person.write("answers.csv", "Favourite,Runner-up,Seat\nAda,Bob,4\nBob,Ada,2\nAda,,1\n");
     let refused = person.run(&["count", &file, "--method", "instant-runoff"]).exits(2);
     assert!(
         refused.stderr.contains("is read as CSV") && refused.stderr.contains("--rank-columns 'Favourite,Runner-up'"),
@@ -91,7 +85,7 @@ fn what_a_file_was_taken_for_is_told_and_what_it_lacks_can_be_said() {
     assert_eq!(elected(&counted.json()), ["Ada"]);
     assert!(counted.stderr.contains("columns that are not read: Seat"), "{counted:?}");
     assert!(counted.json()["command"].as_str().unwrap().contains("--rank-columns 'Favourite,Runner-up'"), "{counted:?}");
-    let commas = write(&person, "commas.csv", "rank1\n\"Lark, Ada\"\n\"Moor, Bob\"\n\"Lark, Ada\"\nEve\n");
+    let commas = person.write("commas.csv", "rank1\n\"Lark, Ada\"\n\"Moor, Bob\"\n\"Lark, Ada\"\nEve\n");
     let listed = ["--candidates", "Lark, Ada", "--candidates", "Moor, Bob"];
     assert_eq!(report(&person, &commas, &[&["--method", "plurality"], &listed[..]].concat())["ballots"]["blank"], "1");
 }
@@ -109,7 +103,7 @@ fn a_folder_of_cast_vote_records_is_one_file() {
     };
     std::fs::create_dir(person.path("records")).unwrap();
     for (number, (first, second)) in [("Ada", "Bob"), ("Bob", "Ada"), ("Ada", "Bob")].into_iter().enumerate() {
-        write(&person, &format!("records/1_{number}.xml"), &ballot(first, second));
+        person.write(&format!("records/1_{number}.xml"), ballot(first, second));
     }
     let counted = report(&person, &person.path("records").display().to_string(), &["--method", "instant-runoff"]);
     assert_eq!(
@@ -177,11 +171,11 @@ fn the_same_ballots_count_the_same_in_every_format() {
     let mut blt = Blt::parse(&std::fs::read(data("council.blt")).unwrap()).unwrap();
     blt.candidates.sort(); // as a file with a column per rank does
     let files = [
-        write(&person, "council.blt", &blt.to_text()),
-        write(&person, "candidates.csv", &as_candidates(&blt)),
-        write(&person, "ranks.csv", &as_ranks(&blt)),
-        write(&person, "without-extension", &blt.to_text()),
-        write(&person, "columns.txt", &as_candidates(&blt)),
+        person.write("council.blt", blt.to_text()),
+        person.write("candidates.csv", as_candidates(&blt)),
+        person.write("ranks.csv", as_ranks(&blt)),
+        person.write("without-extension", blt.to_text()),
+        person.write("columns.txt", as_candidates(&blt)),
     ];
     for method in ["plurality", "approval", "scottish-stv", "meek-stv", "schulze", "dhondt"] {
         let reports = files.each_ref().map(|file| report(&person, file, &["--method", method, "--seats", "3", "--seed", SEED]));
@@ -197,7 +191,7 @@ fn the_same_ballots_count_the_same_in_every_format() {
 #[test]
 fn a_report_is_what_a_returning_officer_signs() {
     let person = person();
-    let file = write(&person, "board.blt", BOARD);
+    let file = person.write("board.blt", BOARD);
     let text = person.run(&["count", &file, "--method", "scottish-stv"]).exits(0).stdout;
     let digest = Digest(<sha2::Sha256 as sha2::Digest>::digest(BOARD).into());
     let expected = format!(
@@ -273,7 +267,7 @@ fn the_documented_report_is_what_is_printed() {
 #[test]
 fn the_printed_command_counts_the_same_again() {
     let person = person();
-    let file = write(&person, "it's a \"board\".blt", &BOARD.replace("Cyd", "Cyd O'Neil"));
+    let file = person.write("it's a \"board\".blt", BOARD.replace("Cyd", "Cyd O'Neil"));
     let args = ["count", &file, "--method", "schulze", "--withdrawn", "Cyd O'Neil", "--seats", "1", "--seed", "4 8 15"];
     let first = person.run(&[&args[..], &["--output", "json"]].concat()).exits(0).json();
     let command = first["command"].as_str().unwrap();
@@ -292,7 +286,7 @@ fn the_printed_command_counts_the_same_again() {
 fn a_statute_and_single_settings_can_be_given() {
     let person = person();
     let file =
-        write(&person, "paper.csv", "rank1,rank2,rank3,rank4,count\nAda,,,,6\nBob,,,,3\novervote,Bob,,,2\n,,Bob,,2\nCyd,,,Bob,1\n");
+        person.write("paper.csv", "rank1,rank2,rank3,rank4,count\nAda,,,,6\nBob,,,,3\novervote,Bob,,,2\n,,Bob,,2\nCyd,,,Bob,1\n");
     // Bob has 3 votes. He may gain 2 after an overvote, 2 after two leading skipped ranks, and 1 after Cyd and two skipped
     // ranks.
     for (args, winner) in [
@@ -313,7 +307,7 @@ fn a_statute_and_single_settings_can_be_given() {
 #[test]
 fn lots_follow_from_the_file_unless_a_seed_is_given() {
     let person = person();
-    let file = write(&person, "tied.blt", TIED);
+    let file = person.write("tied.blt", TIED);
     let by = |args: &[&str]| report(&person, &file, &[&["--method", "plurality"], args].concat());
     let own = by(&[]);
     assert_eq!(own["lots"], json!({ "from": "file", "seed": own["file"]["sha256"] }));
@@ -334,8 +328,8 @@ fn lots_follow_from_the_file_unless_a_seed_is_given() {
 #[test]
 fn the_withdrawn_are_those_of_the_file_and_those_named() {
     let person = person();
-    let named = write(&person, "board.blt", BOARD);
-    let marked = write(&person, "marked.blt", &BOARD.replace("3 2\n", "3 2\n-1\n"));
+    let named = person.write("board.blt", BOARD);
+    let marked = person.write("marked.blt", BOARD.replace("3 2\n", "3 2\n-1\n"));
     let one = report(&person, &named, &["--method", "scottish-stv", "--withdrawn", "Ada", "--seed", SEED]);
     let other = report(&person, &marked, &["--method", "scottish-stv", "--seed", SEED]);
     assert_eq!(one["outcome"], other["outcome"]);
@@ -346,7 +340,7 @@ fn the_withdrawn_are_those_of_the_file_and_those_named() {
 #[test]
 fn motions_and_lists_and_scores() {
     let person = person();
-    let motion = write(&person, "motion.csv", "count,rank1\n20,Yes\n10,No\n3,\n");
+    let motion = person.write("motion.csv", "count,rank1\n20,Yes\n10,No\n3,\n");
     let passes = |args: &[&str]| !elected(&report(&person, &motion, &[&["--method", "plurality"], args].concat())).is_empty();
     assert!(passes(&["--majority", "two-thirds"]) && passes(&["--majority", "simple"]));
     assert!(passes(&["--majority", "absolute", "--roll", "39"]) && !passes(&["--majority", "absolute", "--roll", "40"]));
@@ -355,14 +349,14 @@ fn motions_and_lists_and_scores() {
     assert!(text.contains("Nothing is decided, because the quorum was not met."), "{text}");
     assert!(text.contains("The turnout was 33, which falls short of the quorum of 34 (50%)."), "{text}");
 
-    let lists = write(&person, "lists.blt", "4 1\n100000 1 0\n80000 2 0\n30000 3 0\n20000 4 0\n0\nA\nB\nC\nD\n");
+    let lists = person.write("lists.blt", "4 1\n100000 1 0\n80000 2 0\n30000 3 0\n20000 4 0\n0\nA\nB\nC\nD\n");
     let seats = |method: &str| report(&person, &lists, &["--method", method, "--seats", "8"])["outcome"]["seats"].clone();
     // The example of Wikipedia's articles "D'Hondt method" and "Sainte-Laguë method".
     assert_eq!((seats("dhondt"), seats("sainte-lague")), (json!([4, 3, 1, 0]), json!([3, 3, 1, 1])));
     let text = person.run(&["count", &lists, "--method", "dhondt", "--seats", "8"]).exits(0).stdout;
     assert!(text.contains("    1   A      100000            1   100000.000"), "{text}");
 
-    let scores = write(&person, "scores.csv", "Owl,Fox,Elk,count\n10,3,,2\n,9,1,1\n0,11,,1\n,,,4\n");
+    let scores = person.write("scores.csv", "Owl,Fox,Elk,count\n10,3,,2\n,9,1,1\n0,11,,1\n,,,4\n");
     let by = |args: &[&str]| report(&person, &scores, &[&["--method", "score"], args].concat());
     assert_eq!(by(&[])["outcome"]["totals"], json!(["20", "26", "1"]));
     let limited = by(&["--max-score", "10"]);
@@ -374,7 +368,7 @@ fn motions_and_lists_and_scores() {
 #[test]
 fn any_majority_is_applied_at_its_boundary_and_named() {
     let person = person();
-    let file = write(&person, "statutes.csv", "count,rank1\n30,For\n10,Against\n4,\n");
+    let file = person.write("statutes.csv", "count,rank1\n30,For\n10,Against\n4,\n");
     let count = |rule: &str| person.line(&format!("count {file} --method plurality --motion --candidates For,Against {rule}"));
     let report = |rule: &str| count(&format!("{rule} --output json")).exits(0).json();
     for (rule, is_carried) in [
@@ -409,7 +403,7 @@ fn any_majority_is_applied_at_its_boundary_and_named() {
 #[test]
 fn an_unclear_word_or_number_is_refused_with_the_option_that_settles_it() {
     let person = person();
-    let hall = write(&person, "hall.csv", "Motion\nSell\nKeep\nKeep\n");
+    let hall = person.write("hall.csv", "Motion\nSell\nKeep\nKeep\n");
     let motion = format!("count {hall} --motion");
     person.line(&motion).exits(2).says("`Keep` or `Sell`").says("--for");
     person
@@ -417,7 +411,7 @@ fn an_unclear_word_or_number_is_refused_with_the_option_that_settles_it() {
         .exits(0)
         .says("`Sell` is read as a vote for the motion")
         .says("The motion is rejected.");
-    let poll = write(&person, "poll.csv", "Ada,Bob\n5,3\n4,5\n5,2\n");
+    let poll = person.write("poll.csv", "Ada,Bob\n5,3\n4,5\n5,2\n");
     person.line(&format!("count {poll} --method schulze")).exits(2).says("--best highest");
     assert_eq!(elected(&report(&person, &poll, &["--method", "schulze", "--best", "highest"])), ["Ada"]);
 }
@@ -425,7 +419,7 @@ fn an_unclear_word_or_number_is_refused_with_the_option_that_settles_it() {
 #[test]
 fn the_seats_of_reopened_nominations_are_vacant_in_every_report() {
     let person = person();
-    let file = write(&person, "board.blt", "4 3\n30 1 0\n60 4 0\n6 2 0\n4 3 0\n0\nAda\nBob\nCyd\nRON\nBoard\n");
+    let file = person.write("board.blt", "4 3\n30 1 0\n60 4 0\n6 2 0\n4 3 0\n0\nAda\nBob\nCyd\nRON\nBoard\n");
     for method in ["scottish-stv", "meek-stv"] {
         let counted = report(&person, &file, &["--method", method, "--reopen", "ron"]);
         assert_eq!((elected(&counted), &counted["vacant_seats"]), (vec!["Ada"], &2.into()), "{method}");
@@ -448,7 +442,7 @@ fn the_seats_of_reopened_nominations_are_vacant_in_every_report() {
 #[test]
 fn weighted_ballots_are_judged_by_their_weight() {
     let person = person();
-    let shares = write(&person, "shares.csv", "weight,rank1\n70,Yes\n20,Yes\n10,\n");
+    let shares = person.write("shares.csv", "weight,rank1\n70,Yes\n20,Yes\n10,\n");
     let weighted = ["--method", "plurality", "--weighted"];
     let by = |args: &[&str]| report(&person, &shares, &[&weighted[..], args].concat());
     let passed = by(&["--majority", "absolute", "--roll-weight", "179"]);
@@ -475,8 +469,8 @@ fn weighted_ballots_are_judged_by_their_weight() {
 #[test]
 fn a_tied_motion_fails_and_people_draw_lots() {
     let person = person();
-    let motion = write(&person, "motion.csv", "count,rank1\n5,Yes\n5,No\n1,\n");
-    let people = write(&person, "people.csv", "count,rank1\n5,Ada\n5,Bob\n");
+    let motion = person.write("motion.csv", "count,rank1\n5,Yes\n5,No\n1,\n");
+    let people = person.write("people.csv", "count,rank1\n5,Ada\n5,Bob\n");
     for method in ["plurality", "approval", "instant-runoff", "scottish-stv", "meek-stv", "schulze", "ranked-pairs", "borda"] {
         let by = |file: &str, args: &[&str]| report(&person, file, &[&["--method", method], args].concat());
         assert_eq!((&by(&motion, &[])["decision"], elected(&by(&people, &[])).len()), (&"tied".into(), 1), "{method}");
@@ -521,7 +515,7 @@ fn a_page_is_one_file_without_anything_from_elsewhere() {
     let person = person();
     for method in CountMethodId::ALL {
         let file = match method.form() {
-            BallotForm::Scores => write(&person, "scores.csv", "Ada,Bob\n5,3\n"),
+            BallotForm::Scores => person.write("scores.csv", "Ada,Bob\n5,3\n"),
             _ => data("council.blt"),
         };
         let page = person.run(&["count", &file, "--method", method.as_str(), "--seats", "1", "--output", "html"]).exits(0).stdout;
@@ -539,7 +533,7 @@ fn names_on_a_page_are_only_names() {
     let evil = BOARD
         .replace("\"Ada\"", "\"<script src=http://x>alert('1')</script> & \"\"Co\"\"\u{202e}\"")
         .replace("Board", "</title><b onload=x>");
-    let file = write(&person, "evil.blt", &evil);
+    let file = person.write("evil.blt", evil);
     for method in ["scottish-stv", "schulze", "dhondt"] {
         let page = person.run(&["count", &file, "--method", method, "--output", "html"]).exits(0).stdout;
         let shown = "&lt;script src=http://x&gt;alert(&#39;1&#39;)&lt;/script&gt; &amp; &quot;Co&quot;";
@@ -555,20 +549,20 @@ fn many_candidates_and_the_largest_weights_are_shown() {
     let person = person();
     let names: String = (1..=200).map(|number| format!("\"Candidate {number}\"\n")).collect();
     let ballots: String = (1..=200).map(|number| format!("{} {number} {} 0\n", 1_000 + number % 7, number % 200 + 1)).collect();
-    let file = write(&person, "many.blt", &format!("200 9\n{ballots}0\n{names}"));
+    let file = person.write("many.blt", format!("200 9\n{ballots}0\n{names}"));
     for method in ["scottish-stv", "ranked-pairs"] {
         let page = person.run(&["count", &file, "--method", method, "--output", "html"]).exits(0).stdout;
         check_page(&page);
         assert!(page.len() < 8_000_000, "{method}: {} bytes", page.len());
     }
-    let huge = write(&person, "huge.blt", "2 1\n18446744073709551614 1 2 0\n1 2 0\n0\nAda\nBob\n");
+    let huge = person.write("huge.blt", "2 1\n18446744073709551614 1 2 0\n1 2 0\n0\nAda\nBob\n");
     for method in CountMethodId::ALL.into_iter().filter(|method| method.form() != BallotForm::Scores) {
         let report = report(&person, &huge, &["--method", method.as_str()]);
         assert_eq!(report["ballots"]["valid"], "18446744073709551615", "{method}");
         assert!(elected(&report) == ["Ada"] || method == CountMethodId::Approval, "{method}");
         check_page(&person.run(&["count", &huge, "--method", method.as_str(), "--output", "html"]).exits(0).stdout);
     }
-    let one = write(&person, "one.blt", "1 1\n0\nAda\n");
+    let one = person.write("one.blt", "1 1\n0\nAda\n");
     for method in CountMethodId::ALL.into_iter().filter(|method| method.form() != BallotForm::Scores) {
         person.run(&["count", &one, "--method", method.as_str()]).exits(0);
         check_page(&person.run(&["count", &one, "--method", method.as_str(), "--output", "html"]).exits(0).stdout);
@@ -578,7 +572,7 @@ fn many_candidates_and_the_largest_weights_are_shown() {
 #[test]
 fn rounds_go_on_to_programs_that_draw_them() {
     let person = person();
-    let file = write(&person, "board.blt", BOARD);
+    let file = person.write("board.blt", BOARD);
     let rounds = person.run(&["count", &file, "--method", "scottish-stv", "--output", "rctab"]).exits(0).json();
     assert_eq!((&rounds["jsonFormatVersion"], &rounds["config"]["contest"]), (&"1".into(), &"Board".into()));
     let surplus = json!([{ "elected": "Ada", "transfers": { "Bob": "26.25000", "exhausted": "1.75000" } }]);
@@ -590,7 +584,7 @@ fn rounds_go_on_to_programs_that_draw_them() {
 #[test]
 fn a_report_goes_to_a_file_and_replaces_none_unasked() {
     let person = person();
-    let file = write(&person, "board.blt", BOARD);
+    let file = person.write("board.blt", BOARD);
     let out = person.path("board.html").display().to_string();
     let count = ["count", &file, "--method", "scottish-stv", "--output", "html", "-o", &out];
     assert!(person.run(&count).exits(0).stdout.contains("board.html is written: elected: Ada, Bob"));
@@ -606,13 +600,13 @@ fn a_report_goes_to_a_file_and_replaces_none_unasked() {
 #[test]
 fn what_users_get_wrong_ends_with_2_and_a_next_step() {
     let person = person();
-    let board = write(&person, "board.blt", BOARD);
-    let twins = write(&person, "twins.blt", "2 1\n1 1 0\n0\nAda\nAda\n");
-    let broken = write(&person, "broken.blt", "3 1\n1 4 0\n");
-    let wrong = write(&person, "wrong.csv", "Ada,Bob\n1,x\n");
-    let notes = write(&person, "notes.txt", "Dear all,\nplease find attached\n");
-    let scores = write(&person, "scores.csv", "Ada,Bob,count\n100,,18446744073709551615\n");
-    let crowd = write(&person, "crowd.blt", &format!("201 1\n0\n{}", "x\n".repeat(201)));
+    let board = person.write("board.blt", BOARD);
+    let twins = person.write("twins.blt", "2 1\n1 1 0\n0\nAda\nAda\n");
+    let broken = person.write("broken.blt", "3 1\n1 4 0\n");
+    let wrong = person.write("wrong.csv", "Ada,Bob\n1,x\n");
+    let notes = person.write("notes.txt", "Dear all,\nplease find attached\n");
+    let scores = person.write("scores.csv", "Ada,Bob,count\n100,,18446744073709551615\n");
+    let crowd = person.write("crowd.blt", format!("201 1\n0\n{}", "x\n".repeat(201)));
     let nowhere = person.path("nowhere.blt").display().to_string();
     let directory = person.path("").display().to_string();
     let cases: &[(&[&str], &str, &str)] = &[
@@ -661,7 +655,7 @@ fn what_users_get_wrong_ends_with_2_and_a_next_step() {
         assert!(ended.stdout.is_empty() && ended.stderr.contains(what) && ended.stderr.contains(next), "{args:?}: {ended:#?}");
     }
     person.run(&["count", &crowd, "--method", "plurality"]).exits(0);
-    let endless = write(&person, "endless.csv", "");
+    let endless = person.write("endless.csv", "");
     File::options().write(true).open(&endless).unwrap().set_len((1 << 30) + 1).unwrap();
     let error = person.run(&["count", &endless, "--method", "borda"]).exits(2).stderr;
     assert!(error.contains("more than 1024 MiB") && error.contains("into one line"), "{error}");
@@ -672,7 +666,7 @@ fn what_users_get_wrong_ends_with_2_and_a_next_step() {
 #[test]
 fn pooled_write_ins_and_repeated_candidates_follow_their_options() {
     let person = person();
-    let file = write(&person, "mayor.csv", "rank1,rank2,rank3,count\nUWI,,,10\nAda,,,4\nBob,,,3\nCyd,Cyd,Bob,2\n");
+    let file = person.write("mayor.csv", "rank1,rank2,rank3,count\nUWI,,,10\nAda,,,4\nBob,,,3\nCyd,Cyd,Bob,2\n");
     let elected = |options: &[&str]| report(&person, &file, &[&["--method", "instant-runoff"], options].concat())["elected"].take();
     assert_eq!(elected(&[]), json!(["Bob"]));
     assert_eq!(elected(&["--repeated", "exhaust"]), json!(["Ada"]));

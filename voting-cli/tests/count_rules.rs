@@ -40,8 +40,7 @@ fn options_state_limits_and_override_a_file() {
 #[test]
 fn a_quorum_of_a_bare_half_keeps_its_meaning_with_a_warning() {
     let person = Person::at(&nobody());
-    let file = person.path("motion.csv").display().to_string();
-    std::fs::write(&file, "vote\nYes\nYes\nYes\nYes\nYes\nYes\nNo\nNo\nNo\nNo\n").unwrap();
+    let file = person.write("motion.csv", "vote\nYes\nYes\nYes\nYes\nYes\nYes\nNo\nNo\nNo\nNo\n");
     let count = |quorum: &str| person.run(&["count", &file, "--motion", "--roll", "40", "--quorum", quorum]).exits(0);
     let bare = count("0.5");
     let stated = count("0.5%");
@@ -53,8 +52,7 @@ fn a_quorum_of_a_bare_half_keeps_its_meaning_with_a_warning() {
 #[test]
 fn lists_take_a_threshold_and_largest_remainders() {
     let person = Person::at(&nobody());
-    let file = person.path("lists.csv").display().to_string();
-    std::fs::write(&file, "list,votes\nA,61\nB,30\nC,9\n").unwrap();
+    let file = person.write("lists.csv", "list,votes\nA,61\nB,30\nC,9\n");
     let seats = |more: &[&str]| {
         report(&person, &[&[file.as_str(), "--method", "largest-remainder", "--seats", "10"][..], more].concat())["outcome"]["seats"].clone()
     };
@@ -65,8 +63,7 @@ fn lists_take_a_threshold_and_largest_remainders() {
 #[test]
 fn a_tie_for_a_person_stops_the_count_and_names_the_option() {
     let person = Person::at(&nobody());
-    let file = person.path("tied.txt").display().to_string();
-    std::fs::write(&file, "2: Ada > Bob\n2: Bob > Ada\n").unwrap();
+    let file = person.write("tied.txt", "2: Ada > Bob\n2: Bob > Ada\n");
     let tied = [file.as_str(), "--method", "schulze", "--ties", "beats-more,person"];
     person.run(&[&["count"], &tied[..]].concat()).exits(2).says("Ada and Bob are tied").says("--decide NAME");
     let decided = report(&person, &[&tied[..], &["--decide", "Bob", "--decided-by", "The chair"]].concat());

@@ -44,13 +44,10 @@ impl Authority {
 
     /// Registers the keys, opens the election and returns its id.
     pub(crate) fn open(&self, admin: &Person) -> String {
-        let create =
-            ["elections", "create", "--title", "Board", "--open", "--candidate", "Ada", "--candidate", "Bob", "--output", "json"];
-        let id = admin.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
+        let id = admin.draft("Board", &["--open"]);
         admin.run(&["voters", "register", &format!("{}/public.json", self.keys), "--election", &id]).exits(0);
         admin.run(&["voters", "freeze", &id]).exits(0);
-        admin.run(&["elections", "publish", &id]).exits(0);
-        admin.run(&["elections", "open", &id]).exits(0);
+        admin.publish_and_open(&id);
         id
     }
 
@@ -131,7 +128,7 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
 
     // The link alone is enough to vote from any machine, and the first ballot counts.
     let (link, voter) = (link_in(&taken[0]), Person::at(&nobody()));
-    let voted = voter.run(&["vote", &link, "--choice", "Ada", "--output", "json"]).exits(0).json();
+    let voted = voter.json(&["vote", &link, "--choice", "Ada"]);
     assert_eq!((&voted["election"], &voted["new"]), (&json!(id), &json!(true)));
     let elsewhere = Person::at(&nobody()).run(&["vote", &link, "--choice", "Bob", "--output", "json"]).exits(3);
     assert!(elsewhere.stderr.contains("already_voted"), "{elsewhere:?}");

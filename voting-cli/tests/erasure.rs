@@ -1,19 +1,18 @@
 //! After an erasure, no file and no newer backup contains a voter: on the store of one server, and on Redis.
 
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
 
 use data_encoding::BASE64;
 use serde_json::{Value, json};
-use voting_cluster::testing::{Deployment, Part, http};
+use voting_cluster::testing::{Deployment, Part};
 use voting_gateway::testing::smtp::{MailServer, Step};
 
 use crate::support::bucket::{ACCESS_KEY, Bucket, PLACE, SECRET_KEY};
 use crate::support::deployment::{person, voting};
-use crate::support::server::{PASSWORD, Server};
-use crate::support::{PATIENCE, Person};
+use crate::support::server::{PASSWORD, SECRETARY, Server};
+use crate::support::session::Session;
+use crate::support::{Person, eventually, text};
 
-const SECRETARY: &str = "secretary@example.org";
 const ROLL: &str = "Member no;Name;E-mail;Address\n\
     Q-70419;Ysolde Quarrington;yquarr@example.org;9 Vexmoor Lane\n\
     Q-70533;Zebedee Wyndlesham;zwyndle@example.org;4 Jorvik Crescent\n";
@@ -26,26 +25,23 @@ const STAYS: [&str; 1] = ["Przybylski"];
 /// An administrator at the command line and at the API.
 struct Office {
     admin: Person,
-    bearer: String,
+    session: Session,
 }
 
 impl Office {
     fn of(admin: Person, email: &str, password: &str) -> Self {
-        let login = json!({"email": email, "password": password}).to_string();
-        let session = http::request(&admin.url, "POST /auth/login", &[], &login).unwrap().json();
-        Self { admin, bearer: format!("Bearer {}", session["access_token"].as_str().unwrap()) }
+        Self { session: Session::of(&admin.url, email, password), admin }
     }
 
     fn ask(&self, request: &str, body: &str) -> Value {
-        let answer = http::request(&self.admin.url, request, &[("authorization", &self.bearer)], body).unwrap();
+        let answer = self.session.request(request, body);
         assert!(answer.status < 300, "{request}: {answer:?}");
         answer.json()
     }
 
     /// Holds a secret election, and returns its id. `invite` runs while it is open.
     fn hold_election(&self, invite: impl FnOnce(&str)) -> String {
-        let create = ["elections", "create", "--title", "Committee", "--candidate", "Ada", "--candidate", "Bob"];
-        let id = self.admin.json(&create)["id"].as_str().unwrap().to_owned();
+        let id = self.admin.draft("Committee", &[]);
         self.admin.with_stdin(ROLL, &["voters", "import", "-", "--election", &id]).exits(0);
         self.admin.with_stdin(MEMBERS, &["members", "import", "-", "--group-by", "Section"]).exits(0);
         for step in ["publish", "open"] {
@@ -96,10 +92,6 @@ impl Office {
     }
 }
 
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
-
 /// Returns the bytes of a file or of all files in a folder. A backup's values are added decoded.
 fn contents(path: &Path) -> Vec<u8> {
     if let Ok(entries) = std::fs::read_dir(path) {
@@ -127,11 +119,9 @@ fn no_file_of_a_server_contains_an_erased_voter() {
     let office = Office::of(server.administrator(SECRETARY), SECRETARY, PASSWORD);
     let id = office.hold_election(|id| {
         office.ask(&format!("POST /elections/{id}/mailings"), r#"{"kind": "invitation"}"#);
-        let since = Instant::now();
-        while office.ask(&format!("GET /elections/{id}/mailings/1"), "")["mailing"]["state"] != "done" {
-            assert!(since.elapsed() < PATIENCE);
-            std::thread::sleep(Duration::from_millis(100)); // poll interval
-        }
+        eventually("the mailing is done", || {
+            office.ask(&format!("GET /elections/{id}/mailings/1"), "")["mailing"]["state"] == "done"
+        });
     });
     let data = server.config.with_file_name("data");
     office.erase_and_search(&id, &server.config, &[&data]);

@@ -10,15 +10,10 @@ use voting_core::ids::{Digest, Height};
 use voting_core::seams::{Clock as _, Condition, KeyClass, Store as _, StoreKey};
 use voting_gateway::backup::{self, Metadata};
 
-use crate::support::club::eventually;
 use crate::support::server::Server;
-use crate::support::{Person, nobody};
+use crate::support::{Person, eventually, nobody, text};
 
 const CAUSE: &str = "`{organisation}motto` is not a key that a backup holds";
-
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
 
 /// Adds a record that no backup takes, as a later version might leave behind.
 fn add_unknown_record(data: &Path) {

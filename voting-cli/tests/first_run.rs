@@ -10,35 +10,15 @@ use voting_core::Timestamp;
 use voting_core::seams::Clock as _;
 
 use crate::support::bucket::{ACCESS_KEY, Bucket, PLACE, SECRET_KEY};
-use crate::support::server::{PASSWORD, Server, set_password};
-use crate::support::{PATIENCE, Person};
+use crate::support::server::{PASSWORD, SECRETARY, Server, set_password};
+use crate::support::session::Session;
+use crate::support::{PATIENCE, Person, text};
 
-const SECRETARY: &str = "secretary@example.org";
 const SET_UP: &str = "PUT /network/copy/setup";
-
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
-
-/// The secretary's session.
-struct Session {
-    url: String,
-    bearer: String,
-}
 
 impl Session {
     fn at(server: &Server) -> Self {
-        let login = json!({"email": SECRETARY, "password": PASSWORD}).to_string();
-        let session = request(&server.url, "POST /auth/login", &[], &login).unwrap().json();
-        Self { url: server.url.clone(), bearer: format!("Bearer {}", session["access_token"].as_str().unwrap()) }
-    }
-
-    fn send(&self, line: &str, body: &str) -> Value {
-        request(&self.url, line, &[("authorization", &self.bearer)], body).unwrap().json()
-    }
-
-    fn ask(&self, line: &str) -> Value {
-        self.send(line, "")
+        Self::of(&server.url, SECRETARY, PASSWORD)
     }
 
     fn copy_to(&self, folder: &Path) -> Value {

@@ -10,9 +10,9 @@ use serde_json::Value;
 use time::{Duration, OffsetDateTime};
 use tokio_tungstenite::tungstenite;
 
-use crate::support::pebble::{Pebble, Port, curl, until};
+use crate::support::pebble::{Pebble, Port, curl};
 use crate::support::running::Running;
-use crate::support::{Person, nobody};
+use crate::support::{Person, eventually, nobody};
 
 const HAS_CERTIFICATE: &str = "the certificate for localhost is valid until";
 const HAS_NONE: &str = "There is no certificate for localhost: ";
@@ -43,7 +43,7 @@ impl Club {
     /// Waits until the doctor's finding on the certificate is good, or bad, and returns its text.
     fn doctor_says(&self, is_good: bool) -> String {
         let mut finding = Value::Null;
-        until("the doctor agrees", || {
+        eventually("the doctor agrees", || {
             finding = self.operator.finding("certificate", &["--config", &self.config]);
             finding["ok"] == is_good && finding["detail"] != "the server has no valid one yet"
         });
@@ -111,7 +111,7 @@ fn a_server_obtains_its_certificate_keeps_it_across_a_restart_and_renews_it() {
     let ((chain, key), stored) = (self_signed(20), club.stored_certificate());
     let (first, aged) = (std::fs::read_to_string(&stored).unwrap(), chain + &key);
     std::fs::write(&stored, &aged).unwrap();
-    until("it is renewed", || std::fs::read_to_string(&stored).unwrap() != aged && is_served(&pebble, &pebble.root()));
+    eventually("it is renewed", || std::fs::read_to_string(&stored).unwrap() != aged && is_served(&pebble, &pebble.root()));
     assert_ne!(std::fs::read_to_string(&stored).unwrap(), first);
     assert_eq!(pebble.accounts_and_orders(), (1, 2));
 }
@@ -170,7 +170,7 @@ fn own_certificate_files_are_read_again_when_they_change() {
     server.wait_for("the key does not fit the certificate");
     assert!(is_served(&pebble, &old_root), "half a replacement changes nothing");
     write("key", &new_key);
-    until("the new one is served", || is_served(&pebble, &new_root));
+    eventually("the new one is served", || is_served(&pebble, &new_root));
     club.doctor_says(true);
 }
 

@@ -13,14 +13,11 @@ fn two_people_add_who_was_forgotten() {
     let (_, token) = invited["link"].as_str().unwrap().split_once('#').unwrap();
     let link = format!("{}/app/password#{token}", server.url);
     chair.with_stdin(PASSWORD, &["login", "--link", &link]).exits(0).says("signed in at").says("chair@example.org");
-    let create =
-        ["elections", "create", "--title", "Board 2030", "--open", "--candidate", "Ada", "--candidate", "Bob", "--output", "json"];
-    let id = secretary.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
+    let id = secretary.draft("Board 2030", &["--open"]);
     let add = ["voters", "add", &id, "-"];
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &add).exits(0);
     secretary.with_stdin("Member no;Name\n17;Ann Lea\n", &add).exits(0).says("17 Ann Lea: name `Ann Lee` → `Ann Lea`");
-    secretary.run(&["elections", "publish", &id]).exits(0);
-    secretary.run(&["elections", "open", &id]).exits(0);
+    secretary.publish_and_open(&id);
 
     let forgotten = "Member no;Name\n18;Ben Ott\n19;Cleo Oz\n";
     let fixed = secretary.with_stdin(forgotten, &add).exits(3).stderr;

@@ -21,9 +21,7 @@ fn notes_are_always_printed_and_their_options_give_the_right_roll() {
         &row(["Total", "3", "", ""]),
     ];
     let youth: [&[Value<'_>]; 2] = [&headings, &row(["K4", "Di Ng", "di.example.org", "active"])];
-    let path = secretary.path("members.xlsx");
-    std::fs::write(&path, xlsx(&[&adults, &youth])).unwrap();
-    let path = path.display().to_string();
+    let path = secretary.write("members.xlsx", xlsx(&[&adults, &youth]));
     let add = |options: &[&str]| secretary.run(&[&["voters", "add", "Board", &path], options].concat());
 
     let told = add(&["--quiet"]).exits(3).stderr;

@@ -99,7 +99,7 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
 /// A vote cast at one gateway updates the live result at the other.
 fn votes_show_at_the_other_gateway(runtime: &tokio::runtime::Runtime, network: &Deployment) {
     let bob = person(network, 0, "bob@example.com", "bobpass");
-    let elections = bob.run(&["elections", "list", "--output", "json"]).exits(0).json();
+    let elections = bob.json(&["elections", "list"]);
     let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
     let election = elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned();
     let results = format!("election:{election}:results");
@@ -120,11 +120,11 @@ fn votes_show_at_the_other_gateway(runtime: &tokio::runtime::Runtime, network: &
 /// recorded.
 fn progress_shows_who_has_a_ballot(runtime: &tokio::runtime::Runtime, network: &mut Deployment) {
     let alice = person(network, 0, "alice@example.com", "alicepass");
-    let elections = alice.run(&["elections", "list", "--output", "json"]).exits(0).json();
+    let elections = alice.json(&["elections", "list"]);
     let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
     let election = elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned();
     // Certify the key while there is a quorum. Sign without sending, to know the ballot's hash in advance.
-    let signed = alice.run(&["vote", &election, "--choice", "Tuesday", "--sign-only", "--output", "json"]).exits(0).json();
+    let signed = alice.json(&["vote", &election, "--choice", "Tuesday", "--sign-only"]);
     let ballot = SignedBallot::from_canonical(&STANDARD.decode(signed["ballot"].as_str().unwrap()).unwrap()).unwrap();
     let (channel, body) = (format!("ballot:{}", ballot.hash()), signed.to_string());
     for stopped in [2, 3] {

@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
-use crate::support::browser::{self, Browser, OPENED, SECRETARY};
+use crate::support::browser::{self, Browser, OPENED};
 use crate::support::network::Network;
 use crate::support::running::Running;
-use crate::support::server::{PASSWORD, Server};
+use crate::support::server::{PASSWORD, SECRETARY, Server};
 use crate::support::terminal::typed;
 use crate::support::{Ended, Person, Stub, nobody};
 

@@ -7,12 +7,12 @@ use voting_cluster::testing::history::Notes;
 use voting_cluster::testing::http::get;
 use voting_cluster::testing::schedule::seed_of_run;
 
-use crate::support::Person;
 use crate::support::bucket::{Bucket, Condition, PLACE};
-use crate::support::club::{Ashes, Club, MEMBERS, SECRETARY, copy_folder, eventually, text};
+use crate::support::club::{Ashes, Club, MEMBERS, copy_folder};
 use crate::support::history::{Arriving, acknowledged, finished, holds, wait_until};
 use crate::support::running::Running;
-use crate::support::server::{PASSWORD, Server};
+use crate::support::server::{PASSWORD, SECRETARY, Server};
+use crate::support::{Person, eventually, text};
 
 /// Returns what `voting verify` says about an election.
 fn verified(club: &Club, election: &str) -> String {
@@ -255,7 +255,7 @@ fn a_backup_of_a_running_server_brings_back_everything_and_can_give_voters_more_
         secretary.run(&restore).exits(0).says("On time");
         assert_eq!(secretary.json(&restore).get("ledger"), None, "a second restore changes nothing");
     });
-    secretary.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", SECRETARY]).exits(0);
+    secretary.sign_in(SECRETARY, PASSWORD);
     let club = Club { server, secretary, key };
     assert_eq!(club.secretary.json(&["elections", "show", &timed.id])["closes_at"], "2099-01-01T00:00:00Z");
     assert_eq!(club.voted(&timed), 1);

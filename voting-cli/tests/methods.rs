@@ -6,20 +6,16 @@ use voting_core::election::{BallotForm, CountMethodId};
 use crate::support::network::Network;
 use crate::support::{Person, nobody};
 
-fn json(person: &Person, args: &[&str]) -> Value {
-    person.run(&[args, &["--output", "json"]].concat()).exits(0).json()
-}
-
 /// Opens an election of four candidates that alice, bob and carol may vote in; carol's ballot weighs three.
 fn open(admin: &Person, method: CountMethodId, seats: &str, more: &[&str]) -> String {
     let title = format!("By {method}");
     let mut create = vec!["elections", "create", "--title", &title, "--open", "--method", method.as_str(), "--seats", seats];
     create.extend(["--candidate", "Ada", "--candidate", "Bob", "--candidate", "Cyd", "--candidate", "Dot"]);
-    let id = json(admin, &[&create, more].concat())["id"].as_str().unwrap().to_owned();
+    let id = admin.json(&[&create, more].concat())["id"].as_str().unwrap().to_owned();
     let roll = "email,weight\nalice@example.com,1\nbob@example.com,1\ncarol@example.com,3\n";
     admin.with_stdin(roll, &["voters", "import", "-", "--election", &id]).exits(0);
-    json(admin, &["elections", "publish", &id]);
-    json(admin, &["elections", "open", &id]);
+    admin.json(&["elections", "publish", &id]);
+    admin.json(&["elections", "open", &id]);
     id
 }
 
@@ -39,7 +35,7 @@ fn cast(voters: &[Person; 3], id: &str, form: BallotForm) {
         }
     };
     for (voter, said) in voters.iter().zip(said) {
-        json(voter, &[&["vote", id], said].concat());
+        voter.json(&[&["vote", id], said].concat());
     }
 }
 
@@ -61,8 +57,8 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
         let lists = method.is_list_method();
         let id = open(&admin, method, if lists { "4" } else { "1" }, &[]);
         cast(&voters, &id, method.form());
-        assert_eq!(json(&admin, &["elections", "close", &id])["phase"], "published");
-        let result = json(&Person::at(&network.url), &["elections", "results", &id]);
+        assert_eq!(admin.json(&["elections", "close", &id])["phase"], "published");
+        let result = Person::at(&network.url).json(&["elections", "results", &id]);
         assert_eq!((&result["final"], &result["contests"][0]["weight"]), (&Value::Bool(true), &5.into()), "{method}");
         let expected: &[(&str, u64)] = match method {
             CountMethodId::Score => &[("Bob", 1)], // 4 + 5 + 3 · 2 against 3 · 3
@@ -85,16 +81,15 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
         assert!(text.contains(if lists { "seats" } else { "elected" }), "{text}");
 
         let bundle = admin.path(&format!("{method}.bundle")).display().to_string();
-        json(&admin, &["export", &id, "-o", &bundle]);
-        let report = json(&offline, &["verify", &bundle, "--genesis", &network.genesis]);
+        admin.json(&["export", &id, "-o", &bundle]);
+        let report = offline.json(&["verify", &bundle, "--genesis", &network.genesis]);
         assert_eq!(report["summary"]["report"]["contests"][0]["method"], method.as_str());
 
         // Exported ballots give the same result, except that a different lot draws D'Hondt's last seat.
         for format in ["blt", "csv"].into_iter().skip(usize::from(method == CountMethodId::Score)) {
             let ballots = admin.path(&format!("{method}.{format}")).display().to_string();
-            assert_eq!(json(&admin, &["export", &id, "--format", format, "-o", &ballots])["ballots"], 3);
-            let counted =
-                json(&offline, &["count", &ballots, "--method", method.as_str(), "--seats", if lists { "4" } else { "1" }]);
+            assert_eq!(admin.json(&["export", &id, "--format", format, "-o", &ballots])["ballots"], 3);
+            let counted = offline.json(&["count", &ballots, "--method", method.as_str(), "--seats", if lists { "4" } else { "1" }]);
             let elected: Vec<&str> = counted["elected"].as_array().unwrap().iter().map(|name| name.as_str().unwrap()).collect();
             let same = elected.len() == expected.len() && expected.iter().all(|(name, _)| elected.contains(name));
             assert!(same || method == CountMethodId::Dhondt, "{method} as {format}: {elected:?}");
@@ -114,16 +109,16 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
     let held = |more: &[&str], method, said: [&[&str]; 2]| {
         let id = open(&admin, method, "1", more);
         let rules = alice.run(&["elections", "show", &id]).exits(0).stdout;
-        [&alice, &bob].into_iter().zip(said).for_each(|(voter, said)| drop(json(voter, &[&["vote", &id], said].concat())));
-        json(&admin, &["elections", "close", &id]);
-        let result = json(&admin, &["elections", "results", &id]);
+        [&alice, &bob].into_iter().zip(said).for_each(|(voter, said)| drop(voter.json(&[&["vote", &id], said].concat())));
+        admin.json(&["elections", "close", &id]);
+        let result = admin.json(&["elections", "results", &id]);
         let bundle = admin.path(&format!("{id}.bundle")).display().to_string();
-        json(&admin, &["export", &id, "-o", &bundle]);
-        json(&offline, &["verify", &bundle, "--genesis", &network.genesis]);
+        admin.json(&["export", &id, "-o", &bundle]);
+        offline.json(&["verify", &bundle, "--genesis", &network.genesis]);
         let ballots = admin.path(&format!("{id}.csv")).display().to_string();
-        let again = json(&admin, &["export", &id, "--format", "csv", "-o", &ballots])["command"].as_str().unwrap().to_owned();
+        let again = admin.json(&["export", &id, "--format", "csv", "-o", &ballots])["command"].as_str().unwrap().to_owned();
         let words: Vec<&str> = again.split(' ').skip(1).map(|word| word.trim_matches('\'')).collect();
-        let counted = json(&offline, &words);
+        let counted = offline.json(&words);
         assert_eq!(
             counted["elected"],
             serde_json::json!(elected(&result).iter().map(|(name, _)| name).collect::<Vec<_>>()),
@@ -155,22 +150,8 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
         rules.contains("says nothing about anyone you leave unranked") && again.contains("--unranked no-opinion"),
         "{rules}{again}"
     );
-    let show = admin.run(&[
-        "elections",
-        "create",
-        "--title",
-        "x",
-        "--candidate",
-        "A",
-        "--candidate",
-        "B",
-        "--open",
-        "--rules",
-        "maine",
-        "--output",
-        "json",
-    ]);
-    let mayor = show.exits(0).json();
+    let mayor =
+        admin.line("elections create --title x --candidate A --candidate B --open --rules maine --output json").exits(0).json();
     assert_eq!(
         (&mayor["contests"][0]["method"], &mayor["contests"][0]["earlier_stages"]),
         (&"instant-runoff".into(), &"ignore".into())
@@ -238,17 +219,17 @@ fn a_ballot_says_what_the_contest_asks_for() {
     let wrong = bob.run(&["vote", &scored, "--score", "Ada=11"]).exits(2);
     assert!(wrong.stderr.contains("the score 11, the highest is 10"), "{wrong:?}");
     assert!(bob.run(&["vote", &scored, "--score", "Ada"]).exits(2).stderr.contains("is not in the form NAME=3"));
-    json(&bob, &["vote", &scored, "--score", "Ada=10"]);
+    bob.json(&["vote", &scored, "--score", "Ada=10"]);
 
     let tied = open(&admin, CountMethodId::Schulze, "1", &[]);
     assert!(bob.run(&["vote", &tied, "--rank", "Ada=Bob", "--rank", "Dot"]).exits(0).stderr.contains("1. Ada = Bob, 2. Dot"));
 
     let motion = open(&admin, CountMethodId::Plurality, "1", &["--majority", "two-thirds", "--quorum", "70"]);
-    json(&alice, &["vote", &motion, "--choice", "Ada"]);
-    json(&bob, &["vote", &motion, "--choice", "Ada"]);
-    let result = json(&admin, &["elections", "close", &motion]);
+    alice.json(&["vote", &motion, "--choice", "Ada"]);
+    bob.json(&["vote", &motion, "--choice", "Ada"]);
+    let result = admin.json(&["elections", "close", &motion]);
     assert_eq!(result["phase"], "published");
-    let result = json(&Person::at(&network.url), &["elections", "results", &motion]);
+    let result = Person::at(&network.url).json(&["elections", "results", &motion]);
     assert_eq!(elected(&result), [], "two of three are no quorum of 70 %");
     let refused = admin
         .run(&["elections", "create", "--title", "x", "--open", "--candidate", "a", "--method", "borda", "--majority", "simple"])
@@ -267,18 +248,17 @@ fn a_file_of_rankings_is_counted_alike_here_and_by_the_authorities() {
     let file = admin.path("ward.blt").display().to_string();
     admin.run(&["generate", "blt", "--seed", "7", "--ballots", "300", "--candidates", "7", "--seats", "3", "-o", &file]).exits(0);
     for method in ["scottish-stv", "meek-stv", "schulze", "approval"] {
-        let result = json(&admin, &["import", &file, "--method", method, "--title", method]);
+        let result = admin.json(&["import", &file, "--method", method, "--title", method]);
         assert_eq!((&result["agrees"], &result["ballots"]), (&Value::Bool(true), &300.into()), "{method}: {result}");
         let winners = result["options"].as_array().unwrap().iter().filter(|option| option["elected"] == true).count();
         assert_eq!(winners, 3, "{method}");
         let bundle = admin.path(&format!("{method}.bundle")).display().to_string();
-        json(&admin, &["export", result["election"].as_str().unwrap(), "-o", &bundle]);
-        json(&admin, &["verify", &bundle]);
+        admin.json(&["export", result["election"].as_str().unwrap(), "-o", &bundle]);
+        admin.json(&["verify", &bundle]);
     }
     // A tied motion fails both on the server and in the local count.
-    let motion = admin.path("motion.blt").display().to_string();
-    std::fs::write(&motion, "2 1\n1 1 0\n1 2 0\n0\n\"Yes\"\n\"No\"\n\"Shall we?\"\n").unwrap();
-    let tied = json(&admin, &["import", &motion, "--method", "plurality"]);
+    let motion = admin.write("motion.blt", "2 1\n1 1 0\n1 2 0\n0\n\"Yes\"\n\"No\"\n\"Shall we?\"\n");
+    let tied = admin.json(&["import", &motion, "--method", "plurality"]);
     let elected = tied["options"].as_array().unwrap().iter().any(|option| option["elected"] == true);
     assert_eq!((&tied["agrees"], elected), (&Value::Bool(true), false), "{tied}");
     assert!(admin.run(&["import", &file, "--method", "score"]).exits(2).stderr.contains("cannot be counted by score"));

@@ -10,9 +10,8 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
         ["elections", "create", "--title", "Borad", "--open", "--candidate", "Ada", "--candidate", "Bbo", "--output", "json"];
     let old = secretary.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &["voters", "add", &old, "-"]).exits(0);
-    secretary.run(&["elections", "publish", &old]).exits(0);
-    secretary.run(&["elections", "open", &old]).exits(0);
-    let links = secretary.run(&["voters", "links", &old, "--output", "json"]).exits(0).json();
+    secretary.publish_and_open(&old);
+    let links = secretary.json(&["voters", "links", &old]);
     let link = links["links"][0]["link"].as_str().unwrap();
 
     let correct = |rest: &[&str]| secretary.run(&[&["elections", "correct", old.as_str()][..], rest].concat());

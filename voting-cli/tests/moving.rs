@@ -5,9 +5,9 @@ use std::path::Path;
 use serde_json::json;
 use voting_cluster::testing::http::get;
 
-use crate::support::Person;
-use crate::support::club::{Club, text};
+use crate::support::club::Club;
 use crate::support::server::Server;
+use crate::support::{Person, text};
 
 /// Runs the `voting move` command of a block in the manual, with this machine's folder in place of `/srv/voting`.
 fn follow(block: &str, machine: &Person, folder: &Path, parcel: &Path, typed: &str) -> crate::support::Ended {

@@ -4,12 +4,13 @@ use std::path::{Path, PathBuf};
 
 use serde_json::json;
 use voting_cluster::local::free_ports;
-use voting_cluster::testing::http::{get, request};
+use voting_cluster::testing::http::get;
 
-use crate::support::club::{Club, SECRETARY, copy_folder, eventually, text};
+use crate::support::club::{Club, copy_folder};
 use crate::support::running::Running;
-use crate::support::server::{PASSWORD, Server};
-use crate::support::{Ended, Person};
+use crate::support::server::{PASSWORD, SECRETARY, Server};
+use crate::support::session::Session;
+use crate::support::{Ended, Person, eventually, text};
 
 fn club_with_copy_in(place: &Path) -> Club {
     Club::start(&format!("to = '{}'\nwait = true\n", place.display()))
@@ -142,10 +143,7 @@ fn an_empty_mount_point_is_a_fault_and_not_a_copy() {
 fn the_browser_turns_waiting_on_and_an_abandoned_copy_promises_nothing() {
     let (club, [first, second]) = (Club::start(""), [(); 2].map(|()| tempfile::tempdir().unwrap()));
     let set_up = |body: serde_json::Value| {
-        let login = json!({"email": SECRETARY, "password": PASSWORD}).to_string();
-        let token = request(&club.server.url, "POST /auth/login", &[], &login).unwrap().json()["access_token"].clone();
-        let bearer = format!("Bearer {}", token.as_str().unwrap());
-        request(&club.server.url, "PUT /network/copy/setup", &[("authorization", &bearer)], &body.to_string()).unwrap().json()
+        Session::of(&club.server.url, SECRETARY, PASSWORD).send("PUT /network/copy/setup", &body.to_string())
     };
     assert_eq!(set_up(json!({"place": {"to": first.path()}, "wait": true}))["wait"], true);
     let election = club.open("Board");

@@ -31,7 +31,7 @@ fn each_voter_is_told_the_names_in_an_order_drawn_for_them() {
     });
     assert_ne!(orders[0], orders[1]);
     admin.run(&["elections", "close", TITLE]).exits(0);
-    let result = admin.run(&["elections", "results", TITLE, "--output", "json"]).exits(0).json();
+    let result = admin.json(&["elections", "results", TITLE]);
     let first = &result["contests"][0]["options"][0];
     assert_eq!((&first["name"], &first["votes"]), (&NAMES[0].into(), &2.into()), "{result}");
 }

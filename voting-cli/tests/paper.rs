@@ -1,12 +1,10 @@
 //! Paper ballots on the command line, with a server that is killed on the way.
 
-use std::time::{Duration, Instant};
-
 use serde_json::json;
-use voting_cluster::testing::http;
 
-use crate::support::PATIENCE;
+use crate::support::eventually;
 use crate::support::server::{PASSWORD, Server};
+use crate::support::session::Session;
 
 #[test]
 fn two_tellers_count_the_paper_across_restarts() {
@@ -17,15 +15,11 @@ fn two_tellers_count_the_paper_across_restarts() {
         {"title": "Chair", "method": "instant-runoff", "options": [{"name": "Cyd"}, {"name": "Dee"}]},
     ]);
     let new = json!({"title": "Meeting", "secrecy": "open", "paper": "paper-wins", "contests": contests}).to_string();
-    let login = json!({"email": "ann@example.org", "password": PASSWORD}).to_string();
-    let session = http::request(&server.url, "POST /auth/login", &[], &login).unwrap().json();
-    let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
-    let created = http::request(&server.url, "POST /elections", &[("authorization", &bearer)], &new).unwrap().json();
+    let created = Session::of(&server.url, "ann@example.org", PASSWORD).send("POST /elections", &new);
     let id = created["id"].as_str().unwrap().to_owned();
     ann.with_stdin("Member no;Name\n1;Member One\n2;Member Two\n3;Member Three\n4;Member Four\n", &["voters", "add", &id, "-"])
         .exits(0);
-    ann.run(&["elections", "publish", &id]).exits(0);
-    ann.run(&["elections", "open", &id]).exits(0);
+    ann.publish_and_open(&id);
 
     let marked =
         ann.run(&["paper", "mark", "Meeting", "--voter", "1", "--voter", "2", "--voter", "3", "--voter", "4"]).exits(0).stdout;
@@ -61,11 +55,7 @@ fn two_tellers_count_the_paper_across_restarts() {
     let done = ben.with_stdin("2: Dee > Cyd\n1: Cyd\n", &rankings).exits(0).stdout;
     assert!(done.contains("agree") && done.contains("The paper ballots are counted"), "{done}");
 
-    let since = Instant::now();
-    while ann.json(&["elections", "show", &id])["phase"] != "published" {
-        assert!(since.elapsed() < PATIENCE, "the election goes on by itself");
-        std::thread::sleep(Duration::from_millis(100)); // poll interval
-    }
+    eventually("the election goes on by itself", || ann.json(&["elections", "show", &id])["phase"] == "published");
     let result = ann.json(&["elections", "results", &id]);
     let winners = [0, 1].map(|contest| result["contests"][contest]["options"][0]["name"].clone());
     assert_eq!(winners, ["Ada", "Dee"], "{result}");

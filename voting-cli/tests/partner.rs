@@ -9,10 +9,10 @@ use tempfile::TempDir;
 use voting_cluster::testing::http::get;
 
 use self::relay::{Relay, Rule};
-use crate::support::club::{Club, SECRETARY, eventually, text};
+use crate::support::club::Club;
 use crate::support::running::Running;
-use crate::support::server::{PASSWORD, Server};
-use crate::support::{Person, nobody};
+use crate::support::server::{PASSWORD, SECRETARY, Server};
+use crate::support::{Person, eventually, nobody, text};
 
 /// In the partner's request that hands over a new key, and in one that has steps of a trustee.
 const KEY: &str = r#"{"key":""#;
@@ -120,7 +120,7 @@ fn allow_private_partners(data: &Path) {
 
 fn restarted(club: Club, restart: impl FnOnce(Server) -> Server) -> Club {
     let club = Club { server: restart(club.server), ..club };
-    club.secretary.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", SECRETARY]).exits(0);
+    club.secretary.sign_in(SECRETARY, PASSWORD);
     club
 }
 

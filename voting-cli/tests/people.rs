@@ -33,8 +33,7 @@ fn whoever_has_the_configuration_lets_the_first_administrator_in() {
     assert_eq!(set_password(&url, second).1["code"], "invalid_setup_link", "it is good once");
 
     // From now on, the administrator can manage accounts remotely.
-    let secretary = Person::at(&url);
-    secretary.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", "secretary@example.org"]).exits(0);
+    let secretary = Person::signed_in_at(&url, "secretary@example.org", PASSWORD);
     secretary.run(&["people", "add", "olga@example.org", "--name", "Olga Ott", "--role", "organiser"]).exits(0);
     let list = ["people", "list", "--search", "example.org", "--output", "json"];
     let listed = |person: &Person, more: &[&str]| {

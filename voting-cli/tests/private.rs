@@ -54,8 +54,7 @@ fn a_new_server_makes_everything_private() {
     let mut server =
         Running::start(&operator, &["dev", "--port", "0", "--chains", "2", "--data", data.to_str().unwrap(), "--output", "json"]);
     let url = server.started()["url"].as_str().unwrap().to_owned();
-    let admin = Person::at(&url);
-    admin.with_stdin("adminpass\n", &["login", "--email", "admin@example.com"]).exits(0);
+    let admin = Person::signed_in_at(&url, "admin@example.com", "adminpass");
     admin.json(&["elections", "cancel", "Board election", "--reason", "To be archived"]);
     let since = std::time::Instant::now();
     while !tree(&data).iter().any(|path| path.extension().is_some_and(|ending| ending == "archive")) {

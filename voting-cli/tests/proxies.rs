@@ -221,8 +221,7 @@ fn interfering(stub: &Stub, answers: mpsc::Receiver<String>) -> String {
 #[test]
 fn what_may_have_been_done_is_said_so_and_not_done_twice() {
     let (stub, (next, answers)) = (Stub::start(), mpsc::channel());
-    let person = Person::at(&interfering(&stub, answers));
-    person.with_stdin("alicepass\n", &["login", "--email", "alice@example.com"]).exits(0);
+    let person = Person::signed_in_at(&interfering(&stub, answers), "alice@example.com", "alicepass");
     let create = &["elections", "create", "--title", "Once", "--open", "--candidate", "Ada", "--candidate", "Bob"][..];
     let vote = &["vote", "Test election 1", "--choice", "Ada", "--wait", "1"][..];
     for (command, head, body, exit, words) in [

@@ -10,7 +10,7 @@ const TITLE: &str = "Board 2030";
 const QUESTION: &str = "[y/N] ";
 
 fn phase(person: &Person) -> Value {
-    person.run(&["elections", "show", TITLE, "--output", "json"]).exits(0).json()["phase"].clone()
+    person.json(&["elections", "show", TITLE])["phase"].clone()
 }
 
 #[test]

@@ -20,25 +20,15 @@ use crate::support;
 use crate::support::network::Network;
 use crate::support::rollback::Snapshot;
 use crate::support::running::Running;
+use crate::support::session::Session;
 use crate::support::terminal::typed;
 use crate::support::{Ended, Person};
 
 const ROLL: &str = "email,name\nalice@example.com,Alice\nbob@example.com,Bob\ncarol@example.com,Carol\n";
 
 /// Returns the error code from the JSON output.
-fn code_of(ended: &Ended) -> String {
-    let error: Value = serde_json::from_str(ended.stderr.lines().last().unwrap()).unwrap();
-    error["error"]["code"].as_str().unwrap().to_owned()
-}
-
 fn get(url: &str, path: &str) -> Value {
     http::get(url, path).unwrap().json()
-}
-
-fn token(url: &str, email: &str, password: &str) -> String {
-    let body = json!({ "email": email, "password": password }).to_string();
-    let session = http::request(url, "POST /auth/login", &[], &body).unwrap().json();
-    session["access_token"].as_str().unwrap().to_owned()
 }
 
 /// The id of the demonstration's sealed election.
@@ -77,11 +67,8 @@ impl Shed {
         let named: Vec<String> = (1..)
             .zip(&trustees)
             .map(|(number, (person, file))| {
-                let made = person.run(&["trustee", "keygen", file, "--output", "json"]).exits(0).json();
-                assert_eq!(
-                    person.run(&["keys", "show", file, "--output", "json"]).exits(0).json()["public_key"],
-                    made["public_key"]
-                );
+                let made = person.json(&["trustee", "keygen", file]);
+                assert_eq!(person.json(&["keys", "show", file])["public_key"], made["public_key"]);
                 let key = made["public_key"].as_str().unwrap();
                 // The last trustee is invited by a link.
                 if number == 5 { format!("Trustee {number}") } else { format!("Trustee {number}={key}") }
@@ -97,7 +84,7 @@ impl Shed {
         let link = shown.lines().find_map(|line| line.strip_prefix("link for Trustee 5 to make a key: ")).unwrap();
         let link = if link.starts_with('/') { format!("{}{link}", network.url) } else { link.to_owned() };
         let (last, file) = &trustees[4];
-        let accepted = last.run(&["trustee", "accept", &link, "--key", file, "--output", "json"]).exits(0).json();
+        let accepted = last.json(&["trustee", "accept", &link, "--key", file]);
         assert_eq!((accepted["name"].as_str(), accepted["title"].as_str()), (Some("Trustee 5"), Some("Shed")));
         admin.run(&["elections", "publish", &id, "--wait", "0"]).exits(0).says("the key ceremony is waiting for");
         Self { network, admin, trustees, id }
@@ -114,7 +101,7 @@ impl Shed {
     }
 
     fn sealing(&self) -> Value {
-        self.admin.run(&["elections", "show", &self.id, "--output", "json"]).exits(0).json()["sealing"].clone()
+        self.admin.json(&["elections", "show", &self.id])["sealing"].clone()
     }
 
     /// Runs the ceremony with one process per trustee.
@@ -133,8 +120,7 @@ impl Shed {
     }
 
     fn open(&self) {
-        self.admin.run(&["elections", "publish", &self.id]).exits(0);
-        self.admin.run(&["elections", "open", &self.id]).exits(0);
+        self.admin.publish_and_open(&self.id);
     }
 
     fn voter(&self, name: &str) -> Person {
@@ -171,7 +157,7 @@ fn trustees_mix_rankings_one_after_the_other_and_may_wait_for_the_rest() {
 fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     let shed = Shed::new();
     let early = shed.admin.run(&["elections", "publish", &shed.id, "--output", "json"]).exits(3);
-    assert_eq!(code_of(&early), "ceremony_unfinished");
+    assert_eq!(early.error_code(), "ceremony_unfinished");
     assert!(early.stderr.contains("[1, 2, 3, 4, 5]"), "{early:?}");
     // An unknown key is refused. A real trustee can run a single step.
     let stranger = Person::at(&shed.network.url);
@@ -207,13 +193,13 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     let code = voted.json()["code"].as_str().unwrap().to_owned();
     assert!(voted.stderr.contains(&code), "the code is shown before the ballot is cast");
     // Voting again returns the first ballot's code. That ballot counts, and its choice stays secret.
-    assert_eq!(alice.run(&["vote", &shed.id, "--choice", "No", "--output", "json"]).exits(0).json()["code"], code.as_str());
+    assert_eq!(alice.json(&["vote", &shed.id, "--choice", "No"])["code"], code.as_str());
     shed.voter("bob").run(&["vote", &shed.id, "--choice", "No"]).exits(0);
     shed.voter("carol").run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
     let hidden = alice.run(&["elections", "results", &shed.id, "--output", "json"]).exits(3);
-    assert_eq!(code_of(&hidden), "results_hidden");
+    assert_eq!(hidden.error_code(), "results_hidden");
     let early = shed.run(1, "decrypt", &["--yes", "--output", "json"]).exits(3);
-    assert_eq!(code_of(&early), "wrong_phase");
+    assert_eq!(early.error_code(), "wrong_phase");
 
     shed.admin.run(&["elections", "close", &shed.id, "--wait", "0"]).exits(0).says("waiting for 3 of these trustees to decrypt");
     for number in [1, 3] {
@@ -221,7 +207,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
         assert_eq!((&part["ballots"], &part["needed"]), (&3.into(), &true.into()));
         assert_eq!(shed.sealing()["decrypted"], false);
     }
-    assert_eq!(code_of(&shed.run(3, "decrypt", &["--yes", "--output", "json"]).exits(3)), "sealed_decryption_twice");
+    assert_eq!(shed.run(3, "decrypt", &["--yes", "--output", "json"]).exits(3).error_code(), "sealed_decryption_twice");
     // Trustees refuse to decrypt a tampered bundle.
     let bundle = shed.admin.path("shed.bundle");
     shed.admin.run(&["export", &shed.id, "-o", bundle.to_str().unwrap()]).exits(0);
@@ -238,13 +224,13 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     // A result with three voters reveals much about each, so the organiser is warned before publishing it.
     let seen = typed(&shed.admin, &["elections", "close", &shed.id], &[("[y/N] ", "y\n")]).exits(0).stdout;
     assert!(seen.contains("Only 3 people voted"), "{seen}");
-    let result = alice.run(&["elections", "results", &shed.id, "--output", "json"]).exits(0).json();
+    let result = alice.json(&["elections", "results", &shed.id]);
     let votes: Vec<_> =
         result["contests"][0]["options"].as_array().unwrap().iter().map(|line| (&line["name"], &line["votes"])).collect();
     assert_eq!(votes, [(&json!("Yes"), &json!(2)), (&json!("No"), &json!(1))]);
     let bundle = alice.path("result.bundle");
     alice.run(&["export", &shed.id, "-o", bundle.to_str().unwrap()]).exits(0);
-    let report = alice.run(&["verify", bundle.to_str().unwrap(), "--output", "json"]).exits(0).json();
+    let report = alice.json(&["verify", bundle.to_str().unwrap()]);
     let unchecked = report["checks"].as_array().unwrap().iter().filter(|check| check["outcome"] != "passed");
     assert_eq!(unchecked.map(|check| check["code"].as_str().unwrap()).collect::<Vec<_>>(), ["extends"]);
 }
@@ -269,7 +255,7 @@ fn after_a_restore_trustees_are_warned_and_none_decrypts_a_second_time_unasked()
     shed.network = snapshot.restore(shed.network, &shed.id);
     close(&shed);
     let refused = shed.run(1, "decrypt", &["--yes", "--output", "json"]).exits(3).says("3 ballots at 20").says("now there are 2");
-    assert_eq!(code_of(&refused), "other_sums_decrypted");
+    assert_eq!(refused.error_code(), "other_sums_decrypted");
 
     let (second, args) = shed.trustee(2, "decrypt", &[]);
     typed(second, &args, &[("despite the restore? [y/N] ", "n\n")]).exits(2).says("a second result would reveal the ballots");
@@ -327,10 +313,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     let authority = Person::at(&support::nobody());
     let dir = authority.path("credentials");
     let dir = dir.to_str().unwrap();
-    assert_eq!(
-        authority.run(&["voters", "credentials", "--count", "4", "-o", dir, "--output", "json"]).exits(0).json()["credentials"],
-        4
-    );
+    assert_eq!(authority.json(&["voters", "credentials", "--count", "4", "-o", dir])["credentials"], 4);
     authority.run(&["voters", "credentials", "--count", "4", "-o", dir]).exits(1);
     let labels = authority.path("labels.txt");
     fs::write(&labels, "a\nb\na\n").unwrap();
@@ -354,16 +337,15 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     let registered = ["voters", "register", &list, "--election", &id, "--output", "json"];
     assert_eq!(admin.run(&registered).exits(0).json()["roll_size"], 4);
     assert_eq!(admin.run(&registered).exits(0).json()["added"], 0, "again is harmless");
-    let root = admin.run(&["voters", "freeze", &id, "--output", "json"]).exits(0).json()["root"].clone();
+    let root = admin.json(&["voters", "freeze", &id])["root"].clone();
     let late = admin.with_stdin(ROLL, &["voters", "import", "-", "--election", &id, "--output", "json"]).exits(3);
-    assert_eq!(code_of(&late), "roll_frozen");
+    assert_eq!(late.error_code(), "roll_frozen");
     admin.run(&["elections", "publish", &id]).exits(0);
     // The simulated trustees hold their ceremony by themselves.
     while get(&network.url, &format!("/elections/{id}/ceremony"))["phase"] != "done" {
         std::thread::yield_now();
     }
-    admin.run(&["elections", "publish", &id]).exits(0);
-    admin.run(&["elections", "open", &id]).exits(0);
+    admin.publish_and_open(&id);
     let open = get(&network.url, &format!("/elections/{id}"));
     assert_eq!((&open["frozen_roll"], &open["sealing"]["roll_root"]), (&root, &root));
 
@@ -379,13 +361,13 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     let stray = voter.path("stray.key").to_str().unwrap().to_owned();
     voter.run(&["keys", "generate", &stray]).exits(0);
     let refused = voter.run(&["vote", &id, "--choice", "Bob", "--credential", &stray, "--output", "json"]).exits(3);
-    assert_eq!(code_of(&refused), "key_not_certified");
+    assert_eq!(refused.error_code(), "key_not_certified");
     admin.run(&["elections", "close", &id]).exits(0);
     while get(&network.url, &format!("/elections/{id}"))["phase"] != "tallied" {
         std::thread::yield_now();
     }
     admin.run(&["elections", "close", &id]).exits(0);
-    let result = voter.run(&["elections", "results", &id, "--output", "json"]).exits(0).json();
+    let result = voter.json(&["elections", "results", &id]);
     assert_eq!(result["contests"][0]["options"][0]["votes"], 2);
     let shown = get(&network.url, &format!("/elections/{id}"));
     assert_eq!((&shown["roll_size"], &shown["certified"], &shown["voted"]), (&4.into(), &4.into(), &3.into()));
@@ -443,8 +425,7 @@ fn a_server_that_shows_another_key_gets_no_ballot() {
     ];
     for (truth, lie) in lies {
         let proxy = lying_proxy(&network.url, truth, lie);
-        let at_proxy = Person::at(&proxy);
-        at_proxy.with_stdin("alicepass\n", &["login", "--email", "alice@example.com"]).exits(0);
+        let at_proxy = Person::signed_in_at(&proxy, "alice@example.com", "alicepass");
         let refused = at_proxy.run(&["vote", &id, "--choice", "Yes"]).exits(5);
         assert!(at_proxy.files(".ballot").is_empty(), "a ballot was made: {refused:?}");
     }
@@ -516,11 +497,10 @@ fn nothing_that_opens_a_ballot_is_in_the_servers_memory_or_on_its_disks() {
     let contest = SealedContest::marks(3, 1, 1, true).unwrap();
     let sealer = Sealer::new(id.parse().unwrap(), bound.hash(), &bound.key, vec![contest]).unwrap();
     let voter = SigningKey::from_seed([77; 32]);
-    let bearer = |token: &str| format!("Bearer {token}");
-    let alice = bearer(&token(&network.url, "alice@example.com", "alicepass"));
+    let alice = Session::of(&network.url, "alice@example.com", "alicepass");
     let body = json!({ "key": voter.public() }).to_string();
-    let certified = http::request(&network.url, &format!("POST /elections/{id}/key"), &[("authorization", &alice)], &body);
-    assert!(certified.unwrap().status < 300);
+    let certified = alice.request(&format!("POST /elections/{id}/key"), &body);
+    assert!(certified.status < 300);
     let seal = || sealer.seal(voter.public(), 1, &[Selection::Marks(vec![1])], &mut HashRng::new(b"planted")).unwrap();
     let (ballot, opening) = seal().challenge();
     let body = json!({ "ballot": BASE64.encode(seal().cast(&voter).to_canonical()) });
@@ -539,10 +519,10 @@ fn nothing_that_opens_a_ballot_is_in_the_servers_memory_or_on_its_disks() {
     files.for_each(|file| found.look(&fs::read(file).unwrap()));
     assert_eq!(found.found[alphas.len()..], [false; 8], "the randomness of a ballot, as bytes or as text");
     // No request reveals the running tally, for any role.
-    let admin = bearer(&token(&network.url, "admin@example.com", "adminpass"));
+    let admin = Session::of(&network.url, "admin@example.com", "adminpass");
     for caller in [&alice, &admin] {
-        let asked = http::request(&network.url, &format!("GET /elections/{id}/results?votes=10"), &[("authorization", caller)], "");
-        assert_eq!(asked.unwrap().status, 403);
+        let asked = caller.request(&format!("GET /elections/{id}/results?votes=10"), "");
+        assert_eq!(asked.status, 403);
     }
 }
 
@@ -573,7 +553,7 @@ fn an_election_that_names_no_trustees_is_sealed_by_those_of_the_office() {
     for _ in 0..2 {
         admin.run(&["elections", "close", "Usual"]).exits(0).says("is published");
     }
-    let result = Person::at(&network.url).run(&["elections", "results", "Usual", "--output", "json"]).exits(0).json();
+    let result = Person::at(&network.url).json(&["elections", "results", "Usual"]);
     assert_eq!(result["contests"][0]["options"][0]["votes"], 1, "{result}");
 }
 

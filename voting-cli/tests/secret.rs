@@ -19,7 +19,7 @@ const SECRET: &str = "secret; the server holds the key, so whoever operates it c
 
 /// Runs a command whose arguments have no spaces, and returns its standard output.
 fn run(person: &Person, line: &str) -> String {
-    person.run(&line.split(' ').collect::<Vec<_>>()).exits(0).stdout
+    person.line(line).exits(0).stdout
 }
 
 #[test]

@@ -11,11 +11,7 @@ use crate::support::deployment::voting;
 use crate::support::network::Network;
 use crate::support::running::Running;
 use crate::support::server::Server;
-use crate::support::{Person, nobody};
-
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
+use crate::support::{Person, nobody, text};
 
 #[test]
 fn a_server_is_set_up_started_and_stopped_like_any_service() {
@@ -69,7 +65,7 @@ fn what_one_process_has_kept_goes_on_in_processes_of_their_own() {
 
     let bob = crate::support::deployment::person(&many, 0, "bob@example.com", "bobpass");
     bob.run(&["vote", "Evening for the weekly meeting", "--choice", "Monday", "--yes"]).exits(0);
-    let result = bob.run(&["elections", "results", "Board election", "--output", "json"]).exits(0).json();
+    let result = bob.json(&["elections", "results", "Board election"]);
     let winner = &result["contests"][0]["options"][0];
     assert_eq!((&winner["name"], &winner["votes"]), (&Value::from("Ada Lovelace"), &Value::from(1)), "{result}");
     alice.run(&["receipt", "verify"]).exits(0);

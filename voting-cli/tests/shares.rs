@@ -1,13 +1,11 @@
 //! Shares with decimals, which are shown and entered as the roll has them.
 
-use std::time::{Duration, Instant};
-
 use serde_json::json;
 
 use crate::support::network::Network;
 use crate::support::office::Office;
 use crate::support::server::Server;
-use crate::support::{PATIENCE, Person};
+use crate::support::{Person, eventually};
 
 fn roll(weights: &[&str]) -> String {
     let rows = (1..).zip(weights).map(|(number, weight)| format!("{number};Owner {number};{weight}\n"));
@@ -83,11 +81,7 @@ fn tellers_enter_shares_and_cannot_leave_most_of_them_out() {
     ann.line("paper count Roof --votes For=420.25 --votes Against=187.5").exits(0);
     ben.line("paper count Roof --votes For=420,25 --votes Against=187,50").exits(0).says("agree");
 
-    let since = Instant::now();
-    while ann.json(&["elections", "show", "Roof"])["phase"] != "published" {
-        assert!(since.elapsed() < PATIENCE, "the election goes on by itself");
-        std::thread::sleep(Duration::from_millis(100)); // poll interval
-    }
+    eventually("the election goes on by itself", || ann.json(&["elections", "show", "Roof"])["phase"] == "published");
     ann.line("elections results Roof").exits(0).says("420.25").says("187.5").says("The motion is carried");
     let result = ann.json(&["elections", "results", "Roof"]);
     assert!(result["contests"][0]["options"][0]["votes"] == 42_025 && result["weight_decimals"] == 2, "{result}");

@@ -11,7 +11,7 @@ use crate::support::{Ended, Person};
 const CLUB: &str = "Member no;Name;Section;Weight\n1;Ann;Youth;10\n2;Ben;Youth;1\n3;Cem;Youth;1\n4;Dan;Adults;1\n5;Eve;Adults;1\n";
 const PDF: &[u8] = b"%PDF-1.4\n%%EOF\n";
 pub(crate) const PHOTO: &[u8] = include_bytes!("../../voting-gateway/tests/photos/palette.png");
-const THREE_QUARTERS: &str = "the motion needs at least 3/4 of the votes cast";
+const THREE_QUARTERS: &str = "Majority needed: At least three quarters of the votes cast";
 
 /// Starts a network whose office has imported the club's members.
 pub(crate) fn club() -> (Network, Office) {
@@ -44,7 +44,7 @@ fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
     let id = draft(&office, &format!("--title Amend --motion --majority 3/4 --by-head --text-file {wording} --attach {pdf}"));
     office.open(&id);
     let shown = admin.run(&["elections", "show", &id]).exits(0).says("(a motion)").says("3  Abstain").says(THREE_QUARTERS);
-    shown.says("│ § 5 is deleted.\n   │ Dues stay.\n").says("attached: draft.pdf").says("counted by head");
+    shown.says("│ § 5 is deleted.\n   │ Dues stay.\n").says("attached: draft.pdf").says("One vote per person");
     let vote = booth(&office, &id);
     vote(1, "").exits(2).says("§ 5 is deleted.").says(THREE_QUARTERS).says("For, Against, Abstain");
     let told = vote(1, "--choice against").exits(0).says("Amend: Against").says("§ 5 is deleted.").says(THREE_QUARTERS);
@@ -85,7 +85,7 @@ fn voters_answer_only_their_own_questions_and_an_export_counts_like_the_election
         .exits(0)
         .says("Ada [photo, statement]")
         .says("Only for “Section: Youth” (entitled to vote: 3)");
-    shown.says("a seat that “Nobody” wins stays vacant");
+    shown.says("A seat that “Nobody” wins stays vacant");
     admin.run(&["elections", "publish", &id]).exits(0).says("only 3 voters may answer `Youth seat`, so its result may reveal");
     admin.run(&["elections", "open", &id]).exits(0);
 
@@ -162,8 +162,7 @@ fn the_paper_part_is_told_apart_and_its_tellers_are_named() {
     let [keys, bundle, blt] = ["keys", "board.bundle", "board.blt"].map(|name| secretary.path(name).display().to_string());
     secretary.line(&format!("voters credentials --count 3 --out {keys}")).exits(0);
     secretary.line(&format!("voters register Board {keys}/public.json")).exits(0);
-    secretary.line("elections publish Board").exits(0);
-    secretary.line("elections open Board").exits(0);
+    secretary.publish_and_open("Board");
     let vote = |voter: u8| Person::at(&server.url).line(&format!("vote Board --rank Ada --credential {keys}/{voter:04}.key"));
     vote(1).exits(0);
     vote(2).exits(0).says("if you also vote on paper");

@@ -186,9 +186,7 @@ fn config(folder: &Path) -> String {
 }
 
 fn sign_in(url: &str, name: &str) -> Person {
-    let person = Person::at(url);
-    person.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", &format!("{name}@example.com")]).exits(0);
-    person
+    Person::signed_in_at(url, &format!("{name}@example.com"), PASSWORD)
 }
 
 /// Starts the server that was unpacked into `folder`, and signs these people in.

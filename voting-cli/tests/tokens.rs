@@ -1,7 +1,7 @@
 //! `voting tokens`, and commands that run with `VOTING_TOKEN`.
 
-use crate::support::browser::{Browser, SECRETARY};
-use crate::support::server::{PASSWORD, Server};
+use crate::support::browser::Browser;
+use crate::support::server::{PASSWORD, SECRETARY, Server};
 use crate::support::{Person, Stub};
 
 const CREATE: [&str; 9] = ["elections", "create", "--title", "Board", "--open", "--candidate", "Ada", "--candidate", "Bob"];

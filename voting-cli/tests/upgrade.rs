@@ -41,7 +41,7 @@ fn older() -> PathBuf {
 fn behind(network: &Deployment, gateway: usize, name: &str) -> Person {
     let mut person = Person::at(&network.urls()[gateway]);
     person.program = older();
-    person.with_stdin(&format!("{name}pass\n"), &["login", "--email", &format!("{name}@example.com")]).exits(0);
+    person.sign_in(&format!("{name}@example.com"), &format!("{name}pass"));
     person
 }
 

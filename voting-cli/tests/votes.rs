@@ -37,9 +37,9 @@ fn a_vote_is_recorded_once_and_its_receipt_is_verified_offline() {
     assert_eq!(stub.ballots_received().len(), 1, "the answer was known without asking again");
 
     let code = vote["code"].as_str().unwrap();
-    let shown = person.run(&["receipt", "show", code, "--output", "json"]).exits(0).json();
+    let shown = person.json(&["receipt", "show", code]);
     assert_eq!((&shown[0]["standing"], &shown[0]["title"]), (&"recorded".into(), &"Test election 1".into()));
-    let proved = person.run(&["receipt", "verify", "Test election 1", "--output", "json"]).exits(0).json();
+    let proved = person.json(&["receipt", "verify", "Test election 1"]);
     assert_eq!((&proved[0]["ballot_checked"], &proved[0]["ballot_hash"]), (&Value::Bool(true), &vote["ballot_hash"]));
     person.run(&["receipt", "verify", "0000-0000"]).exits(2);
 
@@ -78,8 +78,7 @@ fn a_damaged_receipt_proves_nothing() {
     std::fs::write(path, &bytes).unwrap();
     assert!(person.run(&["receipt", "verify"]).exits(5).stderr.contains("is not valid"));
     person.run(&ADA).exits(5);
-    let file = person.path("receipt").display().to_string();
-    std::fs::write(&file, &bytes).unwrap();
+    let file = person.write("receipt", &bytes);
     person.run(&["receipt", "verify", &file]).exits(5);
     bytes[last] ^= 1;
     std::fs::write(&file, &bytes).unwrap();
@@ -129,7 +128,7 @@ fn an_unknown_outcome_is_settled_by_running_the_command_again() {
     assert!(other.stderr.contains("settle that one first"), "{other:?}");
     assert_eq!(stub.ballots_received().len(), before, "no second ballot while the first is in doubt");
 
-    let settled = person.run(&["vote", "Test election 1", "--output", "json"]).exits(0).json();
+    let settled = person.json(&["vote", "Test election 1"]);
     assert_eq!(settled["new"], true);
     assert_eq!(same_bytes(&stub), before + 1);
 }
@@ -152,9 +151,8 @@ fn a_refused_ballot_leaves_room_for_another() {
     let person = Person::signed_in(&stub);
     stub.fault(&[Fault::Refuse("overvote")]);
     let refused = person.run(&ADA).exits(3);
-    let error: Value = serde_json::from_str(refused.stderr.lines().last().unwrap()).unwrap();
-    assert_eq!(error["error"]["code"], "overvote");
-    let shown = person.run(&["receipt", "show", "--output", "json"]).exits(0).json();
+    assert_eq!(refused.error_code(), "overvote");
+    let shown = person.json(&["receipt", "show"]);
     assert_eq!(shown[0]["standing"], "refused");
     assert_eq!(person.run(&BOB).exits(0).json()["sequence"], 2);
 }
@@ -181,7 +179,7 @@ fn where_the_last_ballot_counts_a_changed_choice_is_a_new_ballot() {
     assert_eq!((&bob["sequence"], &bob["new"]), (&2.into(), &Value::Bool(true)));
     assert_eq!(person.run(&BOB).exits(0).json()["new"], false);
     assert_eq!(stub.ballots_received().len(), 2);
-    assert_eq!(person.run(&["receipt", "verify", "--output", "json"]).exits(0).json().as_array().unwrap().len(), 2);
+    assert_eq!(person.json(&["receipt", "verify"]).as_array().unwrap().len(), 2);
 }
 
 #[test]

@@ -1,8 +1,7 @@
 //! `voting webhooks`, and the setting that allows private addresses.
 
 use crate::support::Person;
-use crate::support::browser::SECRETARY;
-use crate::support::server::Server;
+use crate::support::server::{SECRETARY, Server};
 
 #[test]
 fn a_program_adds_tests_and_removes_a_webhook() {

@@ -6,29 +6,13 @@ use crate::support::server::Server;
 fn two_people_leave_somebody_out_of_the_count() {
     let server = Server::start("");
     let (secretary, chair) = (server.administrator("secretary@example.org"), server.administrator("chair@example.org"));
-    let create = [
-        "elections",
-        "create",
-        "--title",
-        "Board 2031",
-        "--open",
-        "--candidate",
-        "Ada",
-        "--candidate",
-        "Bob",
-        "--candidate",
-        "Cyd",
-        "--output",
-        "json",
-    ];
-    let id = secretary.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
+    let id = secretary.draft("Board 2031", &["--open", "--candidate", "Cyd"]);
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &["voters", "add", &id, "-"]).exits(0);
     let withdraw = ["elections", "withdraw", "Board 2031"];
     let died = ["--candidate", "ada", "--reason", "Ada has died & is missed"];
     let early = secretary.run(&[&withdraw[..], &died].concat()).exits(3).stderr;
     assert!(early.contains("wrong_phase"), "{early}");
-    secretary.run(&["elections", "publish", &id]).exits(0);
-    secretary.run(&["elections", "open", &id]).exits(0);
+    secretary.publish_and_open(&id);
 
     assert!(secretary.run(&withdraw).exits(0).stdout.contains("Nobody has asked"));
     let unknown = secretary.run(&[&withdraw[..], &["--candidate", "Eve", "--reason", "Has died"]].concat()).exits(2).stderr;

@@ -27,8 +27,7 @@ fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
     let admin = person(&network, 0, "admin@example.com", "adminpass");
     admin.line("elections create --title Treasurer --candidate Ada --candidate Bob").exits(0).says("secret");
     admin.with_stdin(ROLL, &["voters", "add", "Treasurer", "-"]).exits(0);
-    admin.line("elections publish Treasurer").exits(0);
-    admin.line("elections open Treasurer").exits(0);
+    admin.publish_and_open("Treasurer");
     let links = admin.json(&["voters", "links", "Treasurer"]);
     let url = network.urls()[0].clone();
     let id = admin.json(&["elections", "show", "Treasurer"])["id"].as_str().unwrap().to_owned();

@@ -10,11 +10,10 @@ use super::{Machine, compare, parse, read, run};
 use crate::credentials::link_in;
 use crate::mail::section;
 use crate::support::Person;
-use crate::support::server::Server;
+use crate::support::server::{SECRETARY, Server};
 use crate::support::terminal::typed;
 
 const GUIDE: &str = "docs/start/command-line.md";
-const SECRETARY: &str = "secretary@example.org";
 /// Types the password.
 const PRELUDE: &str = "voting() { command voting \"$@\" <<<'correct horse battery staple'; }\n";
 

@@ -7,11 +7,10 @@ use serde_json::json;
 use voting_core::Timestamp;
 
 use super::commands::{Member, spring};
-use crate::support::Person;
-use crate::support::club::eventually;
 use crate::support::network::Network;
 use crate::support::office::Office;
 use crate::support::terminal::typed;
+use crate::support::{Person, eventually};
 
 const PDF: &str = "%PDF-1.4\n%%EOF\n";
 
@@ -42,7 +41,7 @@ fn a_meeting_goes_from_its_notice_through_an_adjournment_to_its_minutes_and_its_
     let verified = admin.line(&format!("verify {bundle}")).exits(0).says("on the motion of vote 1 as amended");
     assert!(!verified.says("Decision on an amendment to: Boat").stdout.contains("from the floor"));
     let again = admin.line("meetings create --title Spring --quorum 2/3 --second-call-quorum 3/4").exits(0);
-    again.says("at least 2/3 of the members").says("is stricter").says("the same title").says("voting meetings announce");
+    again.says("at least two thirds of the members").says("is stricter").says("the same title").says("voting meetings announce");
 }
 
 fn titles(admin: &Person, meeting: &str) -> Vec<String> {
@@ -61,7 +60,7 @@ fn prepare_the_agenda(admin: &Person) {
     let opposable = admin.line("meetings ask Spring --title Auditor --candidate Bob --for-against --later").exits(0);
     assert!(opposable.stdout.contains("Auditor: Bob") && !opposable.stderr.contains("only candidate"), "{opposable:#?}");
     admin.line("meetings ask Spring --title Chair --candidate Ada --candidate Bob --for-against").exits(2).says("stands alone");
-    let plain = admin.line("meetings show Spring").exits(0).says("Hall").says("casting vote").says("any attendance is enough");
+    let plain = admin.line("meetings show Spring").exits(0).says("Hall").says("casting vote").says("however many members attend");
     assert!(!plain.stdout.contains("waiting"), "an agenda of votes is not listed twice: {plain:#?}");
 
     let (draft, accounts) = (admin.write("draft.pdf", PDF), admin.write("accounts.pdf", PDF));
@@ -82,7 +81,7 @@ fn send_the_notice(admin: &Person, member: &Member) {
     admin.line("meetings mail Spring").exits(0).says("notice");
     admin.line("meetings agenda move Spring Report --to 2").exits(0).says("the earlier order");
     admin.line("meetings agenda move Spring Report --to 1").exits(0);
-    member.line("meetings notice LINK").exits(0).says("at least 1/2 of the members");
+    member.line("meetings notice LINK").exits(0).says("at least half of the members");
     admin.line("meetings notice Spring --place Boathouse --starts 2099-05-11T12:00:00Z").exits(0).says("changed");
     let notice = member.line("meetings notice LINK").exits(0).says("Boathouse").says("Spend 900 euros.").says("- Ada");
     assert!(!notice.says("Steady.").says("attached: accounts.pdf").stdout.contains("draft.pdf"));

@@ -9,10 +9,9 @@ use voting_core::Timestamp;
 
 use super::archive::{Stored, votes};
 use super::{config, sign_in, start};
-use crate::support::Person;
-use crate::support::club::eventually;
 use crate::support::history::finished;
 use crate::support::running::Running;
+use crate::support::{Person, eventually};
 
 const RELEASE: &str = "ffadef18";
 /// What the saved rules say.
@@ -97,7 +96,7 @@ fn wake(operator: &Person, folder: &Path) -> (Running, Person) {
 fn results_stand(admin: &Person) {
     assert_eq!(outcomes(admin, "Board"), BOARD);
     assert_eq!(outcomes(admin, "Quirks"), QUIRKS);
-    admin.line("elections results Quirks").exits(0).says("it stands as certified. Today's count would elect nobody.");
+    admin.line("elections results Quirks").exits(0).says("rules would elect nobody. The certified result stands.");
     assert_eq!(outcomes(admin, "Paper"), ["elected Ada"]);
     assert_eq!(outcomes(admin, "Struck"), ["elected Bbo"], "the certified result has the name as it was announced");
     admin.line("elections results Struck").exits(0).says("Bob (corrected from Bbo)").says("Left in May").says("The chair");

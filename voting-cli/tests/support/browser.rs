@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 use voting_cluster::testing::http::request;
 
 use super::passkey::Passkey;
-use super::server::PASSWORD;
+use super::server::{PASSWORD, SECRETARY};
+use super::session::Session;
 use super::{Ended, PATIENCE, Person};
 
-pub(crate) const SECRETARY: &str = "secretary@example.org";
 /// The file to which the script in `BROWSER` writes its argument.
 pub(crate) const OPENED: &str = "browser.page";
 
@@ -22,8 +22,7 @@ pub(crate) fn install(person: Person) -> Person {
 
 /// A browser in which somebody has just signed in.
 pub(crate) struct Browser {
-    url: String,
-    bearer: String,
+    session: Session,
 }
 
 /// An authenticator app and its recovery codes.
@@ -36,9 +35,7 @@ pub(crate) struct Factors {
 impl Browser {
     /// Signs the secretary in.
     pub(crate) fn at(url: &str) -> Self {
-        let login = json!({"email": SECRETARY, "password": PASSWORD}).to_string();
-        let session = request(url, "POST /auth/login", &[], &login).unwrap().json();
-        Self { url: url.to_owned(), bearer: format!("Bearer {}", session["access_token"].as_str().unwrap()) }
+        Self { session: Session::of(url, SECRETARY, PASSWORD) }
     }
 
     /// Signs in at the provider of `voting dev`.
@@ -50,19 +47,19 @@ impl Browser {
         let back = String::from_utf8(output.stdout).unwrap();
         let finish = json!({"ticket": start["ticket"], "query": back.split_once('?').unwrap().1}).to_string();
         let step = request(url, "POST /auth/providers/finish", &[], &finish).unwrap().json();
-        Self { url: url.to_owned(), bearer: format!("Bearer {}", step["session"]["access_token"].as_str().unwrap()) }
+        Self { session: Session::with_token(url, step["session"]["access_token"].as_str().unwrap()) }
     }
 
     #[track_caller]
     pub(crate) fn send(&self, line: &str, body: Option<Value>) -> Value {
         let body = body.map(|body| body.to_string()).unwrap_or_default();
-        let answer = request(&self.url, line, &[("authorization", &self.bearer)], &body).unwrap();
+        let answer = self.session.request(line, &body);
         assert!(answer.status < 300, "{line}: {answer:?}");
         answer.json()
     }
 
     fn public_url(&self) -> String {
-        self.url.replace("127.0.0.1", "localhost")
+        self.session.url.replace("127.0.0.1", "localhost")
     }
 
     pub(crate) fn add_passkey(&self, name: &str) {

@@ -1,29 +1,16 @@
 //! A club with a server of its own, whose machine can be lost.
 
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
 
 use serde_json::Value;
-use voting_cluster::testing::http::{get, request};
+use voting_cluster::testing::http::get;
 
 use super::bucket::{ACCESS_KEY, Bucket, PLACE};
-use super::server::{PASSWORD, Server};
-use super::{Ended, PATIENCE, Person};
+use super::server::{PASSWORD, SECRETARY, Server};
+use super::session::Session;
+use super::{Ended, Person, eventually, text};
 
-pub(crate) const SECRETARY: &str = "secretary@example.org";
 pub(crate) const MEMBERS: usize = 6;
-
-pub(crate) fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
-
-pub(crate) fn eventually(what: &str, mut holds: impl FnMut() -> bool) {
-    let since = Instant::now();
-    while !holds() {
-        assert!(since.elapsed() < PATIENCE, "{what}");
-        std::thread::sleep(Duration::from_millis(50)); // poll interval
-    }
-}
 
 /// A club's server, its secretary, and the recovery key on paper.
 pub(crate) struct Club {
@@ -54,15 +41,11 @@ impl Club {
     }
 
     pub(crate) fn ask(&self, line: &str) -> Value {
-        let login = serde_json::json!({"email": SECRETARY, "password": PASSWORD}).to_string();
-        let session = request(&self.server.url, "POST /auth/login", &[], &login).unwrap().json();
-        let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
-        request(&self.server.url, line, &[("authorization", &bearer)], "").unwrap().json()
+        Session::of(&self.server.url, SECRETARY, PASSWORD).ask(line)
     }
 
     pub(crate) fn draft(&self, title: &str, rules: &[&str]) -> String {
-        let create = ["elections", "create", "--title", title, "--candidate", "Ada", "--candidate", "Bob"];
-        let id = self.secretary.json(&[&create, rules].concat())["id"].as_str().unwrap().to_owned();
+        let id = self.secretary.draft(title, rules);
         let roll: String = (0..MEMBERS).map(|number| format!("member{number}@example.org\n")).collect();
         self.secretary.with_stdin(&format!("email\n{roll}"), &["voters", "import", "-", "--election", &id]).exits(0);
         self.secretary.json(&["elections", "publish", &id]);
@@ -96,9 +79,9 @@ impl Club {
     pub(crate) fn copied(&self) {
         let now = voting_core::seams::Clock::now(&voting_cluster::clock::SystemClock::new());
         let office = voting_cluster::embedded::Identity::load(&self.server.config.with_file_name("data")).unwrap();
-        let bearer = format!("Bearer {}", voting_gateway::office::token(&office.genesis, &office.officer, now));
+        let session = Session::with_token(&self.server.url, &voting_gateway::office::token(&office.genesis, &office.officer, now));
         eventually("the copy catches up", || {
-            let status = request(&self.server.url, "GET /network/copy", &[("authorization", &bearer)], "").unwrap().json();
+            let status = session.ask("GET /network/copy");
             status["complete_at"].as_str().is_some_and(|at| at.parse::<voting_core::Timestamp>().unwrap() > now)
         });
     }
@@ -137,7 +120,7 @@ impl Ashes {
         let config = self.folder().join("voting.toml");
         let Self { new_machine, secretary, key } = self;
         let server = Server::of(new_machine, config);
-        secretary.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", SECRETARY]).exits(0);
+        secretary.sign_in(SECRETARY, PASSWORD);
         Club { server, secretary, key }
     }
 }

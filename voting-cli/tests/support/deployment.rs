@@ -15,9 +15,7 @@ pub(crate) fn voting() -> &'static Path {
 
 /// Returns a user who is signed in at a gateway.
 pub(crate) fn person(network: &Deployment, gateway: usize, email: &str, password: &str) -> Person {
-    let person = Person::at(&network.urls()[gateway]);
-    person.with_stdin(&format!("{password}\n"), &["login", "--email", email]).exits(0);
-    person
+    Person::signed_in_at(&network.urls()[gateway], email, password)
 }
 
 /// Stops the authorities, and asserts that their ledgers agree and contain every acknowledged ballot.

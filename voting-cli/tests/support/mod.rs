@@ -14,6 +14,7 @@ pub(crate) mod pebble;
 pub(crate) mod rollback;
 pub(crate) mod running;
 pub(crate) mod server;
+pub(crate) mod session;
 pub(crate) mod stored;
 pub(crate) mod terminal;
 #[path = "../../../voting-gateway/tests/support/live.rs"]
@@ -25,7 +26,7 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use assert_cmd::Command;
 use base64::Engine as _;
@@ -44,6 +45,20 @@ use voting_core::{BallotHash, Canonical as _, ElectionId, PartitionId};
 
 /// The timeout for everything that a test waits for.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+
+/// Waits until a condition holds.
+#[track_caller]
+pub(crate) fn eventually(what: &str, mut holds: impl FnMut() -> bool) {
+    let since = Instant::now();
+    while !holds() {
+        assert!(since.elapsed() < PATIENCE, "waited in vain: {what}");
+        std::thread::sleep(Duration::from_millis(50)); // poll interval
+    }
+}
+
+pub(crate) fn text(path: &Path) -> &str {
+    path.to_str().unwrap()
+}
 
 /// A fault to inject into the next `PUT /votes/…`.
 #[derive(Debug, Clone)]
@@ -448,6 +463,12 @@ impl Ended {
         serde_json::from_str(&self.stdout).unwrap_or_else(|error| panic!("stdout is not JSON: {error}\n{self:#?}"))
     }
 
+    /// The code of the error on the last line of stderr, with `--output json`.
+    pub(crate) fn error_code(&self) -> String {
+        let error: Value = serde_json::from_str(self.stderr.lines().last().unwrap()).unwrap();
+        error["error"]["code"].as_str().unwrap().to_owned()
+    }
+
     /// Asserts that stdout or stderr contains `text`.
     #[track_caller]
     pub(crate) fn says(self, text: &str) -> Self {
@@ -476,9 +497,32 @@ impl Person {
 
     /// Signed in as Alice.
     pub(crate) fn signed_in(stub: &Stub) -> Self {
-        let person = Self::at(&stub.url);
-        person.with_stdin("alicepass\n", &["login", "--email", "alice@example.com"]).exits(0);
+        Self::signed_in_at(&stub.url, "alice@example.com", "alicepass")
+    }
+
+    #[track_caller]
+    pub(crate) fn signed_in_at(url: &str, email: &str, password: &str) -> Self {
+        let person = Self::at(url);
+        person.sign_in(email, password);
         person
+    }
+
+    #[track_caller]
+    pub(crate) fn sign_in(&self, email: &str, password: &str) {
+        self.with_stdin(&format!("{password}\n"), &["login", "--email", email]).exits(0);
+    }
+
+    /// Creates a draft between Ada and Bob, and returns its id.
+    #[track_caller]
+    pub(crate) fn draft(&self, title: &str, options: &[&str]) -> String {
+        let create = ["elections", "create", "--title", title, "--candidate", "Ada", "--candidate", "Bob"];
+        self.json(&[create.as_slice(), options].concat())["id"].as_str().unwrap().to_owned()
+    }
+
+    #[track_caller]
+    pub(crate) fn publish_and_open(&self, election: &str) {
+        self.run(&["elections", "publish", election]).exits(0);
+        self.run(&["elections", "open", election]).exits(0);
     }
 
     pub(crate) fn command(&self) -> Command {

@@ -100,9 +100,7 @@ impl Network {
 
     /// Returns a signed-in user.
     pub(crate) fn person(&self, email: &str, password: &str) -> Person {
-        let person = Person::at(&self.url);
-        person.with_stdin(&format!("{password}\n"), &["login", "--email", email]).exits(0);
-        person
+        Person::signed_in_at(&self.url, email, password)
     }
 }
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
-use voting_cluster::testing::http;
+use serde_json::Value;
 
 use super::network::Network;
+use super::session::Session;
 use super::{PATIENCE, Person};
 
 pub(crate) struct Office {
@@ -20,8 +20,7 @@ impl Office {
 
     /// Creates a draft between Ada and Bob, and returns its id.
     pub(crate) fn draft(&self, title: &str, options: &[&str]) -> String {
-        let create = ["elections", "create", "--title", title, "--candidate", "Ada", "--candidate", "Bob"];
-        self.admin.json(&[create.as_slice(), options].concat())["id"].as_str().unwrap().to_owned()
+        self.admin.draft(title, options)
     }
 
     /// Creates and opens an election with this roll, and returns its id.
@@ -65,10 +64,7 @@ impl Office {
     /// Like [`Self::links`], on a server without the demonstration's accounts.
     pub(crate) fn links_as(&self, email: &str, password: &str, id: &str) -> BTreeMap<String, String> {
         let url = &self.admin.url;
-        let login = json!({ "email": email, "password": password }).to_string();
-        let session = http::request(url, "POST /auth/login", &[], &login).unwrap().json();
-        let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
-        let page = http::request(url, &format!("GET /elections/{id}/links"), &[("authorization", &bearer)], "").unwrap().json();
+        let page = Session::of(url, email, password).ask(&format!("GET /elections/{id}/links"));
         let link = |link: &Value| {
             (link["label"].as_str().unwrap().to_owned(), format!("{url}/vote/{id}#{}", link["code"].as_str().unwrap()))
         };

@@ -3,13 +3,12 @@
 use std::fs::File;
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
-use std::time::{Duration, Instant};
 
 use serde_json::json;
 use tempfile::TempDir;
 use voting_cluster::local::free_ports;
 
-use super::PATIENCE;
+use super::eventually;
 
 /// An authority, and the ports of the server that it certifies. That server's name is `localhost`.
 pub(crate) struct Pebble {
@@ -68,7 +67,7 @@ impl Pebble {
         let config = self.path("pebble.json");
         self.spawn("pebble", &["-config", &config, "-dnsserver", &names]);
         for port in [Port::Names, Port::Management, Port::Directory] {
-            until("pebble listens", || TcpStream::connect(self.address(port)).is_ok());
+            eventually("pebble listens", || TcpStream::connect(self.address(port)).is_ok());
         }
         let root = format!("https://{}/roots/0", self.address(Port::Management));
         assert_eq!(curl(&["--fail", "--cacert", &self.path("own.pem"), "--output", &self.root(), &root]).as_deref(), Some(""));
@@ -144,13 +143,4 @@ impl Drop for Pebble {
 pub(crate) fn curl(arguments: &[&str]) -> Option<String> {
     let output = Command::new("curl").args(["--silent", "--ipv4", "--noproxy", "*"]).args(arguments).output().unwrap();
     output.status.success().then(|| String::from_utf8(output.stdout).unwrap())
-}
-
-#[track_caller]
-pub(crate) fn until(what: &str, mut holds: impl FnMut() -> bool) {
-    let since = Instant::now();
-    while !holds() {
-        assert!(since.elapsed() < PATIENCE, "waited in vain until {what}");
-        std::thread::sleep(Duration::from_millis(50)); // poll interval
-    }
 }

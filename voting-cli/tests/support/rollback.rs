@@ -8,6 +8,7 @@ use voting_core::ElectionId;
 use voting_core::entry::{Act, Entry, OfficerAct};
 
 use super::PATIENCE;
+use super::club::copy_folder;
 use super::network::Network;
 
 /// The data folder of a durable network at one moment.
@@ -15,16 +16,12 @@ pub(crate) struct Snapshot {
     dir: tempfile::TempDir,
 }
 
-fn copy(from: &Path, to: &Path) {
-    assert!(std::process::Command::new("cp").arg("-a").arg(from).arg(to).status().unwrap().success());
-}
-
 impl Snapshot {
     /// Copies the data while the network is down, and starts it again.
     pub(crate) fn take(network: Network) -> (Self, Network) {
         let (data, dir) = (network.data(), tempfile::tempdir().unwrap());
         let stopped = network.stopped();
-        copy(&data, &dir.path().join("data"));
+        copy_folder(&data, &dir.path().join("data"));
         (Self { dir }, stopped.restart())
     }
 
@@ -44,7 +41,7 @@ impl Snapshot {
         let data = network.data();
         let stopped = network.stopped();
         std::fs::remove_dir_all(&data).unwrap();
-        copy(&self.dir.path().join("data"), &data);
+        copy_folder(&self.dir.path().join("data"), &data);
         then(&data);
         stopped.restart()
     }

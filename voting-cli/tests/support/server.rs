@@ -9,6 +9,7 @@ use voting_cluster::testing::http::request;
 use super::running::Running;
 use super::{Person, nobody};
 
+pub(crate) const SECRETARY: &str = "secretary@example.org";
 /// The password of all test accounts.
 pub(crate) const PASSWORD: &str = "correct horse battery staple";
 
@@ -98,8 +99,6 @@ impl Server {
         let add = ["people", "add", email, "--role", "admin", "--config", self.config.to_str().unwrap()];
         let told = self.home.run(&add).exits(0).stdout;
         assert_eq!(set_password(&self.url, told.lines().last().unwrap()).0, 200);
-        let person = Person::at(&self.url);
-        person.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", email]).exits(0);
-        person
+        Person::signed_in_at(&self.url, email, PASSWORD)
     }
 }
