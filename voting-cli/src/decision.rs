@@ -2,25 +2,19 @@
 
 use voting_client::api::motions::is_proposal;
 use voting_client::api::{
-    MisleadingSides, OptionAccount, OptionMark, OtherWinnerAccount, PlainVerdict, QuestionKind, ResultAccount,
+    MisleadingSides, OptionAccount, OptionMark, PlainVerdict, QuestionKind, ResultAccount, UnopenedEffectModel,
 };
 use voting_core::count::bylaws::Bylaws;
 use voting_core::count::findings::{PassedOver, Reason};
 use voting_core::count::{QuorumOf, Role, Settings, Ties, Unranked};
-use voting_core::election::{BallotForm, Contest, Majority};
-use voting_gateway_statements::counted::{Counted, misleading_sides};
-use voting_wording::Language;
+use voting_core::election::{BallotForm, Contest, Terms};
+use voting_gateway_statements::counted::{Counted, majority, misleading_sides};
+use voting_wording::{Language, Rule};
 
-use crate::output::{join_with_and, pluralize, sanitize};
+use crate::output::pluralize;
 
-/// The rule of a contest in which weights do not apply.
-pub(crate) const BY_HEAD: &str = "counted by head: every voter has the same weight";
-/// The rule of a motion that names no majority.
-pub(crate) const MORE_FOR: &str = "the motion needs more votes for than against";
 /// The choice that leaves a motion blank. Its figure is called abstentions.
 pub(crate) const ABSTAIN: &str = "Abstain";
-
-const EARLIER_RULES: &str = "This result was certified under the earlier counting rules, and it stands as certified.";
 
 /// Words an account, from a server or a bundle.
 #[derive(Clone, Copy)]
@@ -70,33 +64,12 @@ impl Wording<'_> {
             lines.extend(language.vacancies(account.vacant_seats, 0));
         }
         lines.extend(counted.unopened());
+        if account.unopened.is_some_and(|unopened| unopened.effect == Some(UnopenedEffectModel::Decisive)) {
+            lines.push("Hold the vote again.".to_owned());
+        }
         lines.extend(account.misleading_sides.as_ref().map(describe_misleading_sides));
-        lines.extend(self.other_result().map(|other| format!("{EARLIER_RULES} {other}")));
+        lines.extend(counted.other_result().map(|other| other + " The certified result stands."));
         lines.into_iter().map(|line| line + "\n").collect()
-    }
-
-    /// Says what today's counting rules would decide, if that is not what was certified. The JSON of `voting verify` has these words.
-    pub(crate) fn other_result(self) -> Option<String> {
-        let other = self.0.other_result.as_ref()?;
-        let name = |winner: &OtherWinnerAccount| {
-            let shown = self.0.options.iter().find(|option| Some(option.option) == winner.option);
-            let name = sanitize(shown.map_or(&winner.name, |option| &option.name));
-            let is_list = self.0.kind == QuestionKind::Lists && winner.option.is_some();
-            if is_list { format!("{name} ({})", pluralize(winner.seats, "seat", "seats")) } else { name }
-        };
-        let names = join_with_and(&other.winners.iter().map(name).collect::<Vec<_>>());
-        let wait = "wait for a person to decide a tie";
-        let decided = match (self.0.kind, other.winners.is_empty()) {
-            (_, true) if other.awaits_tie => return Some(format!("Today's count would {wait}.")),
-            (QuestionKind::Motion, true) => "reject the motion".to_owned(),
-            (QuestionKind::Motion, false) => "carry the motion".to_owned(),
-            (QuestionKind::Answers, true) => "adopt no proposal".to_owned(),
-            (QuestionKind::Answers, false) => format!("choose {names}"),
-            (_, true) => "elect nobody".to_owned(),
-            (_, false) => format!("elect {names}"),
-        };
-        let then = if other.awaits_tie { format!(", and {wait}") } else { String::new() };
-        Some(format!("Today's count would {decided}{then}."))
     }
 
     /// Returns the word for what became of an option, for the table of options. A motion has a sentence instead.
@@ -139,44 +112,58 @@ pub(crate) fn describe_audience(name: &str, voters: u64) -> String {
     language.say("result-rule-audience", &[("name", name), ("count", &language.number(voters))])
 }
 
-/// Returns one line for each rule of the contest that differs from the default. The JSON of `voting verify` has these words.
-pub(crate) fn rules(contest: &Contest) -> Vec<String> {
+/// Returns one line for each usual rule of the question with the index `at` that differs from the default.
+pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> {
+    let language = Language::ENGLISH;
     let thresholds = contest.thresholds;
-    let votes = if contest.method.form() == BallotForm::Scores { "points" } else { "votes" };
-    let who = if thresholds.is_motion() { "the motion" } else { "a winner" };
-    let blank = if thresholds.is_motion() { "abstentions" } else { "blank ballots" };
-    let majority = match thresholds.majority() {
-        Majority::Simple => Some(format!("{who} needs more than half of the {votes}; {blank} do not count")),
-        Majority::TwoThirds => Some(format!("{who} needs two thirds of the {votes}; {blank} do not count")),
-        Majority::Absolute => Some(format!("{who} needs more than half of the {votes} of the whole roll, however many vote")),
-        _ => match thresholds.required() {
-            Some(required) => Some(format!("{who} needs {required}")),
-            None => thresholds.is_motion().then(|| MORE_FOR.to_owned()),
-        },
-    };
-    let quorum = (thresholds.quorum_percent > 0).then(|| match thresholds.quorum_of() {
-        QuorumOf::Voters => format!("it is valid if {} % of the voters take part", thresholds.quorum_percent),
-        QuorumOf::Weight => format!("it is valid if {} % of all votes on the roll are cast, by weight", thresholds.quorum_percent),
-    });
+    let mut lines = Vec::new();
+    // Beside such a condition, "more for than against" would pass for the majority. The question's own rules state both.
+    let has_own_majority = terms.bylaws(at).conditions.iter().any(|condition| condition.measure.is_per_option());
+    if let Some(required) = thresholds.required() {
+        let mut rule = Rule::new("", contest.seats);
+        rule.is_motion = thresholds.is_motion();
+        rule.has_points = contest.method.form() == BallotForm::Scores;
+        // A majority names the group, and not its size.
+        rule.audience = terms.audience_name(at).map(|name| (name, 0));
+        let needed = language.majority(majority(required.into(), terms.vote().is_some()), rule);
+        lines.push(language.labelled("minutes-question-needed", &needed));
+    } else if thresholds.is_motion() && !has_own_majority {
+        lines.push(more_for());
+    }
+    if thresholds.quorum_percent > 0 {
+        let part = language.percent(&thresholds.quorum_percent.to_string());
+        let base = language.text(match thresholds.quorum_of() {
+            QuorumOf::Voters => "sentence-of-entitled",
+            QuorumOf::Weight => "sentence-of-votes-entitled",
+        });
+        let needed = language.say("mail-notice-at-least", &[("part", &part), ("base", &base)]);
+        lines.push(language.labelled("minutes-facts-quorum", &needed));
+    }
     // The majority alone decides a motion: with some, even a tie carries it.
-    let tie = (thresholds.ties() == Ties::Fail && !thresholds.is_motion()).then(|| {
-        let outcome = if is_proposal(contest) { "the motion has failed" } else { "none of those tied wins" };
-        format!("if there is a tie, {outcome}")
-    });
+    if thresholds.ties() == Ties::Fail && !thresholds.is_motion() {
+        lines.push(language.text(if is_proposal(contest) { "sentence-motion-ties-fail" } else { "sentence-ties-fail" }));
+    }
     let Settings { unranked, tie_order, .. } = contest.settings();
-    let listed = (!tie_order.is_empty())
-        .then(|| "if there is a tie, whoever is listed first wins: the order was drawn in advance".to_owned());
-    let opinion =
-        (unranked == Some(Unranked::NoOpinion)).then(|| "your ballot says nothing about anyone you leave unranked".to_owned());
-    let mut lines: Vec<String> = [majority, quorum, tie, listed, opinion].into_iter().flatten().collect();
+    if !tie_order.is_empty() {
+        lines.push(language.say("sentence-ties-decided", &[("steps", &language.text("sentence-by-drawn-order"))]));
+    }
+    if unranked == Some(Unranked::NoOpinion) {
+        lines.push("Your ballot says nothing about anyone you leave unranked.".to_owned());
+    }
     let roles = contest.roles(Bylaws::none());
     for ((index, option), role) in (0u16..).zip(&contest.options).zip(&roles) {
         // Among answers, "none of these" is one more.
         if thresholds.reopen() == Some(index) || (*role == Role::NoneOfThese && roles.contains(&Role::Person)) {
-            lines.push(format!("a seat that “{}” wins stays vacant", sanitize(&option.name)));
+            lines.push(format!("A seat that “{}” wins stays vacant.", option.name));
         }
     }
+    lines.extend(terms.question(at).is_by_head.then(|| language.text("result-rule-by-head")));
     lines
+}
+
+/// States the rule of an amendment, and of a motion that names no majority.
+pub(crate) fn more_for() -> String {
+    Language::ENGLISH.labelled("minutes-question-needed", &Language::ENGLISH.text("result-rule-more-for"))
 }
 
 /// Warns of a motion whose options count against what they say.
@@ -189,7 +176,7 @@ mod tests {
     use voting_core::Digest;
     use voting_core::ballot::Selection;
     use voting_core::count::Roll;
-    use voting_core::election::{ElectionDefinition, Thresholds};
+    use voting_core::election::{ElectionDefinition, Majority, Thresholds};
     use voting_core::tally::ElectionTally;
     use voting_core::testing::definition;
 
@@ -263,19 +250,30 @@ mod tests {
         let bob = serde_json::json!([{"name": "Bob", "option": 1, "seats": 1}]);
         let nobody = serde_json::json!([]);
         for (kind, winners, awaits_tie, said) in [
-            (QuestionKind::Candidates, &bob, false, "elect Bob"),
-            (QuestionKind::Candidates, &nobody, false, "elect nobody"),
-            (QuestionKind::Candidates, &nobody, true, "wait for a person to decide a tie"),
-            (QuestionKind::Candidates, &bob, true, "elect Bob, and wait for a person to decide a tie"),
-            (QuestionKind::Lists, &bob, false, "elect Bob (1 seat)"),
-            (QuestionKind::Motion, &bob, false, "carry the motion"),
-            (QuestionKind::Motion, &nobody, false, "reject the motion"),
+            (QuestionKind::Candidates, &bob, false, "would elect Bob."),
+            (QuestionKind::Candidates, &nobody, false, "would elect nobody."),
+            (QuestionKind::Candidates, &nobody, true, "a person would have to decide a tie."),
+            (QuestionKind::Candidates, &bob, true, "would elect Bob. A person would then have to decide a tie."),
+            (QuestionKind::Lists, &bob, false, "would elect Bob (Seats: 1)."),
+            (QuestionKind::Motion, &bob, false, "the motion would be carried."),
+            (QuestionKind::Motion, &nobody, false, "the motion would not be carried."),
         ] {
             account.kind = kind;
             account.other_result =
                 serde_json::from_value(serde_json::json!({"winners": winners, "awaits_tie": awaits_tie})).unwrap();
             let text = Wording(&account).lines();
-            assert!(text.ends_with(&format!("{EARLIER_RULES} Today's count would {said}.\n")), "{text}");
+            assert!(text.contains("This result was certified under the earlier counting rules. "), "{text}");
+            assert!(text.ends_with(&format!("{said} The certified result stands.\n")), "{text}");
+        }
+    }
+
+    #[test]
+    fn only_decisive_sealed_ballots_call_for_another_vote() {
+        let mut account = counted(&asked(&["Ada", "Bob"], Thresholds::default()), TEN, &[(Some(0), 1)]);
+        for effect in ["harmless", "not-ruled-out", "decisive"] {
+            let unopened = serde_json::json!({"contest": 0, "ballots": 2, "weight": 2, "effect": effect});
+            account.unopened = serde_json::from_value(unopened).unwrap();
+            assert_eq!(Wording(&account).lines().contains("Hold the vote again."), effect == "decisive");
         }
     }
 
@@ -337,7 +335,7 @@ mod tests {
         let motion = asked(&["For", "Against"], Thresholds { majority: Majority::Simple, quorum_percent: 0 }.as_motion());
         for weight in [1, 5] {
             let account = counted(&motion, Roll { voters: 10, weight: Some(50) }, &[(Some(0), weight), (None, weight)]);
-            let text = options_table(&account) + &Wording(&account).lines() + &rules(&motion).concat();
+            let text = options_table(&account) + &Wording(&account).lines() + &rules(&motion, &Terms::default(), 0).concat();
             assert!(text.contains("Abstentions") && !text.to_lowercase().contains("blank") && !text.contains("Abstain"), "{text}");
         }
     }
@@ -357,6 +355,7 @@ mod tests {
 
     #[test]
     fn what_is_usual_needs_no_words() {
+        let rules = |contest: &Contest| rules(contest, &Terms::default(), 0);
         let usual = asked(&["Ada", "Bob"], Thresholds::default());
         assert!(rules(&usual).is_empty());
         assert_eq!(lines(&usual, &[0, 0, 0, 1]), "Ballots: 4\nElected: Ada\n");
@@ -364,7 +363,7 @@ mod tests {
         let strict = Thresholds { majority: Majority::Simple, quorum_percent: 40 }.with_ties(Ties::Fail);
         let [majority, quorum, tie] = rules(&asked(&["Yes", "No"], strict)).try_into().unwrap();
         assert!(
-            majority.contains("more than half") && quorum.contains("40 % of the voters") && tie.contains("the motion has failed")
+            majority.contains("More than half") && quorum.contains("40% of those entitled") && tie.contains("not carry the motion")
         );
         assert!(rules(&asked(&["Ada", "Bob"], strict))[2].contains("none of those tied wins"));
     }

@@ -7,7 +7,7 @@ use voting_core::count::internal::QuestionRules;
 use voting_core::election::{BallotForm, Contest, CountMethodId, Precedence, Presentation, ProxyRules, Question, Terms};
 use voting_wording::Language;
 
-use crate::decision::{ABSTAIN, BY_HEAD, rules};
+use crate::decision::{ABSTAIN, rules};
 
 /// Formats a question with its text, options and rules. `place` is its index, and `order` has those of its options.
 pub(crate) fn describe(
@@ -38,7 +38,7 @@ pub(crate) fn describe(
     if question.is_motion && !contest.options.is_empty() {
         text.push_str(&format!("   {:>2}  {ABSTAIN}\n", contest.options.len() + 1));
     }
-    text + &indented(conditions(contest, question)) + &indented(own_rules(contest, terms, place, edition))
+    text + &indented(rules(contest, terms, place)) + &indented(own_rules(contest, terms, place, edition))
 }
 
 /// Reads a question's own rules back.
@@ -75,13 +75,6 @@ pub(crate) fn wording(question: &Question) -> Vec<String> {
     let attached =
         question.attachments.iter().map(|file| format!("attached: {} (PDF, {} kB)", file.name, file.bytes.div_ceil(1_000)));
     question.text.lines().map(|line| format!("│ {line}")).chain(attached).collect()
-}
-
-/// Returns one line for each rule of a question that differs from the default.
-pub(crate) fn conditions(contest: &Contest, question: &Question) -> Vec<String> {
-    let mut lines = rules(contest);
-    lines.extend(question.is_by_head.then(|| BY_HEAD.to_owned()));
-    lines
 }
 
 /// Sets lines off below a question's title.

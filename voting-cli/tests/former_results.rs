@@ -60,9 +60,10 @@ fn a_result_of_the_earlier_counting_rules_stands_beside_todays() {
     let text = auditor.run(&["verify", &bundle]).exits(0).stdout;
     for said in [
         "1 (the earlier counting rules)",
-        "WARNING: these results were certified under the earlier counting rules. They stand as certified.",
-        "- An answer holds an office: Today's count would elect nobody.",
-        "- The second of two equal lists gives way: Today's count would wait for a person to decide a tie.",
+        "WARNING: today’s counting rules would change these results. They stand as certified.",
+        "- An answer holds an office: This result was certified under the earlier counting rules. Today’s counting rules would elect nobody.",
+        "- The second of two equal lists gives way: This result was certified under the earlier counting rules. \
+         Under today’s counting rules, a person would have to decide a tie.",
     ] {
         assert!(text.contains(said), "{said}: {text}");
     }

@@ -74,7 +74,7 @@ fn a_decision_has_the_rule_of_its_vote_and_says_if_hands_cannot_be_checked_again
     let decision = &shown["proceedings"]["decisions"][0];
     let rule = decision["rules"][0].as_str().unwrap();
     assert!(rule.contains("three quarters") || rule.contains("3/4"), "{rule}");
-    assert!(text.contains(rule) && !text.contains("needs more votes for than against"), "{text}");
+    assert!(text.contains(rule) && !text.contains("More votes for than against"), "{text}");
     assert!(decision["not_checked"].as_str().unwrap().contains("weight") && text.contains("not checked"), "{text}");
     assert!(text.ends_with("Every check holds.\n") && shown.get("contradictions").is_none(), "{text}");
 }

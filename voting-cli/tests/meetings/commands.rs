@@ -121,7 +121,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     assert!(!held.stdout.contains("Ada"), "{held:#?}");
     let look = held.stdout.lines().find_map(|line| line.strip_prefix("To look at the figures privately: voting ")).unwrap();
     admin.line(look).exits(0).says("Ada");
-    ben.line("meetings show Spring").exits(0).says("The result is held back");
+    ben.line("meetings show Spring").exits(0).says("Its result has not been published");
     admin.line("meetings announce-vote Spring").exits(0).says("Elected: Ada\n");
     ben.line("meetings show Spring").exits(0).says("Elected: Ada\n").says("Only the outcome was announced.");
     assert_eq!(votes_for(&admin.json(&["meetings", "publish-vote", "Spring"])["result"], "Ada"), 3);

@@ -7,9 +7,11 @@ use voting_client::naming::is_same_title;
 use voting_core::Timestamp;
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Phase, Secrecy};
+use voting_gateway_statements::quorum::first_call;
+use voting_wording::Language;
 
 use super::groups::GroupArgs;
-use super::show::{describe, describe_quorum_rule, next_steps};
+use super::show::{describe, next_steps};
 use crate::context::Context;
 use crate::election::WEAK_THRESHOLD;
 use crate::exit::Result;
@@ -129,7 +131,7 @@ fn is_stricter(second: QuorumRule, first: QuorumRule) -> bool {
     let shares = [second.of_members.zip(first.of_members), second.of_weight.zip(first.of_weight)];
     shares.into_iter().flatten().any(|(second, first)| rank(second, first) > rank(first, second))
         || second.members.zip(first.members).is_some_and(|(second, first)| second > first)
-        || (describe_quorum_rule(first).is_none() && describe_quorum_rule(second).is_some())
+        || (first_call(Language::ENGLISH, first).is_none() && first_call(Language::ENGLISH, second).is_some())
 }
 
 pub(super) async fn run(args: Args, context: &Context) -> Result<()> {

@@ -6,9 +6,10 @@ use serde::Serialize;
 use voting_client::api::{AttachmentModel, MeetingNotice, NoticeChange, NoticeItem, NoticeQuestion};
 use voting_client::{Link, ViewingLink};
 use voting_core::{Digest, ElectionId, Timestamp};
+use voting_gateway_statements::quorum::first_call;
 use voting_wording::Language;
 
-use super::show::{describe_quorum_rule, describe_rules, in_one_line};
+use super::show::{describe_rules, in_one_line};
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
@@ -73,7 +74,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     }
     let notice = client.meeting_notice(id).await?;
     if args.calendar.is_none() && args.papers.is_none() {
-        let quorum = describe_quorum_rule(client.meeting_full(id).await?.quorum_rule);
+        let quorum = first_call(Language::ENGLISH, client.meeting_full(id).await?.quorum_rule);
         return context.out.result(&notice, || describe(&notice, quorum));
     }
     if let Some(path) = &args.calendar {

@@ -1,8 +1,10 @@
 //! `voting meetings list` and `show`.
 
 use voting_client::api::full::{Meeting, MeetingVote};
-use voting_client::api::{Adjournment, Fraction, MajorityComparison, MeetingRules, QuorumRule, Scale, VoteObstacle};
+use voting_client::api::{Adjournment, MeetingRules, Scale, VoteObstacle};
 use voting_core::election::Phase;
+use voting_gateway_statements::quorum::{first_call, second_call};
+use voting_wording::Language;
 
 use super::{MeetingArg, door, outline};
 use crate::agenda::has_own_agenda;
@@ -10,7 +12,7 @@ use crate::context::Context;
 use crate::disclosure::{describe_verdicts, warnings};
 use crate::exit::Result;
 use crate::meeting::{describe_members, describe_quorum, resolve_meeting};
-use crate::output::{fields, join_with_and, pluralize, table};
+use crate::output::{fields, table};
 use crate::partner::{self, WithPartner};
 use crate::question::describe_proxies;
 use crate::restores;
@@ -54,7 +56,7 @@ fn describe_disclosure(vote: &MeetingVote) -> String {
     let title = &vote.title;
     match (&vote.verdicts, vote.held) {
         (Some(verdicts), _) => format!("\n{}", describe_verdicts(verdicts)),
-        (None, Some(_)) => format!("\n{title}: The result is held back, because the figures could show how members voted.\n"),
+        (None, Some(_)) => format!("\n{title}: {}\n", Language::ENGLISH.text("minutes-vote-held")),
         (None, None) => vote.warning.iter().flat_map(warnings).map(|text| format!("\n{title}: {text}\n")).collect(),
     }
 }
@@ -81,7 +83,7 @@ pub(super) fn describe(meeting: &Meeting, scale: Scale) -> String {
     rows.extend(meeting.proxies.map(|rules| ("proxies", describe_proxies(rules.into()))));
     // Before that, the ledger knows neither the roll nor the quorum that follows from it.
     let is_announced = meeting.phase().is_ok_and(|phase| phase >= Phase::Scheduled);
-    rows.extend(describe_quorum_rule(meeting.quorum_rule).filter(|_| !is_announced).map(|rule| ("quorum", rule)));
+    rows.extend(first_call(Language::ENGLISH, meeting.quorum_rule).filter(|_| !is_announced).map(|rule| ("quorum", rule)));
     rows.extend(describe_rules(meeting.rules.unwrap_or_default()));
     if is_announced {
         rows.extend([("roll", describe_members(meeting.roll, scale)), ("present", describe_members(meeting.present, scale))]);
@@ -113,32 +115,10 @@ pub(super) fn describe_rules(rules: MeetingRules) -> Vec<(&'static str, String)>
     let has = |rule: Option<bool>, text: &str| (rule == Some(true)).then(|| text.to_owned());
     let rows = [
         ("holders", has(rules.outside_holders, "need not be members")),
-        ("ties", has(rules.casting_vote, "the chair has a casting vote")),
-        ("second call", rules.second_call_quorum.map(describe_second_call)),
+        ("ties", has(rules.casting_vote, &Language::ENGLISH.text("mail-notice-casting-vote"))),
+        ("second call", rules.second_call_quorum.map(|rule| second_call(Language::ENGLISH, rule, false))),
     ];
     rows.into_iter().filter_map(|(label, text)| Some((label, text?))).collect()
-}
-
-fn describe_second_call(rule: QuorumRule) -> String {
-    let quorum =
-        describe_quorum_rule(rule).map_or_else(|| "any attendance is enough".to_owned(), |needed| format!("it takes {needed}"));
-    format!("after an adjournment without a quorum, {quorum}")
-}
-
-/// Says who must attend, or returns `None` if any attendance is enough.
-pub(super) fn describe_quorum_rule(rule: QuorumRule) -> Option<String> {
-    let share = |share: Fraction, of: &str| {
-        let comparison = if share.comparison == MajorityComparison::MoreThan { "more than" } else { "at least" };
-        format!("{comparison} {}/{} of {of}", share.numerator, share.denominator)
-    };
-    let needed = [
-        rule.members.map(|members| pluralize(members, "member", "members")),
-        rule.of_members.map(|it| share(it, "the members")),
-        rule.of_weight.map(|it| share(it, "all votes")),
-    ];
-    let needed: Vec<String> = needed.into_iter().flatten().collect();
-    let how = if rule.counts_proxies == Some(false) { ", in person" } else { "" };
-    (!needed.is_empty()).then(|| format!("{}{how}", join_with_and(needed.as_slice())))
 }
 
 fn describe_adjournment(adjournment: &Adjournment, scale: Scale) -> String {

@@ -6,8 +6,9 @@ use voting_core::Timestamp;
 use voting_core::count::Edition;
 use voting_core::entry::Determination;
 use voting_core::state::ElectionState;
+use voting_gateway_statements::counted::Counted;
+use voting_wording::Language;
 
-use crate::decision::Wording;
 use crate::output::sanitize;
 
 /// What decides how the ballots of an election or a vote are counted, beyond its definition.
@@ -44,7 +45,7 @@ impl CountingPart {
         let accounts = if election.report().is_some() { ResultAccount::of_election(election, Scale::WHOLE) } else { Vec::new() };
         let mut other_results = Vec::new();
         for account in accounts {
-            let message = Wording(&account).other_result();
+            let message = Counted { account: &account, shown: &[], language: Language::ENGLISH }.other_result();
             if let Some((result, message)) = account.other_result.zip(message) {
                 other_results.push(OtherResultPart { contest: account.contest, title: account.title, result, message });
             }
@@ -92,5 +93,5 @@ pub(super) fn describe_other_results<'a>(parts: impl Iterator<Item = &'a Countin
     if list.is_empty() {
         return list;
     }
-    format!("\nWARNING: these results were certified under the earlier counting rules. They stand as certified.\n{list}")
+    format!("\nWARNING: today’s counting rules would change these results. They stand as certified.\n{list}")
 }

@@ -1,19 +1,15 @@
 //! States the rules under which a meeting's vote was counted, or a decision taken in its place.
 
 use voting_core::state::ElectionState;
+use voting_wording::Language;
 
-use crate::decision::{BY_HEAD, MORE_FOR};
-use crate::question::{conditions, own_rules};
+use crate::decision::{more_for, rules};
+use crate::question::own_rules;
 
 /// Returns a question's majority and its other usual rules, for a vote whose result goes on to state the rest.
 pub(super) fn usual_rules(vote: &ElectionState, at: usize) -> Vec<String> {
     let Some(contest) = vote.rules().contests.get(at) else { return Vec::new() };
-    let mut lines = conditions(contest, vote.terms().question(at));
-    // On its own it would pass for the majority. The question's own rules state both.
-    if vote.terms().bylaws(at).conditions.iter().any(|condition| condition.measure.is_per_option()) {
-        lines.retain(|line| line != MORE_FOR);
-    }
-    lines
+    rules(contest, vote.terms(), at)
 }
 
 /// Returns all the rules of a question.
@@ -28,15 +24,14 @@ pub(super) fn all_rules(vote: &ElectionState, at: usize) -> Vec<String> {
 
 /// Returns the rules of an amendment, which has only the voters and the weights of its motion.
 pub(super) fn amendment_rules(motion: &ElectionState) -> Vec<String> {
-    let mut lines = vec!["an amendment needs more votes for than against".to_owned()];
+    let mut lines = vec![more_for()];
     if motion.terms().question(0).is_by_head {
-        lines.push(BY_HEAD.to_owned());
+        lines.push(Language::ENGLISH.text("result-rule-by-head"));
     }
     lines.extend(group(motion, 0));
     lines
 }
 
 fn group(vote: &ElectionState, at: usize) -> Option<String> {
-    let name = vote.terms().audience_name(at)?;
-    Some(format!("only for: {name}"))
+    vote.terms().audience_name(at).map(|name| Language::ENGLISH.only_for(name))
 }

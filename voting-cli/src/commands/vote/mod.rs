@@ -23,12 +23,13 @@ use crate::advice::advice_on_fate;
 use crate::client::Client;
 use crate::consent::{Consent, declined};
 use crate::context::Context;
+use crate::decision;
 use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
 use crate::keys::key_file_error;
 use crate::naming::{options_in_order, resolve};
 use crate::output::{Output, describe_signers, fields};
-use crate::question::{self, conditions, has_files, indented, own_rules, wording};
+use crate::question::{self, has_files, indented, own_rules, wording};
 use crate::selection::read_back;
 use crate::{mistakes, partner, standing, state};
 
@@ -359,7 +360,7 @@ fn ballot_paper(questions: &[OwnQuestion], terms: &Terms, edition: Edition, orde
 fn filled_in(new: &NewBallot, questions: &[OwnQuestion], terms: &Terms, edition: Edition) -> String {
     let describe = |((at, contest), answer): (&OwnQuestion, String)| {
         let question = terms.question(*at);
-        let rules = [conditions(contest, question), own_rules(contest, terms, *at, edition)].concat();
+        let rules = [decision::rules(contest, terms, *at), own_rules(contest, terms, *at, edition)].concat();
         format!("{answer}\n{}{}", indented(wording(question)), indented(rules))
     };
     questions.iter().zip(read_back(questions, terms, new.selections())).map(describe).collect()

@@ -1,7 +1,7 @@
 //! What is said of a question that was counted.
 
 use voting_api::{
-    AnnouncedOutcome, AnnouncedVerdict, MajorityAccount, MajorityComparison, MajorityOf, MisleadingSides, OptionAccount,
+    AnnouncedOutcome, AnnouncedVerdict, MajorityComparison, MajorityModel, MajorityOf, MisleadingSides, OptionAccount,
     OtherWinnerAccount, PlainVerdict, QuestionKind, QuorumBase, ResultAccount, TieAccount, TieEnding, TieStake,
     UnopenedEffectModel,
 };
@@ -77,7 +77,7 @@ impl Counted<'_> {
     pub fn rule(self, has_further_rules: bool) -> String {
         let account = self.account;
         let mut rule = Rule::new(method(account), account.seats);
-        rule.majority = account.majority.map(majority);
+        rule.majority = account.majority.map(|needed| majority(needed.rule, needed.includes_absent));
         rule.is_motion = account.kind == QuestionKind::Motion;
         rule.has_points = CountMethodId::from(account.method).form() == BallotForm::Scores;
         rule.is_by_head = account.by_head;
@@ -278,7 +278,8 @@ pub fn method(account: &ResultAccount) -> &str {
     }
 }
 
-fn majority(MajorityAccount { rule, includes_absent, .. }: MajorityAccount) -> Majority {
+/// `includes_absent` is for a meeting's vote, where a share of those entitled is one of all members.
+pub fn majority(rule: MajorityModel, includes_absent: bool) -> Majority {
     let base = match rule.base {
         MajorityOf::Cast => Base::Cast,
         MajorityOf::WithAbstentions => Base::WithAbstentions,

@@ -9,3 +9,4 @@
 pub mod counted;
 pub mod declared;
 pub mod objections;
+pub mod quorum;

@@ -2,10 +2,8 @@
 //!
 //! What organisers have written is only ever a [`Span::Text`], and never passes through a template.
 
-use voting_api::{
-    AttachmentModel, Fraction, MajorityComparison, MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ProxyRulesModel,
-    QuorumRule,
-};
+use voting_api::{AttachmentModel, MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ProxyRulesModel, QuorumRule};
+use voting_gateway_statements::quorum::{first_call, second_call};
 
 use super::Language;
 use super::block::{Block, Span};
@@ -68,9 +66,9 @@ impl NoticeText {
             blocks.extend([Block::Heading(language.text("mail-notice-proxies")), paragraph(sentences)]);
         }
         let casting_vote = (notice.rules.casting_vote == Some(true)).then(|| language.text("mail-notice-casting-vote"));
-        let first_call = quorum.filter(|_| !style.is_second_call).and_then(|rule| style.quorum("mail-notice-quorum", rule));
-        let second_call = notice.rules.second_call_quorum.map(|rule| style.second_call(rule));
-        let rules: Vec<_> = [casting_vote, first_call, second_call].into_iter().flatten().collect();
+        let first = quorum.filter(|_| !style.is_second_call).and_then(|rule| first_call(*language, rule));
+        let second = notice.rules.second_call_quorum.map(|rule| second_call(*language, rule, style.is_second_call));
+        let rules: Vec<_> = [casting_vote, first, second].into_iter().flatten().collect();
         if !rules.is_empty() {
             blocks.extend([Block::Heading(language.text("mail-notice-rules")), paragraph(rules.join("\n"))]);
         }
@@ -189,45 +187,6 @@ impl NoticeStyle {
             has_early_voting.then(|| language.text("mail-notice-proxy-instructions")),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
-    }
-
-    fn second_call(&self, rule: QuorumRule) -> String {
-        let (id, without_conditions) = if self.is_second_call {
-            ("mail-notice-second-call-now", "mail-notice-second-call-now-any")
-        } else {
-            ("mail-notice-second-call", "mail-notice-second-call-any")
-        };
-        self.quorum(id, rule).unwrap_or_else(|| self.language.text(without_conditions))
-    }
-
-    /// States a quorum in the sentence `id`, unless it has no condition.
-    fn quorum(&self, id: &str, rule: QuorumRule) -> Option<String> {
-        let language = self.language;
-        let share = |share: Fraction, of: &str| {
-            let id = if share.comparison == MajorityComparison::AtLeast { "mail-notice-at-least" } else { "mail-notice-more-than" };
-            language.say(id, &[("part", &language.part((share.numerator, share.denominator))), ("base", &language.text(of))])
-        };
-        let number = |count: u32| {
-            language.say(
-                "mail-notice-at-least",
-                &[("part", &language.number(count)), ("base", &language.text("mail-notice-of-members"))],
-            )
-        };
-        let conditions = [
-            rule.members.filter(|count| *count > 0).map(number),
-            rule.of_members.map(|part| share(part, "mail-notice-of-members")),
-            rule.of_weight.map(|part| share(part, "mail-notice-of-votes")),
-        ];
-        let conditions: Vec<_> = conditions.into_iter().flatten().collect();
-        if conditions.is_empty() {
-            return None;
-        }
-        let sentence = language.say(id, &[("quorum", &language.list(&conditions))]);
-        Some(if rule.counts_proxies == Some(false) {
-            format!("{sentence} {}", language.text("mail-notice-in-person"))
-        } else {
-            sentence
-        })
     }
 }
 

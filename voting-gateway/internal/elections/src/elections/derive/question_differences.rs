@@ -2,11 +2,12 @@
 
 use voting_api::{VoteDifference, awaits_nominations, is_kept_place};
 use voting_core::count::bylaws::Bylaws;
-use voting_core::count::{Edition, MajorityBase, RequiredMajority};
+use voting_core::count::{Edition, RequiredMajority};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Question};
 use voting_core::ids::Digest;
 use voting_gateway_mail::template::own_rules::{Place, read_back};
-use voting_wording::{Base, Language, Majority, Rule};
+use voting_gateway_statements::counted;
+use voting_wording::{Language, Rule};
 
 use super::sheet::Sheet;
 use super::words::{difference, in_every_language, listed, number_of};
@@ -234,16 +235,9 @@ fn majority_of(sheet: &Sheet) -> Option<RequiredMajority> {
 }
 
 fn majority_in(required: RequiredMajority, is_motion: bool, language: Language) -> String {
-    let base = match required.base() {
-        MajorityBase::Cast => Base::Cast,
-        MajorityBase::WithAbstentions => Base::WithAbstentions,
-        MajorityBase::Present => Base::Present,
-        _ => Base::Entitled,
-    };
-    let is_inclusive = required.comparison() == voting_core::count::Comparison::AtLeast;
     let mut rule = Rule::new("", 1);
     rule.is_motion = is_motion;
-    language.majority(Majority::new((required.numerator(), required.denominator()), is_inclusive, base), rule)
+    language.majority(counted::majority(required.into(), false), rule)
 }
 
 /// Returns a question's own rules as voters read them.
