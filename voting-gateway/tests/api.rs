@@ -14,7 +14,7 @@ use voting_core::verify::{Options, verify};
 
 use crate::support;
 use crate::support::intercepted::never_settle;
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, expect_status, key_of, marks, roomy};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_election_from_draft_to_verified_bundle() {
@@ -118,8 +118,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     assert_eq!(gateway.get(&format!("{path}/results"), Some(&alice)).await.1["code"], "results_hidden");
 
     let ballot = gateway.ballot(&id, &key, 1, marks(&[1])).await;
-    let (status, recorded) = gateway.cast(&id, &ballot).await;
-    assert_eq!(status, 201, "{recorded}");
+    let recorded = expect_status(201, gateway.cast(&id, &ballot).await);
     let bytes = gateway.http.get(gateway.url("/genesis")).send().await.unwrap().bytes().await.unwrap();
     let genesis = Genesis::from_canonical(&bytes).unwrap();
     let proof = STANDARD.decode(recorded["proof"].as_str().unwrap()).unwrap();
@@ -131,7 +130,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     assert_eq!(recorded["recorded_at"], proved.timestamp.to_string());
 
     assert_eq!(gateway.cast(&id, &ballot).await, (200, recorded.clone()));
-    let (status, refused) = gateway.cast(&id, &gateway.ballot(&id, &key, 1, marks(&[0])).await).await;
+    let (status, refused) = gateway.vote(&id, &key, 1, marks(&[0])).await;
     assert_eq!((status, &refused["code"]), (409, &json!("already_voted")));
     assert_eq!([&refused["recorded_at"], &refused["ballot_hash"]], [&recorded["recorded_at"], &recorded["ballot_hash"]]);
     let hash = recorded["ballot_hash"].as_str().unwrap();
@@ -142,8 +141,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     assert_eq!(gateway.get(&format!("/ballots/{}/receipt", "0".repeat(64)), None).await.1["code"], "unknown_ballot");
 
     // The pre-registered credential votes without any account.
-    let (status, answer) = gateway.cast(&id, &gateway.ballot(&id, &key_of(50), 1, marks(&[2])).await).await;
-    assert_eq!(status, 201, "{answer}");
+    expect_status(201, gateway.vote(&id, &key_of(50), 1, marks(&[2])).await);
 
     // Only those who have voted see the tally.
     let (_, election) = gateway.get(&path, Some(&alice)).await;
@@ -222,10 +220,9 @@ async fn the_last_ballot_counts_where_the_election_says_so() {
     let key = key_of(1);
     gateway.certify(&id, &alice, &key).await;
     for (sequence, place) in [(1, 0), (2, 1), (5, 2)] {
-        let (status, answer) = gateway.cast(&id, &gateway.ballot(&id, &key, sequence, marks(&[place])).await).await;
-        assert_eq!(status, 201, "{answer}");
+        expect_status(201, gateway.vote(&id, &key, sequence, marks(&[place])).await);
     }
-    let (status, answer) = gateway.cast(&id, &gateway.ballot(&id, &key, 4, marks(&[0])).await).await;
+    let (status, answer) = gateway.vote(&id, &key, 4, marks(&[0])).await;
     assert_eq!((status, &answer["code"]), (409, &json!("stale_sequence")));
     let (_, election) = gateway.get(&format!("/elections/{id}"), Some(&alice)).await;
     assert_eq!(
@@ -307,8 +304,7 @@ async fn approvals_blanks_and_several_contests_are_counted() {
     for (key, selections) in votes {
         let ballot = gateway.ballot(&id, &key, 1, selections.clone()).await;
         let body = json!({"ballot": STANDARD.encode(ballot.to_canonical()), "selections": selections});
-        let (status, answer) = gateway.ask(Method::PUT, &format!("/votes/{id}"), None, Some(body)).await;
-        assert_eq!(status, 201, "{answer}");
+        expect_status(201, gateway.ask(Method::PUT, &format!("/votes/{id}"), None, Some(body)).await);
     }
     // Public results need no session, and no close.
     let (status, result) = gateway.get(&format!("/elections/{id}/results"), None).await;
@@ -345,14 +341,13 @@ async fn fixed_times_are_kept_without_anyone() {
     let (mut cursor, mut phases) = ("0.0".to_owned(), Vec::new());
     let watching = async {
         while phases.last().map(String::as_str) != Some("published") {
-            let (status, page) = gateway.get(&format!("{path}/events?after={cursor}&wait_ms=20000"), Some(&alice)).await;
-            assert_eq!(status, 200, "{page}");
+            let page = expect_status(200, gateway.get(&format!("{path}/events?after={cursor}&wait_ms=20000"), Some(&alice)).await);
             for event in page["events"].as_array().unwrap() {
                 phases.extend(event["phase"].as_str().map(str::to_owned));
                 if event["phase"] == "open" {
                     assert!(event["at"].as_str().unwrap() >= after(3).as_str(), "not before its time");
                     gateway.certify(&id, &alice, &key_of(1)).await;
-                    assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await).await.0, 201);
+                    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
                 }
             }
             cursor = page["next"].as_str().unwrap().to_owned();

@@ -146,18 +146,16 @@ impl Hall {
     }
 
     async fn cast(&self, vote: &str, member: &Member, proxy: u32, option: u16) -> (u16, Value) {
-        let ballot = self.gateway.ballot(vote, &member.key, proxy_sequence(proxy, 1), marks(&[option])).await;
-        self.gateway.cast(vote, &ballot).await
+        self.gateway.vote(vote, &member.key, proxy_sequence(proxy, 1), marks(&[option])).await
     }
 
     /// Returns the weight that each option has.
     fn tally(&self, vote: &str) -> Vec<u64> {
-        let state = self.gateway.network.replica().state();
-        state.election(vote.parse().unwrap()).unwrap().tally().unwrap().0[0].options.clone()
+        self.gateway.election(vote).tally().unwrap().0[0].options.clone()
     }
 
     fn acts(&self) -> usize {
-        self.gateway.network.replica().state().election(self.id.parse().unwrap()).unwrap().acts().len()
+        self.gateway.election(&self.id).acts().len()
     }
 }
 

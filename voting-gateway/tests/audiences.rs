@@ -7,7 +7,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{AudienceSize, RollSource};
 use voting_client::office::{Election, MemberImport, WaitsFor};
-use voting_client::{Audience, Choice, Client, Draft, Office, Question, Voter};
+use voting_client::{Audience, Choice, Draft, Office, Question, Voter};
 use voting_core::Canonical as _;
 use voting_core::ballot::Selection;
 use voting_core::election::{CountMethodId, Headcount, Phase};
@@ -19,7 +19,7 @@ use voting_gateway::backup::{self, Metadata, Options};
 
 use crate::organisers::someone;
 use crate::support::intercepted::never_settle;
-use crate::support::{Gateway, PATIENCE, key_of, roomy};
+use crate::support::{Gateway, PATIENCE, assert_refused, key_of, roomy};
 
 /// Members 1 to 12. The first four are in the youth section. Member 12 has twelve votes, and the others have one.
 pub(crate) struct Club {
@@ -35,7 +35,7 @@ impl Club {
 
     async fn at(gateway: Gateway) -> Self {
         let admin = gateway.login("admin").await;
-        let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
+        let office = gateway.office(&admin);
         let club = Self { gateway, admin, office };
         club.import(12, &[1, 2, 3, 4]).await;
         club
@@ -57,13 +57,9 @@ impl Club {
         election
     }
 
-    fn client(&self) -> Client {
-        Client::new(self.gateway.url("")).unwrap()
-    }
-
     pub(crate) async fn voter(&self, election: &Election, number: u64) -> Voter {
         let links = election.invitations().await.unwrap();
-        self.client().with_link(links.iter().find(|link| link.label == number.to_string()).unwrap()).await.unwrap()
+        self.gateway.client().with_link(links.iter().find(|link| link.label == number.to_string()).unwrap()).await.unwrap()
     }
 
     /// Returns the indexes of the questions that a member is shown.
@@ -73,7 +69,7 @@ impl Club {
     }
 
     pub(crate) fn state(&self, election: &Election) -> Arc<ElectionState> {
-        Arc::clone(self.gateway.network.replica().state().election(election.id()).unwrap())
+        self.gateway.election(election.id())
     }
 
     /// Returns the voters and the weight that the ledger states for each audience.
@@ -229,8 +225,7 @@ async fn weights_that_count_nowhere_cause_no_warning() {
 async fn unknown_groups_and_people_and_empty_audiences_are_errors() {
     let club = Club::start().await;
     let only = |audience: Audience| Draft::new("Meeting").open_ballots().question(seat("Seat").audience(audience));
-    let misspelt = club.office.create(only(Audience::group("Section", "Yuoth"))).await.unwrap_err();
-    assert!(misspelt.has_code("unknown_group") && misspelt.to_string().contains("`Youth`"), "{misspelt}");
+    assert_refused(club.office.create(only(Audience::group("Section", "Yuoth"))).await, "unknown_group", "`Youth`");
 
     let election = club.filled(only(youth().except(["99"]))).await;
     assert!(election.audiences().await.unwrap()[0].problem.as_ref().unwrap().contains("`99`"));
@@ -261,7 +256,7 @@ async fn unknown_groups_and_people_and_empty_audiences_are_errors() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_ledgers_sizes_follow_every_change_of_the_roll() {
     let club = Club::start().await;
-    let olga = club.client().with_token(someone(&club.gateway, "olga", Role::Organiser).await).office();
+    let olga = club.gateway.office(someone(&club.gateway, "olga", Role::Organiser).await);
     let election = olga.create(meeting().question(seat("Deputy").audience(Audience::group("section", "YOUTH")))).await.unwrap();
     election.fill_roll(&RollSource::members([])).await.unwrap();
     assert_eq!(club.sizes(&election), [(4, 4), (11, 11)], "the same selection is one audience");
@@ -313,7 +308,7 @@ async fn a_registered_key_keeps_its_questions() {
     election.open().await.unwrap();
     assert_eq!(club.sizes(&election), [(1, 1), (2, 2)]);
     for (number, names) in [(1, &["Ada", "Ada", "For"][..]), (5, &["Ada", "For"]), (12, &["Ada"])] {
-        let voter = club.client().with_key(election.id(), key_of(number)).await;
+        let voter = club.gateway.client().with_key(election.id(), key_of(number)).await;
         voter.cast(names.iter().copied().map(Choice::one)).await.unwrap();
     }
     club.gateway.stop().await;

@@ -39,8 +39,7 @@ async fn officers_acts_and_refusals_are_recorded_and_voters_acts_are_not() {
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.open(&admin, |_| {}).await;
     gateway.certify(&id, &alice, &key_of(1)).await;
-    let ballot = gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await;
-    assert_eq!(gateway.cast(&id, &ballot).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
     for _ in 0..3 {
         let wrong = json!({"email": "admin@example.com", "password": "not this one"});
         assert_eq!(gateway.post("/auth/login", None, wrong).await.0, 401);

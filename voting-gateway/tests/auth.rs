@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use voting_core::seams::{KeyClass, Store};
 use voting_gateway::{Config, Limits};
 
-use crate::support::{Gateway, problem_of, roomy};
+use crate::support::{Gateway, expect_status, problem_of, roomy};
 
 async fn login_cli(gateway: &Gateway) -> (String, String) {
     let body = json!({"email": "alice@example.com", "password": "alicepass", "client": "cli"});
@@ -75,8 +75,7 @@ async fn an_old_refresh_token_ends_the_session() {
     let gateway = Gateway::start().await;
     let (access, first) = login_cli(&gateway).await;
     let (other, _) = login_cli(&gateway).await;
-    let (status, session) = refresh(&gateway, &first).await;
-    assert_eq!(status, 200, "{session}");
+    let session = expect_status(200, refresh(&gateway, &first).await);
     let (newer, second) = (session["access_token"].as_str().unwrap(), session["refresh_token"].as_str().unwrap());
     assert_ne!(second, first);
     assert_eq!(gateway.get("/auth/me", Some(newer)).await.0, 200);

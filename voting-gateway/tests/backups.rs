@@ -203,8 +203,7 @@ async fn every_gateway_shows_a_failing_backup_until_one_succeeds() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn erased_data_that_outstays_its_month_is_a_trouble() {
     let _turn = IN_TURN.lock().await;
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.open(&admin, |_| {}).await;
     let clock = Arc::new(ManualClock::new(gateway.network.clock().now()));
     let mut backend = gateway.state.backend().clone();

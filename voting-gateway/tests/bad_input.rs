@@ -18,7 +18,7 @@ use voting_core::seams::NodeName;
 use voting_gateway::{Config, Limits};
 
 use crate::support;
-use crate::support::{Gateway, PATIENCE, key_of, marks, problem_of, read_all, roomy};
+use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, problem_of, read_all, roomy};
 
 async fn post_text(gateway: &Gateway, path: &str, token: Option<&str>, kind: &str, body: impl Into<reqwest::Body>) -> (u16, Value) {
     let mut request = gateway.http.post(gateway.url(path)).header("content-type", kind).body(body);
@@ -32,8 +32,7 @@ async fn post_text(gateway: &Gateway, path: &str, token: Option<&str>, kind: &st
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn json_that_can_be_read_in_two_ways_is_refused() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let login = |rest: &str| format!(r#"{{"email":"alice@example.com","password":"alicepass"{rest}}}"#).into_bytes();
     let deep = format!("{}{}", "[".repeat(5_000), "]".repeat(5_000));
     let cases: Vec<(&str, Vec<u8>, &str)> = vec![
@@ -93,8 +92,7 @@ async fn json_that_can_be_read_in_two_ways_is_refused() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn lists_and_names_that_mislead_are_refused_whole() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;
     let path = format!("/elections/{id}/voters");
     let csv = "email,name\ndora@example.com,Dora\nnobody,X\neve@example.com,=1+1\nfay@example.com,F\u{202e}ay\n\
@@ -122,8 +120,7 @@ async fn lists_and_names_that_mislead_are_refused_whole() {
         json!([]),
     ] {
         let body = json!({"credentials": credentials});
-        let (status, problem) = gateway.post(&format!("/elections/{id}/credentials"), Some(&admin), body).await;
-        assert_eq!(status, 422, "{problem}");
+        expect_status(422, gateway.post(&format!("/elections/{id}/credentials"), Some(&admin), body).await);
     }
     assert_eq!(gateway.get(&path, Some(&admin)).await.1["total"], 0, "all or nothing");
     assert_eq!(gateway.counts(&id), (0, 0, 0));
@@ -326,8 +323,7 @@ async fn a_ballot_that_waits_for_a_quorum_is_pending_and_then_final() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_full_queue_says_so_and_forgets_nothing() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;
     let credentials: Vec<_> = (0..4).map(|n| json!({"label": format!("b{n}"), "key": key_of(n).public().to_string()})).collect();
     let path = format!("/elections/{id}");
@@ -370,7 +366,7 @@ async fn a_full_queue_says_so_and_forgets_nothing() {
         gateway.network.queue().submit(delivery.entry).await.unwrap();
     }
     for n in 0..4 {
-        let (status, answer) = gateway.cast(&id, &gateway.ballot(&id, &key_of(n), 1, marks(&[0])).await).await;
+        let (status, answer) = gateway.vote(&id, &key_of(n), 1, marks(&[0])).await;
         assert!(matches!(status, 200 | 201), "{answer}");
     }
     assert_eq!(gateway.counts(&id).0, 4);

@@ -15,7 +15,7 @@ use voting_core::entry::Entry;
 use voting_core::ids::PartitionId;
 use voting_gateway::Config;
 
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, expect_status, key_of, marks, roomy};
 
 /// Enough ballots to fill more than one tile.
 const BALLOTS: u32 = 260;
@@ -83,8 +83,7 @@ async fn vote(gateway: &Gateway, id: &str, sequences: std::ops::Range<u32>) -> V
     let mut entries = Vec::new();
     for sequence in sequences {
         let ballot = gateway.ballot(id, &key_of(0), sequence + 1, marks(&[(sequence % 3) as u16])).await;
-        let (status, answer) = gateway.cast(id, &ballot).await;
-        assert_eq!(status, 201, "{answer}");
+        expect_status(201, gateway.cast(id, &ballot).await);
         entries.push(Entry::Cast(ballot).to_bytes().as_slice().to_vec());
     }
     entries

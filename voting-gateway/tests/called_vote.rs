@@ -54,7 +54,7 @@ struct Hall {
 impl Hall {
     async fn of(draft: MeetingDraft) -> Self {
         let gateway = Gateway::start().await;
-        let office = Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await).office();
+        let office = gateway.office(gateway.login("admin").await);
         let proxies = ProxyRules { most_held: 1, most_percent: None, is_either: false };
         let meeting = office.convene(draft.proxies(proxies)).await.unwrap();
         meeting.roll().enrol_from_file("Member no;Name\nada;Ada\nbob;Bob\ncyd;Cyd\ndan;Dan\n").await.unwrap();

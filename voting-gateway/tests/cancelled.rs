@@ -13,8 +13,7 @@ async fn a_cancelled_election_has_no_figures_for_nobody() {
     for results in ["voters", "public"] {
         let id = gateway.open(&admin, |election| election["results"] = json!(results)).await;
         gateway.certify(&id, &alice, &key_of(1)).await;
-        let ballot = gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await;
-        assert_eq!(gateway.cast(&id, &ballot).await.0, 201);
+        assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
         let (path, channel) = (format!("/elections/{id}"), |aspect: &str| format!("election:{id}:{aspect}"));
         assert_eq!(gateway.get(&format!("{path}/results"), Some(&alice)).await.1["total_votes"], 1);
         let mut client = Client::hello(gateway.address, Some(&alice), json!({})).await;

@@ -16,7 +16,8 @@ use voting_core::seams::{ManualClock, NodeName};
 use voting_core::verify::{Options, verify};
 
 use crate::support::live::{Client, position};
-use crate::support::{Gateway, PATIENCE, key_of, marks, new_election, roomy};
+use crate::support::mailing::until;
+use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, new_election, roomy};
 
 fn chain_of(id: &str) -> u16 {
     PartitionId::of_election(id.parse().unwrap()).0
@@ -46,8 +47,7 @@ async fn vote(gateway: &Gateway, alice: &str, id: &str) -> Value {
     let key = key_of(u64::from(chain_of(id)));
     gateway.certify(id, alice, &key).await;
     let ballot = gateway.ballot(id, &key, 1, marks(&[0])).await;
-    let (status, answer) = gateway.cast(id, &ballot).await;
-    assert_eq!(status, 201, "{answer}");
+    let answer = expect_status(201, gateway.cast(id, &ballot).await);
     let receipt = Receipt::from_canonical(&STANDARD.decode(answer["proof"].as_str().unwrap()).unwrap()).unwrap();
     receipt.verify(&epochs(gateway, chain_of(id)).await, Some(&ballot)).unwrap();
     answer
@@ -145,12 +145,7 @@ async fn a_chain_without_a_quorum_gets_no_elections_and_holds_back_a_change() {
     gateway.draft(&admin, |_| {}).await;
     cut_off(&gateway, 1);
     let chain = gateway.network.chain(PartitionId(1)).unwrap();
-    let missed = async {
-        while chain.network.has_quorum() {
-            tokio::time::sleep(Duration::from_millis(20)).await; // poll interval
-        }
-    };
-    tokio::time::timeout(PATIENCE, missed).await.unwrap();
+    until("the chain loses its quorum", async || (!chain.network.has_quorum()).then_some(())).await;
     assert_eq!(chain_of(&gateway.draft(&admin, |_| {}).await), 0);
     let metrics = gateway.http.get(gateway.url("/metrics")).send().await.unwrap().text().await.unwrap();
     assert!(metrics.contains("chain_has_quorum{chain=\"1\"} 0"), "{metrics}");

@@ -10,7 +10,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval};
 use voting_core::election::Phase;
 use voting_core::testing::Numbers;
 
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, expect_status, key_of, marks, roomy};
 
 /// The test's duration in seconds; `make soak` sets it.
 const SECONDS: &str = "VOTING_CLICK_SECONDS";
@@ -80,9 +80,7 @@ async fn who_closes_an_election_before_its_time_is_told_so_at_once_and_keeps_nob
         assert_eq!((status, early["code"].as_str()), (409, Some("too_early")), "{early}");
         assert!(early["detail"].as_str().unwrap().contains(&next_week.to_string()), "{early}");
     }
-    let ballot = gateway.ballot(&control, &key_of(1), 1, marks(&[0])).await;
-    let (status, answer) = gateway.cast(&control, &ballot).await;
-    assert_eq!(status, 201, "{answer}");
+    expect_status(201, gateway.vote(&control, &key_of(1), 1, marks(&[0])).await);
     assert_eq!(gateway.get("/network/status", None).await.1.get("undecided_since"), None);
     gateway.stop().await;
 }
@@ -99,8 +97,7 @@ async fn control(gateway: &Gateway, admin: &str, voters: u64) -> String {
         assert_eq!(status, 200, "{answer}");
     }
     for step in ["publish", "open"] {
-        let (status, answer) = gateway.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await;
-        assert_eq!(status, 200, "{answer}");
+        expect_status(200, gateway.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await);
     }
     id
 }

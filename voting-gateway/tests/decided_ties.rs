@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use voting_client::api::{AskedFor, OpenTieModel};
 use voting_client::office::{Election, Member, WaitsFor};
-use voting_client::{Choice, Client, CountMethodId, Draft, MeetingDraft, Question, ResultVisibility, VoteDraft};
+use voting_client::{Choice, CountMethodId, Draft, MeetingDraft, Question, ResultVisibility, VoteDraft};
 use voting_core::count::bylaws::{Bylaws, NamedSeats, TieStep};
 use voting_core::{ElectionId, Phase};
 
@@ -28,7 +28,7 @@ fn draft_of(question: Question) -> Draft {
 
 /// Closes an election with one voter for each of these weights and choices, and returns it with its tie.
 async fn closed(gateway: &Gateway, token: &str, draft: Draft, ballots: &[(&str, Choice)]) -> (Election, OpenTieModel) {
-    let election = Client::new(gateway.url("")).unwrap().with_token(token.to_owned()).office().create(draft).await.unwrap();
+    let election = gateway.office(token).create(draft).await.unwrap();
     let label = |number: usize| format!("member{number}@example.org");
     let members: Vec<_> =
         ballots.iter().enumerate().map(|(number, (weight, _))| Member::new(label(number)).with_weight(weight)).collect();
@@ -37,7 +37,7 @@ async fn closed(gateway: &Gateway, token: &str, draft: Draft, ballots: &[(&str, 
     let links = election.invitations().await.unwrap();
     for (number, (_, choice)) in ballots.iter().enumerate() {
         let link = links.iter().find(|link| link.label == label(number)).unwrap();
-        let voter = Client::new(gateway.url("")).unwrap().with_link(link).await.unwrap();
+        let voter = gateway.client().with_link(link).await.unwrap();
         voter.cast([choice.clone()]).await.unwrap();
     }
     assert_eq!(election.close().await.unwrap().waits_for, Some(WaitsFor::Tie));
@@ -55,11 +55,11 @@ fn figures(tie: &OpenTieModel) -> Vec<(&str, &str)> {
 
 /// Opens an election in which one voter chooses Ada in each of its questions, and the other Bob.
 async fn tied(gateway: &Gateway, token: &str, draft: Draft, questions: usize) -> Election {
-    let election = Client::new(gateway.url("")).unwrap().with_token(token.to_owned()).office().create(draft).await.unwrap();
+    let election = gateway.office(token).create(draft).await.unwrap();
     election.enrol(MEMBERS).await.unwrap();
     election.open().await.unwrap();
     for (link, option) in election.invitations().await.unwrap().iter().zip(["Ada", "Bob"]) {
-        let voter = Client::new(gateway.url("")).unwrap().with_link(link).await.unwrap();
+        let voter = gateway.client().with_link(link).await.unwrap();
         voter.cast((0..questions).map(|_| Choice::one(option))).await.unwrap();
     }
     election
@@ -75,8 +75,7 @@ async fn winners(election: &Election) -> Vec<String> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_count_waits_for_each_tie_and_then_ends_as_closing_had_asked() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let draft = Draft::new("Board").open_ballots().question(question("Chair")).question(question("Treasurer"));
     let election = tied(&gateway, &token, draft, 2).await;
     assert_eq!(election.tie().await.unwrap(), None, "voting is still open");
@@ -105,8 +104,7 @@ async fn the_count_waits_for_each_tie_and_then_ends_as_closing_had_asked() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_held_result_shows_its_tie_only_to_organisers_and_stays_held() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let election = tied(&gateway, &token, Draft::new("Board").secret_ballots().question(question("Chair")), 1).await;
     assert_eq!(election.close().await.unwrap().waits_for, Some(WaitsFor::Tie));
     assert_eq!(awaits_for_strangers(&gateway, election.id()).await, Value::Null);
@@ -123,13 +121,13 @@ async fn a_held_result_shows_its_tie_only_to_organisers_and_stays_held() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_chair_decides_the_tie_of_a_meetings_vote() {
     let gateway = Gateway::start().await;
-    let office = Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await).office();
+    let office = gateway.office(gateway.login("admin").await);
     let meeting = office.convene(MeetingDraft::new("Autumn")).await.unwrap();
     meeting.roll().enrol(MEMBERS).await.unwrap();
     meeting.open_full().await.unwrap();
     let mut members = Vec::new();
     for link in meeting.roll().invitations().await.unwrap() {
-        let member = Client::new(gateway.url("")).unwrap().with_link(&link).await.unwrap();
+        let member = gateway.client().with_link(&link).await.unwrap();
         member.check_in_full().await.unwrap();
         members.push(member);
     }
@@ -147,8 +145,7 @@ async fn the_chair_decides_the_tie_of_a_meetings_vote() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_last_tie_of_a_ranked_count_shows_its_figures_and_asks_who_wins() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let question = Question::ranking("Chair", ["Ada", "Bob", "Cyd"]).rules(&left_to_a_person());
     let ballots = [("16", Choice::ranked(["Ada"])), ("12.5", Choice::ranked(["Bob"])), ("3.5", Choice::ranked(["Cyd", "Bob"]))];
     let (election, tie) = closed(&gateway, &token, draft_of(question), &ballots).await;
@@ -162,8 +159,7 @@ async fn the_last_tie_of_a_ranked_count_shows_its_figures_and_asks_who_wins() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_earlier_exclusion_does_not_ask_who_wins() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let question = Question::ranking("Chair", ["Ada", "Bob", "Cyd"]).rules(&left_to_a_person());
     let ballots = [("4", Choice::ranked(["Ada"])), ("2.5", Choice::ranked(["Bob"])), ("2.5", Choice::ranked(["Cyd", "Bob"]))];
     let (election, tie) = closed(&gateway, &token, draft_of(question), &ballots).await;
@@ -178,8 +174,7 @@ async fn an_earlier_exclusion_does_not_ask_who_wins() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_on_one_list_are_tied_for_its_only_seat() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let people = [("Ada", "Red"), ("Bob", "Red"), ("Cyd", "Blue")].map(|(name, list)| json!({"name": name, "list": list}));
     let rules =
         json!({"ties": ["person"], "ballot": "people", "method": "dhondt", "lists": {"order": "votes"}, "candidates": people});
@@ -195,8 +190,7 @@ async fn people_on_one_list_are_tied_for_its_only_seat() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_tie_for_which_list_gives_way_names_who_loses_the_seat() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let people = [("Al", "Red", "m"), ("Ann", "Red", "f"), ("Bob", "Blue", "m"), ("Bea", "Blue", "f")];
     let people = people.map(|(name, list, sex)| json!({"name": name, "list": list, "sex": sex}));
     let limits = json!([{"label": "sex", "value": "f", "at_least": 1}]);
@@ -217,8 +211,7 @@ async fn a_tie_for_which_list_gives_way_names_who_loses_the_seat() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_choice_names_seats_substitutes_and_the_next_tie() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let mut rules = left_to_a_person();
     rules.named_seats = vec![NamedSeats::new("Chair", 1), NamedSeats::new("Deputy", 1)];
     let question = Question::choose_any("Board", ["Ada", "Bob", "Cyd"]).seats(2).rules(&rules);
@@ -236,8 +229,7 @@ async fn a_choice_names_seats_substitutes_and_the_next_tie() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_choice_says_what_becomes_of_a_motion_and_which_seats_stay_vacant() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let motion = Question::motion("Buy a boat").rules(&left_to_a_person());
     let (_, tie) = closed(&gateway, &token, draft_of(motion), &one_vote_each(&["For", "Against"])).await;
     assert_eq!(tie.leads_to(&[0]), Some("This carries the motion."));
@@ -250,8 +242,7 @@ async fn a_choice_says_what_becomes_of_a_motion_and_which_seats_stay_vacant() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_choice_among_too_many_to_list_is_counted_on_request() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let names = ["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus"];
     let question = Question::choose_any("Board", names).seats(3).rules(&left_to_a_person());
     let (election, tie) = closed(&gateway, &token, draft_of(question), &one_vote_each(&names)).await;
@@ -265,8 +256,7 @@ async fn a_choice_among_too_many_to_list_is_counted_on_request() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_organiser_who_may_not_see_the_result_decides_without_figures() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let draft = draft_of(question("Chair")).results(ResultVisibility::Voters);
     let (_, tie) = closed(&gateway, &token, draft, &one_vote_each(&["Ada", "Bob"])).await;
     assert_eq!(figures(&tie), [("Ada", "hidden"), ("Bob", "hidden")]);

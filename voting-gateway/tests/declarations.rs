@@ -2,12 +2,11 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_gateway::Role;
 
 use crate::minutes::pdf_text;
-use crate::organisers::someone;
 use crate::own_rules::{HOUSES, Synod, by_houses, marks, options};
 use crate::own_rules_mixed::Session;
+use crate::support::expect_status;
 
 /// A meeting of the synod, whose chair has a casting vote.
 struct Sitting {
@@ -33,9 +32,7 @@ impl Sitting {
     }
 
     async fn records(&self, item: usize, decision: Value) -> Value {
-        let (status, recorded) = self.decide(item, decision).await;
-        assert_eq!(status, 201, "{recorded}");
-        recorded
+        expect_status(201, self.decide(item, decision).await)
     }
 
     async fn refuses(&self, item: usize, decision: Value, words: &str) {
@@ -63,13 +60,6 @@ impl Sitting {
 
     async fn call(&self, vote: &str) {
         assert_eq!(self.post(&format!("votes/{vote}/open"), json!({})).await.0, 200);
-    }
-
-    async fn withdraw_first_option(&self, vote: &str) {
-        let path = format!("/elections/{vote}/withdrawals");
-        self.synod.ok(Method::POST, &path, json!({"contest": 0, "option": 0, "reason": "Has left"})).await;
-        let second = someone(&self.synod.gateway, "second", Role::Admin).await;
-        assert_eq!(self.synod.gateway.post(&format!("{path}/1/agree"), Some(&second), json!({})).await.0, 200);
     }
 
     async fn rename(&self, vote: &str, option: u16, name: &str) -> (u16, Value) {
@@ -376,7 +366,7 @@ async fn a_casting_vote_heeds_what_happened_in_a_cancelled_run_off() {
     let sitting = Sitting::open(&questions, &[1, 2, 3]).await;
     sitting.hold(&sitting.session.votes[0], &[0, 1, 2]).await;
     let run_off = sitting.repeat(&sitting.session.votes[0]).await.unwrap();
-    sitting.withdraw_first_option(&run_off).await;
+    sitting.synod.withdraw_first(&format!("/elections/{run_off}")).await;
     sitting.rename(&run_off, 1, "Rob").await;
     sitting.cancel(&run_off).await;
 
@@ -448,7 +438,7 @@ async fn a_win_bars_other_offices_for_as_long_as_its_repeat_can_be_cancelled() {
     let sitting = Sitting::open(&questions, &[1, 2]).await;
     sitting.hold(&sitting.session.votes[0], &[0]).await;
     let again = sitting.repeat(&sitting.session.votes[0]).await.unwrap();
-    sitting.withdraw_first_option(&again).await;
+    sitting.synod.withdraw_first(&format!("/elections/{again}")).await;
     // Its count stops at the tie.
     sitting.hold(&again, &[1, 2]).await;
     sitting.refuses(1, electing("hands", &["Ada"]), "finish that vote first").await;

@@ -6,9 +6,9 @@ use voting_api::{NewNomination, NominationDecision, RollSource};
 use voting_ballot_files::ballots::Meanings;
 use voting_ballot_files::rules::RulesFile;
 use voting_ballot_files::{FileCounter, ReadOptions};
+use voting_client::Choice;
 use voting_client::draft_file::DraftText;
 use voting_client::office::{Election, MemberImport};
-use voting_client::{Choice, Client};
 use voting_core::ballot::Selection;
 use voting_core::election::CountMethodId;
 use voting_core::ranking::Ranking;
@@ -19,8 +19,9 @@ use crate::minutes::pdf_text;
 use crate::organisers::someone;
 use crate::own_rules::{Synod, marks, open_ballots, options};
 use crate::own_rules_mixed::{Session, get, path_of, post};
+use crate::support::expect_status;
 
-fn names(contest: &Value) -> Vec<&str> {
+pub(crate) fn names(contest: &Value) -> Vec<&str> {
     contest["options"].as_array().unwrap().iter().map(|option| option["name"].as_str().unwrap()).collect()
 }
 
@@ -38,20 +39,24 @@ async fn correct(synod: &Synod, vote: &str, correction: Value) {
 
 /// Calls for nominations, lets members 1, 2 and so on stand for these posts, and closes.
 async fn nominate(synod: &Synod, roll: &Election, posts: &[u16]) {
+    nominate_with(synod, roll, json!({"deadline": "2098-01-01T00:00:00Z"}), posts).await;
+}
+
+pub(crate) async fn nominate_with(synod: &Synod, roll: &Election, call: Value, posts: &[u16]) {
     roll.fill_roll(&RollSource::members([])).await.unwrap();
     let office = roll.nominations();
-    office.call(&serde_json::from_value(json!({"deadline": "2098-01-01T00:00:00Z"})).unwrap()).await.unwrap();
+    office.call(&serde_json::from_value(call).unwrap()).await.unwrap();
     let invitations = roll.invitations().await.unwrap();
     for (member, post) in (1_u32..).zip(posts) {
         let link = &invitations.iter().find(|one| one.label == member.to_string()).unwrap().link;
-        let own = Client::new(synod.gateway.url("")).unwrap().nominations_by_link(link).await.unwrap();
+        let own = synod.gateway.client().nominations_by_link(link).await.unwrap();
         let number = own.propose(&NewNomination::for_post(*post)).await.unwrap().number;
         office.decide(number, &NominationDecision::admit()).await.unwrap();
     }
     office.close_early().await.unwrap();
 }
 
-fn called(title: &str, seats: u16) -> Value {
+pub(crate) fn called(title: &str, seats: u16) -> Value {
     json!({"title": title, "method": "approval", "seats": seats, "options": [], "nominated": true})
 }
 
@@ -179,7 +184,7 @@ async fn too_few_nominees_cost_neither_a_replacement_nor_next_year_any_seats() {
         assert!(has(&template["differences"], "“Law” is added to the ballot.") && template["description"] == "", "{template}");
     }
 
-    let client = Client::new(synod.gateway.url("")).unwrap().with_token(synod.admin.clone());
+    let client = synod.gateway.client().with_token(synod.admin.clone());
     let file = DraftText::of(&client, election.id()).await.unwrap();
     assert!(
         file.toml().contains("\"Law\"") && file.toml().contains("seats = 3") && !file.toml().contains("candidates"),
@@ -389,7 +394,7 @@ async fn correct_cid(synod: &Synod, election: &Election) {
 /// Adds Kim as a bishop, with a second organiser's agreement. She is not on the member list.
 async fn add_kim(synod: &Synod, second: &str, roll: &Election) {
     let request = roll.request_late_voters_full("Member no;Name;House\n10;Kim;Bishops\n", "Forgotten").await.unwrap();
-    let office = Client::new(synod.gateway.url("")).unwrap().with_token(second.to_owned()).office();
+    let office = synod.gateway.office(second);
     office.election(roll.id()).agree_to_late_voters(request.number).await.unwrap();
 }
 
@@ -827,8 +832,7 @@ async fn a_vacancy_names_neither_the_title_nor_the_winner_of_another() {
     synod.close(&first).await;
     let title = get(&synod, &path_of(&draft)).await["title"].take();
     let again = json!({"post": held["key"], "resigned": ["Ada"]});
-    let (status, refusal) = synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), again).await;
-    assert_eq!(status, 409, "{refusal}");
+    let refusal = expect_status(409, synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), again).await);
     assert!(!refusal["detail"].as_str().unwrap().contains(title.as_str().unwrap()), "{refusal}");
     let (_, differences) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
     assert!(!differences.to_string().contains("Eve"), "{differences}");
@@ -837,8 +841,7 @@ async fn a_vacancy_names_neither_the_title_nor_the_winner_of_another() {
 
 /// Checks that a request is refused, and names the election that is in its way.
 async fn check_refused_for(synod: &Synod, path: &str, request: Value, other: &Value) {
-    let (status, refusal) = synod.gateway.post(path, Some(&synod.admin), request).await;
-    assert_eq!(status, 409, "{refusal}");
+    let refusal = expect_status(409, synod.gateway.post(path, Some(&synod.admin), request).await);
     assert!(refusal["detail"].as_str().unwrap().contains(other["id"].as_str().unwrap()), "{refusal}");
 }
 

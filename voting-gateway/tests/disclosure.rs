@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use voting_api::{AnnouncedOutcome, NewMeeting, ProxyRulesModel, RunOffKeep, SecrecyWarning, VoteTime};
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{Meeting, MeetingVote, Member, VoteDraft, WaitsFor};
-use voting_client::{Choice, Client, Draft, Question, Voter};
+use voting_client::{Choice, Draft, Question, Voter};
 use voting_core::count::RequiredMajority;
 use voting_core::election::ProxyRules;
 
@@ -33,9 +33,8 @@ fn motion() -> Question {
 impl Hall {
     /// The first `present` members have checked in.
     async fn open(weights: &[u64], present: usize) -> Self {
-        let gateway = Gateway::start().await;
-        let token = gateway.login("admin").await;
-        let office = Client::new(gateway.url("")).unwrap().with_token(token.clone()).office();
+        let (gateway, token) = Gateway::with_admin().await;
+        let office = gateway.office(&token);
         let proxies = Some(ProxyRulesModel { most_held: 5, most_percent: None, either: None });
         let meeting =
             office.create_meeting(&NewMeeting { title: "Autumn".into(), proxies, ..NewMeeting::default() }).await.unwrap();
@@ -47,7 +46,7 @@ impl Hall {
         meeting.open().await.unwrap();
         let mut links = meeting.roll().invitations().await.unwrap();
         links.sort_by(|one, other| one.label.cmp(&other.label));
-        let phones = Client::new(gateway.url("")).unwrap();
+        let phones = gateway.client();
         let members = try_join_all(links.iter().take(20).map(|link| phones.with_link(link))).await.unwrap();
         try_join_all(members.iter().take(present).map(Voter::check_in)).await.unwrap();
         Self { gateway, token, meeting, members }
@@ -62,11 +61,7 @@ impl Hall {
     }
 
     async fn warning(&self, vote: &MeetingVote) -> SecrecyWarning {
-        self.stranger().meeting_vote(self.meeting.id(), vote.id()).await.unwrap().warning.unwrap_or_default()
-    }
-
-    fn stranger(&self) -> Client {
-        Client::new(self.gateway.url("")).unwrap()
+        self.gateway.client().meeting_vote(self.meeting.id(), vote.id()).await.unwrap().warning.unwrap_or_default()
     }
 
     async fn status(&self, path: &str, token: Option<&str>) -> u16 {
@@ -127,7 +122,7 @@ async fn a_verdict_reaches_phones_and_minutes_without_figures_and_the_meeting_ca
     assert_eq!(hall.hold(&vote, &["For", "Against", "Against", "For"]).await, "tallied");
     assert_eq!(hall.discloses(&vote).await["weights"], json!([0]));
 
-    let (phone, meeting) = (hall.stranger(), hall.meeting.id());
+    let (phone, meeting) = (hall.gateway.client(), hall.meeting.id());
     let seen = phone.meeting(meeting).await.unwrap();
     let (woken, announced) = tokio::join!(phone.meeting_after(&seen, MeetingChanges::Votes), vote.announce_verdict());
     assert!(woken.unwrap().height > seen.height);
@@ -158,7 +153,7 @@ async fn a_verdict_reaches_phones_and_minutes_without_figures_and_the_meeting_ca
 async fn the_warning_is_about_those_who_are_there_and_counting_by_head_ends_it() {
     let present = [[50; 9].as_slice(), &[73; 5], &[91]].concat();
     let hall = Hall::open(&[present.as_slice(), &[50; 31], &[73; 35], &[91; 39]].concat(), present.len()).await;
-    assert_eq!(hall.stranger().election(hall.meeting.id()).await.unwrap().notes.weights_may_reveal, None, "the roll is safe");
+    assert_eq!(hall.gateway.client().election(hall.meeting.id()).await.unwrap().notes.weights_may_reveal, None, "the roll is safe");
     let planned = hall.meeting.ask(VoteDraft::new(motion()).when(VoteTime::Later)).await.unwrap();
     let before = planned.warning_before_call().await.unwrap();
     assert!(before.weights && before.by_head_helps);
@@ -171,7 +166,7 @@ async fn the_warning_is_about_those_who_are_there_and_counting_by_head_ends_it()
 
     let vote = hall.meeting.ask(motion()).await.unwrap();
     assert_eq!(hall.warning(&vote).await, before);
-    assert_eq!(hall.stranger().election(vote.id()).await.unwrap().notes.weights_may_reveal, Some(true));
+    assert_eq!(hall.gateway.client().election(vote.id()).await.unwrap().notes.weights_may_reveal, Some(true));
     let by_head = vote.count_by_head().await.unwrap();
     assert_eq!((vote.count_by_head().await.unwrap().id(), vote.show().await.unwrap().phase.as_str()), (by_head.id(), "cancelled"));
     assert!(hall.warning(&by_head).await.is_empty());
@@ -223,7 +218,7 @@ async fn a_repeat_warns_if_one_or_two_people_have_come_or_gone() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_election_counts_people_too() {
     let gateway = Gateway::start().await;
-    let office = Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await).office();
+    let office = gateway.office(gateway.login("admin").await);
     let draft = Draft::new("Shed").question(motion()).proxies(ProxyRules { most_held: 10, most_percent: None, is_either: false });
     let election = office.create(draft).await.unwrap().with_patience(PATIENCE);
     election.enrol((0..11).map(label)).await.unwrap();
@@ -233,7 +228,7 @@ async fn an_election_counts_people_too() {
     }
     for link in election.invitations().await.unwrap() {
         let Some(at) = (0..2).position(|member| link.label == label(member)) else { continue };
-        let voter = Client::new(gateway.url("")).unwrap().with_link(&link).await.unwrap();
+        let voter = gateway.client().with_link(&link).await.unwrap();
         voter.cast_for_all([Choice::one(["For", "Against"][at])]).await.unwrap();
     }
     let closed = election.close().await.unwrap();

@@ -47,7 +47,7 @@ impl Staffed {
 }
 
 fn client(gateway: &Gateway, token: &str) -> Client {
-    Client::new(gateway.url("")).unwrap().with_token(token.to_owned())
+    gateway.client().with_token(token.to_owned())
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,23 +1,19 @@
 //! No early ballot is set aside in silence, and an instruction binds its holder while the question is unchanged.
 
-use std::fmt::Debug;
-use std::sync::Arc;
-
 use serde_json::{Value, json};
 use voting_api::full::NewVote;
 use voting_api::{AgendaItem, DecidedBy, HandCount, NewDecision, PlainVerdict, RunOffKeep, SetAsideBy, VoteTime};
 use voting_client::office::{Meeting, MeetingVote, VoteDraft};
-use voting_client::{Choice, Client, Question, Voter};
+use voting_client::{Choice, Question, Voter};
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Precedence, RevoteRule};
-use voting_gateway::mail::Post;
-use voting_gateway::{Backend, Role};
+use voting_gateway::Role;
 
 use crate::minutes::{assert_has, pdf_text};
 use crate::organisers::someone;
-use crate::support::mailing::{PUBLIC_URL, until};
+use crate::support::mailing::until;
 use crate::support::site::text;
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, assert_refused, key_of, marks};
 
 /// Ada, Bob and Cyd are in the hall. Dan has given Ada his proxy, Eve has given none, and both have voted early.
 const NAMES: [&str; 5] = ["Ada", "Bob", "Cyd", "Dan", "Eve"];
@@ -34,12 +30,6 @@ struct Hall {
     vote: MeetingVote,
 }
 
-#[track_caller]
-fn refused(outcome: voting_client::Result<impl Debug>, code: &str, words: &str) {
-    let error = outcome.unwrap_err();
-    assert!(error.has_code(code) && error.to_string().contains(words), "{error}");
-}
-
 fn address(member: usize) -> String {
     format!("{}@example.org", NAMES[member].to_lowercase())
 }
@@ -54,13 +44,11 @@ impl Hall {
     }
 
     async fn set_up(draft: VoteDraft, secrecy: &str, early_choices: &[&str]) -> Self {
-        let outbox =
-            |backend: &Backend| Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-        let gateway = Gateway::with_post_on(roomy(), |_| {}, outbox).await;
+        let gateway = Gateway::with_outbox(|_| {}).await;
         let admin = gateway.login("admin").await;
-        let phones = Client::new(gateway.url("")).unwrap();
+        let phones = gateway.client();
         let new = json!({"title": "Spring", "secrecy": secrecy, "proxies": {"most_held": 2}});
-        let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
+        let office = gateway.office(&admin);
         let meeting = office.create_meeting_full(&serde_json::from_value(new).unwrap()).await.unwrap();
         let rows: Vec<_> = (0..NAMES.len()).map(|member| format!("{};{}", NAMES[member], address(member))).collect();
         meeting.roll().enrol_from_file(format!("Name;Email\n{}\n", rows.join("\n"))).await.unwrap();
@@ -149,8 +137,8 @@ async fn cancelling_a_called_vote_is_confirmed_and_its_instructions_bind_in_the_
     vote.call().await.unwrap();
     hall.cast(vote, &["For"]).await;
     assert_eq!(hall.figures().await, (2, 0, None), "a ballot in the hall is not early");
-    refused(vote.cancel_full("The network failed").await, "early_ballots", "2 early ballots");
-    refused(vote.election().cancel("The network failed").await, "early_ballots", "2 early ballots");
+    assert_refused(vote.cancel_full("The network failed").await, "early_ballots", "2 early ballots");
+    assert_refused(vote.election().cancel("The network failed").await, "early_ballots", "2 early ballots");
     vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
     assert_eq!(hall.figures().await, (0, 2, Some(SetAsideBy::Cancellation)));
     let first = hall.mail(DAN, "If the question is put again").await;
@@ -171,7 +159,7 @@ async fn cancelling_a_called_vote_is_confirmed_and_its_instructions_bind_in_the_
         hall.members[member].in_vote(again.id()).cast([Choice::one("Against")]).await.unwrap();
     }
     assert_eq!(again.close_full().await.unwrap().entitled.unwrap().voters, 4, "Dan is still represented");
-    let chair = Client::new(hall.gateway.url("")).unwrap().with_token(hall.admin.clone());
+    let chair = hall.gateway.client().with_token(hall.admin.clone());
     assert_eq!(chair.reported_result_full(again.id()).await.unwrap().accounts[0].verdict, PlainVerdict::Rejected);
     hall.finish_with_minutes(&["Early ballots set aside: 2.", "when their vote was cancelled"]).await;
 }
@@ -183,7 +171,7 @@ async fn repeating_a_counted_vote_is_confirmed_and_cancelling_the_repeat_restore
     vote.call().await.unwrap();
     hall.cast(vote, &["For", "For"]).await;
     vote.close_full().await.unwrap();
-    refused(vote.repeat(RunOffKeep::All).await, "early_ballots", "their proxies cannot vote for them");
+    assert_refused(vote.repeat(RunOffKeep::All).await, "early_ballots", "their proxies cannot vote for them");
     let again = vote.setting_aside_early_ballots().repeat(RunOffKeep::All).await.unwrap();
     assert_eq!(vote.repeat(RunOffKeep::All).await.unwrap().id(), again.id(), "a second chair sets nothing aside");
     assert_eq!(hall.figures().await, (0, 2, Some(SetAsideBy::Repeat)));
@@ -206,13 +194,13 @@ async fn hands_after_a_cancellation_are_confirmed_and_none_is_raised_for_an_inst
     hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
     let hands =
         |in_favour| NewDecision::on(hall.vote.id(), DecidedBy::Hands).carried().with_hands(HandCount::new(in_favour, 0, None));
-    refused(hall.meeting.decide(&hands(3)).await, "early_ballots", "had 2 early ballots");
+    assert_refused(hall.meeting.decide(&hands(3)).await, "early_ballots", "had 2 early ballots");
     let confirmed = |in_favour| {
         let mut decision = hands(in_favour);
         decision.set_aside_early_ballots = Some(true);
         decision
     };
-    refused(hall.meeting.decide(&confirmed(4)).await, "invalid_proceeding", "4 hands");
+    assert_refused(hall.meeting.decide(&confirmed(4)).await, "invalid_proceeding", "4 hands");
     hall.meeting.decide(&confirmed(3)).await.unwrap();
     hall.mail(DAN, "decided without a ballot").await;
     hall.finish_with_minutes(&["Early ballots set aside: 2."]).await;
@@ -278,7 +266,7 @@ async fn a_holder_is_free_in_a_run_off_that_drops_a_candidate() {
     hall.vote.call().await.unwrap();
     hall.cast(&hall.vote, &["Lee", "Lee", "Max"]).await;
     hall.vote.close_full().await.unwrap();
-    refused(hall.vote.repeat(RunOffKeep::TopTwo).await, "early_ballots", "2 early ballots");
+    assert_refused(hall.vote.repeat(RunOffKeep::TopTwo).await, "early_ballots", "2 early ballots");
     let run_off = hall.vote.setting_aside_early_ballots().repeat(RunOffKeep::TopTwo).await.unwrap();
     assert!(hall.holder_may_vote(&run_off).await);
     hall.gateway.stop().await;
@@ -296,7 +284,7 @@ async fn a_holder_is_free_once_a_candidate_has_withdrawn_and_the_member_is_not_t
     assert!(!mail.contains("your proxy cannot vote for you"), "{mail}");
     let mut by_hands = NewDecision::on(hall.vote.id(), DecidedBy::Hands);
     by_hands.elected = Some(vec!["Lee".to_owned()]);
-    refused(hall.meeting.decide(&by_hands).await, "early_ballots", "unless a proxy raises a hand for them");
+    assert_refused(hall.meeting.decide(&by_hands).await, "early_ballots", "unless a proxy raises a hand for them");
     assert!(hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
     hall.gateway.stop().await;
 }
@@ -332,7 +320,7 @@ async fn counting_by_head_is_confirmed_if_a_represented_member_has_voted_early()
     let hall = Hall::with_motion().await;
     hall.members[EVE].check_in_full().await.unwrap();
     hall.vote.call().await.unwrap();
-    refused(hall.vote.count_by_head().await, "early_ballots", "2 early ballots");
+    assert_refused(hall.vote.count_by_head().await, "early_ballots", "2 early ballots");
     let by_head = hall.vote.setting_aside_early_ballots().count_by_head().await.unwrap();
     assert!(!hall.holder_may_vote(&by_head).await);
     hall.gateway.stop().await;
@@ -365,6 +353,6 @@ async fn a_withdrawal_in_a_cancelled_repeat_frees_the_holders_hand() {
     repeat.cancel_full("It failed again").await.unwrap();
     let mut by_hands = NewDecision::on(hall.vote.id(), DecidedBy::Hands);
     by_hands.elected = Some(vec!["Lee".to_owned()]);
-    refused(hall.meeting.decide(&by_hands).await, "early_ballots", "unless a proxy raises a hand for them");
+    assert_refused(hall.meeting.decide(&by_hands).await, "early_ballots", "unless a proxy raises a hand for them");
     hall.gateway.stop().await;
 }

@@ -1,12 +1,10 @@
 //! The gateway has an election counted by today's rules wherever they matter, and leaves every other in its older format. The same
 //! format lets people on closed lists withdraw and be corrected.
 
-use std::sync::Arc;
-
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{NewCorrection, NewReplacement, ResultAccount, RollSource};
-use voting_client::{Choice, Client};
+use voting_client::Choice;
 use voting_cluster::clock::ClockSummary;
 use voting_cluster::membership::{Health, Heartbeat, Load, Member};
 use voting_core::ElectionId;
@@ -15,7 +13,6 @@ use voting_core::count::Edition;
 use voting_core::entry::Wording;
 use voting_core::ids::{AuthorityIndex, BlockHash, ChainId, Height, View};
 use voting_core::ranking::Ranking;
-use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 use voting_gateway::Role;
 
@@ -24,10 +21,6 @@ use crate::own_rules::{Synod, marks, open_ballots, options, people};
 use crate::support::{Gateway, roomy};
 
 const NONE: &str = "None of the above";
-
-fn state(synod: &Synod, id: ElectionId) -> Arc<ElectionState> {
-    Arc::clone(synod.gateway.network.replica().state().election(id).unwrap())
-}
 
 fn first(option: u16) -> Selection {
     Selection::Ranking(Ranking::strict([option]))
@@ -56,7 +49,7 @@ async fn none_of_the_above_holds_no_office_and_an_idle_cap_unseats_nobody() {
 
     assert!(accounts[1].findings().unwrap().seated.is_empty(), "Bob has lost 1 to 5: {:?}", accounts[1]);
     assert_eq!(accounts[2].winner_names(), ["Ada"], "Bob and Cyd are tied for the other seat");
-    let verified = Client::new(synod.gateway.url("")).unwrap().with_token(synod.admin.clone()).audit(election.id()).await.unwrap();
+    let verified = synod.gateway.client().with_token(synod.admin.clone()).audit(election.id()).await.unwrap();
     assert_eq!((verified.state().edition(), verified.state().format()), (Edition::Second, 9));
     synod.gateway.stop().await;
 }
@@ -70,7 +63,7 @@ async fn a_withdrawal_does_not_break_a_quorum_of_valid_ballots() {
     synod.vote(&election, [0, 0, 0, 0, 1, 1].map(|option| vec![marks(&[option])])).await;
     let second = someone(&synod.gateway, "second", Role::Admin).await;
     let request = election.request_withdrawal(0, 1, "Stands down").await.unwrap();
-    let colleague = Client::new(synod.gateway.url("")).unwrap().with_token(second).office();
+    let colleague = synod.gateway.office(second);
     colleague.election(election.id()).agree_to_withdrawal(request.number).await.unwrap();
     assert_eq!(synod.close(&election).await[0].winner_names(), ["Ada"], "six of nine ballots were valid when they were cast");
     synod.gateway.stop().await;
@@ -86,7 +79,7 @@ async fn blank_ballots_elect_nobody_under_stv_and_a_plain_election_keeps_its_for
     assert_eq!(synod.close(&election).await[0].winner_names(), Vec::<String>::new());
 
     let plain = synod.open(open_ballots(&json!([{"title": "Chair", "method": "plurality", "options": people()}]))).await;
-    let plain = state(&synod, plain.id());
+    let plain = synod.gateway.election(plain.id());
     assert_eq!((plain.edition(), plain.format()), (Edition::First, 1));
     synod.gateway.stop().await;
 }
@@ -105,12 +98,12 @@ async fn a_meeting_names_the_edition_before_the_first_vote_that_depends_on_it() 
     }
     let motion = post("votes", json!({"contests": [{"title": "Buy a boat", "motion": true}]})).await;
     post(&format!("votes/{}/close", motion["id"].as_str().unwrap()), json!({})).await;
-    assert_eq!(state(&synod, id).edition(), Edition::First);
+    assert_eq!(synod.gateway.election(id).edition(), Edition::First);
     assert_eq!(synod.office.client().counting_warning(id).await.unwrap(), None);
 
     let vote = post("votes", json!({"contests": [stv()]})).await;
     let vote = vote["id"].as_str().unwrap();
-    assert_eq!(state(&synod, vote.parse().unwrap()).edition(), Edition::Second);
+    assert_eq!(synod.gateway.election(vote).edition(), Edition::Second);
     for member in 1..=3 {
         let link = synod.voter(&roll, member).await;
         link.in_vote(vote.parse().unwrap()).cast([Choice::Blank]).await.unwrap();
@@ -151,7 +144,7 @@ async fn a_meeting_is_warned_of_an_older_authority_before_it_has_any_vote() {
     assert!(status < 300, "{meeting}");
     let id: ElectionId = meeting["id"].as_str().unwrap().parse().unwrap();
 
-    let client = Client::new(gateway.url("")).unwrap().with_token(admin);
+    let client = gateway.client().with_token(admin);
     let warning = client.counting_warning(id).await.unwrap().unwrap();
     assert_eq!(warning.older, ["south"]);
     assert!(warning.message.ends_with("upgrade before you open the vote."), "{}", warning.message);
@@ -171,7 +164,7 @@ async fn somebody_on_a_closed_list_is_withdrawn_or_corrected_and_a_copy_has_the_
     assert_eq!(request.name, "Al", "he comes after the two lists");
     assert!(election.agree_to_withdrawal(request.number).await.unwrap_err().has_code("second_person_needed"));
     let second = someone(&synod.gateway, "second", Role::Admin).await;
-    let colleague = Client::new(synod.gateway.url("")).unwrap().with_token(second).office();
+    let colleague = synod.gateway.office(second);
     colleague.election(election.id()).agree_to_withdrawal(request.number).await.unwrap();
     for option in [2, 6] {
         assert!(election.request_withdrawal(0, option, "Has died").await.unwrap_err().has_code("no_such_person"));
@@ -182,7 +175,7 @@ async fn somebody_on_a_closed_list_is_withdrawn_or_corrected_and_a_copy_has_the_
     let gone: Vec<_> = shown.contests[0].withdrawn_people.iter().map(|gone| (gone.option, gone.name.as_str())).collect();
     assert_eq!(gone, [(2, "Al")]);
     assert_eq!((shown.corrections[0].person, shown.corrections[0].option), (Some(2), None));
-    let copy = state(&synod, election.replace(&NewReplacement::new("A mistake")).await.unwrap().id());
+    let copy = synod.gateway.election(election.replace(&NewReplacement::new("A mistake")).await.unwrap().id());
     let names: Vec<_> = copy.terms().bylaws(0).candidates.iter().map(|person| person.name.as_str()).collect();
     assert_eq!(names, ["Bo", "Cyd", "Di"]);
 

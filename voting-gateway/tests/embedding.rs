@@ -22,10 +22,10 @@ use voting_core::epoch::QuorumRule;
 use voting_core::sealed::ceremony::CeremonyPhase;
 use voting_core::seams::{Clock as _, LockManager as _};
 use voting_core::testing::key;
-use voting_gateway::mail::{Letter, PostError, Postman};
 use voting_gateway::{Server, StartError};
 
 use crate::support::PATIENCE;
+use crate::support::site::Mailbox;
 
 const ANY_PORT: (Ipv4Addr, u16) = (Ipv4Addr::LOCALHOST, 0);
 
@@ -132,15 +132,6 @@ async fn a_server_goes_on_from_its_folder_and_a_failed_start_frees_it() {
     server.shutdown().await.unwrap();
     let stops = |lines: &str| lines.matches("\"stopped\"").count();
     assert_eq!(stops(&std::fs::read_to_string(&log).unwrap()), stops(&lines) + 1, "it is audited without a listener too");
-}
-
-struct Mailbox(mpsc::UnboundedSender<Letter>);
-
-#[async_trait]
-impl Postman for Mailbox {
-    async fn send(&self, letter: &Letter) -> Result<(), PostError> {
-        self.0.send(letter.clone()).map_err(|error| PostError::Closed(error.to_string()))
-    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

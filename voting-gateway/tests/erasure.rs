@@ -11,11 +11,10 @@ use voting_core::seams::{Condition, KeyClass, Store as _, StoreKey};
 use voting_gateway::Role;
 use voting_gateway::audit::Record;
 use voting_gateway::backup::{self, Metadata, Options};
-use voting_gateway::mail::Post;
 
 use crate::organisers::someone;
-use crate::support::mailing::{PUBLIC_URL, until};
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::mailing::until;
+use crate::support::{Gateway, key_of, marks};
 
 /// A gateway with an outbox, and its administrator.
 struct Office {
@@ -25,10 +24,7 @@ struct Office {
 
 impl Office {
     async fn start() -> Self {
-        let outbox = |backend: &voting_gateway::Backend| {
-            Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock))
-        };
-        let gateway = Gateway::with_post_on(roomy(), |_| {}, outbox).await;
+        let gateway = Gateway::with_outbox(|_| {}).await;
         Self { admin: gateway.login("admin").await, gateway }
     }
 
@@ -37,9 +33,7 @@ impl Office {
     }
 
     async fn ok(&self, method: Method, path: &str, body: Value) -> Value {
-        let (status, answer) = self.ask(method, path, body).await;
-        assert!(status < 300, "{path}: {status} {answer}");
-        answer
+        self.gateway.ok(method, path, &self.admin, body).await
     }
 
     async fn get(&self, path: &str) -> Value {
@@ -62,7 +56,7 @@ impl Office {
         let is_sent = async || (self.get(&format!("{path}/mailings/1")).await["mailing"]["state"] == "done").then_some(());
         until("the invitations", is_sent).await;
         self.gateway.certify(&id, &self.gateway.login("alice").await, &key_of(1)).await;
-        assert!(self.gateway.cast(&id, &self.gateway.ballot(&id, &key_of(1), 1, marks(&[1])).await).await.0 < 300);
+        assert!(self.gateway.vote(&id, &key_of(1), 1, marks(&[1])).await.0 < 300);
         assert_eq!(self.post(&format!("{path}/close"), json!({})).await["phase"], "published");
         path
     }

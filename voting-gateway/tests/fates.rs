@@ -56,8 +56,7 @@ async fn a_paper_mark_takes_one_ballot_out_and_a_cancellation_takes_all() {
     let id = election.id().to_string();
     for member in [1, 2] {
         synod.certify(&election, member).await;
-        let ballot = synod.gateway.ballot(&id, &key_of(member), 1, vec![marks(&[0])]).await;
-        assert_eq!(synod.gateway.cast(&id, &ballot).await.0, 201);
+        assert_eq!(synod.gateway.vote(&id, &key_of(member), 1, vec![marks(&[0])]).await.0, 201);
     }
     post(&synod, &format!("/elections/{id}/paper/mark"), json!({"labels": ["2"]})).await;
     assert_eq!(fates(&synod, &id).await, json!(["counts", "replaced-by-paper"]));

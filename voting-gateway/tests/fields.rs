@@ -6,8 +6,7 @@ use crate::support::Gateway;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_refusal_names_the_field_and_the_limit() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let contest = json!({"title": "Chair", "method": "approval", "options": [{"name": "Ada"}, {"name": "Grace"}]});
     let attachment = json!({"name": "Minutes", "sha256": "00".repeat(32), "bytes": 1});
     let long = "ä".repeat(151);
@@ -66,8 +65,7 @@ async fn every_refusal_names_the_field_and_the_limit() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_misspelt_field_gets_a_suggestion() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let motion = json!({"title": "Board", "contests": [{"title": "Dues", "motion": true, "majorty": "two-thirds"}]});
     let upload = json!({"file": "", "choises": {}});
     for (path, kind, body, code, meant) in [

@@ -19,7 +19,7 @@ use voting_gateway::backup::{Options, restore};
 use zune_jpeg::JpegDecoder;
 use zune_jpeg::zune_core::bytestream::ZCursor;
 
-use crate::support::{Another, Gateway, new_election, roomy};
+use crate::support::{Another, Gateway, expect_status, new_election, roomy};
 
 const COLOURS: [[u8; 3]; 4] = [[255, 0, 0], [0, 255, 0], [0, 0, 255], [255; 3]];
 const GREYS: [[u8; 3]; 4] = [[76; 3], [150; 3], [29; 3], [255; 3]];
@@ -45,13 +45,12 @@ async fn upload(gateway: &Gateway, token: &str, kind: &str, file: &[u8]) -> (u16
 
 /// Returns the hash of what was stored.
 pub(crate) async fn store_file(gateway: &Gateway, token: &str, kind: &str, file: &[u8]) -> String {
-    let (status, stored) = upload(gateway, token, kind, file).await;
-    assert_eq!(status, 200, "{stored}");
+    let stored = expect_status(200, upload(gateway, token, kind, file).await);
     stored["sha256"].as_str().unwrap().to_owned()
 }
 
 async fn download(gateway: &Gateway, hash: &str) -> Result<Vec<u8>, Error> {
-    Client::new(gateway.url("")).unwrap().download_file(hash.parse().unwrap()).await
+    gateway.client().download_file(hash.parse().unwrap()).await
 }
 
 pub(crate) async fn serves(gateway: &Another, file: &[u8]) -> bool {
@@ -75,8 +74,7 @@ fn with_contest(mut contest: Value) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_photo_is_turned_upright_scaled_down_and_stripped() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let has = |file: &[u8], text: &str| file.windows(text.len()).any(|window| window == text.as_bytes());
     let private = ["Exif", "GPS-FIX", "Example Camera", "Example Comment"];
     assert!(private.iter().all(|text| has(&photo("sideways-gps.jpg"), text)));
@@ -112,8 +110,7 @@ async fn a_photo_is_turned_upright_scaled_down_and_stripped() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_jpeg_with_spare_bytes_or_without_its_end_marker_gives_the_same_photo() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let whole = photo("grey.jpg");
     let (before, after) = whole.split_at(whole.windows(2).position(|marker| marker == [0xff, 0xdb]).unwrap());
     let padded = [before, &[0; 4][..], after].concat();
@@ -126,8 +123,7 @@ async fn a_jpeg_with_spare_bytes_or_without_its_end_marker_gives_the_same_photo(
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_that_is_not_what_it_claims_is_refused_with_advice() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (jpeg, png, webp) = (photo("sideways-gps.jpg"), photo("palette.png"), photo("sideways.webp"));
     let mut jpeg_bomb = jpeg.clone();
     let frame = jpeg.windows(4).position(|window| window == [0xff, 0xc0, 0, 17]).unwrap();
@@ -160,9 +156,8 @@ async fn a_file_that_is_not_what_it_claims_is_refused_with_advice() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_comes_back_whole_and_never_as_a_page() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
-    let (client, file) = (Client::new(gateway.url("")).unwrap().with_token(&admin), pdf(2_500_000));
+    let (gateway, admin) = Gateway::with_admin().await;
+    let (client, file) = (gateway.client().with_token(&admin), pdf(2_500_000));
     let stored = client.upload_file(FileKind::Pdf, file.clone()).await.unwrap();
     assert_eq!((&stored.sha256, stored.bytes), (&hash_of(&file), 2_500_000));
     assert!(download(&gateway, &stored.sha256).await.unwrap() == file);
@@ -193,8 +188,7 @@ async fn a_file_comes_back_whole_and_never_as_a_page() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_draft_names_only_stored_files_of_the_right_kind() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let document = store_file(&gateway, &admin, "pdf", &pdf(100)).await;
     let picture = store_file(&gateway, &admin, "photo", &photo("grey.jpg")).await;
     let attached = |hash: &str, bytes: u32| json!({"attachments": [{"name": "Minutes", "sha256": hash, "bytes": bytes}]});

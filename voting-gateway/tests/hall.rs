@@ -3,18 +3,14 @@
 use serde_json::json;
 use voting_api::{ForAgainst, NewMeeting, VoteTime};
 use voting_client::office::{Meeting, MemberImport, VoteDraft, VoterList};
-use voting_client::{Audience, Client, Office, Question};
+use voting_client::{Audience, Office, Question};
 use voting_core::election::Majority;
 use voting_gateway::Role;
 
 use crate::organisers::{audit_log, someone};
-use crate::support::{Gateway, key_of};
+use crate::support::{Gateway, expect_status, key_of};
 
 const MEMBERS: &str = "Member no;Name\nm-1;Søren Bjørk\nm-2;Łucja Wałek\nm-3;Niamh O’Dea\nm-4;Jörg Müller\n";
-
-fn office_of(gateway: &Gateway, token: &str) -> Office {
-    Client::new(gateway.url("")).unwrap().with_token(token.to_owned()).office()
-}
 
 async fn draft(office: &Office) -> Meeting {
     let new: NewMeeting = serde_json::from_value(json!({"title": "Annual meeting", "proxies": {"most_held": 1}})).unwrap();
@@ -27,7 +23,7 @@ async fn draft(office: &Office) -> Meeting {
 async fn the_door_finds_a_member_hands_out_their_code_and_asks_to_add_another() {
     let gateway = Gateway::start().await;
     let (olga, admin) = (someone(&gateway, "olga", Role::Organiser).await, gateway.login("admin").await);
-    let (meeting, second) = (draft(&office_of(&gateway, &olga)).await, office_of(&gateway, &admin));
+    let (meeting, second) = (draft(&gateway.office(&olga)).await, gateway.office(&admin));
     let (id, roll) = (meeting.id(), meeting.roll());
     second.members().import(&MemberImport::new(MEMBERS.to_owned())).await.unwrap();
     roll.register_keys(&[("offline".to_owned(), key_of(7).public())], |_| {}).await.unwrap();
@@ -35,8 +31,7 @@ async fn the_door_finds_a_member_hands_out_their_code_and_asks_to_add_another() 
 
     let handed = roll.hand_out_link("m-4").await.unwrap();
     assert!(roll.invitations().await.unwrap().iter().any(|sent| sent.label == "m-4" && sent.code == handed.code));
-    let (status, session) = gateway.post("/auth/link", None, json!({"code": handed.code})).await;
-    assert_eq!(status, 200, "{session}");
+    let session = expect_status(200, gateway.post("/auth/link", None, json!({"code": handed.code})).await);
     assert!(roll.hand_out_link("offline").await.unwrap_err().has_code("own_key"));
     assert!(roll.hand_out_link("m-9").await.unwrap_err().has_code("unknown_voter"));
     let log = audit_log(&gateway).await;
@@ -68,9 +63,8 @@ async fn the_door_finds_a_member_hands_out_their_code_and_asks_to_add_another() 
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_sole_candidate_is_put_as_for_or_against() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
-    let meeting = draft(&office_of(&gateway, &admin)).await;
+    let (gateway, admin) = Gateway::with_admin().await;
+    let meeting = draft(&gateway.office(&admin)).await;
     let later = |question: Question| VoteDraft::new(question).by_name().when(VoteTime::Later);
     let treasurer = Question::choose_one("Treasurer", ["Ada"]).majority(Majority::TwoThirds).text("For two years");
     let alone = later(treasurer.audience(Audience::everyone().except(["m-1"]).named("Voting members")));

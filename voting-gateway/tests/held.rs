@@ -32,12 +32,12 @@ async fn vote_to_a_tie(voters: &[Voter]) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_organisers_get_the_bundle_from_the_decryption_until_the_publication() {
     let gateway = Gateway::start().await;
-    let stranger = Client::new(gateway.url("")).unwrap();
-    let office = Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await).office();
+    let stranger = gateway.client();
+    let office = gateway.office(gateway.login("admin").await);
     let draft = Draft::new("Board").question(chair()).trustee("Cyd", key_of(1).public());
     let election = office.create(draft).await.unwrap().with_patience(PATIENCE);
     let id = election.id();
-    let device = Client::new(gateway.url("")).unwrap().with_pass(proof(id, &key_of(1)));
+    let device = gateway.client().with_pass(proof(id, &key_of(1)));
     let trustee = device.trustee(id, key_of(1));
     election.enrol((1..=10).map(Member::numbered)).await.unwrap();
     election.publish_now().await.unwrap();
@@ -77,8 +77,8 @@ async fn only_organisers_get_the_bundle_from_the_decryption_until_the_publicatio
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_meetings_bundle_waits_while_a_secret_vote_waits_at_a_tie() {
     let gateway = Gateway::start().await;
-    let stranger = Client::new(gateway.url("")).unwrap();
-    let office = Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await).office();
+    let stranger = gateway.client();
+    let office = gateway.office(gateway.login("admin").await);
     let meeting = office.convene(MeetingDraft::new("Autumn")).await.unwrap();
     meeting.roll().enrol((1..=4).map(Member::numbered)).await.unwrap();
     meeting.open_full().await.unwrap();

@@ -7,16 +7,15 @@ use serde_json::{Value, json};
 use voting_api::full::Holder;
 use voting_api::{NewRepresentative, Presence, ProxyLapse, VotingStatus};
 use voting_client::office::Meeting;
-use voting_client::{Choice, Client, Question, Voter};
+use voting_client::{Choice, Question, Voter};
 use voting_cluster::store::MemoryStore;
 use voting_core::codec::Canonical as _;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{KeyClass, Store};
 use voting_gateway::backup::{self, Metadata, Options};
-use voting_gateway::mail::Post;
 
-use crate::support::mailing::{PUBLIC_URL, until};
-use crate::support::{Gateway, roomy};
+use crate::support::mailing::PUBLIC_URL;
+use crate::support::{Gateway, assert_refused, expect_status};
 
 const NUMBERED: &str = "Member no,Name,Email\n1,Una Pell,una@example.org\n2,Ivo Marsh,ivo@example.org\n\
                         3,Kim Lund,kim@example.org\n4,Kim Lund,lund@example.org\n5,Rita Holm,rita@example.org\n";
@@ -30,16 +29,12 @@ struct Hall {
 
 impl Hall {
     async fn announce(members: &'static str, rules: Value) -> Self {
-        let outbox = |backend: &voting_gateway::Backend| {
-            Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock))
-        };
-        let gateway = Gateway::with_post_on(roomy(), |_| {}, outbox).await;
+        let gateway = Gateway::with_outbox(|_| {}).await;
         let admin = gateway.login("admin").await;
         let new = json!({"title": "Spring", "secrecy": "open", "proxies": {"most_held": 2}, "rules": rules});
-        let (status, created) = gateway.post("/meetings", Some(&admin), new).await;
-        assert_eq!(status, 201, "{created}");
+        let created = expect_status(201, gateway.post("/meetings", Some(&admin), new).await);
         let id: ElectionId = created["id"].as_str().unwrap().parse().unwrap();
-        let meeting = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office().meeting(id);
+        let meeting = gateway.office(&admin).meeting(id);
         let hall = Self { gateway, admin, meeting };
         hall.ask(Method::PUT, &format!("/elections/{id}/visibility"), json!({"members_only": true})).await;
         hall.meeting.roll().enrol_from_file(members).await.unwrap();
@@ -48,9 +43,7 @@ impl Hall {
     }
 
     async fn ask(&self, method: Method, path: &str, body: Value) -> Value {
-        let (status, answer) = self.gateway.ask(method, path, Some(&self.admin), Some(body).filter(|body| !body.is_null())).await;
-        assert!(status < 300, "{path}: {answer}");
-        answer
+        self.gateway.ok(method, path, &self.admin, body).await
     }
 
     async fn get(&self, path: &str) -> Value {
@@ -63,7 +56,7 @@ impl Hall {
 
     /// Opens a link on a new device.
     async fn device(&self, link: &str) -> voting_client::Result<Voter> {
-        Client::new(self.gateway.url("")).unwrap().with_link(link).await
+        self.gateway.client().with_link(link).await
     }
 
     async fn link(&self, label: &str) -> String {
@@ -80,13 +73,7 @@ impl Hall {
 
     /// Waits for a mail to this address whose subject has these words, and returns its text.
     async fn mail(&self, to: &str, subject: &str) -> String {
-        let look = async || {
-            let outbox = self.get("/outbox").await;
-            let is_wanted = |mail: &&Value| mail["to"] == to && mail["subject"].as_str().unwrap().contains(subject);
-            outbox["mails"].as_array().unwrap().iter().find(is_wanted).map(|mail| mail["id"].as_str().unwrap().to_owned())
-        };
-        let id = until(subject, look).await;
-        self.get(&format!("/outbox/{id}")).await["text"].as_str().unwrap().to_owned()
+        self.gateway.mail_to(&self.admin, to, subject).await
     }
 
     /// Returns the row of the attendance sheet that begins with this label.
@@ -98,7 +85,7 @@ impl Hall {
 
     /// Returns the votes for and against.
     fn tally(&self, vote: ElectionId) -> Vec<u64> {
-        self.gateway.network.replica().state().election(vote).unwrap().tally().unwrap().0[0].options.clone()
+        self.gateway.election(vote).tally().unwrap().0[0].options.clone()
     }
 }
 
@@ -178,8 +165,7 @@ async fn the_chair_comes_first_and_namesakes_differ() {
     for member in ["2", "5"] {
         hall.proxy(member, Some("4")).await;
     }
-    let refused = grant(&una, &chair).await.unwrap_err();
-    assert!(refused.has_code("proxy_cap") && refused.to_string().contains("the chair"), "{refused}");
+    assert_refused(grant(&una, &chair).await, "proxy_cap", "the chair");
     let outsider = una.name_representative(&NewRepresentative::new("Lex Law", None)).await;
     assert!(outsider.unwrap_err().has_code("out_of_order"), "this meeting lets only members hold proxies");
 

@@ -51,8 +51,7 @@ async fn a_key_gives_one_election_at_every_gateway() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_key_belongs_to_one_caller_and_one_request() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let send = async |token: &str, key: &str, title: &str| create(&gateway, gateway.address, token, key, &titled(title)).await;
     assert_eq!(send(&admin, "k", "").await.1["code"], "invalid_definition");
     let (status, first) = send(&admin, "k", "Board").await;
@@ -80,8 +79,7 @@ async fn a_key_belongs_to_one_caller_and_one_request() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_post_route_honours_a_key_or_says_why_not() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (_, spec) = gateway.get("/openapi.json", None).await;
     let mut ignoring = Vec::new();
     for (path, methods) in spec["paths"].as_object().unwrap() {

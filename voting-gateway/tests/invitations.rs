@@ -2,26 +2,17 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use serde_json::{Value, json};
 use tokio::sync::mpsc;
-use voting_gateway::mail::{Letter, Post, PostError, Postman};
+use voting_gateway::mail::{Letter, Post};
 
-use crate::support::{Gateway, PATIENCE, roomy};
+use crate::support::site::Mailbox;
+use crate::support::{Gateway, PATIENCE, expect_status, roomy};
 
 /// Hands every mail to the test.
-struct Forwarding(mpsc::UnboundedSender<Letter>);
-
-#[async_trait]
-impl Postman for Forwarding {
-    async fn send(&self, letter: &Letter) -> Result<(), PostError> {
-        self.0.send(letter.clone()).map_err(|error| PostError::Closed(error.to_string()))
-    }
-}
-
 async fn start() -> (Gateway, String, mpsc::UnboundedReceiver<Letter>) {
     let (sender, mails) = mpsc::unbounded_channel();
-    let post = Post::new(Some("https://vote.example.org".to_owned()), Some(Arc::new(Forwarding(sender))), 60_000);
+    let post = Post::new(Some("https://vote.example.org".to_owned()), Some(Arc::new(Mailbox(sender))), 60_000);
     let gateway = Gateway::with_post(roomy(), post, |_| {}).await;
     let admin = gateway.login("admin").await;
     (gateway, admin, mails)
@@ -68,8 +59,7 @@ async fn mails_name_only_dates_that_bind() {
         }
     };
     let text = async |id: &str, draft: Value| {
-        let (status, mail) = gateway.post(&format!("/elections/{id}/mailings/preview"), Some(&admin), draft).await;
-        assert_eq!(status, 200, "{mail}");
+        let mail = expect_status(200, gateway.post(&format!("/elections/{id}/mailings/preview"), Some(&admin), draft).await);
         mail["text"].as_str().unwrap().to_owned()
     };
     let fixed = gateway.announce(&admin, in_2040("fixed")).await;

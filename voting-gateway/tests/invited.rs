@@ -26,8 +26,7 @@ async fn send(gateway: &Gateway, id: &str, code: &str, key: PublicKey) -> (u16, 
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn trustees_make_their_keys_by_a_link() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = draft(&gateway, &admin, sealing(&["Ann", "Ben"])).await;
     let publish = format!("/elections/{id}/publish");
     let (_, shown) = gateway.get(&format!("/elections/{id}"), Some(&admin)).await;
@@ -63,8 +62,7 @@ async fn trustees_make_their_keys_by_a_link() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_link_belongs_to_a_name_and_an_election() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = draft(&gateway, &admin, sealing(&["Ann"])).await;
     let other = draft(&gateway, &admin, sealing(&["Ann"])).await;
     let ann = code(&gateway, &admin, &id, 0).await;
@@ -87,8 +85,7 @@ async fn a_link_belongs_to_a_name_and_an_election() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn all_trustees_may_send_their_keys_at_the_same_moment() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let names = ["Ann", "Ben", "Cem", "Dan"];
     let id = draft(&gateway, &admin, sealing(&names)).await;
     let mut codes = Vec::new();

@@ -50,8 +50,7 @@ async fn who_was_forgotten_votes_once_a_second_person_agrees() {
 
     let new = someone(&gateway, "new", Role::Voter).await;
     gateway.certify(&id, &new, &key_of(30)).await;
-    let ballot = gateway.ballot(&id, &key_of(30), 1, marks(&[0])).await;
-    assert_eq!(gateway.cast(&id, &ballot).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(30), 1, marks(&[0])).await.0, 201);
 
     // A request is declined by a colleague, and another by its author.
     ask(&gateway, &id, &olga, &["other@example.com"], "Forgotten").await;
@@ -71,8 +70,7 @@ async fn who_was_forgotten_votes_once_a_second_person_agrees() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nobody_is_asked_before_the_election_is_published() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;
     let (status, problem) = ask(&gateway, &id, &admin, &["new@example.com"], "Forgotten").await;
     assert_eq!((status, &problem["code"]), (409, &json!("wrong_phase")), "{problem}");
@@ -108,8 +106,7 @@ async fn a_yes_that_was_interrupted_is_finished_by_the_next() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_voter_goes_on_on_any_device_until_a_ballot_is_recorded() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.open(&admin, |_| {}).await;
     let alice = gateway.login("alice").await;
     let path = format!("/elections/{id}/key");
@@ -120,8 +117,7 @@ async fn a_voter_goes_on_on_any_device_until_a_ballot_is_recorded() {
     assert_eq!(gateway.cast(&id, &phone).await.1["code"], "key_replaced", "it was looked at on the phone, and not cast");
     assert_eq!(gateway.post(&path, Some(&alice), key(1)).await.1["code"], "key_replaced");
     assert_eq!(gateway.post(&path, Some(&alice), key(3)).await.0, 201, "the phone again, with another key");
-    let ballot = gateway.ballot(&id, &key_of(3), 1, marks(&[1])).await;
-    assert_eq!(gateway.cast(&id, &ballot).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(3), 1, marks(&[1])).await.0, 201);
     assert_eq!(gateway.post(&path, Some(&alice), key(4)).await.1["code"], "already_voted");
     assert_eq!(gateway.get(&format!("/elections/{id}"), Some(&alice)).await.1["voted"], 1);
     gateway.stop().await;
@@ -129,17 +125,16 @@ async fn a_voter_goes_on_on_any_device_until_a_ballot_is_recorded() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn where_the_last_ballot_counts_another_device_votes_again() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.open(&admin, |new| new["revote"] = "last-counts".into()).await;
     let alice = gateway.login("alice").await;
     let path = format!("/elections/{id}");
     gateway.certify(&id, &alice, &key_of(1)).await;
-    assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
     gateway.certify(&id, &alice, &key_of(2)).await;
     let (_, seen) = gateway.get(&path, Some(&alice)).await;
     assert_eq!((&seen["my_sequence"], &seen["hasVoted"]), (&json!(1), &json!(true)), "{seen}");
-    assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(2), 2, marks(&[1])).await).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(2), 2, marks(&[1])).await.0, 201);
     let (_, seen) = gateway.get(&path, Some(&alice)).await;
     assert_eq!((&seen["voted"], &seen["ballots"]), (&json!(1), &json!(2)));
     gateway.stop().await;
@@ -147,8 +142,7 @@ async fn where_the_last_ballot_counts_another_device_votes_again() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn voting_goes_on_until_a_later_time_for_everybody_to_see() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let end =
         |seconds: i64| (chrono::Utc::now() + chrono::Duration::seconds(seconds)).to_rfc3339_opts(chrono::SecondsFormat::Secs, true);
     let (first, later) = (end(4), end(9));
@@ -184,8 +178,7 @@ async fn voting_goes_on_until_a_later_time_for_everybody_to_see() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_draft_is_deleted_and_nobody_sees_it_any_more() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let draft = gateway.draft(&admin, |new| new["title"] = "Thrown away".into()).await;
     let cancelled = gateway.draft(&admin, |new| new["title"] = "Never announced".into()).await;
     gateway.post(&format!("/elections/{cancelled}/cancel"), Some(&admin), json!({"reason": "No"})).await;
@@ -207,14 +200,13 @@ async fn a_draft_is_deleted_and_nobody_sees_it_any_more() {
 /// By default, neither voters nor organisers see the running tally.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nobody_sees_figures_before_the_close() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.open(&admin, |new| drop(new.as_object_mut().unwrap().remove("results"))).await;
     let alice = gateway.login("alice").await;
     let path = format!("/elections/{id}");
     assert_eq!(gateway.get(&path, None).await.1["results"], "after-close");
     gateway.certify(&id, &alice, &key_of(1)).await;
-    assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
     let seen = async |token: Option<&str>| gateway.get(&format!("{path}/results"), token).await.0;
     assert_eq!([seen(None).await, seen(Some(&alice)).await, seen(Some(&admin)).await], [403; 3]);
     assert_eq!(gateway.get(&path, None).await.1["voted"], 1, "the turnout may be known");
@@ -227,8 +219,7 @@ async fn nobody_sees_figures_before_the_close() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_administrator_who_invents_the_second_person_is_in_the_audit_log() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.open(&admin, |_| {}).await;
     ask(&gateway, &id, &admin, &["nobody@example.com"], "Forgotten").await;
     let (_, invited) = gateway.post("/people", Some(&admin), json!({"email": "straw@example.com", "roles": ["admin"]})).await;

@@ -9,11 +9,10 @@ use voting_gateway::proofs::proof;
 use voting_gateway::testing::smtp::MailServer;
 use voting_gateway::{Config, Limits};
 
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, expect_status, key_of, marks, roomy};
 
 async fn codes(gateway: &Gateway, admin: &str, id: &str) -> Vec<(String, String)> {
-    let (status, page) = gateway.get(&format!("/elections/{id}/links"), Some(admin)).await;
-    assert_eq!(status, 200, "{page}");
+    let page = expect_status(200, gateway.get(&format!("/elections/{id}/links"), Some(admin)).await);
     let text = |link: &Value, name: &str| link[name].as_str().unwrap().to_owned();
     let mut codes: Vec<_> =
         page["links"].as_array().unwrap().iter().map(|link| (text(link, "label"), text(link, "code"))).collect();
@@ -23,8 +22,7 @@ async fn codes(gateway: &Gateway, admin: &str, id: &str) -> Vec<(String, String)
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_link_leads_to_its_ballot_and_to_nothing_else() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (id, other) = (gateway.open(&admin, |_| {}).await, gateway.open(&admin, |_| {}).await);
     let codes = codes(&gateway, &admin, &id).await;
     let (label, code) = &codes[1];
@@ -41,8 +39,7 @@ async fn a_link_leads_to_its_ballot_and_to_nothing_else() {
     let (_, election) = gateway.get(&format!("/elections/{id}"), voter).await;
     assert_eq!((&election["eligible"], &election["my_weight"]), (&json!(true), &json!(2)), "{election}");
     gateway.certify(&id, voter.unwrap(), &key_of(1)).await;
-    let ballot = gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await;
-    assert_eq!(gateway.cast(&id, &ballot).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
     let (_, election) = gateway.get(&format!("/elections/{id}"), voter).await;
     assert_eq!(election["hasVoted"], true);
 
@@ -58,8 +55,7 @@ async fn a_link_leads_to_its_ballot_and_to_nothing_else() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_key_made_elsewhere_shows_whose_it_is_and_opens_nothing_else() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let seats = json!({"credentials": [{"label": "17", "key": key_of(1).public().to_string(), "weight": 3}]});
     let mut elections = Vec::new();
     for credentials in [Some(seats), None] {
@@ -85,8 +81,7 @@ async fn a_key_made_elsewhere_shows_whose_it_is_and_opens_nothing_else() {
         (&json!(true), &json!(3), &json!(null)),
         "{election}"
     );
-    let ballot = gateway.ballot(id, &key_of(1), 1, marks(&[0])).await;
-    assert_eq!(gateway.cast(id, &ballot).await.0, 201);
+    assert_eq!(gateway.vote(id, &key_of(1), 1, marks(&[0])).await.0, 201);
     let (_, election) = gateway.get(&format!("/elections/{id}"), voter).await;
     assert_eq!((&election["hasVoted"], &election["my_sequence"]), (&json!(true), &json!(1)));
 

@@ -2,7 +2,6 @@
 
 use serde_json::json;
 use voting_api::NewCorrection;
-use voting_client::Client;
 use voting_core::entry::Wording;
 use voting_gateway::Role;
 
@@ -20,7 +19,7 @@ async fn minutes_have_who_left_a_list_and_whose_name_was_corrected() {
     election.correct(&NewCorrection::new(Wording::Person { question: 0, person: 1 }, "Bob")).await.unwrap();
     let request = election.request_withdrawal(0, 2, "Has died").await.unwrap();
     let second = someone(&synod.gateway, "second", Role::Admin).await;
-    let colleague = Client::new(synod.gateway.url("")).unwrap().with_token(second).office();
+    let colleague = synod.gateway.office(second);
     colleague.election(election.id()).agree_to_withdrawal(request.number).await.unwrap();
     synod.vote(&election, [0, 0, 1].map(|list| vec![marks(&[list])])).await;
     synod.close(&election).await;

@@ -17,7 +17,7 @@ use voting_core::seams::ManualClock;
 use voting_gateway::{Backend, Config, GatewayState, Limits};
 
 use crate::support::live::{Client, ballots_of, take_ballots};
-use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
+use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, roomy};
 
 /// A second gateway of the same network.
 async fn another(gateway: &Gateway) -> (std::net::SocketAddr, watch::Sender<bool>, tokio::task::JoinHandle<std::io::Result<()>>) {
@@ -40,16 +40,12 @@ async fn election(gateway: &Gateway, admin: &str, change: impl FnOnce(&mut Value
 }
 
 async fn vote(gateway: &Gateway, id: &str, number: u64, place: u16) -> Value {
-    let ballot = gateway.ballot(id, &key_of(number), 1, marks(&[place])).await;
-    let (status, receipt) = gateway.cast(id, &ballot).await;
-    assert_eq!(status, 201, "{receipt}");
-    receipt
+    expect_status(201, gateway.vote(id, &key_of(number), 1, marks(&[place])).await)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vote_moves_what_others_see_as_far_as_they_may() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = election(&gateway, &admin, |_| {}).await;
     let (alice, bob, carol) = (gateway.login("alice").await, gateway.login("bob").await, gateway.login("carol").await);
     let channel = |aspect: &str| format!("election:{id}:{aspect}");
@@ -89,8 +85,7 @@ async fn a_vote_moves_what_others_see_as_far_as_they_may() {
     assert_eq!(of_carol.next_event(&channel("turnout"), "turnout").await["data"]["voted"], 2);
     assert_eq!(of_bob.follow(&channel("results")).await["t"], "snapshot", "now bob has voted");
 
-    let (status, closed) = gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await;
-    assert_eq!(status, 200, "{closed}");
+    expect_status(200, gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await);
     let result = loop {
         let result = of_alice.next_event(&channel("results"), "result").await;
         if result["data"]["phase"] == "published" {
@@ -107,8 +102,7 @@ async fn a_vote_moves_what_others_see_as_far_as_they_may() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn figures_are_not_sent_to_those_who_may_not_see_them() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = election(&gateway, &admin, |_| {}).await;
     let carol = gateway.login("carol").await;
     let mut clients = vec![
@@ -160,12 +154,10 @@ async fn with_credentials(gateway: &Gateway, admin: &str, count: u64) -> String 
         let credentials: Vec<Value> =
             numbers.map(|n| json!({"label": format!("seat-{n}"), "key": key_of(1_000 + n).public().to_string()})).collect();
         let body = json!({"credentials": credentials});
-        let (status, added) = gateway.post(&format!("/elections/{id}/credentials"), Some(admin), body).await;
-        assert_eq!(status, 200, "{added}");
+        expect_status(200, gateway.post(&format!("/elections/{id}/credentials"), Some(admin), body).await);
     }
     for step in ["publish", "open"] {
-        let (status, answer) = gateway.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await;
-        assert_eq!(status, 200, "{answer}");
+        expect_status(200, gateway.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await);
     }
     id
 }
@@ -175,8 +167,7 @@ const CASTS_AT_ONCE: usize = 50;
 
 async fn votes(gateway: &Gateway, id: &str, numbers: std::ops::Range<u64>) {
     let casts = numbers.map(|n| async move {
-        let ballot = gateway.ballot(id, &key_of(1_000 + n), 1, marks(&[(n % 3) as u16])).await;
-        let (status, answer) = gateway.cast(id, &ballot).await;
+        let (status, answer) = gateway.vote(id, &key_of(1_000 + n), 1, marks(&[(n % 3) as u16])).await;
         assert!(status == 201 || status == 200, "{answer}");
     });
     futures_util::stream::iter(casts).buffer_unordered(CASTS_AT_ONCE).collect::<()>().await;
@@ -184,8 +175,7 @@ async fn votes(gateway: &Gateway, id: &str, numbers: std::ops::Range<u64>) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_client_goes_on_at_another_gateway_without_gap_or_repetition() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = with_credentials(&gateway, &admin, 300).await;
     let board = format!("election:{id}:board");
     let (address, stop, server) = another(&gateway).await;
@@ -229,8 +219,7 @@ async fn a_client_goes_on_at_another_gateway_without_gap_or_repetition() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_has_missed_too_much_starts_anew() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = with_credentials(&gateway, &admin, 1_101).await;
     let board = format!("election:{id}:board");
     let mut client = Client::hello(gateway.address, None, json!({})).await;
@@ -399,15 +388,13 @@ async fn the_door_is_narrow() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn live_accounts_have_the_decimals_of_the_roll() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |new| new["results"] = "public".into()).await;
     let upload = gateway.http.post(gateway.url(&format!("/elections/{id}/voters"))).bearer_auth(&admin);
     let added = upload.header("content-type", "text/csv").body("email,weight\nalice@example.com,2.5\n").send().await.unwrap();
     assert_eq!(added.status(), 200);
     for step in ["publish", "open"] {
-        let (status, answer) = gateway.post(&format!("/elections/{id}/{step}"), Some(&admin), json!({})).await;
-        assert_eq!(status, 200, "{answer}");
+        expect_status(200, gateway.post(&format!("/elections/{id}/{step}"), Some(&admin), json!({})).await);
     }
     let results = format!("election:{id}:results");
     let mut client = Client::hello(gateway.address, None, json!({})).await;
@@ -426,8 +413,7 @@ async fn live_accounts_have_the_decimals_of_the_roll() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_does_not_read_is_let_go_and_costs_the_others_nothing() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let candidates: Vec<String> = (0..1_000).map(|n| format!("Candidate number {n:0>30}")).collect();
     let large = |new: &mut Value| {
         new["candidates"] = json!(candidates);

@@ -17,7 +17,8 @@ use voting_gateway::backup::{self, Metadata};
 use voting_gateway::mail::{Letter, Post, PostError, Postman as _, Security, SmtpPostman, SmtpSettings};
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Treatment};
 
-use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
+use crate::support::mailing::until;
+use crate::support::{Gateway, expect_status, key_of, marks, roomy};
 
 fn letter(address: &str) -> Letter {
     Letter {
@@ -139,25 +140,18 @@ async fn open(gateway: &Gateway, admin: &str, voters: &[&str]) -> String {
     let voters: Vec<_> =
         ["alice@example.com", "bob@example.com"].iter().chain(voters).map(|email| json!({"email": email})).collect();
     for (path, body) in [("voters", json!({"voters": voters})), ("publish", json!({})), ("open", json!({}))] {
-        let (status, answer) = gateway.post(&format!("/elections/{id}/{path}"), Some(admin), body).await;
-        assert_eq!(status, 200, "{answer}");
+        expect_status(200, gateway.post(&format!("/elections/{id}/{path}"), Some(admin), body).await);
     }
     id
 }
 
 /// Polls a mailing until it is done.
 async fn done(gateway: &Gateway, admin: &str, path: &str) -> Value {
-    let done = async {
-        loop {
-            let (status, page) = gateway.get(path, Some(admin)).await;
-            assert_eq!(status, 200, "{page}");
-            if page["mailing"]["state"] != "going" {
-                return page;
-            }
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
+    let look = async || {
+        let page = expect_status(200, gateway.get(path, Some(admin)).await);
+        (page["mailing"]["state"] != "going").then_some(page)
     };
-    tokio::time::timeout(PATIENCE, done).await.expect("the mailing ends")
+    until("the mailing ends", look).await
 }
 
 fn recipients(taken: &[ReceivedMail]) -> BTreeMap<&str, usize> {
@@ -247,14 +241,11 @@ async fn reminders_reach_those_who_have_not_voted_and_a_vote_is_confirmed_withou
     let id = open(&gateway, &admin, &[]).await;
     let mailings = format!("/elections/{id}/mailings");
     let settings = json!({"recorded": true, "language": "de"});
-    let (status, set) = gateway.ask(reqwest::Method::PUT, &mailings, Some(&admin), Some(settings)).await;
-    assert_eq!(status, 200, "{set}");
+    expect_status(200, gateway.ask(reqwest::Method::PUT, &mailings, Some(&admin), Some(settings)).await);
 
     let alice = gateway.login("alice").await;
     gateway.certify(&id, &alice, &key_of(1)).await;
-    let ballot = gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await;
-    let (status, receipt) = gateway.cast(&id, &ballot).await;
-    assert_eq!(status, 201, "{receipt}");
+    let receipt = expect_status(201, gateway.vote(&id, &key_of(1), 1, marks(&[0])).await);
     let server = Arc::new(server);
     let waiting = Arc::clone(&server);
     let taken = tokio::task::spawn_blocking(move || waiting.wait_for(1)).await.unwrap();
@@ -263,8 +254,7 @@ async fn reminders_reach_those_who_have_not_voted_and_a_vote_is_confirmed_withou
     assert!(text.contains("Ihre Stimme ist eingegangen") && text.contains(receipt["code"].as_str().unwrap()), "{text}");
     assert!(!text.contains("Ada"), "{text}");
 
-    let (status, mailing) = gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await;
-    assert_eq!(status, 201, "{mailing}");
+    expect_status(201, gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await);
     let page = done(&gateway, &admin, &format!("{mailings}/1")).await;
     let counts = &page["mailing"]["counts"];
     assert_eq!((&counts["sent"], &counts["voted"]), (&json!(1), &json!(1)), "{page}");
@@ -320,7 +310,7 @@ async fn a_holder_who_has_voted_is_reminded_of_their_proxies() {
     let proxy = json!({"member": "bob@example.com", "holder": "alice@example.com"});
     assert_eq!(gateway.post(&format!("/elections/{id}/proxies"), Some(&admin), proxy).await.0, 200);
     gateway.certify(&id, &gateway.login("alice").await, &key_of(1)).await;
-    assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
 
     let mailings = format!("/elections/{id}/mailings");
     assert_eq!(gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await.0, 201);
@@ -347,7 +337,7 @@ async fn a_ballot_by_proxy_stops_reminders_but_only_ones_own_is_confirmed() {
     for (name, key) in [("alice", 1), ("bob", 2)] {
         gateway.certify(&id, &gateway.login(name).await, &key_of(key)).await;
     }
-    let cast = async |key, sequence| gateway.cast(&id, &gateway.ballot(&id, &key_of(key), sequence, marks(&[0])).await).await.1;
+    let cast = async |key, sequence| gateway.vote(&id, &key_of(key), sequence, marks(&[0])).await.1;
     let received = async |count| {
         let server = Arc::clone(&server);
         tokio::task::spawn_blocking(move || server.wait_for(count)).await.unwrap()
@@ -492,12 +482,8 @@ async fn whose_mail_comes_back_is_out_of_reach() {
 
     // The other mail bounces into the bounce folder.
     std::fs::write(folder.join("new/1.mail"), bounce(&taken[1])).unwrap();
-    let both = async {
-        while gateway.get(&mailings, Some(&admin)).await.1["unreached"] != 2 {
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, both).await.expect("the folder is read");
+    let both = async || (gateway.get(&mailings, Some(&admin)).await.1["unreached"] == 2).then_some(());
+    until("the folder is read", both).await;
     assert!(!folder.join("new/1.mail").exists());
     gateway.stop().await;
 }

@@ -7,8 +7,8 @@ use mail_parser::{Message, MessageParser, MimeHeaders as _};
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{FiguresModel, NewElection, NewMeeting, NewSealing, PaperVoters};
-use voting_client::office::{Election, Office};
-use voting_client::{Choice, Client, Draft, Question, Voter};
+use voting_client::office::Election;
+use voting_client::{Choice, Draft, Question, Voter};
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Precedence, Timing};
 use voting_gateway::Role;
@@ -133,8 +133,7 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
     let step = async |step: &str, body: Value| club.post(&format!("{}/{step}", club.election), body).await;
     step("open", json!({})).await;
     gateway.certify(id, &gateway.login("alice").await, &key_of(1)).await;
-    let ballot = gateway.ballot(id, &key_of(1), 1, [marks(&[0]), marks(&[1])].concat()).await;
-    assert_eq!(gateway.cast(id, &ballot).await.0, 201);
+    assert_eq!(gateway.vote(id, &key_of(1), 1, [marks(&[0]), marks(&[1])].concat()).await.0, 201);
     let preview = step("mailings/preview", json!({"kind": "result"})).await;
     assert!(!preview.to_string().contains("Ada"), "{preview}");
 
@@ -156,13 +155,9 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
     club.gateway.stop().await;
 }
 
-fn office_at(gateway: &Gateway, token: String) -> Office {
-    Client::new(gateway.url("")).unwrap().with_token(token).office()
-}
-
 /// Returns the first voters of an open election or meeting, in the order of their addresses.
 async fn voters_of(gateway: &Gateway, roll: &Election, count: usize) -> Vec<Voter> {
-    let (phones, mut links) = (Client::new(gateway.url("")).unwrap(), roll.invitations().await.unwrap());
+    let (phones, mut links) = (gateway.client(), roll.invitations().await.unwrap());
     links.sort_by(|one, other| one.label.cmp(&other.label));
     try_join_all(links.iter().take(count).map(|link| phones.with_link(link))).await.unwrap()
 }
@@ -178,7 +173,7 @@ async fn a_meetings_result_mail_leaves_out_a_held_vote_and_a_lot_that_decided_no
     let gateway = Gateway::with_post(roomy(), post(&server, &MailAccountSettings::default(), Duration::from_secs(1)), |_| {}).await;
     let admin = gateway.login("admin").await;
     let new = NewMeeting { title: "Autumn".into(), ..NewMeeting::default() };
-    let meeting = office_at(&gateway, admin.clone()).create_meeting(&new).await.unwrap();
+    let meeting = gateway.office(admin.clone()).create_meeting(&new).await.unwrap();
     meeting.roll().enrol(members(4)).await.unwrap();
     meeting.open().await.unwrap();
     let voters = voters_of(&gateway, &meeting.roll(), 4).await;
@@ -219,8 +214,8 @@ async fn the_result_mail_says_that_paper_was_counted_alone() {
     let timing = Some(Timing::Officer.into());
     let draft = Draft::from(NewElection { title: "Shed".into(), sealing, timing, ..NewElection::default() });
     let draft = draft.question(question("Build it?")).question(question("Paint it?")).paper(Precedence::PaperWins);
-    let ann = office_at(&gateway, admin.clone()).create(draft).await.unwrap();
-    let ben = office_at(&gateway, someone(&gateway, "ben", Role::Admin).await).election(ann.id());
+    let ann = gateway.office(admin.clone()).create(draft).await.unwrap();
+    let ben = gateway.office(someone(&gateway, "ben", Role::Admin).await).election(ann.id());
     let mut addresses = members(13);
     addresses.sort();
     ann.enrol(addresses.clone()).await.unwrap();

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::{Gateway, key_of, marks};
+use crate::support::{Gateway, expect_status, key_of, marks};
 
 const YES: &[u16] = &[0];
 const NO: &[u16] = &[1];
@@ -32,19 +32,16 @@ async fn decided(gateway: &Gateway, admin: &str, rules: Value, votes: &[(usize, 
     }
     for (voter, said) in votes {
         let selections = if said.is_empty() { vec![voting_core::ballot::Selection::Blank] } else { marks(said) };
-        let ballot = gateway.ballot(&id, &key_of(*voter as u64), 1, selections).await;
-        assert_eq!(gateway.cast(&id, &ballot).await.0, 201);
+        assert_eq!(gateway.vote(&id, &key_of(*voter as u64), 1, selections).await.0, 201);
     }
     assert_eq!(gateway.post(&format!("{path}/close"), Some(admin), json!({})).await.0, 200);
-    let (status, result) = gateway.get(&format!("{path}/results"), None).await;
-    assert_eq!(status, 200, "{result}");
+    let result = expect_status(200, gateway.get(&format!("{path}/results"), None).await);
     (id, result["contests"][0].clone())
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn majorities_and_quorums_go_by_weight_and_a_tied_motion_fails() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let absolute = json!({"majority": "absolute"});
     let (id, result) = decided(&gateway, &admin, absolute.clone(), &[(0, YES), (1, YES), (2, YES)]).await;
     assert_eq!((&result["decision"], &result["share_of"]), (&json!("elected"), &json!(100)), "{result}");
@@ -84,8 +81,7 @@ async fn majorities_and_quorums_go_by_weight_and_a_tied_motion_fails() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn options_stand_as_listed_unless_an_order_drawn_is_asked_for() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for (asked, told) in [(None, "listed"), (Some("listed"), "listed"), (Some("drawn"), "drawn")] {
         let mut contest =
             json!({"title": "Who?", "method": "plurality", "majority": "simple", "options": [{"name": "Ada"}, {"name": "Bob"}]});
@@ -109,8 +105,7 @@ async fn options_stand_as_listed_unless_an_order_drawn_is_asked_for() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn voters_are_told_what_their_vote_weighs() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.open(&admin, |_| {}).await;
     for (who, weight) in [("alice", json!(1)), ("bob", json!(2)), ("carol", Value::Null)] {
         let token = gateway.login(who).await;

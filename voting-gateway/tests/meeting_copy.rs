@@ -5,11 +5,9 @@ use std::sync::Arc;
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{CopyNoteKind, MeetingCopy, RollSource};
+use voting_client::Office;
 use voting_client::office::{MemberImport, NextMeeting};
-use voting_client::{Client, Office};
-use voting_core::ElectionId;
 use voting_core::seams::{Condition, KeyClass, StoreKey};
-use voting_core::state::ElectionState;
 use voting_gateway::Role;
 
 use crate::files::{pdf, store_file};
@@ -28,9 +26,8 @@ struct Club {
 
 impl Club {
     async fn start() -> Self {
-        let gateway = Gateway::start().await;
-        let admin = gateway.login("admin").await;
-        let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
+        let (gateway, admin) = Gateway::with_admin().await;
+        let office = gateway.office(&admin);
         let club = Self { gateway, admin, office };
         club.import(MEMBERS).await;
         club
@@ -45,9 +42,7 @@ impl Club {
     }
 
     async fn ok(&self, method: Method, path: String, body: Value) -> Value {
-        let (status, answer) = self.ask(method, path.clone(), body).await;
-        assert!(status < 300, "{path}: {status} {answer}");
-        answer
+        self.gateway.ok(method, &path, &self.admin, body).await
     }
 
     async fn get(&self, path: String) -> Value {
@@ -80,10 +75,6 @@ impl Club {
     async fn agenda(&self, meeting: &str) -> Vec<String> {
         let shown = self.get(format!("/meetings/{meeting}")).await;
         shown["agenda"].as_array().unwrap().iter().map(|item| item["title"].as_str().unwrap().to_owned()).collect()
-    }
-
-    fn state(&self, id: ElectionId) -> Arc<ElectionState> {
-        Arc::clone(self.gateway.network.replica().state().election(id).unwrap())
     }
 }
 
@@ -147,9 +138,9 @@ async fn a_copy_has_what_was_announced_and_survives_an_erasure_without_widening_
     ];
     assert_eq!((after.members, notes(&after)), (0, expected.to_vec()));
 
-    let (earlier, earlier_state) = (club.get(meeting).await, club.state(id.parse().unwrap()));
+    let (earlier, earlier_state) = (club.get(meeting).await, club.gateway.election(&id));
     for next in [&before, &after] {
-        let (copy, state) = (next.meeting.id().to_string(), club.state(next.meeting.id()));
+        let (copy, state) = (next.meeting.id().to_string(), club.gateway.election(next.meeting.id()));
         let shown = club.get(format!("/meetings/{copy}")).await;
         assert_eq!((&shown["title"], &shown["phase"]), (&json!("Next year"), &json!("draft")));
         assert!(shown["starts_at"].as_str().unwrap().starts_with("2040-05-01T18:00"), "{shown}");
@@ -159,7 +150,7 @@ async fn a_copy_has_what_was_announced_and_survives_an_erasure_without_widening_
         }
         assert_ne!(state.definition().secrecy, earlier_state.definition().secrecy, "it has a new key");
         assert_eq!(club.agenda(&copy).await, ["Report", "Chair", "Youth fund", "Discharge"]);
-        assert_eq!(club.state(state.votes()[0]).definition().option_name(0, 1), Some("Cyd"), "Bob had withdrawn");
+        assert_eq!(club.gateway.election(state.votes()[0]).definition().option_name(0, 1), Some("Cyd"), "Bob had withdrawn");
         assert_eq!(club.get(format!("/elections/{copy}/helpers")).await["helpers"][0]["email"], "hanna@example.com");
         assert_eq!(club.get(format!("/elections/{copy}/visibility")).await["members_only"], true);
         assert_eq!(club.get(format!("/elections/{copy}/mail-language")).await["language"], "de");
@@ -212,7 +203,7 @@ async fn a_repetition_finishes_the_copy_that_a_crash_interrupted_and_undoes_no_e
         (CopyNoteKind::TrusteeAwaited, None, Some("Theo")),
     ];
     assert_eq!((next.members, notes(&next)), (3, expected.to_vec()));
-    let (copy, dues) = (next.meeting.id().to_string(), club.state(next.meeting.id()).votes()[0]);
+    let (copy, dues) = (next.meeting.id().to_string(), club.gateway.election(next.meeting.id()).votes()[0]);
     assert_eq!(club.agenda(&copy).await, ["Report", "Dues"]);
     assert_eq!(club.get(format!("/elections/{dues}")).await["contests"][0]["attachments"], json!([papers[0]]));
     assert_eq!(club.get("/meetings".to_owned()).await["meetings"].as_array().unwrap().len(), 2);

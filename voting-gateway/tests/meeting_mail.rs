@@ -1,20 +1,16 @@
 //! What a meeting's members are mailed: its notice, a new time or place, and its results.
 
-use std::sync::Arc;
-
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_client::Client;
 use voting_client::api::{MailKind, MeetingNews};
 use voting_client::office::Meeting;
-use voting_gateway::Backend;
-use voting_gateway::mail::Post;
 
 use crate::files::{pdf, store_file};
 use crate::minutes::pdf_text;
 use crate::support::mailing::{PUBLIC_URL, until};
 use crate::support::site::text;
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, assert_refused, key_of, marks};
 
 /// The members. Each has the key with their index.
 const MEMBERS: [&str; 2] = ["alice", "bob"];
@@ -28,9 +24,7 @@ struct Club {
 
 impl Club {
     async fn draft(mut new: Value) -> Self {
-        let outbox =
-            |backend: &Backend| Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-        let gateway = Gateway::with_post_on(roomy(), |_| {}, outbox).await;
+        let gateway = Gateway::with_outbox(|_| {}).await;
         let admin = gateway.login("admin").await;
         (new["title"], new["secrecy"]) = ("Annual meeting".into(), "open".into());
         let id = text(&gateway.post("/meetings", Some(&admin), new).await.1["id"]);
@@ -55,10 +49,7 @@ impl Club {
     }
 
     async fn ask(&self, method: Method, path: &str, body: Value) -> Value {
-        let body = Some(body).filter(|body| !body.is_null());
-        let (status, answer) = self.gateway.ask(method, &path.replace("ID", &self.id), Some(&self.admin), body).await;
-        assert!(status < 300, "{path}: {answer}");
-        answer
+        self.gateway.ok(method, &path.replace("ID", &self.id), &self.admin, body).await
     }
 
     async fn post(&self, route: &str, body: Value) -> Value {
@@ -66,7 +57,7 @@ impl Club {
     }
 
     fn client(&self) -> Client {
-        Client::new(self.gateway.url("")).unwrap().with_token(&self.admin)
+        self.gateway.client().with_token(&self.admin)
     }
 
     fn meeting(&self) -> Meeting {
@@ -96,8 +87,7 @@ impl Club {
     /// The first members vote for these options.
     async fn cast(&self, vote: &str, options: &[u16]) {
         for (member, option) in (0..).zip(options) {
-            let ballot = self.gateway.ballot(vote, &key_of(member), 1, marks(&[*option])).await;
-            let (status, answer) = self.gateway.cast(vote, &ballot).await;
+            let (status, answer) = self.gateway.vote(vote, &key_of(member), 1, marks(&[*option])).await;
             assert!(status < 300, "{answer}");
         }
     }
@@ -194,8 +184,7 @@ async fn the_papers_of_a_members_only_meeting_are_behind_the_link() {
     club.meeting().mail_notice().await.unwrap();
     let mail = club.mail("Annual meeting: your link for the meeting", "Open your link to read the papers").await;
     assert!(!text(&mail["text"]).contains("/files/") && mail["calendar"].is_null(), "{mail}");
-    let without_time = club.client().meeting_calendar(club.id.parse().unwrap()).await.unwrap_err();
-    assert!(without_time.has_code("no_meeting_time"), "{without_time}");
+    assert_refused(club.client().meeting_calendar(club.id.parse().unwrap()).await, "no_meeting_time", "");
 
     let link = link_in(&mail);
     let (_, session) = club.gateway.post("/auth/link", None, json!({"code": link.split_once('#').unwrap().1})).await;

@@ -2,7 +2,6 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_client::Client;
 use voting_client::minutes::MinutesOptions;
 use voting_core::ElectionId;
 use voting_core::codec::Canonical as _;
@@ -25,8 +24,7 @@ struct Society {
 
 impl Society {
     async fn draft(mut new: Value) -> Self {
-        let gateway = Gateway::start().await;
-        let admin = gateway.login("admin").await;
+        let (gateway, admin) = Gateway::with_admin().await;
         (new["title"], new["quorum"]) = (json!("Annual meeting"), json!({"members": 3}));
         let (_, meeting) = gateway.post("/meetings", Some(&admin), new).await;
         let society = Self { gateway, admin, id: id_of(&meeting) };
@@ -36,9 +34,7 @@ impl Society {
     }
 
     async fn ask(&self, method: Method, path: &str, body: Value) -> Value {
-        let (status, answer) = self.gateway.ask(method, path, Some(&self.admin), Some(body)).await;
-        assert!(status < 300, "{path}: {answer}");
-        answer
+        self.gateway.ok(method, path, &self.admin, body).await
     }
 
     async fn post(&self, route: &str, body: Value) -> Value {
@@ -61,8 +57,7 @@ impl Society {
     }
 
     async fn cast(&self, vote: &str, member: u64, option: u16) {
-        let ballot = self.gateway.ballot(vote, &key_of(member), 1, marks(&[option])).await;
-        assert_eq!(self.gateway.cast(vote, &ballot).await.0, 201);
+        assert_eq!(self.gateway.vote(vote, &key_of(member), 1, marks(&[option])).await.0, 201);
     }
 
     async fn minutes(&self, token: Option<&str>) -> String {
@@ -89,7 +84,7 @@ async fn minutes_follow_a_meeting_through_an_adjournment_an_amendment_and_a_cast
     society.open().await;
     society.post("adjourn", json!({"to": "2099-03-21T18:00:00Z", "place": "Library"})).await;
     assert_has(&society.minutes(None).await, &["has not had a quorum so far", "Still on the agenda Dues Annual report Picnic"]);
-    let chair = Client::new(society.gateway.url("")).unwrap().with_token(society.admin.as_str());
+    let chair = society.gateway.client().with_token(society.admin.as_str());
     resume_soon(&chair.office().meeting(society.id.parse().unwrap()), &voting_cluster::clock::SystemClock::new()).await;
     society.open().await;
     let mistake = society.post("decisions", json!({"subject": report, "by": "hands", "outcome": "rejected"})).await;
@@ -158,7 +153,7 @@ async fn a_meeting_without_a_quorum_gets_its_highest_attendance_and_a_text_that_
     assert_has(&society.minutes(None).await, &["never had a quorum", "Highest attendance Present: 2", "members: 2, needed: 3"]);
 
     // Two people edit at once.
-    let client = Client::new(society.gateway.url("")).unwrap().with_token(society.admin.clone());
+    let client = society.gateway.client().with_token(society.admin.clone());
     let id: ElectionId = society.id.parse().unwrap();
     let (mut first, mut second) = (client.minutes_text(id).await.unwrap(), client.minutes_text(id).await.unwrap());
     (first.chair, second.closing) = ("Jo Baker".into(), "Nobody came.".into());

@@ -16,7 +16,6 @@ use voting_core::crypto::HashRng;
 use voting_core::election::Phase;
 use voting_core::entry::{Entry, TrusteeAct};
 use voting_core::ranking::Ranking;
-use voting_core::state::ElectionState;
 use voting_core::verify::{Options, verify};
 use voting_gateway::backup::{self, Rebuild, Source};
 use voting_gateway::mail::MailAccountSettings;
@@ -92,7 +91,7 @@ impl Hall {
 
     /// Returns the names of the meeting's audiences on the ledger.
     fn audiences(&self) -> Vec<String> {
-        self.state(&self.id).terms().audiences().to_vec()
+        self.gateway.election(&self.id).terms().audiences().to_vec()
     }
 
     async fn step(&self, route: &str) -> Value {
@@ -133,17 +132,13 @@ impl Hall {
         id_of(&ok(self.post("votes", vote).await))
     }
 
-    fn state(&self, id: &str) -> Arc<ElectionState> {
-        Arc::clone(self.gateway.network.replica().state().election(id.parse().unwrap()).unwrap())
-    }
-
     async fn cast(&self, vote: &str, member: u64, option: u16) {
         self.cast_selections(vote, member, marks(&[option])).await;
     }
 
     async fn cast_selections(&self, vote: &str, member: u64, selections: Vec<Selection>) {
         let key = key_of(member);
-        let ballot = match self.state(vote).sealer() {
+        let ballot = match self.gateway.election(vote).sealer() {
             Some(sealer) => sealer.seal(key.public(), 1, &selections, &mut HashRng::new(&member.to_le_bytes())).unwrap().cast(&key),
             None => self.gateway.ballot(vote, &key, 1, selections).await,
         };
@@ -164,8 +159,8 @@ impl Hall {
     /// The trustee does all that is due.
     async fn visit(&self, id: &str) {
         let (key, chain) = (key_of(TRUSTEE), self.gateway.network.replica().state().chain());
-        while !self.state(id).duties().is_empty() {
-            for step in self.state(id).steps_of(&key, &mut HashRng::new(b"trustee"), &mut |_, _| {}).unwrap() {
+        while !self.gateway.election(id).duties().is_empty() {
+            for step in self.gateway.election(id).steps_of(&key, &mut HashRng::new(b"trustee"), &mut |_, _| {}).unwrap() {
                 let entry = Entry::trustee(TrusteeAct { chain, election: id.parse().unwrap(), step, trustee: key.public() }, &key);
                 let entry = data_encoding::BASE64.encode(&entry.to_canonical());
                 ok(self.gateway.post(&format!("/elections/{id}/trustees"), None, json!({"entry": entry})).await);
@@ -271,7 +266,7 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
         (&closed["phase"], &closed["current"], &repeated["phase"]),
         (&json!("published"), &json!(again), &json!("published"))
     );
-    assert_eq!(hall.state(&unused).phase(), Phase::Cancelled);
+    assert_eq!(hall.gateway.election(&unused).phase(), Phase::Cancelled);
     assert_eq!(hall.post("open", json!({})).await.1["detail"], "the meeting is over");
     let bundle = hall.bundle(&run_off).await;
     assert!(bundle.headers()["content-disposition"].to_str().unwrap().contains(&hall.id));
@@ -375,9 +370,9 @@ async fn a_vote_has_the_team_of_its_meeting_and_refuses_what_belongs_to_that() {
     ok(hall.gateway.get(&path, Some(&hugo)).await);
 
     code(hall.office(&hall.id, "cancel", json!({"reason": "x".repeat(100_000)})).await);
-    assert_eq!(hall.state(&vote).phase(), Phase::Open, "a refused request cancels nothing");
+    assert_eq!(hall.gateway.election(&vote).phase(), Phase::Open, "a refused request cancels nothing");
     ok(hall.office(&hall.id, "cancel", json!({"reason": "Fire alarm"})).await);
-    assert_eq!(hall.state(&vote).phase(), Phase::Cancelled);
+    assert_eq!(hall.gateway.election(&vote).phase(), Phase::Cancelled);
     hall.gateway.stop().await;
 }
 
@@ -408,7 +403,7 @@ async fn a_meeting_has_the_audiences_that_it_declares_or_that_its_agenda_needs()
 
     let listed = ok(hall.put("/audiences", json!({"audiences": []})).await);
     assert_eq!((&listed["audiences"][0]["except"], &listed["audiences"][0]["voters"]), (&json!(["bob@example.com"]), &json!(2)));
-    assert_eq!(hall.state(&vote).terms().question(0).audience, Some(0), "the agenda follows the meeting");
+    assert_eq!(hall.gateway.election(&vote).terms().question(0).audience, Some(0), "the agenda follows the meeting");
     ok(hall.put(&format!("/votes/{vote}"), json!({"contests": discharge("alice")})).await);
     let of_vote = ok(hall.gateway.get(&format!("/elections/{vote}/audiences"), Some(&hall.chair)).await);
     assert_eq!((&of_vote["contests"][0]["except"], &of_vote["contests"][0]["voters"]), (&json!(["alice@example.com"]), &json!(2)));
@@ -540,7 +535,7 @@ async fn a_secret_ranking_is_counted_after_a_restore_in_the_middle_of_it() {
     drop(store);
     let gateway = Gateway::without_accounts(on(&restored), |backend| GatewayState::new(backend, roomy())).await;
     let hall = Hall { chair: someone(&gateway, "olga", Role::Organiser).await, gateway, id };
-    assert_eq!(hall.state(&vote).restores().len(), 1);
+    assert_eq!(hall.gateway.election(&vote).restores().len(), 1);
     hall.cast_selections(&vote, 1, ada_first()).await;
     assert_eq!(hall.close(&vote).await, (vec![2, 0], true));
     assert_eq!(hall.step("close").await["phase"], "published");

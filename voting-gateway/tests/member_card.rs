@@ -6,7 +6,6 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{CardEventKind, CardLink, CardVoter, MemberDetails, RollAddition, RollSource};
 use voting_client::office::{Election, MemberImport};
-use voting_client::{Client, Office};
 use voting_gateway::Role;
 use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail};
@@ -14,20 +13,16 @@ use voting_gateway::testing::smtp::{MailServer, ReceivedMail};
 use crate::members_only::announce_hidden;
 use crate::organisers::{audit_log, someone};
 use crate::support::mailing::{Club, answer, post, until};
-use crate::support::{Gateway, key_of};
+use crate::support::{Gateway, expect_status, key_of};
 
 const MEMBERS: &str = "Member no;Name;E-mail\n1;Ann Lee;alice@example.com\n2;Ben Ott;\n";
-
-fn office(gateway: &Gateway, token: &str) -> Office {
-    Client::new(gateway.url("")).unwrap().with_token(token).office()
-}
 
 /// Starts a club with an open election, whose only voter is known by Ann's address and has had her invitation.
 async fn invited(server: &MailServer) -> (Club, Election) {
     let post = post(server, &MailAccountSettings::default(), Duration::from_millis(50));
     let club = Club::open(post, &["alice@example.com".to_owned()]).await;
     club.done(&club.send("invitation").await).await;
-    let election = office(&club.gateway, &club.admin).election(club.election.trim_start_matches("/elections/").parse().unwrap());
+    let election = club.gateway.office(&club.admin).election(club.election.trim_start_matches("/elections/").parse().unwrap());
     (club, election)
 }
 
@@ -54,7 +49,7 @@ async fn the_card_says_what_was_sent_and_who_has_seen_the_code() {
     use CardEventKind::{CodeShown, Invitation, LetterPrinted, LinkReplaced, LinkSent};
     let server = MailServer::start();
     let (club, election) = invited(&server).await;
-    let members = office(&club.gateway, &club.admin).members();
+    let members = club.gateway.office(&club.admin).members();
     assert!(members.card("alice@example.com").await.unwrap().member.is_none(), "a voter needs no member list");
     members.import(&MemberImport::new(MEMBERS)).await.unwrap();
     let ann = voter(&election, "1").await;
@@ -85,7 +80,7 @@ async fn the_card_says_what_was_sent_and_who_has_seen_the_code() {
     assert_eq!(moved.outdated_rolls[0].label, "alice@example.com");
     assert_eq!(voter(&election, "1").await.outdated[0].new, "lee@example.org", "the roll still has her, by her old address");
 
-    let olga = office(&club.gateway, &someone(&club.gateway, "olga", Role::Organiser).await);
+    let olga = club.gateway.office(someone(&club.gateway, "olga", Role::Organiser).await);
     assert!(olga.members().card("1").await.unwrap().elections.is_empty(), "she does not run it");
     assert!(olga.election(election.id()).card("1").await.unwrap_err().has_code("unknown_election"));
 
@@ -102,7 +97,7 @@ async fn the_card_says_what_was_sent_and_who_has_seen_the_code() {
 async fn a_missing_member_is_invited_as_soon_as_a_second_person_agrees() {
     let server = MailServer::start();
     let (club, election) = invited(&server).await;
-    let members = office(&club.gateway, &club.admin).members();
+    let members = club.gateway.office(&club.admin).members();
     members.add("3", &MemberDetails::named("Cleo Oz").with_email("cleo@example.org")).await.unwrap();
     let missing = members.card("3").await.unwrap().elections.remove(0).missing.unwrap();
     assert_eq!((missing.can_be_added, missing.needs_approval, missing.request), (true, true, None));
@@ -112,7 +107,7 @@ async fn a_missing_member_is_invited_as_soon_as_a_second_person_agrees() {
         assert_eq!(asked.missing.unwrap().request, Some(1));
     }
 
-    let second = office(&club.gateway, &someone(&club.gateway, "second", Role::Admin).await).election(election.id());
+    let second = club.gateway.office(someone(&club.gateway, "second", Role::Admin).await).election(election.id());
     for _ in 0..2 {
         second.agree_to_late_voters(1).await.unwrap();
     }
@@ -125,11 +120,10 @@ async fn a_missing_member_is_invited_as_soon_as_a_second_person_agrees() {
 async fn a_late_voter_from_a_list_is_invited_if_the_request_says_so() {
     let server = MailServer::start();
     let (club, election) = invited(&server).await;
-    let second = office(&club.gateway, &someone(&club.gateway, "second", Role::Admin).await).election(election.id());
+    let second = club.gateway.office(someone(&club.gateway, "second", Role::Admin).await).election(election.id());
     for (number, email, query) in [(1, "cleo@example.org", ""), (2, "dora@example.org", "&invite=true")] {
         let path = format!("{}/late-voters?reason=Forgotten{query}", club.election);
-        let (status, asked) = club.gateway.post(&path, Some(&club.admin), json!({"voters": [{"email": email}]})).await;
-        assert_eq!(status, 200, "{asked}");
+        expect_status(200, club.gateway.post(&path, Some(&club.admin), json!({"voters": [{"email": email}]})).await);
         second.agree_to_late_voters(number).await.unwrap();
     }
     assert_eq!(kinds(&mailed(&election, "dora@example.org", "sent").await), [CardEventKind::LinkSent]);
@@ -153,7 +147,7 @@ async fn one_address_gets_all_its_links_and_nobody_learns_of_them() {
     assert_eq!(ask("Alice@example.com").await, (204, Value::Null));
     let again = mails(&server, before + 2).await.split_off(before);
     assert!(again.iter().all(|mail| mail.to == "alice@example.com"));
-    let office = office(&club.gateway, &club.admin);
+    let office = club.gateway.office(&club.admin);
     for (election, last) in [
         (election, Some(CardEventKind::LinkRequested)),
         (office.election(hidden.parse().unwrap()), Some(CardEventKind::LinkRequested)),
@@ -170,9 +164,8 @@ async fn one_address_gets_all_its_links_and_nobody_learns_of_them() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_card_says_why_a_link_cannot_be_sent() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
-    let office = office(&gateway, &admin);
+    let (gateway, admin) = Gateway::with_admin().await;
+    let office = gateway.office(&admin);
     let election = office.election(gateway.draft(&admin, |_| {}).await.parse().unwrap());
     office.members().import(&MemberImport::new(MEMBERS)).await.unwrap();
     assert_eq!(election.add_member(&RollAddition::new("2")).await.unwrap().voter.unwrap().link, CardLink::NotAnnounced);

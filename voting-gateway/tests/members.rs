@@ -18,7 +18,7 @@ use voting_gateway::{Backend, Config, GatewayState, Limits, Role, Server};
 
 use crate::organisers::someone;
 use crate::support::faulty::{Fault, FaultyStore};
-use crate::support::{Gateway, key_of, roomy};
+use crate::support::{Gateway, assert_refused, key_of, roomy};
 
 const CLUB: &str = "Member no;Name;E-mail;Votes;Section;Status;IBAN
 1;Ann Lee;ann@example.org;1;Rowing;active;XX01
@@ -45,8 +45,7 @@ struct Club {
 
 impl Club {
     async fn start() -> Self {
-        let gateway = Gateway::start().await;
-        let admin = gateway.login("admin").await;
+        let (gateway, admin) = Gateway::with_admin().await;
         Self { members: client(gateway.address, &admin).office().members(), gateway, admin }
     }
 
@@ -310,8 +309,7 @@ async fn a_bad_file_costs_no_member() {
         (MemberImport::new(CLUB).group_by(["Team"]), "unknown_group"),
         (MemberImport::new(format!("Member no;Section\n1;{}\n", "x".repeat(101))), "invalid_groups"),
     ] {
-        let error = club.members.import(&import).await.unwrap_err();
-        assert!(error.has_code(code), "{error}");
+        assert_refused(club.members.import(&import).await, code, "");
     }
     assert_eq!(club.stored().await, before);
 }

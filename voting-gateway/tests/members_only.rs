@@ -15,7 +15,7 @@ use voting_gateway::testing::smtp::MailServer;
 
 use crate::organisers::someone;
 use crate::support::mailing::{post, until};
-use crate::support::{Another, Gateway, key_of, live, marks, roomy};
+use crate::support::{Another, Gateway, expect_status, key_of, live, marks, roomy};
 
 const TITLE: &str = "Expel the treasurer";
 const OPTION: &str = "Zebulon Quill";
@@ -24,17 +24,12 @@ async fn set_members_only(gateway: &Gateway, token: &str, id: &str, members_only
     gateway.ask(Method::PUT, &format!("/elections/{id}/visibility"), Some(token), Some(json!({"members_only": members_only}))).await
 }
 
-async fn succeed(gateway: &Gateway, token: &str, path: &str, body: Value) -> Value {
-    let (status, answer) = gateway.post(path, Some(token), body).await;
-    assert!(status < 300, "{path}: {answer}");
-    answer
-}
-
 /// Hides a draft, and puts alice on its roll. Returns its pass.
 async fn hide(gateway: &Gateway, organiser: &str, id: &str) -> String {
-    let (status, visibility) = set_members_only(gateway, organiser, id, true).await;
-    assert_eq!(status, 200, "{visibility}");
-    succeed(gateway, organiser, &format!("/elections/{id}/voters"), json!({"voters": [{"email": "alice@example.com"}]})).await;
+    let visibility = expect_status(200, set_members_only(gateway, organiser, id, true).await);
+    gateway
+        .ok(Method::POST, &format!("/elections/{id}/voters"), organiser, json!({"voters": [{"email": "alice@example.com"}]}))
+        .await;
     visibility["pass"].as_str().unwrap().to_owned()
 }
 
@@ -46,14 +41,13 @@ pub(crate) async fn announce_hidden(gateway: &Gateway, organiser: &str, change: 
     };
     let id = gateway.draft(organiser, describe).await;
     hide(gateway, organiser, &id).await;
-    succeed(gateway, organiser, &format!("/elections/{id}/publish"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/publish"), organiser, json!({})).await;
     id
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_request_that_creates_or_replaces_a_draft_can_hide_it() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let election = json!({"title": TITLE, "candidates": [OPTION, "Ada"], "secrecy": "open"});
     for (list, plain) in [("/elections", election), ("/meetings", json!({"title": TITLE}))] {
         let with = |members_only: bool| {
@@ -61,11 +55,10 @@ async fn the_request_that_creates_or_replaces_a_draft_can_hide_it() {
             new["members_only"] = members_only.into();
             new
         };
-        let id = succeed(&gateway, &admin, list, with(true)).await["id"].as_str().unwrap().to_owned();
+        let id = gateway.ok(Method::POST, list, &admin, with(true)).await["id"].as_str().unwrap().to_owned();
         let visibility = format!("/elections/{id}/visibility");
         for (new, expected) in [(plain.clone(), true), (with(false), false), (plain.clone(), false), (with(true), true)] {
-            let (status, answer) = gateway.ask(Method::PUT, &format!("{list}/{id}"), Some(&admin), Some(new)).await;
-            assert_eq!(status, 200, "{answer}");
+            expect_status(200, gateway.ask(Method::PUT, &format!("{list}/{id}"), Some(&admin), Some(new)).await);
             assert_eq!(gateway.get(&visibility, Some(&admin)).await.1["members_only"], expected, "{list}");
         }
     }
@@ -109,7 +102,7 @@ async fn the_board_the_files_and_the_ballot_box_are_for_members() {
         new["contests"] = json!([{"title": TITLE, "method": "plurality", "options": options, "presentations": presentations}]);
     };
     let id = announce_hidden(&gateway, &admin, with_statement).await;
-    succeed(&gateway, &admin, &format!("/elections/{id}/open"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/open"), &admin, json!({})).await;
     gateway.certify(&id, &alice, &key_of(1)).await;
 
     let signed = |number| gateway.unsigned(&id, &key_of(number), 1, marks(&[0])).sign(&key_of(number));
@@ -117,7 +110,7 @@ async fn the_board_the_files_and_the_ballot_box_are_for_members() {
     assert_eq!(refused, without_request_id(gateway.cast(&"f".repeat(32), &signed(2)).await));
     let (status, receipt) = gateway.cast(&id, &signed(1)).await;
     assert_eq!(status, 201, "a member's ballot needs no session: {receipt}");
-    succeed(&gateway, &admin, &format!("/elections/{id}/close"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/close"), &admin, json!({})).await;
 
     let hash = receipt["ballot_hash"].as_str().unwrap();
     for path in [format!("/ballots/{hash}/receipt"), format!("/board/{id}/proof/{hash}")] {
@@ -175,8 +168,7 @@ async fn a_wrong_token_is_told_so_whether_or_not_the_election_exists() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_code_finds_a_hidden_election_and_a_wrong_one_does_not() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (id, public) = (announce_hidden(&gateway, &admin, |_| {}).await, gateway.announce(&admin, |_| {}).await);
     let code_in = async |id: &str| gateway.get(&format!("/elections/{id}/links"), Some(&admin)).await.1["links"][0]["code"].clone();
     let enter = async |body| without_request_id(gateway.post("/auth/link", None, body).await);
@@ -204,11 +196,11 @@ async fn a_code_finds_a_hidden_election_and_a_wrong_one_does_not() {
 async fn a_meeting_hides_its_votes_and_its_pass_shows_them() {
     let gateway = Gateway::start().await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
-    let meeting = succeed(&gateway, &admin, "/meetings", json!({"title": TITLE})).await["id"].as_str().unwrap().to_owned();
+    let meeting = gateway.ok(Method::POST, "/meetings", &admin, json!({"title": TITLE})).await["id"].as_str().unwrap().to_owned();
     let pass = hide(&gateway, &admin, &meeting).await;
-    succeed(&gateway, &admin, &format!("/meetings/{meeting}/open"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/meetings/{meeting}/open"), &admin, json!({})).await;
     let contests = json!([{"title": TITLE, "method": "plurality", "options": [{"name": OPTION}, {"name": "Ada"}]}]);
-    succeed(&gateway, &admin, &format!("/meetings/{meeting}/votes"), json!({"contests": contests, "when": "later"})).await;
+    gateway.ok(Method::POST, &format!("/meetings/{meeting}/votes"), &admin, json!({"contests": contests, "when": "later"})).await;
     let (_, listed) = gateway.get("/meetings", Some(&alice)).await;
     let vote = listed["meetings"][0]["votes"][0]["id"].as_str().unwrap();
 
@@ -237,7 +229,7 @@ async fn only_members_get_live_updates() {
     assert_eq!(member.follow("elections").await["data"]["elections"][0]["title"], TITLE);
     let status = format!("election:{id}:status");
     assert_eq!(member.follow(&status).await["data"]["phase"], "scheduled");
-    succeed(&gateway, &admin, &format!("/elections/{id}/open"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/open"), &admin, json!({})).await;
     assert_eq!(member.next_event(&status, "phase").await["data"]["phase"], "open");
 
     // Frames come in order, so the outsiders have had all about the hidden election when they hear of this one.
@@ -255,7 +247,7 @@ async fn only_members_get_live_updates() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn trustees_voters_and_observers_do_their_part_with_the_client() {
     let gateway = Gateway::start().await;
-    let visitor = Client::new(gateway.url("")).unwrap();
+    let visitor = gateway.client();
     let office = visitor.clone().with_token(gateway.login("admin").await).office();
     let draft = Draft::new(TITLE).question(Question::choose_one("Chair", [OPTION, "Ada"])).members_only();
     let election = office.create(draft.trustee("Tess", key_of(7).public()).server_as_trustee().threshold(2)).await.unwrap();
@@ -275,7 +267,7 @@ async fn trustees_voters_and_observers_do_their_part_with_the_client() {
     election.close().await.unwrap();
     trustee.await.unwrap().unwrap();
     // The result of so few ballots waits for an organiser.
-    succeed(&gateway, &gateway.login("admin").await, &format!("/elections/{id}/publish-result"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/publish-result"), &gateway.login("admin").await, json!({})).await;
 
     assert!(visitor.audit(id).await.err().unwrap().has_code("unknown_election"));
     voters[0].client().audit(id).await.unwrap();
@@ -297,25 +289,25 @@ async fn the_result_mail_has_a_link_that_works_and_a_run_off_stays_hidden() {
     };
     let id = gateway.draft(&admin, needing_a_majority).await;
     let pass = hide(&gateway, &admin, &id).await;
-    succeed(&gateway, &admin, &format!("/elections/{id}/voters"), json!({"voters": [{"email": "bob@example.com"}]})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/voters"), &admin, json!({"voters": [{"email": "bob@example.com"}]})).await;
     for step in ["publish", "open"] {
-        succeed(&gateway, &admin, &format!("/elections/{id}/{step}"), json!({})).await;
+        gateway.ok(Method::POST, &format!("/elections/{id}/{step}"), &admin, json!({})).await;
     }
     for (option, voter) in [(0, alice), (1, gateway.login("bob").await)] {
         let key = key_of(u64::from(option));
         gateway.certify(&id, &voter, &key).await;
-        assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key, 1, marks(&[option])).await).await.0, 201);
+        assert_eq!(gateway.vote(&id, &key, 1, marks(&[option])).await.0, 201);
     }
-    succeed(&gateway, &admin, &format!("/elections/{id}/close"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/close"), &admin, json!({})).await;
 
-    succeed(&gateway, &admin, &format!("/elections/{id}/mailings"), json!({"kind": "result"})).await;
+    gateway.ok(Method::POST, &format!("/elections/{id}/mailings"), &admin, json!({"kind": "result"})).await;
     let mail = until("the result mail", async || server.taken().pop()).await;
     let text = mail.data.replace("=\r\n", "").replace("=3D", "=");
     assert!(text.contains(&format!("/app/elections/{id}/result#pass={pass}")), "{text}");
 
-    let run_off = succeed(&gateway, &admin, &format!("/elections/{id}/run-off"), json!({"contest": 0, "keep": "all"})).await;
+    let run_off = gateway.ok(Method::POST, &format!("/elections/{id}/run-off"), &admin, json!({"contest": 0, "keep": "all"})).await;
     let run_off = format!("/elections/{}", run_off["id"].as_str().unwrap());
-    succeed(&gateway, &admin, &format!("{run_off}/publish"), json!({})).await;
+    gateway.ok(Method::POST, &format!("{run_off}/publish"), &admin, json!({})).await;
     assert_eq!(gateway.get(&run_off, None).await.0, 404);
     let (forgetful, _) = with_empty_store(&gateway).await;
     assert_eq!(gateway.ask_at(forgetful.address, Method::GET, &run_off, None, None).await.0, 404);
@@ -330,13 +322,12 @@ async fn with_empty_store(gateway: &Gateway) -> (Another, Arc<dyn Store>) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_lost_store_makes_no_election_public() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (hidden, public) = (announce_hidden(&gateway, &admin, |_| {}).await, gateway.announce(&admin, |_| {}).await);
     let reopened = gateway.draft(&admin, |_| {}).await;
     hide(&gateway, &admin, &reopened).await;
     assert_eq!(set_members_only(&gateway, &admin, &reopened, false).await.0, 200);
-    succeed(&gateway, &admin, &format!("/elections/{reopened}/publish"), json!({})).await;
+    gateway.ok(Method::POST, &format!("/elections/{reopened}/publish"), &admin, json!({})).await;
     assert_eq!(gateway.get(&format!("/elections/{reopened}"), None).await.0, 200, "the store overrides the record");
     assert_eq!(gateway.get("/elections", Some(&admin)).await.1.as_array().unwrap().len(), 3, "envelopes are not listed");
 

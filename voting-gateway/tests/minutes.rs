@@ -7,9 +7,7 @@ use serde_json::json;
 use voting_api::RollSource;
 use voting_core::ballot::Selection;
 use voting_core::ranking::Ranking;
-use voting_gateway::Role;
 
-use crate::organisers::someone;
 use crate::own_rules::{Synod, open_ballots, options};
 use crate::own_rules_mixed::{Session, path_of, post};
 use crate::support::{Gateway, key_of};
@@ -38,8 +36,7 @@ pub(crate) fn assert_has(text: &str, parts: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_counted_election_has_minutes_with_its_certified_figures() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let options = json!([{"name": "Ada"}, {"name": "Ελένη"}, {"name": "Дмитрий"}]);
     let contests = json!([
         {"title": "Chair", "method": "plurality", "majority": "two-thirds", "quorum_percent": 50, "options": options},
@@ -57,7 +54,7 @@ async fn a_counted_election_has_minutes_with_its_certified_figures() {
         token = gateway.login(name).await;
         gateway.certify(&id, &token, &key_of(number)).await;
         let selections = vec![Selection::Marks(vec![1]), Selection::Ranking(Ranking::strict([2, 0, 1])), Selection::Marks(vec![1])];
-        assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(number), 1, selections).await).await.0, 201);
+        assert_eq!(gateway.vote(&id, &key_of(number), 1, selections).await.0, 201);
     }
     assert_eq!(gateway.get(&path, None).await.1["code"], "results_hidden");
     assert_eq!(gateway.get(&path, Some(&token)).await.1["code"], "wrong_phase", "a running count is nothing to sign");
@@ -82,8 +79,7 @@ async fn a_counted_election_has_minutes_with_its_certified_figures() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_tie_between_lists_is_in_the_result_and_the_minutes() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let contests = json!([{"title": "Council", "method": "dhondt", "seats": 2, "options": [{"name": "Red"}, {"name": "Blue"}]}]);
     let id = gateway
         .open(&admin, |new| {
@@ -95,7 +91,7 @@ async fn a_tie_between_lists_is_in_the_result_and_the_minutes() {
     for (list, name) in (0..).zip(["alice", "bob"]) {
         let key = key_of(list + 1);
         gateway.certify(&id, &gateway.login(name).await, &key).await;
-        assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key, 1, vec![Selection::Marks(vec![list as u16])]).await).await.0, 201);
+        assert_eq!(gateway.vote(&id, &key, 1, vec![Selection::Marks(vec![list as u16])]).await.0, 201);
     }
     assert_eq!(gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await.1["phase"], "published");
     let contest = &gateway.get(&format!("/elections/{id}/results"), None).await.1["contests"][0];
@@ -114,7 +110,7 @@ async fn a_withdrawal_from_a_cancelled_vote_is_minuted_under_the_corrected_name(
     let path = format!("/elections/{}", session.votes[0]);
     post(&synod, &format!("{in_meeting}/open"), json!({})).await;
     post(&synod, &format!("{path}/corrections"), json!({"place": "option", "question": 0, "option": 0, "corrected": "Ada"})).await;
-    withdraw_first(&synod, &path).await;
+    synod.withdraw_first(&path).await;
     post(&synod, &format!("{in_meeting}/cancel"), json!({"reason": "The network failed"})).await;
     let minutes = minutes_of(&synod, &session).await;
     assert!(minutes.contains("Withdrawn: Ada (corrected from Adda)"), "{minutes}");
@@ -144,18 +140,11 @@ async fn somebody_who_has_withdrawn_has_no_pairwise_figures() {
     election.fill_roll(&RollSource::members([])).await.unwrap();
     election.open().await.unwrap();
     synod.vote(&election, [vec![Selection::Ranking(Ranking::strict([1, 0, 2]))]]).await;
-    withdraw_first(&synod, &path_of(&draft)).await;
+    synod.withdraw_first(&path_of(&draft)).await;
     synod.close(&election).await;
     let minutes = pdf_text(&synod.gateway, &format!("{}/minutes.pdf", path_of(&draft)), Some(&synod.admin)).await;
     assert!(minutes.contains("– 1 –") && minutes.contains("– – –"), "{minutes}");
     synod.gateway.stop().await;
-}
-
-/// Withdraws the first option of the election at `path`.
-async fn withdraw_first(synod: &Synod, path: &str) {
-    post(synod, &format!("{path}/withdrawals"), json!({"contest": 0, "option": 0, "reason": "Has left"})).await;
-    let second = someone(&synod.gateway, "second", Role::Admin).await;
-    assert_eq!(synod.gateway.post(&format!("{path}/withdrawals/1/agree"), Some(&second), json!({})).await.0, 200);
 }
 
 async fn minutes_of(synod: &Synod, session: &Session) -> String {

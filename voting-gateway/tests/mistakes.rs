@@ -1,17 +1,13 @@
 //! Corrections of typos, elections that replace others, and links that no longer work.
 
-use std::sync::Arc;
-
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_gateway::Backend;
-use voting_gateway::mail::Post;
 
 use crate::members_only::announce_hidden;
 use crate::minutes::{assert_has, pdf_text};
-use crate::support::mailing::{PUBLIC_URL, until};
+use crate::support::mailing::until;
 use crate::support::site::text;
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, key_of, marks};
 
 const ALICE: &str = "alice@example.com";
 const BOB: &str = "bob@example.com";
@@ -24,8 +20,7 @@ struct Desk {
 
 impl Desk {
     async fn start() -> Self {
-        let post = |backend: &Backend| Post::to_outbox(PUBLIC_URL.into(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-        let gateway = Gateway::with_post_on(roomy(), |_| {}, post).await;
+        let gateway = Gateway::with_outbox(|_| {}).await;
         Self { admin: gateway.login("admin").await, gateway }
     }
 
@@ -39,9 +34,7 @@ impl Desk {
     }
 
     async fn post(&self, id: &str, route: &str, body: Value) -> Value {
-        let (status, answer) = self.gateway.post(&format!("/elections/{id}{route}"), Some(&self.admin), body).await;
-        assert!(status < 300, "{route}: {answer}");
-        answer
+        self.gateway.ok(Method::POST, &format!("/elections/{id}{route}"), &self.admin, body).await
     }
 
     async fn refusal(&self, id: &str, route: &str, body: Value) -> Value {
@@ -64,8 +57,7 @@ impl Desk {
 
     async fn vote(&self, id: &str, token: &str, key: u64) {
         self.gateway.certify(id, token, &key_of(key)).await;
-        let ballot = self.gateway.ballot(id, &key_of(key), 1, marks(&[0])).await;
-        assert_eq!(self.gateway.cast(id, &ballot).await.0, 201);
+        assert_eq!(self.gateway.vote(id, &key_of(key), 1, marks(&[0])).await.0, 201);
     }
 
     /// Waits for Bob's mail with this subject, and returns its text.

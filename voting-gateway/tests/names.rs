@@ -10,8 +10,7 @@ const SCIENTIST: &str = "👩\u{200d}🔬";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn joiners_come_back_as_they_were_given() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway
         .draft(&admin, |new| {
             new["title"] = json!(SHRI);

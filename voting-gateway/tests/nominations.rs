@@ -18,10 +18,10 @@ use voting_core::seams::{Clock as _, Condition, KeyClass, ManualClock};
 use voting_core::testing::key;
 use voting_gateway::Backend;
 use voting_gateway::backup::{self, Metadata, Options};
-use voting_gateway::mail::Post;
 
-use crate::support::mailing::{PUBLIC_URL, until};
-use crate::support::{Gateway, PATIENCE, roomy};
+use crate::derived::names;
+use crate::support::mailing::until;
+use crate::support::{Gateway, PATIENCE};
 
 const DEADLINE: &str = "2098-01-01T00:00:00Z";
 const PAST_THE_DEADLINE: Duration = Duration::from_secs(2);
@@ -40,11 +40,9 @@ impl Club {
     }
 
     async fn start_with(change: impl FnOnce(&mut Backend)) -> Self {
-        let post =
-            |backend: &Backend| Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-        let gateway = Gateway::with_post_on(roomy(), change, post).await;
+        let gateway = Gateway::with_outbox(change).await;
         let admin = gateway.login("admin").await;
-        let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
+        let office = gateway.office(&admin);
         let mut list = "Member no;Name;Email;Employer\n".to_owned();
         for (number, name) in (1..).zip(NAMES) {
             let email = if name == "Hal" { String::new() } else { format!("{}@example.org", name.to_lowercase()) };
@@ -52,10 +50,6 @@ impl Club {
         }
         office.members().import(&MemberImport::new(list).group_by(["Employer"])).await.unwrap();
         Self { gateway, admin, office }
-    }
-
-    fn client(&self) -> Client {
-        Client::new(self.gateway.url("")).unwrap()
     }
 
     /// Creates a draft that waits for a chair, with all members on its roll, and calls for nominations.
@@ -68,7 +62,7 @@ impl Club {
     }
 
     async fn member(&self, election: &Election, name: &str) -> Nominations {
-        self.client().nominations_by_link(&link_of(election, name).await).await.unwrap()
+        self.gateway.client().nominations_by_link(&link_of(election, name).await).await.unwrap()
     }
 
     async fn stand(&self, election: &Election, name: &str) -> u32 {
@@ -97,13 +91,7 @@ impl Club {
 
     /// Waits for a mail, and returns its text.
     async fn mail(&self, to: &str, subject: &str) -> String {
-        let find = async || {
-            let outbox = self.get("/outbox").await;
-            let is_it = |mail: &&Value| mail["to"] == to && mail["subject"].as_str().unwrap().contains(subject);
-            outbox["mails"].as_array().unwrap().iter().find(is_it).map(|mail| mail["id"].as_str().unwrap().to_owned())
-        };
-        let id = until(subject, find).await;
-        self.get(&format!("/outbox/{id}")).await["text"].as_str().unwrap().to_owned()
+        self.gateway.mail_to(&self.admin, to, subject).await
     }
 }
 
@@ -113,10 +101,6 @@ async fn link_of(election: &Election, name: &str) -> String {
 
 fn link_in(mail: &str) -> &str {
     mail.split_whitespace().find(|word| word.contains("/nominations#")).unwrap_or_else(|| panic!("{mail}"))
-}
-
-fn names(contest: &Value) -> Vec<&str> {
-    contest["options"].as_array().unwrap().iter().map(|option| option["name"].as_str().unwrap()).collect()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -136,7 +120,7 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     assert!(log.iter().any(|line| line["what"] == format!("GET {path}/nominations/letters")), "the letters have links: {log:?}");
     assert!(log.iter().any(|line| line["what"].as_str().unwrap().starts_with("GET /outbox/")), "so has the call: {log:?}");
 
-    let ben = club.client().nominations_by_link(link_in(&call)).await.unwrap();
+    let ben = club.gateway.client().nominations_by_link(link_in(&call)).await.unwrap();
     let session = json!({"code": link_in(&call).rsplit('#').next(), "election_id": election.id().to_string()});
     let session = club.gateway.post("/auth/link", None, session).await.1;
     assert_eq!(club.gateway.get(&path, Some(session["access_token"].as_str().unwrap())).await.0, 404, "the draft stays hidden");
@@ -148,7 +132,7 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     assert!(cem.show().await.unwrap().nominations.is_empty(), "Ada has not agreed");
 
     let request = club.mail("ada@example.org", "will you stand?").await;
-    let ada = club.client().nominations_by_link(link_in(&request)).await.unwrap();
+    let ada = club.gateway.client().nominations_by_link(link_in(&request)).await.unwrap();
     ada.answer(1, &NomineeConsent::new(true)).await.unwrap();
     ada.reword(1, &from_value(json!({"text": "I will listen."})).unwrap()).await.unwrap();
     assert!(ada.set_photo(1, b"no picture".to_vec()).await.is_err());
@@ -184,7 +168,7 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     record.entries.pop();
     assert!(!office.is_record(&record).await.unwrap());
     club.ask(Method::POST, &format!("{path}/open"), Some(json!({}))).await;
-    club.client().with_link(link_in(&call)).await.unwrap().cast([Choice::one("Ada Lee")]).await.unwrap();
+    club.gateway.client().with_link(link_in(&call)).await.unwrap().cast([Choice::one("Ada Lee")]).await.unwrap();
     club.gateway.stop().await;
 }
 
@@ -195,7 +179,7 @@ async fn a_member_who_has_lost_the_call_gets_it_again() {
     assert!(election.mail_link("2").await.unwrap_err().has_code("wrong_phase"), "nobody has been mailed yet");
     election.nominations().mail().await.unwrap();
     election.mail_link("2").await.unwrap();
-    club.client().request_links("ben@example.org").await.unwrap();
+    club.gateway.client().request_links("ben@example.org").await.unwrap();
     let resend = format!("/elections/{}/links/resend", election.id());
     assert_eq!(club.gateway.post(&resend, None, json!({"email": "ben@example.org"})).await.0, 404, "a draft stays hidden");
     club.calls_to("ben@example.org", 4).await;
@@ -406,7 +390,7 @@ async fn an_outsider_has_a_link_that_opens_only_their_nomination() {
     let new = from_value(json!({"post": 1, "email": "zoe@example.net", "name": "Zoe Park"})).unwrap();
     let number = club.member(&election, "Ben").await.propose(&new).await.unwrap().number;
     let request = club.mail("zoe@example.net", "will you stand?").await;
-    let zoe = club.client().nominations_by_link(link_in(&request)).await.unwrap();
+    let zoe = club.gateway.client().nominations_by_link(link_in(&request)).await.unwrap();
     assert_eq!(zoe.answer(number, &NomineeConsent::new(true)).await.unwrap().status, NominationStatus::Ready);
     assert_eq!(zoe.show().await.unwrap().nominations.len(), 1);
     assert!(zoe.find_members("ada").await.is_err() && zoe.propose(&NewNomination::for_post(1)).await.is_err());
@@ -457,7 +441,7 @@ async fn an_admitted_motion_joins_the_agenda_and_the_chair_declares_the_unoppose
     office.call(&from_value(json!({"deadline": DEADLINE, "motions": true, "rules": {"too_few": "elect"}})).unwrap()).await.unwrap();
     office.mail().await.unwrap();
     assert_eq!(post("announce", json!({})).await.0, 200);
-    club.client().request_links("ben@example.org").await.unwrap();
+    club.gateway.client().request_links("ben@example.org").await.unwrap();
     club.calls_to("ben@example.org", 2).await;
 
     let (typo, corrections) = (json!({"place": "title", "corrected": "President"}), format!("/elections/{chair}/corrections"));

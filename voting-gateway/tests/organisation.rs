@@ -20,7 +20,7 @@ use crate::support::Gateway;
 const TOKENS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/web/src/styles/tokens.css");
 
 async fn administrator(gateway: &Gateway) -> Client {
-    Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await)
+    gateway.client().with_token(gateway.login("admin").await)
 }
 
 fn named(name: &str) -> OrganisationProfile {
@@ -29,8 +29,7 @@ fn named(name: &str) -> OrganisationProfile {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_profile_is_tidied_and_an_invalid_one_changes_nothing() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let put = |body: Value| gateway.ask(Method::PUT, "/organisation", Some(&admin), Some(body));
     let given = json!({
         "name": " Rowing \u{202e} Club ", "colour": "#FFEE00", "contact": "Jo", "email": "Jo@Example.org", "phone": "+44 1632 960–123",

@@ -6,14 +6,13 @@ use voting_core::seams::KeyClass;
 use voting_gateway::{PasswordRule, Role};
 
 use crate::support::live::Client;
-use crate::support::{Gateway, new_election, problem_of};
+use crate::support::{Gateway, expect_status, new_election, problem_of};
 
 /// Creates an account with this role, and returns its access token.
 pub(crate) async fn someone(gateway: &Gateway, name: &str, role: Role) -> String {
     let email = format!("{name}@example.com");
     gateway.state.create_account(&email, name, "a password", &[role], PasswordRule::Demo).await.unwrap();
-    let (status, session) = gateway.post("/auth/login", None, json!({"email": email, "password": "a password"})).await;
-    assert_eq!(status, 200, "{session}");
+    let session = expect_status(200, gateway.post("/auth/login", None, json!({"email": email, "password": "a password"})).await);
     session["access_token"].as_str().unwrap().to_owned()
 }
 
@@ -46,8 +45,7 @@ async fn an_organiser_runs_an_election_from_draft_to_result() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_draft_is_seen_by_those_who_run_it() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (olga, oskar) = (someone(&gateway, "olga", Role::Organiser).await, someone(&gateway, "oskar", Role::Organiser).await);
     gateway.draft(&admin, |new| new["title"] = "The office's".into()).await;
     let id = gateway.draft(&olga, |new| new["title"] = "Olga's".into()).await;
@@ -84,8 +82,7 @@ async fn a_draft_is_seen_by_those_who_run_it() {
     assert_eq!(titles(&list(&oskar).await), ["Olga's"]);
     assert_eq!(live.next().await["t"], "reset");
     assert_eq!(live.next().await["data"]["elections"][0]["title"], "Olga's");
-    let (status, replaced) = gateway.ask(Method::PUT, &path, Some(&oskar), Some(new_election())).await;
-    assert_eq!(status, 200, "{replaced}");
+    expect_status(200, gateway.ask(Method::PUT, &path, Some(&oskar), Some(new_election())).await);
     assert_eq!(live.next().await["data"]["title"], "Board");
     assert_eq!(helpers(&[]).await.0, 200);
     assert_eq!(gateway.get(&path, Some(&oskar)).await.0, 404);
@@ -97,8 +94,7 @@ async fn a_draft_is_seen_by_those_who_run_it() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn of_two_who_choose_helpers_at_once_one_is_told() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for name in ["hanna", "ina"] {
         someone(&gateway, name, Role::Organiser).await;
     }

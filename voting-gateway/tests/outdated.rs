@@ -16,15 +16,14 @@ use voting_core::block::EntryBytes;
 use voting_core::election::ProxyRules;
 use voting_core::seams::{BallotQueue, Condition, KeyClass, QueueError, Store, StoreKey, SubmitOutcome};
 use voting_gateway::backup::{self, Metadata, Options};
-use voting_gateway::mail::Post;
 use voting_gateway::{Backend, Role};
 
 use crate::minutes::{assert_has, pdf_text};
 use crate::organisers::someone;
 use crate::support::faulty::{Fault, FaultyStore};
 use crate::support::intercepted::{Intercepted, OnSubmit};
-use crate::support::mailing::{PUBLIC_URL, until};
-use crate::support::{Another, Gateway, PATIENCE, key_of, marks, roomy};
+use crate::support::mailing::until;
+use crate::support::{Another, Gateway, PATIENCE, expect_status, key_of, marks};
 
 const BUCKETS: &str = "0123456789abcdef";
 
@@ -100,12 +99,10 @@ impl Club {
     }
 
     async fn with(change: impl FnOnce(&mut Backend)) -> Self {
-        let post = |backend: &Backend| Post::to_outbox(PUBLIC_URL.into(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-        let gateway = Gateway::with_post_on(roomy(), change, post).await;
-        let office = |token: String| Client::new(gateway.url("")).unwrap().with_token(token).office();
+        let gateway = Gateway::with_outbox(change).await;
         let admin = gateway.login("admin").await;
-        let olga = office(someone(&gateway, "olga", Role::Organiser).await);
-        Self { administrator: office(admin.clone()), olga, admin, gateway, folder: tempfile::tempdir().unwrap() }
+        let olga = gateway.office(someone(&gateway, "olga", Role::Organiser).await);
+        Self { administrator: gateway.office(&admin), olga, admin, gateway, folder: tempfile::tempdir().unwrap() }
     }
 
     fn store(&self) -> &dyn Store {
@@ -141,7 +138,7 @@ impl Club {
 
     /// Returns the code of the refusal, or `none`.
     async fn vote(&self, link: &str) -> String {
-        let client = Client::new(self.gateway.url("")).unwrap();
+        let client = self.gateway.client();
         code(async { client.with_link(link).await?.cast([Choice::one("Ada")]).await }.await)
     }
 
@@ -306,7 +303,7 @@ async fn a_replaced_link_does_not_come_back_and_a_certified_key_goes_on_voting()
     };
     assert_eq!(send_key(4).await.0, 200);
     assert_eq!(send_key(5).await.1["code"], "store_outdated");
-    assert_eq!(club.gateway.cast(&id, &club.gateway.ballot(&id, &key_of(4), 1, marks(&[0])).await).await.0, 201);
+    assert_eq!(club.gateway.vote(&id, &key_of(4), 1, marks(&[0])).await.0, 201);
 
     let repaired = club.repair(&election, list(&[1, 2, 3, 4])).await;
     assert_eq!(actions(&repaired), ["new-link 3", "new-link 4"]);
@@ -506,8 +503,7 @@ async fn lost_removals_of_people_are_reported_until_somebody_has_checked() {
     let accounts = CheckedData::new("accounts".into(), None);
     assert_eq!(code(club.administrator.confirm_checked(&accounts).await), "role_required");
     let Backend { genesis, officer, clock, .. } = club.gateway.state.backend();
-    let operator =
-        Client::new(club.gateway.url("")).unwrap().with_token(voting_gateway::office::token(genesis, officer, clock.now()));
+    let operator = club.gateway.client().with_token(voting_gateway::office::token(genesis, officer, clock.now()));
     operator.office().confirm_checked(&accounts).await.unwrap();
     for checked in [team, CheckedData::new("members".into(), None)] {
         club.administrator.confirm_checked(&checked).await.unwrap();
@@ -690,7 +686,7 @@ async fn the_key_of_a_replaced_link_stays_revoked_whichever_shards_go_back() {
         election.enrol_from_file_full(list(&[1, 2])).await.unwrap();
         let step = async |step: &str| club.gateway.post(&format!("/elections/{id}/{step}"), Some(&club.admin), json!({})).await.0;
         let token = async |number: u32| format!("link.{id}.{}", club.link(&election, number).await.rsplit('#').next().unwrap());
-        let cast = async |key: u64| club.gateway.cast(&id, &club.gateway.ballot(&id, &key_of(key), 1, marks(&[0])).await).await;
+        let cast = async |key: u64| club.gateway.vote(&id, &key_of(key), 1, marks(&[0])).await;
         // The ledger cannot replace a key that was certified before voting opened.
         assert_eq!(step("publish").await, 200);
         club.gateway.certify(&id, &token(1).await, &key_of(1)).await;
@@ -735,7 +731,7 @@ async fn a_key_that_the_authorities_could_not_replace_waits_while_its_mark_is_lo
         let token = format!("link.{id}.{}", club.link(&election, number).await.rsplit('#').next().unwrap());
         club.gateway.certify(&id, &token, &key_of(u64::from(number))).await;
     }
-    let cast = async |key: u64| club.gateway.cast(&id, &club.gateway.ballot(&id, &key_of(key), 1, marks(&[0])).await).await;
+    let cast = async |key: u64| club.gateway.vote(&id, &key_of(key), 1, marks(&[0])).await;
     let mut tags = tags_of_roll(&election);
     tags.push(format!("keys:{id}"));
     let replica = Replica::of(club.store(), tags).await;
@@ -747,8 +743,7 @@ async fn a_key_that_the_authorities_could_not_replace_waits_while_its_mark_is_lo
     replica.take_over(club.store()).await;
 
     until("the loss to be found", async || {
-        let (status, refusal) = cast(1).await;
-        assert_eq!(status, 409, "{refusal}");
+        let refusal = expect_status(409, cast(1).await);
         (refusal["code"] == "store_outdated").then_some(())
     })
     .await;
@@ -861,7 +856,7 @@ async fn a_removed_helper_who_is_back_can_do_nothing() {
     let club = Club::start().await;
     let election = club.draft(&[1]).await;
     let token = someone(&club.gateway, "hugo", Role::Organiser).await;
-    let his = Client::new(club.gateway.url("")).unwrap().with_token(token.clone()).office().election(election.id());
+    let his = club.gateway.office(&token).election(election.id());
     let hugo = ["hugo@example.com".to_owned()];
     election.change_helpers(&hugo, &[]).await.unwrap();
     election.open().await.unwrap();

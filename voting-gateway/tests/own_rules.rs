@@ -8,11 +8,13 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{AnnouncedOutcome, PlainVerdict, ResultAccount, RollSource, RulesDocument, TieEnding, full};
 use voting_client::office::{Election, MemberImport};
-use voting_client::{Choice, Client, Draft, Office, Voter};
+use voting_client::{Choice, Draft, Office, Voter};
 use voting_core::ballot::Selection;
 use voting_core::count::bylaws::{Bylaws, Labelled};
 use voting_core::ranking::Ranking;
+use voting_gateway::Role;
 
+use crate::organisers::someone;
 use crate::support::{Gateway, PATIENCE, key_of};
 
 pub(crate) const HOUSES: [&str; 3] = ["Bishops", "Clergy", "Laity"];
@@ -26,9 +28,8 @@ pub(crate) struct Synod {
 
 impl Synod {
     pub(crate) async fn start() -> Self {
-        let gateway = Gateway::start().await;
-        let admin = gateway.login("admin").await;
-        let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
+        let (gateway, admin) = Gateway::with_admin().await;
+        let office = gateway.office(&admin);
         let mut list = "Member no;Name;Votes;House\n".to_owned();
         for number in 1..=9 {
             writeln!(list, "{number};Member {number};{};{}", if number == 9 { 20 } else { 1 }, HOUSES[(number - 1) / 3]).unwrap();
@@ -42,9 +43,7 @@ impl Synod {
     }
 
     pub(crate) async fn ok(&self, method: Method, path: &str, body: Value) -> Value {
-        let (status, answer) = self.ask(method, path, body).await;
-        assert!(status < 300, "{path}: {answer}");
-        answer
+        self.gateway.ok(method, path, &self.admin, body).await
     }
 
     /// Creates a draft whose roll has all members.
@@ -63,7 +62,7 @@ impl Synod {
     pub(crate) async fn voter(&self, roll: &Election, member: u64) -> Voter {
         let links = roll.invitations().await.unwrap();
         let link = links.iter().find(|link| link.label == member.to_string()).unwrap();
-        Client::new(self.gateway.url("")).unwrap().with_link(link).await.unwrap()
+        self.gateway.client().with_link(link).await.unwrap()
     }
 
     pub(crate) async fn certify(&self, roll: &Election, member: u64) {
@@ -72,8 +71,16 @@ impl Synod {
     }
 
     pub(crate) async fn cast(&self, id: &str, member: u64, selections: Vec<Selection>) {
-        let (status, receipt) = self.gateway.cast(id, &self.gateway.ballot(id, &key_of(member), 1, selections).await).await;
+        let (status, receipt) = self.gateway.vote(id, &key_of(member), 1, selections).await;
         assert!(status < 300, "{receipt}");
+    }
+
+    /// Withdraws the first option of the election at `path`, with a second organiser's agreement.
+    pub(crate) async fn withdraw_first(&self, path: &str) {
+        let path = format!("{path}/withdrawals");
+        self.ok(Method::POST, &path, json!({"contest": 0, "option": 0, "reason": "Has left"})).await;
+        let second = someone(&self.gateway, "second", Role::Admin).await;
+        assert_eq!(self.gateway.post(&format!("{path}/1/agree"), Some(&second), json!({})).await.0, 200);
     }
 
     /// Casts the open ballots of members 1, 2 and so on.
@@ -156,7 +163,7 @@ async fn a_cap_changes_a_winner_of_a_secret_election_and_is_explained_only_with_
     assert_eq!((bob.votes, bob.passed_over, bob.mark), (2, Some(true), None));
     assert!(account.explanations.iter().any(|sentence| sentence.contains("Bob")), "{:?}", account.explanations);
 
-    let stranger = Client::new(synod.gateway.url("")).unwrap();
+    let stranger = synod.gateway.client();
     let held = stranger.election_rules(election.id(), None).await.unwrap().remove(0);
     assert!(!held.rules.is_empty() && held.explanations.is_empty(), "three ballots are too few to publish: {held:?}");
     synod.ok(Method::POST, &format!("/elections/{}/publish-result", election.id()), json!({})).await;
@@ -366,8 +373,7 @@ async fn replacing_a_draft_neither_loses_nor_changes_its_rules_unasked() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rules_are_read_back_and_saved_without_their_candidates() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let read = async |body: Value| gateway.post("/rules/reading", Some(&admin), body).await;
     let text = "method = 'ers97'\nseats = 2\nstv_limits = 'move-up'\nlimits = [{ label = 'employer', at_most = 1 }]";
     let mut request = json!({"text": text, "contest": {"title": "Board", "method": "plurality", "options": people()}});
@@ -382,7 +388,7 @@ async fn rules_are_read_back_and_saved_without_their_candidates() {
     let (status, problem) = read(json!({"text": "seats = 'two'"})).await;
     assert_eq!((status, &problem["code"], &problem["field"]), (422, &json!("invalid_rules"), &json!("text")));
 
-    let client = Client::new(gateway.url("")).unwrap().with_token(admin.clone());
+    let client = gateway.client().with_token(admin.clone());
     let mut bylaws = Bylaws::default();
     (bylaws.substitutes, bylaws.candidates) = (2, vec![Labelled::new("Ada").with("born", "1815")]);
     let saved = client.save_rules("Board 1/2", &bylaws).await.unwrap();

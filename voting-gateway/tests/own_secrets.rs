@@ -11,7 +11,6 @@ use voting_core::election::ElectionDefinition;
 use voting_core::entry::{Act, Entry, OfficerAct};
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::seams::{Condition, KeyClass, ManualClock, StoreKey};
-use voting_core::state::ElectionState;
 use voting_gateway::GatewayState;
 use voting_gateway::backup::schedule::{Plan, Schedule};
 use voting_gateway::backup::{Options, restore};
@@ -28,13 +27,9 @@ pub(crate) async fn erase(gateway: &Gateway, admin: &str, id: &str) {
     assert_eq!(erased.0, 200, "{erased:?}");
 }
 
-fn state_of(gateway: &Gateway, id: &str) -> Arc<ElectionState> {
-    Arc::clone(gateway.network.replica().state().election(id.parse().unwrap()).unwrap())
-}
-
 /// Whether the lasting secret and Alice's address give a pseudonym that the ledger has.
 fn is_linked_by_lasting_secret(gateway: &Gateway, id: &str) -> bool {
-    let (election, secret) = (state_of(gateway, id), gateway.state.backend().pseudonym_secret);
+    let (election, secret) = (gateway.election(id), gateway.state.backend().pseudonym_secret);
     assert_eq!(election.certified(), 1);
     let guess = Digest::of_parts("voting/pseudonym/v1", &[&secret, &election.id().0, b"alice@example.com"]);
     election.voter(&Pseudonym(guess.0)).is_some()
@@ -70,12 +65,12 @@ async fn the_lasting_secret_gives_the_pseudonyms_of_older_elections_only() {
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let new = gateway.open(&admin, |_| {}).await;
     gateway.certify(&new, &alice, &key_of(1)).await;
-    assert_eq!(gateway.cast(&new, &gateway.ballot(&new, &key_of(1), 1, marks(&[0])).await).await.0, 201);
+    assert_eq!(gateway.vote(&new, &key_of(1), 1, marks(&[0])).await.0, 201);
     assert!(!is_linked_by_lasting_secret(&gateway, &new));
 
     // An older gateway defined its drafts with a plain random id, and stored nothing.
     let (id, officer) = (ElectionId([7; 16]), &gateway.network.identity().officer);
-    let definition = ElectionDefinition { id, ..ElectionDefinition::clone(state_of(&gateway, &new).definition()) };
+    let definition = ElectionDefinition { id, ..ElectionDefinition::clone(gateway.election(&new).definition()) };
     let chain = gateway.network.replica().state().chain();
     let act = OfficerAct { chain, election: id, sequence: 1, act: Act::Define(definition), officer: officer.public() };
     assert!(matches!(gateway.network.submit(&Entry::act(act, officer), PATIENCE).await.unwrap(), EntryStatus::Final(_)));
@@ -93,8 +88,7 @@ async fn the_lasting_secret_gives_the_pseudonyms_of_older_elections_only() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_repeatable_request_gives_the_election_one_secret() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for _ in 0..2 {
         let request = gateway.http.post(gateway.url("/elections")).bearer_auth(&admin).header("Idempotency-Key", "once");
         let request = request.header("content-type", "application/json").body(new_election().to_string());
@@ -127,7 +121,7 @@ async fn a_lost_secret_certifies_nobody_again_until_a_backup_brings_it_back() {
     ] {
         assert_eq!((status, &problem["code"]), (409, &json!("election_secret_missing")), "{problem}");
     }
-    assert_eq!(state_of(&gateway, &id).certified(), 1);
+    assert_eq!(gateway.election(&id).certified(), 1);
 
     restore(store.as_ref(), &backups(folder.path())[0], made.genesis, Options::default()).await.unwrap();
     assert_eq!(post("/auth/link", None, code).await.0, 200);
@@ -137,8 +131,7 @@ async fn a_lost_secret_certifies_nobody_again_until_a_backup_brings_it_back() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn another_gateway_forgets_an_erased_secret_although_the_roll_comes_back() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (id, other) = (gateway.open(&admin, |_| {}).await, gateway.another(|_| {}).await);
     let code = json!({"code": first_code(&gateway, &admin, &id).await, "election_id": id});
     let enter = async || gateway.ask_at(other.address, Method::POST, "/auth/link", None, Some(code.clone())).await.0;

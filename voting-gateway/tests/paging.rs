@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::support::Gateway;
+use crate::support::{Gateway, expect_status};
 
 /// Returns the ids on a page, and the cursor of the next one.
 async fn page(gateway: &Gateway, token: &str, path: &str) -> (Vec<String>, Option<String>) {
@@ -18,14 +18,12 @@ async fn page(gateway: &Gateway, token: &str, path: &str) -> (Vec<String>, Optio
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn pages_have_each_item_once_even_if_the_last_one_seen_is_deleted() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for (list, mut new) in [("/elections", json!({"candidates": ["Ada", "Bob"], "secrecy": "open"})), ("/meetings", json!({}))] {
         let mut last = Value::Null;
         for title in ["Spring", "Autumn", "Autumn", "Winter"] {
             new["title"] = title.into();
-            let (status, created) = gateway.post(list, Some(&admin), new.clone()).await;
-            assert_eq!(status, 201, "{created}");
+            let created = expect_status(201, gateway.post(list, Some(&admin), new.clone()).await);
             last = created["id"].clone();
         }
         let (all, next) = page(&gateway, &admin, list).await;

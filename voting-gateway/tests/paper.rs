@@ -16,7 +16,7 @@ use voting_core::election::{CountMethodId, Phase, Precedence};
 use voting_gateway::{PasswordRule, Role};
 
 use crate::organisers::{audit_log, someone};
-use crate::support::{Gateway, PATIENCE, key_of};
+use crate::support::{Gateway, PATIENCE, expect_status, key_of};
 
 /// An open election, as its two tellers have it. Both are called "Someone".
 struct Desk {
@@ -34,12 +34,10 @@ impl Desk {
 
     /// `ceremony` does the part of trustees who are people.
     async fn open_with(draft: Draft, voters: usize, ceremony: impl AsyncFnOnce(&Election)) -> Self {
-        let gateway = Gateway::start().await;
-        let token = gateway.login("admin").await;
+        let (gateway, token) = Gateway::with_admin().await;
         gateway.state.create_account("ben@example.com", "Someone", "a password", &[Role::Admin], PasswordRule::Demo).await.unwrap();
-        let office = |token: String| Client::new(gateway.url("")).unwrap().with_token(token).office();
-        let ann = office(token.clone()).create(draft).await.unwrap().with_patience(PATIENCE);
-        let ben = office(someone(&gateway, "ben", Role::Admin).await).election(ann.id());
+        let ann = gateway.office(&token).create(draft).await.unwrap().with_patience(PATIENCE);
+        let ben = gateway.office(someone(&gateway, "ben", Role::Admin).await).election(ann.id());
         ann.enrol((0..voters).map(label)).await.unwrap();
         ceremony(&ann).await;
         ann.open().await.unwrap();
@@ -231,8 +229,7 @@ async fn two_people_must_agree_on_possible_figures() {
         "/people/{}",
         desk.gateway.get("/auth/me", Some(&someone(&desk.gateway, "ben", Role::Admin).await)).await.1["id"].as_str().unwrap()
     );
-    let (status, renamed) = desk.gateway.ask(Method::PUT, &person, Some(&desk.token), Some(rename)).await;
-    assert_eq!(status, 200, "{renamed}");
+    expect_status(200, desk.gateway.ask(Method::PUT, &person, Some(&desk.token), Some(rename)).await);
     assert_eq!(desk.ben.paper().await.unwrap().teller.as_ref(), Some(&seen.tellers[1]));
 
     let (status, agreed) =
@@ -293,7 +290,7 @@ async fn a_trustee_waits_for_the_paper() {
     desk.mark([0]).await;
     desk.ann.close().await.unwrap();
 
-    let trustee = Client::new(desk.gateway.url("")).unwrap().trustee(desk.ann.id(), key_of(1));
+    let trustee = desk.gateway.client().trustee(desk.ann.id(), key_of(1));
     assert_eq!(trustee.step().await.unwrap(), Step::Waiting(Awaited::Paper));
     refused(trustee.decrypt().await, "paper_unfinished");
     desk.ann.settle_paper(None).await.unwrap();
@@ -339,17 +336,15 @@ async fn a_secret_election_wholly_on_paper_is_counted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_meetings_secret_vote_wholly_on_paper_is_carried() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
-    let office = |token: String| Client::new(gateway.url("")).unwrap().with_token(token).office();
+    let (gateway, token) = Gateway::with_admin().await;
     let new = NewMeeting { title: "Autumn".into(), ..NewMeeting::default() };
-    let meeting = office(token.clone()).create_meeting(&new).await.unwrap();
+    let meeting = gateway.office(&token).create_meeting(&new).await.unwrap();
     let members: Vec<_> = (0..12).map(label).collect();
     meeting.roll().enrol(members.clone()).await.unwrap();
     meeting.open().await.unwrap();
     try_join_all(members.iter().map(|member| meeting.check_in(member))).await.unwrap();
     let vote = meeting.ask(VoteDraft::new(Question::motion("Raise the dues")).paper(Precedence::PaperWins)).await.unwrap();
-    let ben = office(someone(&gateway, "ben", Role::Admin).await).election(vote.id());
+    let ben = gateway.office(someone(&gateway, "ben", Role::Admin).await).election(vote.id());
     let desk = Desk { gateway, token, ann: vote.election(), ben, links: Vec::new() };
 
     desk.mark(0..12).await;

@@ -14,7 +14,7 @@ use voting_gateway::{Role, office};
 use crate::auth::sha256_hex;
 use crate::organisers::{audit_log, someone};
 use crate::support::live::Client;
-use crate::support::{Gateway, roomy};
+use crate::support::{Gateway, expect_status, roomy};
 
 const PASSWORD: &str = "correct horse battery staple";
 
@@ -25,9 +25,7 @@ fn office_of(gateway: &Gateway) -> String {
 }
 
 async fn invite(gateway: &Gateway, token: &str, email: &str, role: &str) -> Value {
-    let (status, invited) = gateway.post("/people", Some(token), json!({"email": email, "roles": [role]})).await;
-    assert_eq!(status, 201, "{invited}");
-    invited
+    expect_status(201, gateway.post("/people", Some(token), json!({"email": email, "roles": [role]})).await)
 }
 
 fn token_of(link: &Value) -> String {
@@ -40,8 +38,7 @@ async fn set_password(gateway: &Gateway, token: &str) -> (u16, Value) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_is_invited_sets_a_password_and_is_in() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let invited = invite(&gateway, &admin, " Ada@Example.org", "organiser").await;
     let person =
         json!({"id": invited["person"]["id"], "email": "ada@example.org", "name": "Ada", "roles": ["organiser"], "invited": true});
@@ -74,8 +71,7 @@ async fn who_is_invited_sets_a_password_and_is_in() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn names_stand_and_are_found_as_people_read_them() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for (place, name) in ["Zoë", "Öz", "paul", "Ånd", "Özil"].into_iter().enumerate() {
         let new = json!({"email": format!("{place}@example.org"), "name": name, "roles": ["organiser"]});
         assert_eq!(gateway.post("/people", Some(&admin), new).await.0, 201);
@@ -111,8 +107,7 @@ async fn no_session_outlives_the_password_that_it_was_begun_with() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_is_removed_is_signed_out_everywhere_and_stays_in_the_audit_log() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let olga = someone(&gateway, "olga", Role::Organiser).await;
     gateway.draft(&olga, |_| {}).await;
     let (_, found) = gateway.get("/people?search=OLGA", Some(&admin)).await;
@@ -136,8 +131,7 @@ async fn who_is_removed_is_signed_out_everywhere_and_stays_in_the_audit_log() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn roles_count_at_once_and_an_administrator_is_left() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (_, people) = gateway.get("/people?limit=2", Some(&admin)).await;
     assert_eq!((people["total"].as_u64(), people["people"].as_array().unwrap().len()), (Some(4), 2));
     let (_, rest) = gateway.get(&format!("/people?after={}", people["next"].as_str().unwrap()), Some(&admin)).await;

@@ -27,8 +27,7 @@ async fn elections(gateway: &Gateway, token: &str) -> usize {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_request_opens_a_secret_election_once() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let mut ids = Vec::new();
     for _ in 0..2 {
         let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "lunch");
@@ -62,8 +61,7 @@ async fn one_request_opens_a_secret_election_once() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_refusal_leaves_no_election() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let mut of_members = lunch();
     of_members["voters"] = json!({"members": true});
     // Only the announcement finds these weights too large.
@@ -122,8 +120,7 @@ async fn a_token_needs_the_scope_of_every_step() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_preview_and_the_start_warn_of_the_weights_that_the_election_warns_of() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for (weights, may_reveal) in [([10, 1, 1], true), ([2, 2, 2], false)] {
         let [a, b, c] = weights;
         let request = poll(&["Yes", "No"], &format!("Email,Weight\na@example.org,{a}\nb@example.org,{b}\nc@example.org,{c}"));
@@ -141,8 +138,7 @@ async fn the_preview_and_the_start_warn_of_the_weights_that_the_election_warns_o
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_slow_start_becomes_a_job() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "slow").json(&lunch());
     let first = request.try_clone().unwrap().header("prefer", "respond-async, wait=0").send().await.unwrap();
     assert_eq!(first.status().as_u16(), 202);

@@ -1,7 +1,5 @@
 //! What a meeting does besides ballots: its notice and agenda, amendments, decisions by hands, the casting vote, adjournments.
 
-use std::fmt::Debug;
-
 use futures_util::future::try_join_all;
 use serde_json::json;
 use voting_api::full::{Meeting as Shown, NewMeeting};
@@ -14,8 +12,8 @@ use voting_client::office::{Meeting, MeetingVote, VoteDraft};
 use voting_client::{Audience, Choice, Client, Question, Voter};
 use voting_core::count::RequiredMajority;
 
-use crate::support::Gateway;
 use crate::support::sitting::resume_soon;
+use crate::support::{Gateway, assert_refused};
 
 const MEMBERS: usize = 4;
 const MAY: &str = "2099-05-01T18:00:00Z";
@@ -56,16 +54,10 @@ fn casting(subject: impl std::fmt::Display) -> NewDecision {
     NewDecision::on(subject, DecidedBy::CastingVote)
 }
 
-#[track_caller]
-fn refused(outcome: voting_client::Result<impl Debug>, code: &str, words: &str) {
-    let error = outcome.unwrap_err();
-    assert!(error.has_code(code) && error.to_string().contains(words), "{error}");
-}
-
 impl Hall {
     async fn draft(fields: serde_json::Value) -> Self {
         let gateway = Gateway::start().await;
-        let chair = Client::new(gateway.url("")).unwrap().with_token(gateway.login("admin").await);
+        let chair = gateway.client().with_token(gateway.login("admin").await);
         let meeting = chair.office().create_meeting_full(&new_meeting(fields)).await.unwrap();
         let labels: Vec<_> = (0..MEMBERS).map(label).collect();
         meeting.roll().enrol(labels.iter().map(String::as_str)).await.unwrap();
@@ -74,7 +66,7 @@ impl Hall {
 
     async fn announce(&mut self) {
         self.meeting.announce_full().await.unwrap();
-        let (mut links, phones) = (self.meeting.roll().invitations().await.unwrap(), self.stranger());
+        let (mut links, phones) = (self.meeting.roll().invitations().await.unwrap(), self.gateway.client());
         links.sort_by(|one, other| one.label.cmp(&other.label));
         self.members = try_join_all(links.iter().map(|link| phones.with_link(link))).await.unwrap();
     }
@@ -105,10 +97,6 @@ impl Hall {
         vote.close_full().await.unwrap();
     }
 
-    fn stranger(&self) -> Client {
-        Client::new(self.gateway.url("")).unwrap()
-    }
-
     async fn shown(&self) -> Shown {
         self.meeting.show_full().await.unwrap()
     }
@@ -123,7 +111,7 @@ impl Hall {
 
     /// Makes a change, and returns the meeting as a phone gets it that has been waiting.
     async fn waking(&self, change: impl Future<Output = voting_client::Result<impl Sized>>) -> Shown {
-        let (seen, phone) = (self.shown().await, self.stranger());
+        let (seen, phone) = (self.shown().await, self.gateway.client());
         let waiting =
             tokio::time::timeout(std::time::Duration::from_secs(20), phone.meeting_after_full(&seen, MeetingChanges::Votes));
         let (woken, changed) = tokio::join!(waiting, change);
@@ -134,7 +122,7 @@ impl Hall {
     /// Closes the meeting, verifies its bundle, and returns its format version.
     async fn finish(self) -> u8 {
         self.meeting.close_full().await.unwrap();
-        let format = self.stranger().audit(self.meeting.id()).await.unwrap().state().format();
+        let format = self.gateway.client().audit(self.meeting.id()).await.unwrap().state().format();
         self.gateway.stop().await;
         format
     }
@@ -171,7 +159,7 @@ async fn the_notice_has_the_whole_agenda_and_can_move_after_the_announcement() {
     let mut hall = Hall::draft(fields).await;
     let (office, id) = (hall.chair.office(), hall.meeting.id());
     let too_far = new_meeting(json!({"place": "x".repeat(1_001)}));
-    refused(office.create_meeting_full(&too_far).await, "invalid_proceeding", "place: is 1001 bytes long");
+    assert_refused(office.create_meeting_full(&too_far).await, "invalid_proceeding", "place: is 1001 bytes long");
     assert_eq!(hall.chair.meetings_full().await.unwrap().len(), 1, "a refusal leaves no draft behind");
     let replaced = hall.meeting.replace(&new_meeting(json!({"starts_at": MAY}))).await.unwrap();
     assert_eq!((replaced.place.as_deref(), replaced.rules.unwrap().casting_vote), (Some("Café\nMain Street"), Some(true)));
@@ -186,17 +174,17 @@ async fn the_notice_has_the_whole_agenda_and_can_move_after_the_announcement() {
         hall.meeting.remove_topic(&spare.id).await.unwrap();
     }
     assert_eq!(hall.titles().await, ["Report", "Boat", "Shed", "Chair"]);
-    refused(hall.meeting.order_agenda([&spare.id]).await, "no_item", "not on the agenda");
-    refused(hall.meeting.remove_topic(motion.id()).await, "no_item", "no topic");
-    refused(hall.meeting.take_up(&report.id).await, "wrong_phase", "open it first");
-    refused(hall.stranger().meeting_notice(id).await, "unknown_election", "");
+    assert_refused(hall.meeting.order_agenda([&spare.id]).await, "no_item", "not on the agenda");
+    assert_refused(hall.meeting.remove_topic(motion.id()).await, "no_item", "no topic");
+    assert_refused(hall.meeting.take_up(&report.id).await, "wrong_phase", "open it first");
+    assert_refused(hall.gateway.client().meeting_notice(id).await, "unknown_election", "");
 
     hall.announce().await;
     struck.cancel_full("Withdrawn by its mover").await.unwrap();
     let announced = hall.chair.get::<serde_json::Value>(&format!("/elections/{id}")).await.unwrap();
     let mut change = NoticeChange::default();
     change.starts_at = Some("2001-05-01T18:00:00Z".to_owned());
-    refused(hall.meeting.change_notice(&change).await, "invalid_proceeding", "has passed");
+    assert_refused(hall.meeting.change_notice(&change).await, "invalid_proceeding", "has passed");
     change.starts_at = Some(JUNE.to_owned());
     let moved = hall.waking(hall.meeting.change_notice(&change)).await;
     assert!(moved.starts_at.as_ref().unwrap().starts_with("2099-06-01") && moved.notice_changed_at.is_some());
@@ -204,7 +192,7 @@ async fn the_notice_has_the_whole_agenda_and_can_move_after_the_announcement() {
     assert_eq!((&later["start_date"], &later["context"]), (&announced["start_date"], &announced["context"]), "they are signed");
 
     hall.vote_early(&motion).await;
-    let notice = hall.stranger().meeting_notice(id).await.unwrap();
+    let notice = hall.gateway.client().meeting_notice(id).await.unwrap();
     assert_eq!((notice.starts_at, notice.place.as_deref()), (moved.starts_at, Some("Café\nMain Street")));
     assert_eq!(notice.items.iter().map(|item| item.title.as_str()).collect::<Vec<_>>(), ["Report", "Boat", "Chair"]);
     assert_eq!((notice.items[1].questions[0].text.as_str(), notice.items[1].early_voting), (BOAT, true));
@@ -212,9 +200,9 @@ async fn the_notice_has_the_whole_agenda_and_can_move_after_the_announcement() {
 
     hall.sit(2).await;
     change.place = Some("Elsewhere".to_owned());
-    refused(hall.meeting.change_notice(&change).await, "wrong_phase", "adjourn it");
+    assert_refused(hall.meeting.change_notice(&change).await, "wrong_phase", "adjourn it");
     assert_eq!(hall.waking(hall.meeting.take_up(&report.id)).await.floor.unwrap().title, "Report");
-    refused(hall.meeting.remove_topic(&report.id).await, "out_of_order", "has been taken up");
+    assert_refused(hall.meeting.remove_topic(&report.id).await, "out_of_order", "has been taken up");
     hall.meeting.decide(&NewDecision::from_floor("Limit speeches", DecidedBy::Unopposed)).await.unwrap();
     assert_eq!(hall.item(&report.id).await.status, AgendaStatus::Debating, "a matter from the floor only interrupts it");
     hall.hold(&motion.call().await.unwrap(), &["For"]).await;
@@ -230,12 +218,12 @@ async fn an_amended_motion_is_put_in_a_new_vote_without_the_early_ballots() {
     hall.vote_early(&motion).await;
     hall.sit(3).await;
     let meeting = &hall.meeting;
-    refused(meeting.move_amendment(motion.id(), BOAT).await, "invalid_proceeding", "change the text");
+    assert_refused(meeting.move_amendment(motion.id(), BOAT).await, "invalid_proceeding", "change the text");
 
     let dropped = meeting.move_amendment(motion.id(), "Buy two boats.").await.unwrap();
-    refused(meeting.move_amendment(motion.id(), CHEAP_BOAT).await, "out_of_order", "decide or withdraw it first");
-    refused(motion.call().await, "out_of_order", "is pending");
-    refused(meeting.decide(&by_hands(motion.id()).carried()).await, "out_of_order", "is pending");
+    assert_refused(meeting.move_amendment(motion.id(), CHEAP_BOAT).await, "out_of_order", "decide or withdraw it first");
+    assert_refused(motion.call().await, "out_of_order", "is pending");
+    assert_refused(meeting.decide(&by_hands(motion.id()).carried()).await, "out_of_order", "is pending");
     meeting.withdraw_amendment(&dropped.id).await.unwrap();
 
     let (one, other) =
@@ -246,7 +234,7 @@ async fn an_amended_motion_is_put_in_a_new_vote_without_the_early_ballots() {
     assert_eq!(changed.collect::<Vec<_>>(), [(TextChange::Removed, "900"), (TextChange::Added, "500")]);
     let failed = meeting.open_amendment_vote(&amendment.id, AmendmentBallot::default()).await.unwrap();
     assert_eq!((failed.id().to_string(), &*failed.show_full().await.unwrap().title), (amendment.id.clone(), "Boat (amendment 2)"));
-    refused(motion.cancel_full("Withdrawn").await, "vote_in_progress", "close or cancel that vote");
+    assert_refused(motion.cancel_full("Withdrawn").await, "vote_in_progress", "close or cancel that vote");
     failed.cancel_full("The network failed").await.unwrap();
     let ballot = meeting.open_amendment_vote(&amendment.id, AmendmentBallot::default()).await.unwrap();
     let floor = hall.shown().await.floor.unwrap();
@@ -265,7 +253,7 @@ async fn an_amended_motion_is_put_in_a_new_vote_without_the_early_ballots() {
     hall.hold(&amended, &["For", "Against"]).await;
     let account = hall.chair.reported_result_full(amended.id()).await.unwrap().accounts.remove(0);
     assert_eq!((account.ballots, account.majority.unwrap().rule.denominator), (2, 3));
-    refused(ballot.repeat(RunOffKeep::All).await, "out_of_order", "its amendments are final");
+    assert_refused(ballot.repeat(RunOffKeep::All).await, "out_of_order", "its amendments are final");
     hall.hold(&amended.repeat(RunOffKeep::All).await.unwrap(), &["For"]).await;
 
     let (item, items) = (hall.item(motion.id()).await, hall.shown().await.agenda.len());
@@ -287,25 +275,25 @@ async fn an_amendment_keeps_to_its_motions_group_and_is_final_once_the_motion_is
     assert_eq!(weighted.show_full().await.unwrap().entitled.unwrap().voters, 3);
     weighted.count_by_head().await.unwrap().cancel_full("Hands will do").await.unwrap();
     let with = |hands| by_hands(&first.id).carried().with_hands(HandCount::new(hands, 0, None));
-    refused(meeting.decide(&with(4)).await, "invalid_proceeding", "only 3 members attend from the group");
+    assert_refused(meeting.decide(&with(4)).await, "invalid_proceeding", "only 3 members attend from the group");
     let carried = meeting.decide(&with(3)).await.unwrap();
 
-    refused(motion.replace_full(discharge()).await, "out_of_order", "move another one");
-    refused(motion.election().delete().await, "out_of_order", "cancel it instead");
+    assert_refused(motion.replace_full(discharge()).await, "out_of_order", "move another one");
+    assert_refused(motion.election().delete().await, "out_of_order", "cancel it instead");
     assert_eq!(motion.count_by_head().await.unwrap().id(), motion.id());
     let second = meeting.move_amendment(motion.id(), "Discharge nobody").await.unwrap();
-    refused(meeting.retract(carried.number, "Miscounted").await, "out_of_order", "a later amendment");
+    assert_refused(meeting.retract(carried.number, "Miscounted").await, "out_of_order", "a later amendment");
     meeting.withdraw_amendment(&second.id).await.unwrap();
     let amended = motion.call().await.unwrap();
     let shown = amended.show_full().await.unwrap();
     assert_eq!((shown.title.as_str(), shown.entitled.unwrap().voters), ("Discharge the chair", 3), "its title was its wording");
     amended.cancel_full("Postponed").await.unwrap();
-    refused(meeting.retract(carried.number, "Miscounted").await, "out_of_order", "its amendments are final");
+    assert_refused(meeting.retract(carried.number, "Miscounted").await, "out_of_order", "its amendments are final");
 
     // An amendment falls with its motion.
     let lapsed = meeting.move_amendment(shed.id(), "Two sheds").await.unwrap();
     shed.cancel_full("Withdrawn by its mover").await.unwrap();
-    refused(meeting.decide(&by_hands(&lapsed.id).carried()).await, "out_of_order", "called or cancelled");
+    assert_refused(meeting.decide(&by_hands(&lapsed.id).carried()).await, "out_of_order", "called or cancelled");
     assert_eq!((hall.item(shed.id()).await.status, hall.shown().await.floor), (AgendaStatus::Dropped, None));
     assert_eq!(hall.finish().await, 6);
 }
@@ -322,18 +310,18 @@ async fn the_chair_declares_decisions_and_takes_back_mistakes() {
     let meeting = &hall.meeting;
 
     let hands = |in_favour, against| by_hands(statutes.id()).carried().with_hands(HandCount::new(in_favour, against, None));
-    refused(meeting.decide(&hands(4, 0)).await, "invalid_proceeding", "only 3 members attend");
-    refused(meeting.decide(&casting(statutes.id()).carried()).await, "out_of_order", "no casting vote");
+    assert_refused(meeting.decide(&hands(4, 0)).await, "invalid_proceeding", "only 3 members attend");
+    assert_refused(meeting.decide(&casting(statutes.id()).carried()).await, "out_of_order", "no casting vote");
     meeting.check_in_full(&label(3)).await.unwrap();
-    refused(meeting.decide(&hands(2, 2)).await, "invalid_proceeding", "it needed 3");
+    assert_refused(meeting.decide(&hands(2, 2)).await, "invalid_proceeding", "it needed 3");
     let woken = hall.waking(meeting.decide(&hands(3, 1))).await;
     let decision = woken.agenda[0].decisions[0].clone();
     assert_eq!((woken.agenda[0].status, decision.wording.as_str(), decision.present.voters), (AgendaStatus::Done, BOAT, 4));
     assert_eq!(meeting.decide(&hands(3, 1)).await.unwrap(), decision);
-    refused(meeting.decide(&hands(4, 0)).await, "already_decided", "take the decision back");
-    refused(statutes.call().await, "already_decided", "");
-    refused(statutes.replace_full(boat()).await, "already_decided", "");
-    refused(statutes.election().cancel("Never mind").await, "already_decided", "");
+    assert_refused(meeting.decide(&hands(4, 0)).await, "already_decided", "take the decision back");
+    assert_refused(statutes.call().await, "already_decided", "");
+    assert_refused(statutes.replace_full(boat()).await, "already_decided", "");
+    assert_refused(statutes.election().cancel("Never mind").await, "already_decided", "");
     for _ in 0..2 {
         meeting.retract(decision.number, " Wrong item ").await.unwrap();
     }
@@ -342,20 +330,24 @@ async fn the_chair_declares_decisions_and_takes_back_mistakes() {
     meeting.decide(&by_hands(statutes.id()).rejected()).await.unwrap();
 
     let mut unopposed = NewDecision::on(early.id(), DecidedBy::Unopposed);
-    refused(meeting.decide(&unopposed).await, "early_ballots", "1 early ballot");
+    assert_refused(meeting.decide(&unopposed).await, "early_ballots", "1 early ballot");
     unopposed.set_aside_early_ballots = Some(true);
     let number = meeting.decide(&unopposed).await.unwrap().number;
     assert_eq!((hall.item(early.id()).await.set_aside, &*early.show_full().await.unwrap().phase), (1, "cancelled"));
     meeting.retract(number, "Somebody did object").await.unwrap();
     let anew = early.call().await.unwrap();
-    refused(meeting.decide(&NewDecision::on(sole.id(), DecidedBy::Unopposed)).await, "vote_in_progress", "`Boat`");
+    assert_refused(meeting.decide(&NewDecision::on(sole.id(), DecidedBy::Unopposed)).await, "vote_in_progress", "`Boat`");
     hall.hold(&anew, &["For"]).await;
-    refused(meeting.decide(&unopposed).await, "out_of_order", "by ballot");
+    assert_refused(meeting.decide(&unopposed).await, "out_of_order", "by ballot");
 
     assert_eq!(hall.item(sole.id()).await.unopposed.unwrap(), ["Ada"]);
     assert_eq!(meeting.decide(&NewDecision::on(sole.id(), DecidedBy::Unopposed)).await.unwrap().elected, ["Ada"]);
-    refused(meeting.decide(&NewDecision::on(contested.id(), DecidedBy::Unopposed)).await, "invalid_proceeding", "Ada and Bob");
-    refused(meeting.decide(&by_hands(contested.id()).electing(["Cyd"])).await, "invalid_proceeding", "`Cyd`");
+    assert_refused(
+        meeting.decide(&NewDecision::on(contested.id(), DecidedBy::Unopposed)).await,
+        "invalid_proceeding",
+        "Ada and Bob",
+    );
+    assert_refused(meeting.decide(&by_hands(contested.id()).electing(["Cyd"])).await, "invalid_proceeding", "`Cyd`");
 
     let (url, admin) =
         (format!("http://{}/meetings/{}/decisions", hall.gateway.address, meeting.id()), hall.gateway.login("admin").await);
@@ -379,7 +371,7 @@ async fn the_chair_declares_decisions_and_takes_back_mistakes() {
     assert_eq!(reasons, [decided, decided, decided, Some(ServerReason::NotCalled), None]);
     let done = closed.agenda.iter().map(|item| item.status == AgendaStatus::Done);
     assert_eq!(done.collect::<Vec<_>>(), [true, true, true, false, true, true]);
-    refused(meeting.retract(thanked.number, "Too late").await, "wrong_phase", "is over");
+    assert_refused(meeting.retract(thanked.number, "Too late").await, "wrong_phase", "is over");
     assert_eq!(hall.finish().await, 6);
 }
 
@@ -393,15 +385,15 @@ async fn the_casting_vote_decides_a_real_tie_and_stands_beside_the_result() {
     assert_eq!(hall.item(motion.id()).await.ties[0].vote, motion.id().to_string());
     let item = hall.waking(meeting.decide(&casting(motion.id()).carried())).await.agenda.remove(0);
     assert_eq!((item.ties.len(), item.decisions[0].contest), (0, Some(0)));
-    let result = hall.stranger().reported_result_full(motion.id()).await.unwrap();
+    let result = hall.gateway.client().reported_result_full(motion.id()).await.unwrap();
     assert_eq!((result.accounts[0].verdict, result.casting_votes[0].outcome), (PlainVerdict::Rejected, DecisionOutcome::Carried));
-    refused(motion.repeat(RunOffKeep::All).await, "already_decided", "the casting vote has decided `Boat`");
+    assert_refused(motion.repeat(RunOffKeep::All).await, "already_decided", "the casting vote has decided `Boat`");
 
     meeting.retract(item.decisions[0].number, "Members want to vote again").await.unwrap();
-    assert!(hall.stranger().reported_result_full(motion.id()).await.unwrap().casting_votes.is_empty());
+    assert!(hall.gateway.client().reported_result_full(motion.id()).await.unwrap().casting_votes.is_empty());
     hall.hold(&motion.repeat(RunOffKeep::All).await.unwrap(), &["For"]).await;
     assert!(hall.item(motion.id()).await.ties.is_empty());
-    refused(meeting.decide(&casting(motion.id()).carried()).await, "out_of_order", "no tie");
+    assert_refused(meeting.decide(&casting(motion.id()).carried()).await, "out_of_order", "no tie");
 
     let election = Question::choose_one("Chair", ["Ada", "Bob", "Cyd"]).required(RequiredMajority::SIMPLE);
     let election = meeting.ask(election).await.unwrap();
@@ -410,11 +402,11 @@ async fn the_casting_vote_decides_a_real_tie_and_stands_beside_the_result() {
     hall.hold(&election, &["Ada", "Bob"]).await;
     let tie = hall.item(election.id()).await.ties.remove(0);
     assert_eq!((tie.seats, tie.candidates), (1, vec!["Ada".to_owned(), "Bob".to_owned()]));
-    refused(meeting.decide(&casting(election.id()).electing(["Cyd"])).await, "invalid_proceeding", "Ada and Bob");
+    assert_refused(meeting.decide(&casting(election.id()).electing(["Cyd"])).await, "invalid_proceeding", "Ada and Bob");
     assert_eq!(meeting.decide(&casting(election.id()).electing(["Bob"])).await.unwrap().elected, ["Bob"]);
     let offers = hall.chair.get::<serde_json::Value>(&format!("/elections/{}/run-off", election.id())).await.unwrap();
     assert_eq!(offers["contests"], json!([]));
-    refused(election.repeat(RunOffKeep::TopTwo).await, "already_decided", "");
+    assert_refused(election.repeat(RunOffKeep::TopTwo).await, "already_decided", "");
     assert_eq!(hall.finish().await, 6);
 }
 
@@ -433,9 +425,9 @@ async fn a_held_result_shows_nowhere_in_the_agenda_of_a_meeting_that_outsiders_d
         (item.amendments[0].status, item.ties.len())
     };
     assert_eq!((ballot.show_full().await.unwrap().held, standing().await), (Some(true), (AmendmentStatus::Pending, 0)));
-    refused(meeting.decide(&casting(&amendment.id).carried()).await, "out_of_order", "not public yet");
-    refused(meeting.withdraw_amendment(&amendment.id).await, "out_of_order", "have voted");
-    refused(motion.call().await, "out_of_order", "announce or publish");
+    assert_refused(meeting.decide(&casting(&amendment.id).carried()).await, "out_of_order", "not public yet");
+    assert_refused(meeting.withdraw_amendment(&amendment.id).await, "out_of_order", "have voted");
+    assert_refused(motion.call().await, "out_of_order", "announce or publish");
     ballot.announce_verdict().await.unwrap();
     assert_eq!(standing().await, (AmendmentStatus::Rejected, 0), "a tie would give the figures away");
     ballot.publish().await.unwrap();
@@ -444,7 +436,7 @@ async fn a_held_result_shows_nowhere_in_the_agenda_of_a_meeting_that_outsiders_d
     assert_eq!(standing().await, (AmendmentStatus::Carried, 0));
     assert!(motion.call().await.unwrap().show_full().await.unwrap().secret);
 
-    refused(hall.stranger().meeting_notice(meeting.id()).await, "unknown_election", "");
+    assert_refused(hall.gateway.client().meeting_notice(meeting.id()).await, "unknown_election", "");
     assert_eq!(hall.gateway.get(&format!("/elections/{}", amendment.id), None).await.0, 404);
     hall.gateway.stop().await;
 }
@@ -458,7 +450,7 @@ async fn an_adjourned_meeting_goes_on_with_its_early_ballots_and_the_second_call
     hall.vote_early(&motion).await;
     hall.sit(2).await;
     let thanks = NewDecision::from_floor("Thank the board", DecidedBy::Unopposed);
-    refused(hall.meeting.decide(&thanks).await, "inquorate", "or adjourn");
+    assert_refused(hall.meeting.decide(&thanks).await, "inquorate", "or adjourn");
 
     let mut adjournment = NewAdjournment::new(MAY.parse().unwrap());
     let adjourned = hall.waking(hall.meeting.adjourn(&adjournment)).await;
@@ -469,16 +461,16 @@ async fn an_adjourned_meeting_goes_on_with_its_early_ballots_and_the_second_call
     let [first] = moved.adjournments.as_slice() else { panic!("moving the date is no further adjournment") };
     assert_eq!((first.present.voters, first.quorum.met, moved.place.as_deref()), (2, false, Some("Boathouse")));
     assert_eq!((moved.starts_at.as_ref(), hall.meeting.notice().await.unwrap().adjourned), (Some(&first.until), true));
-    refused(hall.meeting.decide(&thanks).await, "adjourned", "resume it");
-    refused(motion.call().await, "adjourned", "resume it");
-    refused(hall.meeting.open_full().await, "too_early", "the second call was announced for 2099-06-01");
+    assert_refused(hall.meeting.decide(&thanks).await, "adjourned", "resume it");
+    assert_refused(motion.call().await, "adjourned", "resume it");
+    assert_refused(hall.meeting.open_full().await, "too_early", "the second call was announced for 2099-06-01");
 
     resume_soon(&hall.meeting, &voting_cluster::clock::SystemClock::new()).await;
     hall.sit(1).await;
     let resumed = hall.shown().await;
     assert!(!resumed.is_adjourned() && resumed.quorum.met);
     assert_eq!(motion.open_full().await.unwrap().voted_ahead.unwrap().voters, 1);
-    refused(hall.meeting.adjourn(&adjournment).await, "vote_in_progress", "`Boat`");
+    assert_refused(hall.meeting.adjourn(&adjournment).await, "vote_in_progress", "`Boat`");
     hall.hold(&motion, &["For"]).await;
     assert_eq!(hall.meeting.adjourn(&adjournment).await.unwrap().adjournments.len(), 2);
     assert!(!hall.meeting.open_full().await.unwrap().is_adjourned(), "a later sitting lowers no quorum, so it may be early");

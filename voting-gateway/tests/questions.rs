@@ -23,8 +23,7 @@ fn share(numerator: u16, denominator: u16, comparison: &str) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_election_that_needs_nothing_new_keeps_its_format_and_its_json() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let contest = json!({
         "title": "Chair", "method": "plurality", "options": [{"name": "Ada"}, {"name": "Bob"}],
         "required_majority": share(4, 6, "at-least"), "motion": false, "text": "", "attachments": [], "by_head": false,
@@ -40,8 +39,7 @@ async fn an_election_that_needs_nothing_new_keeps_its_format_and_its_json() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn questions_survive_other_changes_of_a_draft_and_can_be_sent_back() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let options = json!([{"name": "Ada"}, {"name": "Bob"}, {"name": "Nobody"}]);
     let mut new = with_contests(&json!([
         {"title": "Amend", "motion": true, "text": "Section 4\nis deleted.", "required_majority": share(75, 100, "at-least")},
@@ -86,8 +84,7 @@ async fn questions_survive_other_changes_of_a_draft_and_can_be_sent_back() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn impossible_questions_are_refused_with_their_field() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for (field, more) in [
         ("required_majority", json!({"required_majority": share(5, 4, "at-least")})),
         ("required_majority", json!({"required_majority": share(3, 4, "at-least"), "majority": "simple"})),
@@ -111,8 +108,7 @@ async fn impossible_questions_are_refused_with_their_field() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_motion_lists_yes_first_in_every_language() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let options = |names: [&str; 2]| names.map(|name| json!({"name": name}));
     let with_german = |names: [&str; 2]| {
         let mut new = with_contests(&json!([{"title": "Move?", "motion": true, "options": options(["No", "Yes"])}]));

@@ -25,7 +25,7 @@ use crate::organisers::someone;
 use crate::support::intercepted::{Intercepted, OnSubmit};
 use crate::support::lagging::Lag;
 use crate::support::straggler::Straggler;
-use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
+use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, roomy};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vote_opens_although_an_authority_that_lags_takes_the_entry() {
@@ -94,13 +94,11 @@ async fn a_gateway_that_lags_catches_up_before_it_refuses() {
     lag.fall_behind().await;
     here.certify(&id, &alice, &key_of(1)).await;
     let ballot = STANDARD.encode(here.ballot(&id, &key_of(1), 1, marks(&[0])).await.to_canonical());
-    let (status, answer) = ask_there(Method::PUT, format!("/votes/{id}"), Some(json!({"ballot": ballot}))).await;
-    assert_eq!(status, 201, "{answer}");
+    expect_status(201, ask_there(Method::PUT, format!("/votes/{id}"), Some(json!({"ballot": ballot}))).await);
 
     lag.fall_behind().await;
     assert_eq!(here.post(&format!("/elections/{id}/close"), Some(&admin), json!({"publish": false})).await.0, 200);
-    let (status, answer) = ask_there(Method::POST, format!("/elections/{id}/publish-result"), Some(json!({}))).await;
-    assert_eq!(status, 200, "{answer}");
+    expect_status(200, ask_there(Method::POST, format!("/elections/{id}/publish-result"), Some(json!({}))).await);
     there.stop().await;
     lag.end();
     here.stop().await;
@@ -202,8 +200,7 @@ async fn a_first_ballot_is_not_refused_because_its_certification_is_late() {
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.open(&admin, |_| {}).await;
     let ballot = json!({"ballot": STANDARD.encode(gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await.to_canonical())});
-    let (status, answer) = gateway.ask(Method::PUT, &format!("/votes/{id}?certify=true"), Some(&alice), Some(ballot)).await;
-    assert_eq!(status, 201, "{answer}");
+    expect_status(201, gateway.ask(Method::PUT, &format!("/votes/{id}?certify=true"), Some(&alice), Some(ballot)).await);
     gateway.stop().await;
 }
 

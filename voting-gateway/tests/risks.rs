@@ -3,8 +3,8 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{ChangeRisk, MemberGroup, PlainVerdict, RiskKind, RollSource};
+use voting_client::Choice;
 use voting_client::office::{Election, MemberImport};
-use voting_client::{Choice, Client};
 use voting_gateway::Role;
 
 use crate::organisers::someone;
@@ -26,7 +26,7 @@ fn kinds(risks: &[ChangeRisk]) -> Vec<RiskKind> {
 /// Returns the same election for a second organiser.
 async fn for_second(synod: &Synod, election: &Election) -> Election {
     let token = someone(&synod.gateway, "olga", Role::Admin).await;
-    Client::new(synod.gateway.url("")).unwrap().with_token(token).office().election(election.id())
+    synod.gateway.office(token).election(election.id())
 }
 
 async fn refusal(election: &Election, list: &str) -> voting_client::Error {

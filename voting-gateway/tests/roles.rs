@@ -11,7 +11,7 @@ use voting_gateway::Role;
 use crate::duties::Staffed;
 use crate::members_only::{announce_hidden, assert_discreet, without_request_id};
 use crate::organisers::{audit_log, someone};
-use crate::support::{Gateway, new_election};
+use crate::support::{Gateway, expect_status, new_election};
 
 /// The callers, in the order of the symbols below. The organiser and the helper run the elections under test.
 const WHO: [&str; 8] = ["nobody", "voter", "voter by link", "organiser", "another organiser", "helper", "auditor", "administrator"];
@@ -421,8 +421,7 @@ async fn everybody_gets_what_the_table_says_and_nothing_else() {
     let elections = [gateway.draft(&olga, |_| {}).await, gateway.announce(&olga, |_| {}).await];
     for id in &elections {
         let helpers = json!({"helpers": ["hanna@example.com"]});
-        let (status, team) = gateway.ask(Method::PUT, &format!("/elections/{id}/helpers"), Some(&olga), Some(helpers)).await;
-        assert_eq!(status, 200, "{team}");
+        expect_status(200, gateway.ask(Method::PUT, &format!("/elections/{id}/helpers"), Some(&olga), Some(helpers)).await);
     }
     let (_, links) = gateway.get(&format!("/elections/{}/links", elections[1]), Some(&olga)).await;
     let code = links["links"][0]["code"].as_str().unwrap();

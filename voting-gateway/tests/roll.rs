@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use voting_cluster::store::MemoryStore;
 use voting_core::testing::workbooks::{Value as Cell, xlsx};
 
-use crate::support::{Gateway, key_of};
+use crate::support::{Gateway, expect_status, key_of};
 
 /// An administrator's client for one election and its roll.
 struct Office {
@@ -18,8 +18,7 @@ struct Office {
 
 impl Office {
     async fn open() -> Self {
-        let gateway = Gateway::start().await;
-        let admin = gateway.login("admin").await;
+        let (gateway, admin) = Gateway::with_admin().await;
         let id = gateway.draft(&admin, |_| {}).await;
         Self { gateway, admin, id }
     }
@@ -31,9 +30,7 @@ impl Office {
     }
 
     async fn add(&self, text: &str) -> Value {
-        let (status, answer) = self.list("", "text/csv", text).await;
-        assert_eq!(status, 200, "{answer}");
-        answer
+        expect_status(200, self.list("", "text/csv", text).await)
     }
 
     async fn ask(&self, method: Method, path: &str, body: Option<Value>) -> (u16, Value) {

@@ -5,10 +5,8 @@ use serde_json::{Value, json};
 use voting_client::office::Election;
 use voting_core::ballot::Selection;
 use voting_core::ranking::Ranking;
-use voting_gateway::Role;
 
 use crate::minutes::pdf_text;
-use crate::organisers::someone;
 use crate::own_rules::{Synod, marks, open_ballots, options};
 use crate::own_rules_mixed::{Session, get, path_of, post};
 
@@ -397,10 +395,7 @@ async fn the_result_mail_has_the_corrected_wording() {
 
 /// Withdraws the first option of a running vote, and cancels that vote by this route.
 async fn withdraw_and_cancel(synod: &Synod, vote: &str, cancel: &str) {
-    let path = format!("/elections/{vote}/withdrawals");
-    post(synod, &path, json!({"contest": 0, "option": 0, "reason": "Has left"})).await;
-    let second = someone(&synod.gateway, "second", Role::Admin).await;
-    assert_eq!(synod.gateway.post(&format!("{path}/1/agree"), Some(&second), json!({})).await.0, 200);
+    synod.withdraw_first(&format!("/elections/{vote}")).await;
     post(synod, cancel, json!({"reason": "The network failed"})).await;
 }
 

@@ -2,20 +2,19 @@
 
 use reqwest::Method;
 use serde_json::json;
-use voting_client::{Client, Draft, Question};
+use voting_client::{Draft, Question};
 use voting_core::count::bylaws::Bylaws;
 
 use crate::support::Gateway;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn two_spellings_of_a_name_cannot_be_announced_for_two_offices() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let mut rules = Bylaws::default();
     rules.one_office = true;
     let draft = Draft::new("Board").open_ballots().question(Question::choose_one("Chair", ["Jörg Muller", "Bob"]));
     let draft = draft.question(Question::choose_one("Treasurer", ["Jörg Müller", "Cyd"]).rules(&rules));
-    let election = Client::new(gateway.url("")).unwrap().with_token(token.clone()).office().create(draft).await.unwrap();
+    let election = gateway.office(&token).create(draft).await.unwrap();
     election.enrol(["ann@example.org", "ben@example.org"]).await.unwrap();
     let (_, read) = gateway.get(&format!("/elections/{}/rules", election.id()), Some(&token)).await;
     assert!(read["problem"].as_str().is_some_and(|problem| problem.contains("could win both offices")), "{read}");
@@ -24,8 +23,7 @@ async fn two_spellings_of_a_name_cannot_be_announced_for_two_offices() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_reading_has_cautions() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let options = ["Ada", "Bob"].map(|name| json!({"name": name, "description": ""}));
     let contest = json!({"title": "Board", "method": "approval", "options": options});
     let (_, read) =
@@ -35,8 +33,7 @@ async fn a_reading_has_cautions() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn impossible_rules_are_not_saved() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let document = json!({"seats": 5, "limits": [{"label": "gender", "value": "woman", "at_least": 6}]});
     let (_, refused) = gateway.ask(Method::PUT, "/rules/bad", Some(&token), Some(json!({"document": document}))).await;
     assert_eq!(refused["code"], "invalid_rules", "{refused}");
@@ -44,8 +41,7 @@ async fn impossible_rules_are_not_saved() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn labels_that_no_rule_needs_are_named_and_not_stored() {
-    let gateway = Gateway::start().await;
-    let token = gateway.login("admin").await;
+    let (gateway, token) = Gateway::with_admin().await;
     let options = ["Ada", "Bob", "Cyd"].map(|name| json!({"name": name, "description": ""}));
     let limits = json!([{"label": "gender", "value": "woman", "at_least": 1}]);
     let candidates = json!([{"name": "Ada", "gender": "woman", "born": "1961"}, {"name": "Bob", "gender": "man"}]);

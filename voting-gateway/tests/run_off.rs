@@ -21,7 +21,7 @@ pub(crate) async fn undecided(gateway: &Gateway, organiser: &str, rules: Value) 
     for (option, name) in [(0, "alice"), (1, "bob")] {
         let key = key_of(u64::from(option));
         gateway.certify(&id, &gateway.login(name).await, &key).await;
-        assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key, 1, marks(&[option])).await).await.0, 201);
+        assert_eq!(gateway.vote(&id, &key, 1, marks(&[option])).await.0, 201);
     }
     format!("/elections/{id}")
 }
@@ -59,8 +59,7 @@ async fn a_run_off_waits_for_publication_and_two_presses_make_one_draft_for_the_
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_first_rounds_result_and_minutes_lead_with_the_winner_of_the_run_off() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let first = undecided(&gateway, &admin, json!({})).await;
     gateway.post(&format!("{first}/close"), Some(&admin), json!({})).await;
     let draft = gateway.post(&format!("{first}/run-off"), Some(&admin), json!({"contest": 0, "keep": "top-two"})).await.1;
@@ -68,7 +67,7 @@ async fn the_first_rounds_result_and_minutes_lead_with_the_winner_of_the_run_off
     let office = voting_client::Client::new(gateway.url("")).unwrap().with_token(&admin).office();
     office.election(id.parse().unwrap()).open().await.unwrap();
     gateway.certify(id, &gateway.login("alice").await, &key_of(0)).await;
-    assert_eq!(gateway.cast(id, &gateway.ballot(id, &key_of(0), 1, marks(&[1])).await).await.0, 201);
+    assert_eq!(gateway.vote(id, &key_of(0), 1, marks(&[1])).await.0, 201);
     gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await;
 
     let result = gateway.get(&format!("{first}/results"), None).await.1;

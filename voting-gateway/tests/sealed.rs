@@ -20,7 +20,7 @@ use voting_core::seams::BallotQueue;
 use voting_gateway::Config;
 
 use crate::support::held::Held;
-use crate::support::{Gateway, key_of, new_election, roomy};
+use crate::support::{Gateway, expect_status, key_of, new_election, roomy};
 
 fn trustee(number: u64) -> SigningKey {
     key_of(900 + number)
@@ -76,8 +76,7 @@ impl Sealed<'_> {
     }
 
     async fn ceremony(&self) -> Ceremony {
-        let (status, answer) = self.gateway.get(&format!("/elections/{}/ceremony", self.id), None).await;
-        assert_eq!(status, 200, "{answer}");
+        let answer = expect_status(200, self.gateway.get(&format!("/elections/{}/ceremony", self.id), None).await);
         let record = BASE64.decode(answer["record"].as_str().unwrap()).unwrap();
         Ceremony::replay(&CeremonyRecord::from_canonical(&record).unwrap()).unwrap()
     }
@@ -93,8 +92,7 @@ impl Sealed<'_> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_sealed_election_runs_over_http() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = draft(&gateway, &admin, sealing(2, 3)).await;
     let sealed = Sealed { gateway: &gateway, id: id.clone() };
     let (status, early) = gateway.get(&format!("/elections/{id}/ceremony"), None).await;
@@ -246,8 +244,7 @@ async fn elections_are_sealed_unless_they_say_otherwise() {
     let ranked = json!({"contests": too_many_to_mix()});
     let detail = |problem: &Value| problem["detail"].as_str().unwrap().to_owned();
 
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let (status, problem) = unsaid(&gateway, &admin, ranked.clone()).await;
     assert_eq!((status, &problem["code"]), (422, &json!("secrecy_unsaid")), "{problem}");
     assert!(detail(&problem).contains("contests[0]: schulze cannot be sealed"), "{problem}");
@@ -289,8 +286,7 @@ async fn elections_are_sealed_unless_they_say_otherwise() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn bad_input_about_seals_is_named() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let create = |change: &dyn Fn(&mut Value)| {
         let mut election = new_election();
         election.as_object_mut().unwrap().remove("secrecy");

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use voting_api::{CardLink, PaperVoters, VotingStatus};
 use voting_client::office::{Election, Invitation, WaitsFor};
-use voting_client::{Choice, Client, Draft, Question, Voter};
+use voting_client::{Choice, Draft, Question, Voter};
 use voting_core::Phase;
 use voting_core::election::Precedence;
 use voting_gateway::Role;
@@ -14,7 +14,7 @@ use voting_gateway::testing::smtp::MailServer;
 
 use crate::organisers::{audit_log, someone};
 use crate::support::mailing::{post, until};
-use crate::support::{Gateway, roomy};
+use crate::support::{Gateway, assert_refused, roomy};
 
 const REASON: &str = "Left in May";
 
@@ -39,18 +39,11 @@ fn chair() -> Question {
     Question::choose_one("Chair", ["Ada", "Bob"])
 }
 
-#[track_caller]
-fn assert_refused<T>(outcome: voting_client::Result<T>, code: &str, words: &str) {
-    let Err(error) = outcome else { panic!("it succeeds, but should fail with {code}") };
-    assert!(error.has_code(code) && error.to_string().contains(words), "{error:?}");
-}
-
 impl Club {
     async fn open(gateway: Gateway, draft: Draft) -> Self {
         let token = gateway.login("admin").await;
-        let office = |token: String| Client::new(gateway.url("")).unwrap().with_token(token).office();
-        let ann = office(token.clone()).create(draft).await.unwrap();
-        let ben = office(someone(&gateway, "ben", Role::Admin).await).election(ann.id());
+        let ann = gateway.office(&token).create(draft).await.unwrap();
+        let ben = gateway.office(someone(&gateway, "ben", Role::Admin).await).election(ann.id());
         ann.enrol((0..5).map(label)).await.unwrap();
         ann.open().await.unwrap();
         let mut links = ann.invitations().await.unwrap();
@@ -60,7 +53,7 @@ impl Club {
 
     async fn voter(&self, voter: usize) -> Voter {
         let link = self.gateway.url(&format!("/vote/{}#{}", self.ann.id(), self.links[voter].code));
-        Client::new(self.gateway.url("")).unwrap().with_link(link).await.unwrap()
+        self.gateway.client().with_link(link).await.unwrap()
     }
 
     /// Returns the ballot's hash.

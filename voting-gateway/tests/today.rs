@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_client::Client;
 use voting_core::seams::{Condition, KeyClass};
 use voting_gateway::Role;
 use voting_gateway::mail::{MailAccountSettings, Security};
@@ -12,12 +11,11 @@ use voting_gateway::testing::smtp::{MailServer, Step, Treatment};
 
 use crate::organisers::someone;
 use crate::support::mailing::{Club, post};
-use crate::support::{Gateway, key_of, marks};
+use crate::support::{Gateway, expect_status, key_of, marks};
 
 /// Lists what needs somebody, and then what is under way, as in `print-letters 2; voting 0`.
 pub(crate) async fn today(gateway: &Gateway, token: &str) -> String {
-    let (status, today) = gateway.get("/today", Some(token)).await;
-    assert_eq!(status, 200, "{today}");
+    let today = expect_status(200, gateway.get("/today", Some(token)).await);
     let line = |item: &Value| {
         let kind = item["kind"].as_str().unwrap();
         item.get("count").map_or_else(|| kind.to_owned(), |count| format!("{kind} {count}"))
@@ -30,12 +28,6 @@ pub(crate) async fn today(gateway: &Gateway, token: &str) -> String {
     format!("{}; {}", lines("needs"), lines("under_way"))
 }
 
-async fn ok(gateway: &Gateway, token: &str, method: Method, path: &str, body: Value) -> Value {
-    let (status, answer) = gateway.ask(method, path, Some(token), Some(body)).await;
-    assert!(status < 300, "{path}: {answer}");
-    answer
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_step_of_an_election_needs_those_who_run_it() {
     let gateway = Gateway::start().await;
@@ -44,7 +36,7 @@ async fn each_step_of_an_election_needs_those_who_run_it() {
     gateway.draft(&otto, |_| {}).await;
     let id = gateway.announce(&olga, |_| {}).await;
     let act = async |who: &str, method: Method, what: &str, body: Value| {
-        ok(&gateway, who, method, &format!("/elections/{id}/{what}"), body).await
+        gateway.ok(method, &format!("/elections/{id}/{what}"), who, body).await
     };
     assert_eq!(today(&gateway, &olga).await, "print-letters 2, open-voting; ", "without a mail server, everybody needs a letter");
     assert_eq!(today(&gateway, &otto).await, "; draft", "the election is not his");
@@ -60,7 +52,7 @@ async fn each_step_of_an_election_needs_those_who_run_it() {
 
     for (number, name) in [(1, "alice"), (2, "bob")] {
         gateway.certify(&id, &gateway.login(name).await, &key_of(number)).await;
-        assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(number), 1, marks(&[0])).await).await.0, 201);
+        assert_eq!(gateway.vote(&id, &key_of(number), 1, marks(&[0])).await.0, 201);
     }
     assert_eq!(today(&gateway, &admin).await, "close-voting; draft", "everybody has voted");
     act(&olga, Method::POST, "close", json!({"publish": false})).await;
@@ -70,7 +62,7 @@ async fn each_step_of_an_election_needs_those_who_run_it() {
     assert_eq!(today(&gateway, &olga).await, "; ");
 
     for (days, expected) in [(30, "; "), (3, "erasure-due; ")] {
-        ok(&gateway, &admin, Method::PUT, "/retention", json!({"days": days})).await;
+        gateway.ok(Method::PUT, "/retention", &admin, json!({"days": days})).await;
         assert_eq!(today(&gateway, &olga).await, expected, "{days} days");
     }
     gateway.stop().await;
@@ -78,22 +70,21 @@ async fn each_step_of_an_election_needs_those_who_run_it() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_meeting_needs_its_chair_when_it_is_near_or_in_session() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let mut ids = Vec::new();
     for days in [1, 30] {
         let start = gateway.state.backend().clock.now().saturating_add(Duration::from_secs(days * 24 * 3_600)).to_string();
-        let created = ok(&gateway, &admin, Method::POST, "/meetings", json!({"title": "Annual meeting", "starts_at": start})).await;
+        let created = gateway.ok(Method::POST, "/meetings", &admin, json!({"title": "Annual meeting", "starts_at": start})).await;
         let id = created["id"].as_str().unwrap().to_owned();
         let voters =
             json!({"voters": [{"email": "alice@example.com"}, {"email": "bob@example.com"}, {"email": "carol@example.com"}]});
-        ok(&gateway, &admin, Method::POST, &format!("/elections/{id}/voters"), voters).await;
-        ok(&gateway, &admin, Method::POST, &format!("/meetings/{id}/announce"), json!({})).await;
-        ok(&gateway, &admin, Method::PUT, &format!("/elections/{id}/letters"), json!({"out": true})).await;
+        gateway.ok(Method::POST, &format!("/elections/{id}/voters"), &admin, voters).await;
+        gateway.ok(Method::POST, &format!("/meetings/{id}/announce"), &admin, json!({})).await;
+        gateway.ok(Method::PUT, &format!("/elections/{id}/letters"), &admin, json!({"out": true})).await;
         ids.push(id);
     }
     assert_eq!(today(&gateway, &admin).await, "meeting-soon; announced");
-    ok(&gateway, &admin, Method::POST, &format!("/meetings/{}/open", ids[0]), json!({})).await;
+    gateway.ok(Method::POST, &format!("/meetings/{}/open", ids[0]), &admin, json!({})).await;
     assert_eq!(today(&gateway, &admin).await, "meeting-in-session; announced");
     gateway.stop().await;
 }
@@ -108,7 +99,7 @@ async fn voters_who_have_had_no_mail_need_an_organiser() {
     let club = Club::open(post(&server, &MailAccountSettings::default(), Duration::from_secs(60)), &addresses).await;
     let listed = async || today(&club.gateway, &club.admin).await;
     assert_eq!(listed().await, "invite 3; voting 0");
-    let office = Client::new(club.gateway.url("")).unwrap().with_token(club.admin.clone()).office();
+    let office = club.gateway.office(&club.admin);
     let election = office.election(club.election.trim_start_matches("/elections/").parse().unwrap());
     election.mail_link("ann@example.org").await.unwrap();
     assert_eq!(listed().await, "invite 2; voting 0", "Ann was mailed singly");

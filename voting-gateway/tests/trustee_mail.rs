@@ -18,7 +18,6 @@ use voting_core::entry::{Entry, TrusteeAct};
 use voting_core::ids::PartitionId;
 use voting_core::ranking::Ranking;
 use voting_core::seams::{Clock, ManualClock, Store};
-use voting_core::state::ElectionState;
 use voting_gateway::Role;
 use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::mail::{MailAccountSettings, Post, Security};
@@ -188,10 +187,6 @@ impl Board {
         self.expect(id, &[]).await;
     }
 
-    fn state(&self, id: &str) -> Arc<ElectionState> {
-        self.gateway.network.replica().state().election(id.parse().unwrap()).unwrap().clone()
-    }
-
     async fn send_key(&self, id: &str, name: &str, link: &str) {
         let body = json!({"code": link.split_once('#').unwrap().1, "key": key(name).public()});
         self.ask(Method::PUT, id, "/trustees/key", Some(body)).await;
@@ -199,7 +194,7 @@ impl Board {
 
     /// Does what a trustee can do now.
     async fn step(&self, id: &str, name: &str) {
-        let (key, election) = (key(name), self.state(id));
+        let (key, election) = (key(name), self.gateway.election(id));
         let chain = self.gateway.network.identity().genesis.chain_id(PartitionId::MAIN);
         for step in election.steps_of(&key, &mut HashRng::new(name.as_bytes()), &mut |_, _| {}).unwrap() {
             let entry = Entry::trustee(TrusteeAct { chain, election: election.id(), step, trustee: key.public() }, &key);
@@ -208,7 +203,7 @@ impl Board {
     }
 
     async fn finish_ceremony(&self, id: &str) {
-        while !self.state(id).duties().is_empty() {
+        while !self.gateway.election(id).duties().is_empty() {
             self.step(id, "Ann").await;
             self.step(id, "Ben").await;
         }
@@ -225,7 +220,8 @@ impl Board {
     }
 
     async fn cast(&self, id: &str, voter: &SigningKey, selection: Selection) {
-        let sealed = self.state(id).sealer().unwrap().seal(voter.public(), 1, &[selection], &mut HashRng::new(b"ballot")).unwrap();
+        let election = self.gateway.election(id);
+        let sealed = election.sealer().unwrap().seal(voter.public(), 1, &[selection], &mut HashRng::new(b"ballot")).unwrap();
         assert_eq!(self.gateway.cast(id, &sealed.cast(voter)).await.0, 201);
     }
 }

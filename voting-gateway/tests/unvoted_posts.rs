@@ -1,17 +1,16 @@
 //! Posts that leave the ballot when nominations close have an outcome too, and count for *one office*.
 
 use reqwest::Method;
-use serde_json::{Value, from_value, json};
-use voting_api::{NewNomination, NominationDecision, RollSource};
-use voting_client::Client;
+use serde_json::{Value, json};
 use voting_client::office::Election;
 
+use crate::derived::{called, nominate_with};
 use crate::minutes::pdf_text;
 use crate::own_rules::{Synod, marks, open_ballots, options};
 use crate::own_rules_mixed::{get, post};
 
-fn called(title: &str, seats: u16) -> Value {
-    json!({"title": title, "method": "approval", "seats": seats, "options": [], "nominated": true})
+fn call(too_few: &str) -> Value {
+    json!({"deadline": "2098-01-01T00:00:00Z", "rules": {"too_few": too_few}})
 }
 
 /// Sends a request that must be refused, and returns the reason.
@@ -24,22 +23,8 @@ async fn refusal(synod: &Synod, method: Method, path: &str, body: Value) -> Stri
 async fn nominated(synod: &Synod, contests: &Value, too_few: &str, posts: &[u16]) -> Election {
     let draft = post(synod, "/elections", open_ballots(contests)).await;
     let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
-    nominate(synod, &election, too_few, posts).await;
+    nominate_with(synod, &election, call(too_few), posts).await;
     election
-}
-
-async fn nominate(synod: &Synod, election: &Election, too_few: &str, posts: &[u16]) {
-    election.fill_roll(&RollSource::members([])).await.unwrap();
-    let office = election.nominations();
-    office.call(&from_value(json!({"deadline": "2098-01-01T00:00:00Z", "rules": {"too_few": too_few}})).unwrap()).await.unwrap();
-    let invitations = election.invitations().await.unwrap();
-    for (member, post) in (1_u32..).zip(posts) {
-        let link = &invitations.iter().find(|one| one.label == member.to_string()).unwrap().link;
-        let own = Client::new(synod.gateway.url("")).unwrap().nominations_by_link(link).await.unwrap();
-        let number = own.propose(&NewNomination::for_post(*post)).await.unwrap().number;
-        office.decide(number, &NominationDecision::admit()).await.unwrap();
-    }
-    office.close_early().await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -49,7 +34,7 @@ async fn a_meetings_mail_and_minutes_have_the_post_that_nobody_stood_for() {
     for contest in [called("Chair", 1), called("Auditor", 1)] {
         post(&synod, &format!("/meetings/{id}/votes"), json!({"contests": [contest], "when": "later"})).await;
     }
-    nominate(&synod, &synod.office.meeting(id.parse().unwrap()).roll(), "elect", &[1]).await;
+    nominate_with(&synod, &synod.office.meeting(id.parse().unwrap()).roll(), call("elect"), &[1]).await;
     for step in ["open", "close"] {
         post(&synod, &format!("/meetings/{id}/{step}"), json!({})).await;
     }

@@ -25,8 +25,7 @@ fn voters(weights: &[u64]) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_sealed_election_has_no_more_weight_than_can_be_decrypted() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let too_heavy = |(status, problem): (u16, Value)| {
         assert_eq!((status, &problem["code"]), (422, &json!("sealed_weight")), "{problem}");
         let detail = problem["detail"].as_str().unwrap();
@@ -58,8 +57,7 @@ async fn a_sealed_election_has_no_more_weight_than_can_be_decrypted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_nobody_could_reach_is_not_published() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let publish = async |id: &str| gateway.publish_checked(gateway.address, id, &admin).await;
     let id = gateway.draft(&admin, sealed(4)).await;
     assert_eq!(publish(&id).await.1["code"], "empty_roll");
@@ -80,8 +78,7 @@ async fn what_nobody_could_reach_is_not_published() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_election_whose_end_has_passed_is_neither_published_nor_opened() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let fixed = |new: &mut Value| {
         let times = (json!("fixed"), json!("2090-01-01T08:00:00Z"), json!("2090-01-02T08:00:00Z"));
         (new["timing"], new["start_date"], new["end_date"]) = times;
@@ -108,8 +105,7 @@ async fn an_election_whose_end_has_passed_is_neither_published_nor_opened() {
 /// Older gateways declare only the roll's size, not its weight.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_roll_from_before_an_upgrade_is_weighed() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     for with_more in [false, true] {
         let id = gateway.draft(&admin, |_| {}).await;
         let path = format!("/elections/{id}");

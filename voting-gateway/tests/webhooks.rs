@@ -20,7 +20,7 @@ use voting_gateway::{Backend, GatewayState, Server, ServerBuilder};
 
 use crate::support::mailing::until;
 use crate::support::receiver::{Receiver, SECRET_PATH};
-use crate::support::{Gateway, PATIENCE, roomy};
+use crate::support::{Gateway, PATIENCE, assert_refused, roomy};
 
 fn builder() -> ServerBuilder {
     Server::builder().configure_network(|network| network.authorities = Some(1))
@@ -131,8 +131,7 @@ async fn steps_that_nobody_delivered_arrive_after_a_restart_but_only_where_they_
 
     let server = stored().start().await.unwrap();
     let webhooks = server.office().webhooks();
-    let refused = webhooks.add(&receiver.url).await.unwrap_err();
-    assert!(refused.has_code("invalid_webhook") && refused.to_string().contains("private_webhooks"), "{refused}");
+    assert_refused(webhooks.add(&receiver.url).await, "invalid_webhook", "private_webhooks");
     let failed = tried(&webhooks, id, 1, 1).await;
     assert!(failed.last_attempt.unwrap().error.unwrap().contains("private_webhooks"));
     assert!(receiver.take_ids().is_empty());

@@ -21,7 +21,7 @@ async fn who_has_died_is_left_out_once_a_second_person_agrees() {
     let (alice, bob) = (gateway.login("alice").await, gateway.login("bob").await);
     gateway.certify(&id, &alice, &key_of(1)).await;
     gateway.certify(&id, &bob, &key_of(2)).await;
-    assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
 
     let ask = async |who: &str, option: u16, reason: &str| {
         gateway.post(&format!("{path}/withdrawals"), Some(who), json!({"contest": 0, "option": option, "reason": reason})).await
@@ -48,9 +48,9 @@ async fn who_has_died_is_left_out_once_a_second_person_agrees() {
         (&json!(0), &json!(0), &json!("Ada"), &json!("Ada has died: ü & <b>"))
     );
     assert_eq!(seen["contests"][0]["withdrawn"], json!([]), "what ballots are bound to is computed from these");
-    let refused = gateway.cast(&id, &gateway.ballot(&id, &key_of(2), 1, marks(&[0])).await).await;
+    let refused = gateway.vote(&id, &key_of(2), 1, marks(&[0])).await;
     assert_eq!((refused.0, &refused.1["code"]), (422, &json!("option_withdrawn")), "the voter can still choose somebody else");
-    assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key_of(2), 1, marks(&[1])).await).await.0, 201);
+    assert_eq!(gateway.vote(&id, &key_of(2), 1, marks(&[1])).await.0, 201);
     let lines = |result: &Value| -> Vec<Value> {
         let options = result["contests"][0]["options"].as_array().unwrap();
         options.iter().map(|line| json!([line["name"], line["votes"], line["share"], line["elected"]])).collect()
@@ -79,8 +79,7 @@ async fn who_has_died_is_left_out_once_a_second_person_agrees() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn before_the_publication_the_questions_are_changed_instead() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;
     let ask = json!({"option": 0, "reason": "Has died"});
     let (status, problem) = gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), ask).await;
@@ -90,8 +89,7 @@ async fn before_the_publication_the_questions_are_changed_instead() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_answer_cannot_be_withdrawn() {
-    let gateway = Gateway::start().await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::with_admin().await;
     let motion = json!({"title": "Buy a boat", "motion": true});
     let question = json!({"title": "Paint it?", "method": "plurality", "options": [{"name": "Yes"}, {"name": "No"}]});
     let id = gateway.open(&admin, |new| (new["candidates"], new["contests"]) = (Value::Null, json!([motion, question]))).await;

@@ -6,16 +6,14 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{CardVoter, LinkRemedy, MemberDetails, NewRepresentative, RollSource, VoterFacts};
 use voting_client::office::{Election, MemberImport};
-use voting_client::{Choice, Client, Office, Question};
+use voting_client::{Choice, Office, Question};
 use voting_core::codec::Canonical as _;
 use voting_core::seams::{Condition, KeyClass};
-use voting_gateway::Backend;
-use voting_gateway::mail::Post;
 use voting_gateway::proofs::proof;
 
-use crate::support::mailing::{PUBLIC_URL, until};
+use crate::support::mailing::until;
 use crate::support::site::text;
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, key_of, marks};
 
 const OWNERS: &str = "Member no;Name;Email;Postal address\n1;Ann Lee;ann@example.org;Flat 1\n2;Ben Ott;ben@example.org;Flat 2\n\
                       3;Cy Fox;cy@example.org;Flat 3\n";
@@ -30,10 +28,9 @@ struct House {
 
 impl House {
     async fn start() -> Self {
-        let post = |backend: &Backend| Post::to_outbox(PUBLIC_URL.into(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-        let gateway = Gateway::with_post_on(roomy(), |_| {}, post).await;
+        let gateway = Gateway::with_outbox(|_| {}).await;
         let admin = gateway.login("admin").await;
-        let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
+        let office = gateway.office(&admin);
         Self { gateway, admin, office }
     }
 
@@ -50,9 +47,7 @@ impl House {
     }
 
     async fn post(&self, election: &Election, route: &str, body: Value) -> Value {
-        let (status, answer) = self.gateway.post(&format!("/elections/{}/{route}", election.id()), Some(&self.admin), body).await;
-        assert!(status < 300, "{route}: {answer}");
-        answer
+        self.gateway.ok(Method::POST, &format!("/elections/{}/{route}", election.id()), &self.admin, body).await
     }
 
     async fn get(&self, election: &Election, route: &str) -> Value {
@@ -84,20 +79,13 @@ impl House {
     /// Casts a ballot without a session. Returns the code of the refusal, if there is one.
     async fn cast(&self, election: &Election, key: u64, sequence: u32) -> Option<String> {
         let id = election.id().to_string();
-        let ballot = self.gateway.ballot(&id, &key_of(key), sequence, marks(&[0])).await;
-        let (status, answer) = self.gateway.cast(&id, &ballot).await;
+        let (status, answer) = self.gateway.vote(&id, &key_of(key), sequence, marks(&[0])).await;
         (status != 201).then(|| text(&answer["code"]))
     }
 
     /// Waits for a mail to this address whose subject has these words, and returns its text on one line.
     async fn mail(&self, to: &str, subject: &str) -> String {
-        let look = async || {
-            let (_, outbox) = self.gateway.get("/outbox", Some(&self.admin)).await;
-            let is_wanted = |mail: &&Value| mail["to"] == to && text(&mail["subject"]).contains(subject);
-            outbox["mails"].as_array()?.iter().find(is_wanted).map(|mail| text(&mail["id"]))
-        };
-        let (_, mail) = self.gateway.get(&format!("/outbox/{}", until(subject, look).await), Some(&self.admin)).await;
-        text(&mail["text"]).split_whitespace().collect::<Vec<_>>().join(" ")
+        self.gateway.mail_to(&self.admin, to, subject).await.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 
     async fn invite(&self, election: &Election) {
@@ -299,7 +287,7 @@ async fn a_holder_who_has_voted_goes_on_with_the_new_link_on_the_same_device() {
     let house = House::start().await;
     let election = house.election(json!({"proxies": {"most_held": 2}}), &["publish", "open"]).await;
     election.record_proxy_full("2", Some("1")).await.unwrap();
-    let device = Client::new(house.gateway.url("")).unwrap();
+    let device = house.gateway.client();
     let link = election.hand_out_link("1").await.unwrap().link;
     device.clone().with_link(&link).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
     let link = election.replace_link("1").await.unwrap().link;
@@ -368,7 +356,7 @@ async fn a_representatives_key_stops_with_their_link() {
     meeting.check_in_full("1").await.unwrap();
     let vote = meeting.ask(Question::motion("Sell the shed")).await.unwrap().election().id();
     let link = roll.hand_out_link("1").await.unwrap().link;
-    let ann = Client::new(house.gateway.url("")).unwrap().with_link(&link).await.unwrap();
+    let ann = house.gateway.client().with_link(&link).await.unwrap();
     ann.in_vote(vote).cast([Choice::one("For")]).await.unwrap();
     assert_eq!(card(&roll, "1").await.link_use.unwrap().remedy, Some(LinkRemedy::RepeatVote));
     house.gateway.stop().await;

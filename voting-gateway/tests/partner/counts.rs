@@ -13,11 +13,10 @@ use voting_core::crypto::HashRng;
 use voting_core::{CountMethodId, Phase};
 use voting_gateway::{PasswordRule, Role};
 
-use super::pair::{
-    HOMES_PART, MEMBERS, PARTNER, PARTNERS_PART, Pair, assert_confirmed, assert_refused, board, member, members, votes,
-};
+use super::pair::{HOMES_PART, MEMBERS, PARTNER, PARTNERS_PART, Pair, assert_confirmed, board, member, members, votes};
 use super::site::seen;
 use crate::minutes::{assert_has, text_of_pdf};
+use crate::support::assert_refused;
 
 const UNGUARDED: &str = "Expulsion of the treasurer";
 

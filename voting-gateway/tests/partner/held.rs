@@ -2,7 +2,8 @@
 
 use voting_client::office::Member;
 
-use super::pair::{Pair, assert_refused, board, votes};
+use super::pair::{Pair, board, votes};
+use crate::support::assert_refused;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn neither_server_hands_out_the_bundle_before_the_result_is_published() {

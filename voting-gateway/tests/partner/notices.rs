@@ -10,9 +10,10 @@ use voting_client::{Choice, Question};
 use voting_core::seams::Clock as _;
 use voting_core::{ElectionId, Phase, Timestamp};
 
-use super::pair::{Hall, MEMBERS, PARTNER, Pair, assert_refused, board, member, members, votes};
+use super::pair::{Hall, MEMBERS, PARTNER, Pair, board, member, members, votes};
 use super::site::seen;
 use crate::minutes::{assert_has, text_of_pdf};
+use crate::support::assert_refused;
 
 const DAY: Duration = Duration::from_hours(24);
 const SCRUTINEER: &str = "sue@example.org";

@@ -246,9 +246,3 @@ pub(super) async fn assert_confirmed(voter: &Voter) {
     let confirmation = seen(async || voter.confirmation().await.unwrap(), has_come).await;
     assert!(matches!(&confirmation, Confirmation::Confirmed(ballot) if ballot.partner.name == PARTNER), "{confirmation:?}");
 }
-
-#[track_caller]
-pub(super) fn assert_refused<T>(outcome: voting_client::Result<T>, code: &str, words: &str) {
-    let Err(error) = outcome else { panic!("it succeeds, but should fail with {code}") };
-    assert!(error.has_code(code) && error.to_string().contains(words), "{error:?}");
-}

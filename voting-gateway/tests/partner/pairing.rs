@@ -11,9 +11,9 @@ use voting_core::codec::Canonical as _;
 use voting_core::{Digest, ElectionId, SigningKey};
 use voting_gateway_partner::wire::{self, Follow};
 
-use super::pair::{HOME, PARTNER, Pair, assert_refused, board, members, votes};
+use super::pair::{HOME, PARTNER, Pair, board, members, votes};
 use super::site::{Site, seen};
-use crate::support::key_of;
+use crate::support::{assert_refused, key_of};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_link_pairs_its_own_server_once_with_another_that_can_guard_it() {

@@ -3,7 +3,8 @@
 use voting_api::{NewPoll, PollVoters};
 use voting_core::ElectionId;
 
-use super::pair::{Pair, assert_refused, votes};
+use super::pair::{Pair, votes};
+use crate::support::assert_refused;
 
 fn poll(voters: &str) -> NewPoll {
     NewPoll::new("Who chairs?", ["Ada", "Bob"], PollVoters::listed(voters.as_bytes()))

@@ -8,7 +8,8 @@ use voting_api::{PaperVoters, ProxyLapse, RollSource, TodayKind};
 use voting_client::{Audience, Choice, ProxyRules, Question};
 use voting_core::election::Precedence;
 
-use super::pair::{Pair, assert_refused, board, member, members, votes};
+use super::pair::{Pair, board, member, members, votes};
+use crate::support::assert_refused;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_small_group_with_a_proxy_is_warned_of_and_the_election_stays_open_until_a_third_person_has_voted() {

@@ -13,8 +13,8 @@ use voting_core::ids::Pseudonym;
 use voting_core::seams::{Clock as _, Condition, KeyClass, StoreKey};
 use voting_core::{ElectionId, Entry, Phase};
 
-use super::pair::{HOMES_PART, Pair, assert_refused, board, members, votes};
-use crate::support::key_of;
+use super::pair::{HOMES_PART, Pair, board, members, votes};
+use crate::support::{assert_refused, key_of};
 
 /// Certifies a key with a weight of 1, whatever the roll says.
 async fn certify(pair: &Pair, election: ElectionId, pseudonym: Pseudonym) {

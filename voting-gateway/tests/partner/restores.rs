@@ -13,8 +13,9 @@ use voting_core::codec::Canonical as _;
 use voting_gateway::backup::copy::Download;
 use voting_gateway::backup::{Options, Rebuild, restore, socket};
 
-use super::pair::{HOMES_PART, Pair, assert_refused, board, members, votes};
+use super::pair::{HOMES_PART, Pair, board, members, votes};
 use super::site::Site;
+use crate::support::assert_refused;
 
 async fn finish(rebuild: Rebuild, data: &Path) {
     let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();

@@ -49,7 +49,7 @@ impl<'a> Election<'a> {
 
     async fn vote(&self, token: &str, key: u64) {
         self.certify(token, key).await.unwrap();
-        let (status, cast) = self.campus.cast(&self.id, &self.campus.ballot(&self.id, &key_of(key), 1, marks(&[0])).await).await;
+        let (status, cast) = self.campus.vote(&self.id, &key_of(key), 1, marks(&[0])).await;
         assert!(status < 300, "{cast}");
     }
 

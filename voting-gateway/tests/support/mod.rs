@@ -29,16 +29,20 @@ use reqwest_middleware::{ClientBuilder, ClientWithMiddleware};
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
+use voting_client::{Client, Office};
 use voting_cluster::{Embedded, EmbeddedConfig};
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::SigningKey;
 use voting_core::ids::PartitionId;
+use voting_core::state::ElectionState;
 use voting_core::testing::key;
 use voting_gateway::mail::Post;
 use voting_gateway::{Backend, Config, GatewayState, Limits, Role, Server};
 
 use self::described::Description;
+use self::mailing::{PUBLIC_URL, until};
+use self::site::text;
 
 /// Address, password, role.
 pub(crate) const PEOPLE: [(&str, &str, Role); 4] = [
@@ -89,6 +93,13 @@ impl Gateway {
         Self::with(roomy(), |_| {}).await
     }
 
+    /// Starts a gateway, and returns it with the administrator's access token.
+    pub(crate) async fn with_admin() -> (Self, String) {
+        let gateway = Self::start().await;
+        let admin = gateway.login("admin").await;
+        (gateway, admin)
+    }
+
     pub(crate) async fn with(config: Config, change: impl FnOnce(&mut Backend)) -> Self {
         Self::with_post(config, Post::default(), change).await
     }
@@ -96,6 +107,12 @@ impl Gateway {
     /// Starts a gateway that sends mail.
     pub(crate) async fn with_post(config: Config, post: Post, change: impl FnOnce(&mut Backend)) -> Self {
         Self::with_post_on(config, change, |_| post).await
+    }
+
+    /// Starts a gateway that keeps its mail in the outbox.
+    pub(crate) async fn with_outbox(change: impl FnOnce(&mut Backend)) -> Self {
+        let post = |backend: &Backend| Post::to_outbox(PUBLIC_URL.into(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
+        Self::with_post_on(roomy(), change, post).await
     }
 
     /// Starts a gateway whose mail configuration depends on its backend.
@@ -172,6 +189,20 @@ impl Gateway {
         format!("http://{}{path}", self.address)
     }
 
+    /// Returns a client that is not signed in.
+    pub(crate) fn client(&self) -> Client {
+        Client::new(self.url("")).unwrap()
+    }
+
+    pub(crate) fn office(&self, token: impl Into<String>) -> Office {
+        self.client().with_token(token).office()
+    }
+
+    /// Returns the main chain's state of an election.
+    pub(crate) fn election(&self, id: impl ToString) -> Arc<ElectionState> {
+        Arc::clone(self.network.replica().state().election(id.to_string().parse().unwrap()).unwrap())
+    }
+
     pub(crate) async fn send(&self, method: Method, path: &str, token: Option<&str>, body: Option<Value>) -> Response {
         self.send_to(self.address, method, path, token, body).await
     }
@@ -217,6 +248,24 @@ impl Gateway {
 
     pub(crate) async fn post(&self, path: &str, token: Option<&str>, body: Value) -> (u16, Value) {
         self.ask(Method::POST, path, token, Some(body)).await
+    }
+
+    /// Sends a request that must succeed, and returns the answer. A null body is none.
+    pub(crate) async fn ok(&self, method: Method, path: &str, token: &str, body: Value) -> Value {
+        let (status, answer) = self.ask(method, path, Some(token), Some(body).filter(|body| !body.is_null())).await;
+        assert!(status < 300, "{path}: {status} {answer}");
+        answer
+    }
+
+    /// Waits for a mail in the outbox whose subject has these words, and returns its text.
+    pub(crate) async fn mail_to(&self, admin: &str, to: &str, subject: &str) -> String {
+        let look = async || {
+            let outbox = self.ok(Method::GET, "/outbox", admin, Value::Null).await;
+            let is_wanted = |mail: &&Value| mail["to"] == to && text(&mail["subject"]).contains(subject);
+            outbox["mails"].as_array().unwrap().iter().find(is_wanted).map(|mail| text(&mail["id"]))
+        };
+        let path = format!("/outbox/{}", until(subject, look).await);
+        text(&self.ok(Method::GET, &path, admin, Value::Null).await["text"])
     }
 
     /// Announces a draft, and asserts that its check has foretold the answer.
@@ -286,6 +335,11 @@ impl Gateway {
         Ballot { election: election.id(), context: election.context(), voter: key.public(), sequence, selections }
     }
 
+    /// Signs a ballot and casts it.
+    pub(crate) async fn vote(&self, id: &str, key: &SigningKey, sequence: u32, selections: Vec<Selection>) -> (u16, Value) {
+        self.cast(id, &self.ballot(id, key, sequence, selections).await).await
+    }
+
     pub(crate) async fn cast(&self, id: &str, ballot: &SignedBallot) -> (u16, Value) {
         self.cast_bytes(id, &ballot.to_canonical()).await
     }
@@ -307,6 +361,19 @@ impl Gateway {
         let _ = stream.write_all(bytes).await; // the server may refuse before it has read everything
         read_all(&mut stream).await
     }
+}
+
+/// Asserts the status of an answer, and returns its body.
+#[track_caller]
+pub(crate) fn expect_status(expected: u16, (status, body): (u16, Value)) -> Value {
+    assert_eq!(status, expected, "{body}");
+    body
+}
+
+#[track_caller]
+pub(crate) fn assert_refused<T>(outcome: voting_client::Result<T>, code: &str, words: &str) {
+    let Err(error) = outcome else { panic!("it succeeds, but should fail with {code}") };
+    assert!(error.has_code(code) && error.to_string().contains(words), "{error:?}");
 }
 
 /// Returns the error of announcing a draft, and asserts that its check has foretold it.

@@ -25,7 +25,8 @@ pub(crate) struct Site {
     mailbox: Mutex<mpsc::UnboundedReceiver<Letter>>,
 }
 
-struct Mailbox(mpsc::UnboundedSender<Letter>);
+/// Hands every mail to a channel.
+pub(crate) struct Mailbox(pub(crate) mpsc::UnboundedSender<Letter>);
 
 #[async_trait]
 impl Postman for Mailbox {
