@@ -2,7 +2,7 @@
 
 use voting_client::api::motions::is_proposal;
 use voting_client::api::{
-    MisleadingSides, OptionAccount, OptionMark, PlainVerdict, QuestionKind, ResultAccount, UnopenedEffectModel,
+    MisleadingSides, OptionAccount, OptionMark, PlainVerdict, QuestionKind, QuorumBase, ResultAccount, UnopenedEffectModel,
 };
 use voting_core::count::bylaws::Bylaws;
 use voting_core::count::findings::{PassedOver, Reason};
@@ -21,6 +21,13 @@ pub(crate) const ABSTAIN: &str = "Abstain";
 pub(crate) struct Wording<'a>(pub(crate) &'a ResultAccount);
 
 impl Wording<'_> {
+    /// Writes `at least 50% of those entitled`.
+    fn quorum_rule(percent: u8, is_by_weight: bool) -> String {
+        let language = Language::ENGLISH;
+        let base = language.text(if is_by_weight { "sentence-of-votes-entitled" } else { "sentence-of-entitled" });
+        language.say("mail-notice-at-least", &[("part", &language.percent(&percent.to_string())), ("base", &base)])
+    }
+
     #[cfg(test)]
     fn lines(self) -> String {
         self.lines_on(false)
@@ -43,8 +50,8 @@ impl Wording<'_> {
         let is_explained = account.findings.is_some() && !account.explanations.is_empty();
         if account.verdict != PlainVerdict::Withheld {
             lines.extend(counted.shares());
-            if !is_explained {
-                lines.extend(counted.quorum());
+            if !is_explained && let Some((figures, quorum)) = counted.quorum().zip(account.quorum) {
+                lines.push(format!("{figures} · {}", quorum_rule(quorum.percent, quorum.of == QuorumBase::Weight)));
             }
             lines.extend(counted.needed());
             if !is_explained {
@@ -131,12 +138,7 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
         lines.push(more_for());
     }
     if thresholds.quorum_percent > 0 {
-        let part = language.percent(&thresholds.quorum_percent.to_string());
-        let base = language.text(match thresholds.quorum_of() {
-            QuorumOf::Voters => "sentence-of-entitled",
-            QuorumOf::Weight => "sentence-of-votes-entitled",
-        });
-        let needed = language.say("mail-notice-at-least", &[("part", &part), ("base", &base)]);
+        let needed = quorum_rule(thresholds.quorum_percent, thresholds.quorum_of() == QuorumOf::Weight);
         lines.push(language.labelled("minutes-facts-quorum", &needed));
     }
     // The majority alone decides a motion: with some, even a tie carries it.
@@ -291,7 +293,8 @@ mod tests {
         assert_eq!(
             Wording(&counted(&rules, TEN, &[(Some(0), 1), (Some(0), 1), (Some(1), 1), (None, 1)])).lines(),
             "Rule: More than half of the votes cast, not counting blank ballots\nBallots: 4\nBlank: 1\nBase for percentages: 3\n\
-             Quorum: not met (members: 4, needed: 5)\nNothing is decided, because the quorum was not met.\n"
+             Quorum: not met (members: 4, needed: 5) · at least 50% of those entitled\n\
+             Nothing is decided, because the quorum was not met.\n"
         );
     }
 
@@ -349,7 +352,8 @@ mod tests {
         assert_eq!(
             Wording(&counted(&rules, Roll { voters: 3, weight: Some(100) }, &[(Some(0), 70), (None, 20)])).lines(),
             "Rule: More than half of the votes of everyone entitled to vote\nBallots: 2 (votes: 90)\nBlank: 20\n\
-             Base for percentages: 100\nQuorum: met (votes: 90, needed: 50)\nMajority needed: 51\nElected: Ada\n"
+             Base for percentages: 100\nQuorum: met (votes: 90, needed: 50) · at least 50% of the votes of those entitled\n\
+             Majority needed: 51\nElected: Ada\n"
         );
     }
 

@@ -43,9 +43,10 @@ pub(crate) fn describe_replaced_elsewhere(voters: u64) -> String {
 fn with_corrections(mut result: ElectionResult, contests: &[Contest], corrections: &[CorrectionModel]) -> ElectionResult {
     let mark =
         |name: &mut String, question: u16, option: u16| mistakes::mark_name(name, corrections, question.into(), option.into());
+    let decimals = result.units.scale().decimals();
     for (contest, account) in result.contests.iter_mut().zip(&mut result.accounts) {
         let mut rules = contests.get(usize::from(account.contest)).cloned();
-        let original = findings_in_words(account, rules.as_ref());
+        let original = findings_in_words(account, rules.as_ref(), decimals);
         // The working of a count comes only as sentences, so its names cannot be marked.
         for person in &account.corrected_people {
             if account.explanations.iter().any(|sentence| sentence.contains(&person.original) && !original.contains(sentence)) {
@@ -56,7 +57,7 @@ fn with_corrections(mut result: ElectionResult, contests: &[Contest], correction
         for (index, option) in (0..=u16::MAX).zip(rules.iter_mut().flat_map(|rules| &mut rules.options)) {
             mark(&mut option.name, account.contest, index);
         }
-        let corrected = findings_in_words(account, rules.as_ref());
+        let corrected = findings_in_words(account, rules.as_ref(), decimals);
         if corrected.len() == original.len() {
             for sentence in &mut account.explanations {
                 if let Some((_, new)) = original.iter().zip(&corrected).find(|(old, _)| **old == *sentence) {
@@ -80,10 +81,10 @@ fn with_corrections(mut result: ElectionResult, contests: &[Contest], correction
 }
 
 /// Words an account's findings as a gateway does, with the names that the account and the contest have now.
-fn findings_in_words(account: &ResultAccount, contest: Option<&Contest>) -> Vec<String> {
+fn findings_in_words(account: &ResultAccount, contest: Option<&Contest>, decimals: u8) -> Vec<String> {
     let Some((findings, contest)) = account.findings().zip(contest) else { return Vec::new() };
     let bylaws = account.bylaws().unwrap_or_default();
-    account.rules_for(contest, &bylaws).explain(&findings, account.scale().decimals()).iter().map(ToString::to_string).collect()
+    account.rules_for(contest, &bylaws).explain(&findings, decimals).iter().map(ToString::to_string).collect()
 }
 
 /// What a meeting has yet to do that bears on the result of one of its votes. Only a hint: the result stands without it.

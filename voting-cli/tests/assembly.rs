@@ -21,7 +21,8 @@ const CASES: [Case; 4] = [
         weights: [70, 20, 10],
         votes: [Some("Yes"), Some("blank"), None],
         said: "Rule: More than half of the votes of everyone entitled to vote\nBallots: 2 (votes: 90)\nBlank: 20\n\
-               Base for percentages: 100\nQuorum: met (votes: 90, needed: 80)\nMajority needed: 51\n",
+               Base for percentages: 100\nQuorum: met (votes: 90, needed: 80) · at least 80% of the votes of those entitled\n\
+               Majority needed: 51\n",
     },
     Case {
         title: "Budget",
@@ -36,7 +37,8 @@ const CASES: [Case; 4] = [
         rules: &["--majority", "two-thirds", "--quorum", "50"],
         weights: [1, 1, 1],
         votes: [Some("Yes"), None, None],
-        said: "Ballots: 1\nQuorum: not met (members: 1, needed: 2)\nNothing is decided, because the quorum was not met.\n",
+        said: "Ballots: 1\nQuorum: not met (members: 1, needed: 2) · at least 50% of those entitled\n\
+               Nothing is decided, because the quorum was not met.\n",
     },
     Case {
         title: "Shed",

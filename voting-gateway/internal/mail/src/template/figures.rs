@@ -208,8 +208,8 @@ mod tests {
 
     use voting_core::Digest;
     use voting_core::ballot::Selection;
-    use voting_core::count::{BallotForm, Roll};
     use voting_core::count::bylaws::Bylaws;
+    use voting_core::count::{BallotForm, Roll};
     use voting_core::election::{Charter, ElectionDefinition, Phase};
     use voting_core::entry::Act;
     use voting_core::ranking::Ranking;
