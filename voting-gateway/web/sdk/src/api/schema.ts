@@ -14093,7 +14093,7 @@ export interface components {
             status: number;
             /** @description A short description of the HTTP status. */
             title: string;
-            /** @description The reason and the advice in whole sentences, for each language of the server, such as `en`; with a decision that the count contradicts. */
+            /** @description The reason and the advice in whole sentences, by language, such as `de`; with many refusals that organisers get. Show `detail` for a language that is missing. */
             translations?: {
                 [key: string]: string;
             };
