@@ -19,7 +19,10 @@ const votersOf = async (voters: Voters): Promise<Schemas['PollVoters']> =>
 export const previewQuery = (voters: Voters, answers: number) =>
   queryOptions({
     queryKey: ['poll-preview', voters, answers],
-    queryFn: async () => responseBody(api.POST('/polls/preview', { params: { query: { answers } }, body: await votersOf(voters) })),
+    queryFn: async () => {
+      const body = await votersOf(voters);
+      return (await responseBody(api.POST('/polls/preview', { params: { query: { answers } }, body }))) as Preview;
+    },
     // The member list and the mail server may have changed since the last visit.
     gcTime: 0,
   });
@@ -47,6 +50,7 @@ export const startPoll = repeatable(
     const answer = await call.catch(() => undefined);
     const problem = answer?.error as { election_id?: string; detail?: string } | undefined;
     if (problem?.election_id !== undefined) return { id: problem.election_id, failure: problem.detail ?? '' };
-    return { id: (await responseBody(call)).election_id };
+    const started = (await responseBody(call)) as Schemas['StartedPoll'];
+    return { id: started.election_id };
   },
 );
