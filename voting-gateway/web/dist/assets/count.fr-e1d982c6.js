@@ -1,1 +1,0 @@
-export{default}from"./count.en-e1d982c6.js"

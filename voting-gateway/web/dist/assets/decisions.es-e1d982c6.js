@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-e1d982c6.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-e1d982c6.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-e1d982c6.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-e1d982c6.js"

@@ -1,1 +1,0 @@
-export default {"about":"Technical details of this service","network":"Network {name}","gateway":"gateway {name}","genesis":"genesis","count":"Count a file","state":"Network","api":"API"}

@@ -1,1 +1,0 @@
-export default {"about":"Detalles técnicos de este servicio","network":"Red {name}","gateway":"pasarela {name}","genesis":"génesis","count":"Escrutar un archivo","state":"Red","api":"API"}

@@ -1,1 +1,0 @@
-import{a as e}from"./settings-BwJx2ePh.js";import{dt as t}from"./ballot-CsCt1WE_.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

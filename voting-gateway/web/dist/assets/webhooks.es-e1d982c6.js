@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-e1d982c6.js"
