@@ -147,7 +147,7 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
     }
     let Settings { unranked, tie_order, .. } = contest.settings();
     if !tie_order.is_empty() {
-        lines.push(language.say("sentence-ties-decided", &[("steps", &language.text("sentence-by-drawn-order"))]));
+        lines.push("If there is a tie, whoever is listed first wins: the order was drawn in advance.".to_owned());
     }
     if unranked == Some(Unranked::NoOpinion) {
         lines.push("Your ballot says nothing about anyone you leave unranked.".to_owned());

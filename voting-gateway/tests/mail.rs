@@ -484,7 +484,8 @@ async fn whose_mail_comes_back_is_out_of_reach() {
     std::fs::write(folder.join("new/1.mail"), bounce(&taken[1])).unwrap();
     let both = async || (gateway.get(&mailings, Some(&admin)).await.1["unreached"] == 2).then_some(());
     until("the folder is read", both).await;
-    assert!(!folder.join("new/1.mail").exists());
+    // It is noted first, so that a crash loses no bounce.
+    until("the mail leaves the folder", async || (!folder.join("new/1.mail").exists()).then_some(())).await;
     gateway.stop().await;
 }
 

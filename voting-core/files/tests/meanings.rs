@@ -236,10 +236,8 @@ fn a_lot_or_an_order_settles_a_tie_between_lists_on_request() {
             && text.contains("--seats 2 --ties lot"),
         "{text}"
     );
-    assert!(
-        drawn.outcome.list_ties(Dhondt).is_empty() && !text.contains("more votes") && !text.contains("number of votes"),
-        "{text}"
-    );
+    let (_, ties) = text.split_once("\nTies\n").unwrap();
+    assert!(drawn.outcome.list_ties(Dhondt).is_empty() && !text.contains("more votes") && !ties.contains("votes"), "{text}");
 }
 
 #[test]
