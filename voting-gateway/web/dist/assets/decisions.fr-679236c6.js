@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-679236c6.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-679236c6.js"

@@ -1,0 +1,1 @@
+export default {"title":"Keyboard","lead":"You can do everything with the keyboard.","keys":"Keys","does":"What they do","followedBy":"then","actions":{"help":"Show these shortcuts","elections":"Go to the elections","results":"Go to my results","check":"Check a ballot","next":"Go to the next field or button","mark":"Tick an option or press a button","leave":"Cancel a dialog"}}

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-679236c6.js"

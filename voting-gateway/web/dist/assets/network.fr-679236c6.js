@@ -1,0 +1,1 @@
+export{default}from"./network.en-679236c6.js"

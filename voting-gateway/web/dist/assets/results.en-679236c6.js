@@ -1,0 +1,1 @@
+export default {"title":"My results","lead":"Elections that you have voted in.","empty":"You have not voted yet. Once you do, you will find the result here.","toElections":"All elections","announcedEnd":"Due to close:","cancelled":"No votes will be counted.","result":"Result","resultOf":"Result of {title}","details":"Details","detailsOf":"Details of {title}"}

@@ -1,0 +1,1 @@
+export default {"title":"Mes résultats","lead":"Les scrutins auxquels vous avez voté.","empty":"Vous n’avez pas encore voté. Vous trouverez ensuite le résultat ici.","toElections":"Tous les scrutins","announcedEnd":"Clôture prévue :","cancelled":"Aucun vote ne sera compté.","result":"Résultat","resultOf":"Résultat : {title}","details":"Détails","detailsOf":"Détails : {title}"}

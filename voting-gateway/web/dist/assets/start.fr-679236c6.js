@@ -1,0 +1,1 @@
+export{default}from"./start.en-679236c6.js"

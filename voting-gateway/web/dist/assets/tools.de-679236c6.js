@@ -1,0 +1,1 @@
+export default {"about":"Technisches zum Dienst","network":"Netz {name}","gateway":"Zugang {name}","genesis":"Genesis","count":"Datei auszählen","state":"Netz","api":"API"}

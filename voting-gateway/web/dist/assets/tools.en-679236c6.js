@@ -1,0 +1,1 @@
+export default {"about":"Technical details of this service","network":"Network {name}","gateway":"gateway {name}","genesis":"genesis","count":"Count a file","state":"Network","api":"API"}

@@ -1,0 +1,1 @@
+export default {"about":"Detalles técnicos de este servicio","network":"Red {name}","gateway":"pasarela {name}","genesis":"génesis","count":"Escrutar un archivo","state":"Red","api":"API"}

@@ -1,0 +1,1 @@
+export default {"about":"Détails techniques de ce service","network":"Réseau {name}","gateway":"passerelle {name}","genesis":"genèse","count":"Dépouiller un fichier","state":"Réseau","api":"API"}
