@@ -21,13 +21,6 @@ pub(crate) const ABSTAIN: &str = "Abstain";
 pub(crate) struct Wording<'a>(pub(crate) &'a ResultAccount);
 
 impl Wording<'_> {
-    /// Writes `at least 50% of those entitled`.
-    fn quorum_rule(percent: u8, is_by_weight: bool) -> String {
-        let language = Language::ENGLISH;
-        let base = language.text(if is_by_weight { "sentence-of-votes-entitled" } else { "sentence-of-entitled" });
-        language.say("mail-notice-at-least", &[("part", &language.percent(&percent.to_string())), ("base", &base)])
-    }
-
     #[cfg(test)]
     fn lines(self) -> String {
         self.lines_on(false)
@@ -166,6 +159,13 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
 /// States the rule of an amendment, and of a motion that names no majority.
 pub(crate) fn more_for() -> String {
     Language::ENGLISH.labelled("minutes-question-needed", &Language::ENGLISH.text("result-rule-more-for"))
+}
+
+/// Writes `at least 50% of those entitled`.
+fn quorum_rule(percent: u8, is_by_weight: bool) -> String {
+    let language = Language::ENGLISH;
+    let base = language.text(if is_by_weight { "sentence-of-votes-entitled" } else { "sentence-of-entitled" });
+    language.say("mail-notice-at-least", &[("part", &language.percent(&percent.to_string())), ("base", &base)])
 }
 
 /// Warns of a motion whose options count against what they say.

@@ -126,7 +126,7 @@ result-abstentions = Abstentions
 result-for = For
 result-against = Against
 result-final-round = Votes in the final round
-result-victories = Head-to-head wins
+result-victories = Options ranked lower
 result-excluded = excluded
 result-withdrawn = Withdrawn
 

@@ -105,7 +105,7 @@ result-abstentions = Abstentions
 result-for = Pour
 result-against = Contre
 result-final-round = Voix au dernier tour
-result-victories = Duels gagnés
+result-victories = Options classées derrière
 result-excluded = élimination
 result-withdrawn = Retrait
 

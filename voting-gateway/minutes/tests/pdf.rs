@@ -255,6 +255,15 @@ fn a_withheld_question_has_no_figures() {
 }
 
 #[test]
+fn a_lot_among_equal_victories_places_nobody_first() {
+    let mut chair = question("Chair", &[("Cyd", 1), ("Ada", 1), ("Bob", 1)]);
+    chair.rule = Rule { method: "ranked-pairs".into(), unit: Unit::FirstPreferences, ..Rule::default() };
+    chair.ties = vec![Tie { between: vec![1, 2, 0], picked: vec![1], purpose: Purpose::Precedence, by: TieBreak::Lot }];
+    let text = read("victories", &election(vec![chair]), "en").concat();
+    assert!(text.contains("equally strong") && !text.contains("Placed first"), "{text}");
+}
+
+#[test]
 fn a_verdict_without_figures_tells_neither_who_came_first_nor_of_a_tie() {
     let vote = Vote {
         title: "Board".into(),

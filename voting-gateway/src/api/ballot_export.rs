@@ -111,6 +111,10 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
         }
         caveat
     };
+    if is_weighted {
+        comment
+            .push("If the voters' weights have decimals, a count shows tenths, hundredths or smaller parts of a vote.".to_owned());
+    }
     if let Some(names) = counted_ballots::corrected_names(election, at) {
         comment.push(format!("{names}."));
     }

@@ -137,7 +137,10 @@ impl Words {
             TieBreak::EarlierStep => wording::TieBreak::EarlierStep,
             TieBreak::Nothing => wording::TieBreak::Nothing,
         };
+        // In ranked pairs, a lot may only order equally strong victories. Whoever it picks need not then come first.
+        let is_about_victories = question.rule.method == "ranked-pairs" && tie.picked.first() != tie.between.iter().min();
         let purpose = match tie.purpose {
+            Purpose::Precedence if is_about_victories => wording::TiePurpose::Comparison,
             Purpose::Precedence => wording::TiePurpose::Precedence,
             Purpose::Exclusion => wording::TiePurpose::Exclusion,
             Purpose::Surplus => wording::TiePurpose::Surplus,

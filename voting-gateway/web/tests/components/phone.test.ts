@@ -153,7 +153,8 @@ it('shows one ballot at a time, and stays awake until the meeting adjourns', asy
   await checkIn('bob');
   const pump = await motion('Pump', 'now');
   await voteFor();
-  expect(shownText()).not.toMatch(/Boat|Shed|Vote early/);
+  // The live region, outside the main part, may still be reading out earlier news.
+  expect(shownText(await find('main'))).not.toMatch(/Boat|Shed|Vote early/);
 
   await post(`/votes/${pump}/close`, {});
   await sees(/^Carried/);

@@ -62,7 +62,7 @@ it('says whom a run-off has added to the winners of the first round', async () =
 it('gives the verdict of a repeated motion once', async () => {
   const outcome = endingIn('repeat', { winners: [], summary: { en: 'The motion is carried.' } });
   expect(await textOf(outcome, accountOf([], { kind: 'motion', verdict: 'carried' }))).toBe(
-    'Chair: The motion is carried.See the previous round',
+    'Chair: Carried.See the previous round',
   );
 });
 
