@@ -93,6 +93,7 @@ fn reopened_nominations_lead_to_a_new_election() {
     let (_network, office) = club();
     let admin = &office.admin;
     let first = draft(&office, &format!("{CHAIR} --open --reopen"));
+    admin.run(&["elections", "fill-vacancy", &first, "--question", "1"]).exits(2).says("there is no post to fill");
     hold(&office, &first, &["4", "4", "Ada"]);
     admin.run(&["elections", "results", &first]).exits(0).says(&format!("voting elections fill-vacancy {first}"));
     admin.run(&["elections", "fill-vacancy", &first]).exits(0).says("1 seat is vacant");

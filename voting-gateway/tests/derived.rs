@@ -845,6 +845,101 @@ async fn check_refused_for(synod: &Synod, path: &str, request: Value, other: &Va
     assert!(refusal["detail"].as_str().unwrap().contains(other["id"].as_str().unwrap()), "{refusal}");
 }
 
+/// Elects Ada and Cyd under a limit. Returns the election's path, and the draft for Ada's seat.
+async fn limited_board_without_ada(synod: &Synod) -> (String, Value) {
+    let election = synod.open(open_ballots(&json!([board_with_a_limit("approval")]))).await;
+    synod.vote(&election, [vec![marks(&[0, 2])], vec![marks(&[0])]]).await;
+    synod.close(&election).await;
+    let path = format!("/elections/{}", election.id());
+    let (draft, _) = fill(synod, &path, &posts_of(synod, &path).await[0], &["Ada"]).await;
+    (path, draft)
+}
+
+/// Holds a vacancy's election with one ballot for each of these options.
+async fn hold_with(synod: &Synod, draft: &Value, contest: Value, votes: &[u16]) {
+    let election = open_with(synod, draft, contest).await;
+    synod.vote(&election, votes.iter().map(|option| vec![marks(&[*option])])).await;
+    synod.close(&election).await;
+}
+
+/// Asks to fill the seats of those who have resigned, and returns the reason for the refusal.
+async fn refusal_to_fill(synod: &Synod, path: &str, resigned: &[&str]) -> String {
+    let request = json!({"post": posts_of(synod, path).await[0]["key"], "resigned": resigned});
+    let refusal = expect_status(409, synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), request).await);
+    refusal["detail"].as_str().unwrap().to_owned()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_never_takes_outdated_sitting_members() {
+    let synod = Synod::start().await;
+    let (path, first) = limited_board_without_ada(&synod).await;
+    hold_with(&synod, &first, eve_or_fay(), &[0]).await;
+    assert!(refusal_to_fill(&synod, &path, &["Ada"]).await.contains("go on from that result"));
+    let (sibling, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada", "Cyd"]).await;
+    assert!(refusal_to_fill(&synod, &path_of(&first), &["Eve"]).await.contains("`held`"));
+
+    synod.ok(Method::DELETE, &path_of(&sibling), Value::Null).await;
+    fill(&synod, &path_of(&first), &posts_of(&synod, &path_of(&first)).await[0], &["Eve"]).await;
+    assert!(refusal_to_fill(&synod, &path, &["Ada", "Cyd"]).await.contains("`held`"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_with_limits_waits_for_a_run_off_and_gets_no_outdated_one() {
+    let synod = Synod::start().await;
+    let (path, first) = limited_board_without_ada(&synod).await;
+    hold_with(&synod, &first, needing_majority("Board"), &[0, 0, 1, 2]).await;
+    let run_off_path = format!("{}/run-off", path_of(&first));
+    let request = json!({"contest": 0, "keep": "all"});
+    let second = post(&synod, &run_off_path, request.clone()).await;
+    assert!(refusal_to_fill(&synod, &path, &["Ada", "Cyd"]).await.contains("finish its run-off"));
+
+    synod.ok(Method::DELETE, &path_of(&second), Value::Null).await;
+    let (sibling, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada", "Cyd"]).await;
+    check_refused_for(&synod, &run_off_path, request, &sibling).await;
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_with_limits_cannot_count_a_winner_by_motion() {
+    let synod = Synod::start().await;
+    let (path, first) = limited_board_without_ada(&synod).await;
+    hold_with(&synod, &first, json!({"title": "Elect Eve", "motion": true}), &[0]).await;
+    assert!(refusal_to_fill(&synod, &path, &["Ada"]).await.contains("elected by a motion"));
+    assert!(refusal_to_fill(&synod, &path, &["Ada", "Cyd"]).await.contains("was a motion"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_is_not_filled_by_several_motions() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let (draft, _) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
+    let motions = ["Elect Eve", "Elect Fay"].map(|title| json!({"title": title, "motion": true, "rules": {}}));
+    synod.ok(Method::PUT, &path_of(&draft), open_ballots(&json!(motions))).await;
+    let (_, refusal) = synod.ask(Method::POST, &format!("{}/publish", path_of(&draft)), json!({})).await;
+    assert!(refusal.to_string().contains("several motions"), "{refusal}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_is_not_filled_by_two_replacements() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let mut cancelled = Vec::new();
+    for _ in 0..2 {
+        let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
+        open_with(&synod, &draft, eve_or_fay()).await;
+        post(&synod, &format!("{}/cancel", path_of(&draft)), json!({"reason": "A wrong date"})).await;
+        cancelled.push(format!("{}/replacement", path_of(&draft)));
+    }
+    let first = post(&synod, &cancelled[0], json!({"reason": "A wrong date"})).await;
+    post(&synod, &format!("{}/publish", path_of(&first)), json!({})).await;
+    let second = post(&synod, &cancelled[1], json!({"reason": "A wrong date"})).await;
+    check_refused_for(&synod, &format!("{}/publish", path_of(&second)), json!({}), &first).await;
+    synod.gateway.stop().await;
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vacant_seat_has_one_election_at_a_time() {
     let synod = Synod::start().await;

@@ -83,7 +83,15 @@ fn choose<'a>(posts: &'a [PostHolders], args: &Args, election: &Election) -> Res
     let list = format!("voting elections fill-vacancy {}", election.id());
     match found.as_slice() {
         [only] => Ok(*only),
-        [] => Err(CliError::usage("no post has that title, or those winners", format!("see the posts and their winners: {list}"))),
+        [] if posts.is_empty() => Err(CliError::usage(
+            "there is no post to fill: the result is not published yet, the meeting is not over, a run-off or a tie is pending, \
+             or no question elects people",
+            "publish the result or close the meeting first; if a run-off is set up, finish it or delete its draft",
+        )),
+        [] => Err(CliError::usage(
+            "no post has that title, or those winners, unless it is waiting for a run-off, a casting vote or a held-back result",
+            format!("see the decided posts and their winners: {list}"),
+        )),
         _ => Err(CliError::usage("several posts match", format!("give --question the post's number in this list: {list}"))),
     }
 }

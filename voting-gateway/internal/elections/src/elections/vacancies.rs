@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use voting_api::codes::Code;
 use voting_api::full::{Fields, PostHolders};
-use voting_api::{QuestionKind, QuestionOutcome, RoundStatus};
+use voting_api::{PlainVerdict, QuestionKind, QuestionOutcome, RoundStatus};
 use voting_core::election::{Charter, Phase, Trustees};
 use voting_core::entry::Wording;
 use voting_core::ids::ElectionId;
@@ -18,13 +18,15 @@ use voting_gateway_base::problem::Problem;
 use super::derive::{CalledPost, Derived, HandedOver, Holder, Start, Vacancy, derive, difference};
 use super::outcome::Settled;
 use super::preconditions::check_draft;
-use super::run_off::ByElection;
+use super::run_off::{BY_HAND, ByElection};
 use super::service::Elections;
 
 /// A post as it stands after all its rounds.
 pub struct Post {
     /// The election, or the meeting's vote, that first asked it.
     vote: Arc<ElectionState>,
+    /// Its index among that vote's questions.
+    number: u16,
     pub key: String,
     called: CalledPost,
     seats: u16,
@@ -61,7 +63,7 @@ impl Post {
     }
 
     /// Returns the seats for the election with this `id`. If that exists, the request is a repeated one.
-    fn vacancy(&self, resigned: &[String], id: ElectionId) -> Result<Vacancy<'_>, Problem> {
+    fn vacancy(&self, resigned: &[String], id: ElectionId, has_limits: bool) -> Result<Vacancy<'_>, Problem> {
         let title = &self.called.contest().title;
         if let Some(stranger) = resigned.iter().find(|name| self.holders.iter().all(|holder| holder.name != **name)) {
             return Err(Problem::invalid_field("resigned", format!("`{stranger}` has no seat in `{title}`")));
@@ -76,21 +78,35 @@ impl Post {
         let taken = seats_of(earlier);
         if seats <= taken {
             let ids: Vec<String> = earlier.iter().map(|(one, _)| one.current.id().to_string()).collect();
+            let way_out = if earlier.iter().any(|(one, _)| one.current.phase() != Phase::Published) {
+                "Finish the one that is under way, or delete or cancel it"
+            } else if earlier.iter().any(|(_, seats)| seats.post.is_motion()) {
+                "If somebody who was elected by a motion has resigned, create a new election by hand. For any other seat, \
+                 go on from the result that it went to"
+            } else {
+                "If a seat is vacant there, go on from that result"
+            };
             let detail = format!(
-                "a new election has already been set up for {} of `{title}`: {}. Go on from there, or delete or cancel it. If \
-                 somebody else has resigned since, name everybody who has resigned so far",
+                "a new election has already been set up for {} of `{title}`: {}. {way_out}. If somebody else has resigned since, \
+                 name everybody who has resigned so far",
                 pluralize(taken, "seat", "seats"),
                 join_with_and(&ids)
             );
             return Err(Problem::new(Code::WrongPhase, detail));
         }
-        if self.called.has_limits()
-            && let Some((pending, _)) = earlier.iter().find(|(one, _)| one.current.phase() != Phase::Published)
-        {
+        if has_limits && let Some((pending, _)) = earlier.iter().find(|(_, seats)| seats.is_pending) {
+            let way_out = if pending.current.phase() == Phase::Published {
+                format!("set up and finish its run-off first, or {BY_HAND}")
+            } else {
+                "publish its result first, or delete or cancel it and fill all the seats in one election".to_owned()
+            };
+            let detail = format!("the limits of `{title}` depend on who wins the election {}: {way_out}", pending.current.id());
+            return Err(Problem::new(Code::WrongPhase, detail));
+        }
+        if has_limits && let Some((motion, _)) = earlier.iter().find(|(_, seats)| seats.post.is_motion()) {
             let detail = format!(
-                "the limits of `{title}` depend on who wins the election {}: publish its result first, or delete or cancel it and \
-                 fill all the seats in one election",
-                pending.current.id()
+                "the election {} was a motion, so its winner cannot be counted towards the limits of `{title}`: {BY_HAND}",
+                motion.current.id()
             );
             return Err(Problem::new(Code::WrongPhase, detail));
         }
@@ -128,7 +144,7 @@ impl Elections {
                 by_elections.push((one, handed_over));
             }
             let key = format!("{}-{at}", vote.id());
-            posts.push(Post { vote: Arc::clone(vote), key, called, seats, holders, substitutes, by_elections, next_id });
+            posts.push(Post { vote: Arc::clone(vote), number, key, called, seats, holders, substitutes, by_elections, next_id });
         }
         Ok(posts)
     }
@@ -141,14 +157,17 @@ impl Elections {
         let at = all.iter().position(|post| post.contest().title == title).unwrap_or(0);
         let (number, post) = (0_u16..).zip(all).nth(at).ok_or_else(|| Problem::internal("an election has no question"))?;
         if by_election.phase() != Phase::Published {
-            return Ok(HandedOver { post, winners: Vec::new() });
+            return Ok(HandedOver { post, winners: Vec::new(), is_pending: true });
         }
-        let winners = if at < by_election.definition().contests.len() {
-            self.run_offs().settled(by_election, number).map(|settled| holders_of(&settled)).unwrap_or_default()
-        } else {
-            post.unopposed()
-        };
-        Ok(HandedOver { post, winners })
+        if at >= by_election.definition().contests.len() {
+            let winners = post.unopposed();
+            return Ok(HandedOver { post, winners, is_pending: false });
+        }
+        let settled = self.run_offs().settled(by_election, number);
+        let is_open = settled.as_ref().is_some_and(|settled| settled.outcome.awaits.is_some() || is_tied(&settled.outcome));
+        let is_pending = is_open || self.run_offs().has_draft(by_election, number);
+        let winners = settled.as_ref().map(holders_of).unwrap_or_default();
+        Ok(HandedOver { post, winners, is_pending })
     }
 
     /// Returns the substitutes of the rounds that stand, those of the last round first.
@@ -179,7 +198,11 @@ impl Elections {
         id: ElectionId,
         standing: Option<&Trustees>,
     ) -> Result<Derived, Problem> {
-        let vacancy = post.vacancy(resigned, id)?;
+        let has_limits = post.called.has_limits() || self.run_offs().has_had_limits(&post.vote, post.number);
+        if has_limits {
+            self.run_offs().check_held_is_current(&post.vote, post.number, Code::WrongPhase)?;
+        }
+        let vacancy = post.vacancy(resigned, id, has_limits)?;
         let derived = derive(&post.vote, Start::Vacancy(&vacancy), |Charter { mut definition, terms }| {
             definition.id = id;
             definition.registrar = self.ledgers.registrar();
@@ -247,6 +270,11 @@ fn has_same_seats(one: &Charter, other: &Charter) -> bool {
 fn is_decided_post(outcome: &QuestionOutcome) -> bool {
     let was_put = outcome.rounds.iter().any(|round| round.status == RoundStatus::Stands);
     outcome.kind == QuestionKind::Candidates && outcome.awaits.is_none() && was_put
+}
+
+/// Whether the last round has left seats open because of a tie.
+fn is_tied(outcome: &QuestionOutcome) -> bool {
+    outcome.open_seats > 0 && outcome.rounds.last().is_some_and(|round| round.counted == Some(PlainVerdict::Tied))
 }
 
 /// Returns the winners without answers such as *Re-open nominations*, which hold no seat.

@@ -31,6 +31,8 @@ pub(crate) struct HandedOver {
     pub(crate) post: CalledPost,
     /// Empty until its result is published.
     pub(crate) winners: Vec<Holder>,
+    /// Whether its result, a tie or a run-off is still open.
+    pub(crate) is_pending: bool,
 }
 
 /// The seats of a post that are to be filled.
@@ -59,6 +61,10 @@ impl CalledPost {
 
     pub(crate) const fn has_limits(&self) -> bool {
         !self.sheet.bylaws.limits.is_empty()
+    }
+
+    pub(crate) const fn is_motion(&self) -> bool {
+        self.sheet.question.is_motion
     }
 
     /// Returns its candidates as the winners, for a post that needed no vote.

@@ -13,12 +13,16 @@ use voting_core::state::{ElectionState, LedgerState, Position};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::keyring::ids::marked;
 
-use super::rounds::RunOffs;
+use super::rounds::{Round, RunOffs};
 use crate::elections::disclosure::Memo;
 use crate::elections::outcome::unvoted::posts_without_vote;
 
 /// The post that each election fills. An id leads only forwards, so finding that takes a pass over the chain. It never changes.
 static POSTS: LazyLock<Memo<Option<(ElectionId, u16)>>> = LazyLock::new(Memo::default);
+
+/// The way out when the server cannot tell who counts towards a post's limits.
+pub(in crate::elections) const BY_HAND: &str =
+    "create a new election by hand, and give each limit in its rules the seats of today's sitting members as `held`";
 
 /// An election for vacant seats.
 pub(in crate::elections) struct ByElection {
@@ -77,14 +81,70 @@ impl RunOffs<'_> {
         None
     }
 
-    /// Refuses a run-off after this round if its open seats may have gone to a by-election.
+    /// Refuses a run-off after this round if its open seats may have gone to a by-election, or one has outdated its limits.
     pub(super) fn check_no_by_election(&self, earlier: ElectionId, contest: u16) -> Result<(), Problem> {
         let Some((first, post)) = self.up_to(earlier, contest).into_iter().next() else { return Ok(()) };
         let (others, _) = self.by_elections(first.id(), post);
-        let Some(other) = others.first() else { return Ok(()) };
+        let Some(other) = others.first() else {
+            if self.has_had_limits(&first, post) {
+                return self.check_held_is_current(&first, post, Code::NoRunOff);
+            }
+            return Ok(());
+        };
         let id =
             if other.current.phase() == Phase::Published { "refusal-by-election-published" } else { "refusal-by-election-pending" };
         Err(Problem::worded(Code::NoRunOff, id, &[("election", &other.current.id().to_string())]))
+    }
+
+    /// Returns this question, the one whose vacancy it fills, and so on.
+    fn ancestry(&self, vote: &Arc<ElectionState>, post: u16) -> Vec<Round> {
+        std::iter::successors(Some((Arc::clone(vote), post)), |(later, _): &Round| self.post_filled_by(later)).collect()
+    }
+
+    /// Whether a post has limits here or in an election before. A by-election leaves out a minimum that the sitting members meet.
+    pub(in crate::elections) fn has_had_limits(&self, vote: &Arc<ElectionState>, post: u16) -> bool {
+        self.ancestry(vote, post).iter().any(|(one, at)| !one.terms().bylaws(usize::from(*at)).limits.is_empty())
+    }
+
+    /// Refuses to go on from a vote if the post's members may have changed elsewhere. A vote knows who sat when it was set up, and
+    /// who has won its own by-elections, but nothing of any other that came later.
+    pub(in crate::elections) fn check_held_is_current(
+        &self,
+        vote: &Arc<ElectionState>,
+        post: u16,
+        code: Code,
+    ) -> Result<(), Problem> {
+        let set_up = |id: ElectionId| self.ledgers.chains().election(id).and_then(|election| entered(&election, Phase::Draft));
+        let original = self.lineage.predecessors(vote.id()).last().map_or(vote.id(), |replaced| replaced.id());
+        let mut to_visit: Vec<Round> = self.ancestry(vote, post).pop().into_iter().collect();
+        while let Some((parent, at)) = to_visit.pop() {
+            let (children, _) = self.by_elections(parent.id(), at);
+            for child in children {
+                if parent.id() != vote.id() && set_up(child.id) > set_up(original) {
+                    let detail = format!(
+                        "the limits of this post depend on the later election {}, which cannot be counted from here: {BY_HAND}",
+                        child.current.id()
+                    );
+                    return Err(Problem::new(code, detail));
+                }
+                for question in (0..=u16::MAX).take(child.current.definition().contests.len()) {
+                    to_visit.push((Arc::clone(&child.current), question));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Refuses to announce a by-election that is nothing but several motions. Only one question's seats count as handed over.
+    pub(super) fn check_seats_can_be_counted(&self, election: &ElectionState) -> Result<(), Problem> {
+        let questions = election.definition().contests.len();
+        let has_only_motions = (0..questions).all(|at| election.terms().question(at).is_motion);
+        if election.was_announced() || questions < 2 || !has_only_motions || self.post_filled_by(election).is_none() {
+            return Ok(());
+        }
+        let detail = "an election for vacant seats cannot consist of several motions, because they would count as one seat: \
+                      put the candidates in one question";
+        Err(Problem::new(Code::WrongPhase, detail))
     }
 
     /// Refuses the replacement of a by-election if another election may have taken its seats while it was cancelled.
@@ -100,12 +160,15 @@ impl RunOffs<'_> {
             self.ledgers.chains().election(id).is_some_and(|other| entered(&other, Phase::Draft) > Some(cancelled))
         };
         let (all, _) = self.by_elections(first.id(), post);
-        let newer = all.iter().find(|one| is_newer(one.id)).map(|one| one.current.id());
+        // An older one may have been cancelled when this one took its seats, and have come back since.
+        let has_come_back =
+            |one: &ByElection| one.current.id() != one.id && entered(&one.current, Phase::Scheduled) > Some(cancelled);
+        let newer = all.iter().find(|one| is_newer(one.id) || has_come_back(one)).map(|one| one.current.id());
         let newer_run_off = self.after(&first, post).pop().map(|(run_off, _)| run_off.id()).filter(|id| is_newer(*id));
         let Some(other) = newer.or(newer_run_off) else { return Ok(()) };
         let detail = format!(
-            "the election {other} was set up for the same post after the cancellation, and may be for the same seats: delete this \
-             draft, and fill any seat that is left as a new vacancy"
+            "the election {other} was set up or announced for the same post after the cancellation, and may be for the same seats: \
+             delete this draft, and fill any seat that is left as a new vacancy"
         );
         Err(Problem::new(Code::WrongPhase, detail))
     }
