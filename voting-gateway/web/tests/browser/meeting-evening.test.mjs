@@ -226,7 +226,7 @@ function motion({ isSecret = false, majority = SIMPLE, course } = {}) {
   const sentenceOf = ({ winner, totals, abstentions }) => {
     const [inFavour, against, blank] = [totals.For, totals.Against, abstentions].map((votes) => votes.toLocaleString('en-GB'));
     const abstained = `${abstentions === 0 ? 'no' : blank} abstention${abstentions === 1 ? '' : 's'}`;
-    return `The motion is ${winner ? 'carried' : 'rejected'}. ${inFavour} for, ${against} against, ${abstained}.`;
+    return `${winner ? 'Carried' : 'Rejected'}. ${inFavour} for, ${against} against, ${abstained}.`;
   };
   const count = (ballots) => Register.countMotion(ballots, majority);
   return hold({ title, isSecret, answers: MOODS[held.length % MOODS.length], open, count, sentenceOf, course });

@@ -212,7 +212,7 @@ test('has public minutes with each vote in the order of its call, and no names',
   assert.match(first, /^Vote by name · .*? \d\d:\d\d(–\d\d:\d\d)? /);
   assert.match(first, /Present: 7 · Represented by proxy: 1 · Entitled to vote: 8 · Quorum: met \(members: 8, needed: 7\)/);
   assert.match(first, /At least two thirds of the votes present, represented or cast early/);
-  assert.match(first, /Rejected\..*For 5 .*Against 1 .*Abstentions 1 Ballots: 7 · Base for percentages: 8/);
+  assert.match(first, /The motion is rejected\..*For 5 .*Against 1 .*Abstentions 1 Ballots: 7 · Base for percentages: 8/);
   assert.match(second, /^Secret vote · From the floor · \d.*Nobody was elected in this round, so it went to a run-off/);
   assert.match(third, /^Secret vote · From the floor · Follows vote 2.*Elected: Ben/);
   assert.match(fourth, /^Secret vote · From the floor · \d.*This vote was cancelled\./);

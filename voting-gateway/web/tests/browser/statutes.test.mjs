@@ -280,7 +280,7 @@ test('counts once two tellers agree, and gets what the test counted', async () =
 
 test('says so in the result, the spreadsheet and the minutes', async () => {
   const [, youth, motion] = EXPECTED.sums;
-  const ruling = `The motion is ${EXPECTED.isCarried ? 'carried' : 'rejected'}.`;
+  const ruling = EXPECTED.isCarried ? 'Carried.' : 'Rejected.';
   const verdict = `${ruling} ${motion.votes[0]} for, ${motion.votes[1]} against, ${motion.blank || 'no'} abstentions.`;
   const rule = 'Needs at least three quarters of the votes cast';
   const readsRight = async (page, what) => {

@@ -90,7 +90,7 @@ function verdictOf(account: Account): string {
   if (verdict === 'carried' || verdict === 'rejected') {
     const [inFavour, against] = options.map(({ votes }) => inVotes(votes, account));
     const abstentions = counted(account.blank === 0 ? 'no' : inVotes(account.blank, account), 'abstention');
-    return `The motion is ${verdict}. ${inFavour} for, ${against} against, ${abstentions}.`;
+    return `${verdict === 'carried' ? 'Carried' : 'Rejected'}. ${inFavour} for, ${against} against, ${abstentions}.`;
   }
   if (verdict === 'no-quorum') return 'Nothing is decided, because the quorum was not met.';
   if (verdict === 'no-votes') return 'Nothing is decided, because no valid votes were cast.';
