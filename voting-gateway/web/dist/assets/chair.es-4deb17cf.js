@@ -1,0 +1,1 @@
+export{default}from"./chair.en-4deb17cf.js"

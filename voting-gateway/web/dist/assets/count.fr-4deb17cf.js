@@ -1,0 +1,1 @@
+export{default}from"./count.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-4deb17cf.js"

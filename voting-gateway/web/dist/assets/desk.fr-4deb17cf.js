@@ -1,0 +1,1 @@
+export{default}from"./desk.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-4deb17cf.js"

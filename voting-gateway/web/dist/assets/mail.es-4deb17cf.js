@@ -1,0 +1,1 @@
+export{default}from"./mail.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-4deb17cf.js"

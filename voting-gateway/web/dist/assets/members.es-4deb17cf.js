@@ -1,0 +1,1 @@
+export{default}from"./members.en-4deb17cf.js"

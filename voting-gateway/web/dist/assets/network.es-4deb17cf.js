@@ -1,0 +1,1 @@
+export{default}from"./network.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-4deb17cf.js"

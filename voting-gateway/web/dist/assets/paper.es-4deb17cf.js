@@ -1,0 +1,1 @@
+export{default}from"./paper.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-4deb17cf.js"

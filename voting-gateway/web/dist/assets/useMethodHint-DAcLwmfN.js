@@ -1,1 +1,0 @@
-import{o as e}from"./settings-8eoiKdC5.js";import{dt as t}from"./ballot-DwNJMBI3.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

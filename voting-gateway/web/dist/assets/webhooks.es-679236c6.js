@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-679236c6.js"

@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-4deb17cf.js"
