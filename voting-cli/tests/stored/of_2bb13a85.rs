@@ -53,8 +53,7 @@ fn goes_on(club: &Stored) {
 fn second_teller(admin: &Person) -> Person {
     let invited = admin.line("people add teller@example.com --role admin").exits(0).stdout;
     assert_eq!(set_password(&admin.url, invited.lines().last().unwrap()).0, 200);
-    let teller = Person::signed_in_at(&admin.url, "teller@example.com", PASSWORD);
-    teller
+    Person::signed_in_at(&admin.url, "teller@example.com", PASSWORD)
 }
 
 fn elected(admin: &Person, title: &str) -> Value {
