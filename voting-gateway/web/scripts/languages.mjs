@@ -5,7 +5,10 @@ import { readdirSync, writeFileSync } from 'node:fs';
 const LOCALES = new URL('../../locales/', import.meta.url);
 const LIST = new URL('../../internal/wording/src/folders.in', import.meta.url);
 
-/** Leaves out hidden files, such as an editor's. */
+/**
+ * Leaves out hidden files, such as an editor's.
+ * @param {URL} folder
+ */
 const namesIn = (folder) =>
   readdirSync(folder)
     .filter((name) => !name.startsWith('.'))
