@@ -189,6 +189,13 @@ pub(crate) fn obstacle(status: &Status, id: &str) -> Option<String> {
     })
 }
 
+/// Warns of an [`obstacle`], if there is a partner and it has one.
+pub(crate) fn warn_of_obstacle(status: Option<&Status>, id: ElectionId, out: &Output) {
+    if let Some(obstacle) = status.and_then(|status| obstacle(status, &id.to_string())) {
+        out.warn(obstacle);
+    }
+}
+
 /// Returns what must be done if an alarm has stopped an election, a meeting or a vote.
 pub(crate) fn way_out(status: &Status, election: &ParsedElection) -> Option<String> {
     let id = election.id.to_string();

@@ -14,7 +14,7 @@ use crate::exit::{CliError, Result};
 use crate::link_advice::warn_of_addresses;
 use crate::lists::read_file;
 use crate::output::{pluralize, sanitize};
-use crate::voting_links;
+use crate::{partner, voting_links};
 
 /// Start a secret vote on one question, and print or email the voters' links (organisers).
 ///
@@ -72,6 +72,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     if started.lacks_backup {
         context.out.warn(NO_BACKUP);
     }
+    let status = partner::fetch_by_id(&client, id, &context.out).await;
+    partner::warn_of_obstacle(status.as_ref(), id, &context.out);
     warn_of_addresses(&office.election(id), &context.out).await;
     client.warn_of_counting_rules(id, &context.out).await;
     if started.mailing.is_some() {

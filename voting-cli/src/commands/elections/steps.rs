@@ -254,9 +254,7 @@ pub(super) async fn conclude(
         context.out.warn(NO_BACKUP);
     }
     let status = if election.phase < Phase::Tallied { partner::fetch(client, election, &context.out).await } else { None };
-    if let Some(obstacle) = status.as_ref().and_then(|status| partner::obstacle(status, &id.to_string())) {
-        context.out.warn(obstacle);
-    }
+    partner::warn_of_obstacle(status.as_ref(), id, &context.out);
     if let Some(step) = status.and_then(|status| partner::way_out(&status, election)) {
         context.out.next(&[step]);
     } else if let Some(awaited) = waits_for {
