@@ -45,7 +45,7 @@ fn reported(path: &Path, read: Result<Source, OpenError>, out: &Output) -> Resul
         }
         Err(OpenError::Io { error, .. }) => Err(unreadable_file(path, &error)),
         Err(OpenError::Content { error, .. }) => {
-            if let Some(format) = error.format {
+            if let Some(format) = error.describe_format() {
                 out.note(format!("{} is read as {format}", path.display()));
             }
             Err(invalid_file(path, &error))

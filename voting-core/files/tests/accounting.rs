@@ -353,13 +353,13 @@ fn no_sheet_with_votes_is_passed_over() {
     };
     let north = "list,candidate,votes\nRed,Ada,50\nBlue,Dan,45";
     let south = "list,candidate,votes\nRed,Bob,9\nBlue,Eve,70";
-    assert!(read(PEOPLE, &[north, south], None).contains("2 sheets have ballots"));
+    assert!(read(PEOPLE, &[north, south], None).contains("2 sheets may have ballots"));
     assert_eq!(read(PEOPLE, &[north, south], Some("2")), "Bob; Eve\n");
     assert_eq!(
         read(PEOPLE, &["Counted on Monday", north], None),
         "Ada; Dan\nthe sheet `Sheet2` is read; no ballots were found on `Sheet1`\n"
     );
-    assert!(read(SCORES, &["Ada,Bob\n5,1\n4,2\n3,1O", "Ada,Bob\n0,5\n1,4"], None).contains("2 sheets have ballots"));
+    assert!(read(SCORES, &["Ada,Bob\n5,1\n4,2\n3,1O", "Ada,Bob\n0,5\n1,4"], None).contains("2 sheets may have ballots"));
 }
 
 #[test]
@@ -376,13 +376,17 @@ fn no_refusal_hands_the_count_to_another_sheet() {
         "Favourite,Runner-up\nAda,Bob\nAda,Cyd\nBob,Ada",
         "Rank 1,Rank 3\nAda,Bob",
         "Voter,Who should chair?\nv1,2\nv2,3\nv3,2",
+        "Ada > Bob > Cyd\nBob > Ada > Cyd\nCyd > Ada > Ada,late\nCyd > Bob",
+        "Ranking\nAda > Bob > Cyd\nBob > Ada > Cyd\nCyd > > ?\nCyd > Bob",
+        "Ranking\nAda Bob Cyd\nBob Ada Cyd\nCyd Bob",
+        "Election,Board\nAda,120\nBob,4O",
+        "Result\nAda: 120\nBob: 40",
     ] {
-        assert!(read("", &[refused, last_year]).contains("2 sheets have ballots"), "{refused}");
+        assert!(read("", &[refused, last_year]).contains("2 sheets may have ballots"), "{refused}");
     }
     let answers = "Ada,Bob\nyes,no\nyes,yes";
-    assert!(read(YES_NO, &["Candidate,Yes,No\nAda,30,10\nBob,12,28", answers]).contains("2 sheets have ballots"));
-    for notes in ["Counted on Monday", "Election,Board\nSeats,2\nPapers issued,120\nTellers,3", "Teller,Room\nKim,Hall\nLou,Attic"]
-    {
+    assert!(read(YES_NO, &["Candidate,Yes,No\nAda,30,10\nBob,12,28", answers]).contains("2 sheets may have ballots"));
+    for notes in ["Counted on Monday", "Election,Board\nSeats,2\nTeller,Kim", "Teller,Room\nKim,Hall\nLou,Attic"] {
         assert_eq!(read("", &[notes, last_year]), "Eve; Fay", "{notes}");
     }
 }

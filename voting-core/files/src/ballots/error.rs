@@ -4,6 +4,7 @@ use std::fmt;
 
 use thiserror::Error;
 
+use super::file::describe;
 use super::{Advice, Format, Setting};
 
 /// An error from reading a ballot file.
@@ -22,6 +23,7 @@ pub struct ReadError {
     pub advice: Advice,
     /// For an ambiguous file, the values that resolve it: names of columns, sheets or contests.
     pub choices: Vec<String>,
+    pub(super) is_in_workbook: bool,
 }
 
 /// The kind of a [`ReadError`].
@@ -44,7 +46,15 @@ impl ReadError {
     /// Creates an error about the whole file.
     #[must_use]
     pub fn new(reason: Reason, what: impl fmt::Display, advice: impl Into<Advice>) -> Self {
-        Self { reason, format: None, line: None, what: what.to_string(), advice: advice.into(), choices: Vec::new() }
+        Self {
+            reason,
+            format: None,
+            line: None,
+            what: what.to_string(),
+            advice: advice.into(),
+            choices: Vec::new(),
+            is_in_workbook: false,
+        }
     }
 
     /// Creates an error about a malformed line.
@@ -78,6 +88,16 @@ impl ReadError {
     #[must_use]
     pub fn with_format(self, format: Format) -> Self {
         Self { format: self.format.or(Some(format)), ..self }
+    }
+
+    /// Describes the detected format, if any.
+    #[must_use]
+    pub fn describe_format(&self) -> Option<String> {
+        self.format.map(|format| describe(format, self.is_in_workbook))
+    }
+
+    pub(super) fn in_workbook(self) -> Self {
+        Self { is_in_workbook: true, ..self }
     }
 }
 

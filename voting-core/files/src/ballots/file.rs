@@ -47,6 +47,14 @@ pub struct Doubt {
     pub stands_usually: bool,
 }
 
+/// Describes a format. Those of tables are named after CSV, but a workbook has them too.
+pub(super) fn describe(format: Format, is_workbook: bool) -> String {
+    match format.describe().strip_prefix("CSV, ") {
+        Some(columns) if is_workbook => format!("workbook, {columns}"),
+        _ => format.describe().to_owned(),
+    }
+}
+
 impl BallotFile {
     /// Creates a file without metadata.
     #[must_use]
@@ -71,10 +79,7 @@ impl BallotFile {
     /// Describes the detected format in a few words.
     #[must_use]
     pub fn describe_format(&self) -> String {
-        match self.format.describe().strip_prefix("CSV, ") {
-            Some(columns) if self.is_workbook => format!("workbook, {columns}"),
-            _ => self.format.describe().to_owned(),
-        }
+        describe(self.format, self.is_workbook)
     }
 
     /// Returns what the user has said about a setting.
