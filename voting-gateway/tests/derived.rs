@@ -738,8 +738,7 @@ async fn the_winner_of_a_run_off_keeps_their_seat_and_counts_towards_a_limit() {
     let (first, _) = fill(&synod, &path, &held, &["Ada"]).await;
     let again = json!({"post": held["key"], "resigned": ["Ada"]});
     check_refused_for(&synod, &format!("{path}/vacancies"), again, &first).await;
-    assert_eq!(posts_of(&synod, &path).await[0]["replaced"], 1);
-    // The limit depends on who wins the first.
+    assert_eq!(posts_of(&synod, &path).await[0]["under_way"], first["id"]);
     check_refused_for(&synod, &format!("{path}/vacancies"), json!({"post": held["key"], "resigned": ["Ada", "Dee"]}), &first).await;
     synod.gateway.stop().await;
 }
@@ -759,7 +758,9 @@ async fn board_of_two(synod: &Synod) -> (String, Value) {
 
 /// Gives a vacancy's draft this question, and opens it.
 async fn open_with(synod: &Synod, draft: &Value, mut contest: Value) -> Election {
-    contest["rules"] = json!({});
+    if contest["rules"].is_null() {
+        contest["rules"] = json!({});
+    }
     synod.ok(Method::PUT, &path_of(draft), open_ballots(&json!([contest]))).await;
     let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
     election.open().await.unwrap();
@@ -783,30 +784,14 @@ async fn a_vacancy_is_not_filled_without_a_vote() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vacancy_is_open_again_if_its_motion_is_rejected() {
-    let synod = Synod::start().await;
-    let (path, held) = board_of_two(&synod).await;
-    for (answer, replaced) in [(1, 0), (0, 1)] {
-        let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
-        let motion = open_with(&synod, &draft, json!({"title": "Elect Eve", "motion": true})).await;
-        synod.vote(&motion, [vec![marks(&[answer])]]).await;
-        synod.close(&motion).await;
-        assert_eq!(posts_of(&synod, &path).await[0]["replaced"], replaced);
-    }
-    synod.gateway.stop().await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vacancys_election_can_be_replaced_beside_a_later_one() {
+async fn a_vacancys_election_can_be_replaced() {
     let synod = Synod::start().await;
     let (path, held) = board_of_two(&synod).await;
     let (first, _) = fill(&synod, &path, &held, &["Ada"]).await;
-    let (further, _) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
-    assert_eq!(further["contests"][0]["rules"]["named_seats"], json!([{"name": "Short term", "seats": 1}]));
     open_with(&synod, &first, eve_or_fay()).await;
     let replacement = post(&synod, &format!("{}/replacement", path_of(&first)), json!({"reason": "A wrong date"})).await;
     post(&synod, &format!("{}/publish", path_of(&replacement)), json!({})).await;
-    assert_eq!(posts_of(&synod, &path).await[0]["elections"], json!([replacement["id"], further["id"]]));
+    assert_eq!(posts_of(&synod, &path).await[0]["under_way"], replacement["id"]);
     synod.gateway.stop().await;
 }
 
@@ -823,19 +808,20 @@ async fn two_requests_for_different_vacancies_do_not_share_a_draft() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vacancy_names_neither_the_title_nor_the_winner_of_another() {
+async fn somebody_who_wins_a_seat_again_is_listed_for_each() {
     let synod = Synod::start().await;
     let (path, held) = board_of_two(&synod).await;
     let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
-    let first = open_with(&synod, &draft, eve_or_fay()).await;
-    synod.vote(&first, [vec![marks(&[0])]]).await;
-    synod.close(&first).await;
-    let title = get(&synod, &path_of(&draft)).await["title"].take();
-    let again = json!({"post": held["key"], "resigned": ["Ada"]});
-    let refusal = expect_status(409, synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), again).await);
-    assert!(!refusal["detail"].as_str().unwrap().contains(title.as_str().unwrap()), "{refusal}");
-    let (_, differences) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
-    assert!(!differences.to_string().contains("Eve"), "{differences}");
+    let mut contest = eve_or_fay();
+    contest["options"] = options(&["Bob", "Fay"]);
+    contest["rules"] = draft["contests"][0]["rules"].clone();
+    hold_with(&synod, &draft, contest, &[0]).await;
+    assert_eq!(posts_of(&synod, &path).await[0]["holders"], json!(["Ada", "Bob", "Bob (2)"]));
+    for (gone, seat) in [("Bob", "Short term"), ("Bob (2)", "Long term")] {
+        let (next, _) = fill(&synod, &path, &held, &["Ada", gone]).await;
+        assert_eq!(next["contests"][0]["rules"]["named_seats"], json!([{"name": seat, "seats": 1}]));
+        synod.ok(Method::DELETE, &path_of(&next), Value::Null).await;
+    }
     synod.gateway.stop().await;
 }
 
@@ -862,63 +848,94 @@ async fn hold_with(synod: &Synod, draft: &Value, contest: Value, votes: &[u16]) 
     synod.close(&election).await;
 }
 
-/// Asks to fill the seats of those who have resigned, and returns the reason for the refusal.
-async fn refusal_to_fill(synod: &Synod, path: &str, resigned: &[&str]) -> String {
-    let request = json!({"post": posts_of(synod, path).await[0]["key"], "resigned": resigned});
-    let refusal = expect_status(409, synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), request).await);
-    refusal["detail"].as_str().unwrap().to_owned()
+/// Keeps a draft's limits, and has somebody from this employer stand against Zoe.
+fn standing_for(draft: &Value, name: &str, employer: &str) -> Value {
+    let mut rules = draft["contests"][0]["rules"].clone();
+    rules["candidates"] = json!([{"name": name, "employer": employer}, {"name": "Zoe", "employer": "Zinc"}]);
+    json!({"title": "Board", "method": "approval", "options": options(&[name, "Zoe"]), "rules": rules})
+}
+
+fn held_in(draft: &Value) -> &Value {
+    &draft["contests"][0]["rules"]["limits"][0]["held"]
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vacancy_never_takes_outdated_sitting_members() {
+async fn a_vacancy_counts_the_sitting_members_of_all_the_posts_elections() {
+    let synod = Synod::start().await;
+    let (path, first) = limited_board_without_ada(&synod).await;
+    hold_with(&synod, &first, standing_for(&first, "Eve", "Echo"), &[0]).await;
+    let held = posts_of(&synod, &path).await.remove(0);
+    assert_eq!(json!([held["holders"], held["vacant"], held["replaced"]]), json!([["Ada", "Cyd", "Eve"], 0, 1]));
+    assert_eq!(posts_of(&synod, &path_of(&first)).await, std::slice::from_ref(&held));
+    let only_cyd = json!({"post": held["key"], "resigned": ["Cyd"]});
+    let refusal = expect_status(422, synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), only_cyd).await);
+    assert!(refusal["detail"].as_str().unwrap().contains("name everybody"), "{refusal}");
+
+    let (second, _) = fill(&synod, &path, &held, &["Ada", "Cyd"]).await;
+    assert_eq!(*held_in(&second), json!({"Echo": 1}));
+    hold_with(&synod, &second, standing_for(&second, "Fay", "Fern"), &[0]).await;
+    let (third, differences) = fill(&synod, &path_of(&first), &held, &["Ada", "Cyd", "Eve"]).await;
+    assert_eq!(*held_in(&third), json!({"Fern": 1}));
+    assert!(messages(&differences).iter().any(|one| one.starts_with("Still in office: Fay.")), "{differences}");
+    assert!(!differences.to_string().contains("does not know"), "{differences}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_says_whose_label_it_does_not_know() {
     let synod = Synod::start().await;
     let (path, first) = limited_board_without_ada(&synod).await;
     hold_with(&synod, &first, eve_or_fay(), &[0]).await;
-    assert!(refusal_to_fill(&synod, &path, &["Ada"]).await.contains("go on from that result"));
-    let (sibling, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada", "Cyd"]).await;
-    assert!(refusal_to_fill(&synod, &path_of(&first), &["Eve"]).await.contains("`held`"));
-
-    synod.ok(Method::DELETE, &path_of(&sibling), Value::Null).await;
-    fill(&synod, &path_of(&first), &posts_of(&synod, &path_of(&first)).await[0], &["Eve"]).await;
-    assert!(refusal_to_fill(&synod, &path, &["Ada", "Cyd"]).await.contains("`held`"));
+    let (_, differences) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada", "Cyd"]).await;
+    assert!(differences.to_string().contains("does not know “employer” for Eve"), "{differences}");
     synod.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vacancy_with_limits_waits_for_a_run_off_and_gets_no_outdated_one() {
+async fn a_vacancy_waits_for_a_run_off_and_gets_no_outdated_one() {
     let synod = Synod::start().await;
     let (path, first) = limited_board_without_ada(&synod).await;
     hold_with(&synod, &first, needing_majority("Board"), &[0, 0, 1, 2]).await;
+    let held = posts_of(&synod, &path).await.remove(0);
+    assert_eq!(json!([held["vacant"], held["replaced"]]), json!([1, 1]));
     let run_off_path = format!("{}/run-off", path_of(&first));
     let request = json!({"contest": 0, "keep": "all"});
     let second = post(&synod, &run_off_path, request.clone()).await;
-    assert!(refusal_to_fill(&synod, &path, &["Ada", "Cyd"]).await.contains("finish its run-off"));
+    check_refused_for(&synod, &format!("{path}/vacancies"), json!({"post": held["key"], "resigned": ["Ada"]}), &second).await;
 
     synod.ok(Method::DELETE, &path_of(&second), Value::Null).await;
-    let (sibling, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada", "Cyd"]).await;
-    check_refused_for(&synod, &run_off_path, request, &sibling).await;
+    let (next, _) = fill(&synod, &path, &held, &["Ada", "Cyd"]).await;
+    assert_eq!(next["contests"][0]["seats"], 2);
+    check_refused_for(&synod, &run_off_path, request, &next).await;
     synod.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vacancy_with_limits_cannot_count_a_winner_by_motion() {
-    let synod = Synod::start().await;
-    let (path, first) = limited_board_without_ada(&synod).await;
-    hold_with(&synod, &first, json!({"title": "Elect Eve", "motion": true}), &[0]).await;
-    assert!(refusal_to_fill(&synod, &path, &["Ada"]).await.contains("elected by a motion"));
-    assert!(refusal_to_fill(&synod, &path, &["Ada", "Cyd"]).await.contains("was a motion"));
-    synod.gateway.stop().await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vacancy_is_not_filled_by_several_motions() {
+async fn a_vacancy_is_filled_by_one_question_in_which_people_stand() {
     let synod = Synod::start().await;
     let (path, held) = board_of_two(&synod).await;
     let (draft, _) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
-    let motions = ["Elect Eve", "Elect Fay"].map(|title| json!({"title": title, "motion": true, "rules": {}}));
-    synod.ok(Method::PUT, &path_of(&draft), open_ballots(&json!(motions))).await;
-    let (_, refusal) = synod.ask(Method::POST, &format!("{}/publish", path_of(&draft)), json!({})).await;
-    assert!(refusal.to_string().contains("several motions"), "{refusal}");
+    let motion = json!({"title": "Elect Eve", "motion": true, "rules": {}});
+    let mut people = eve_or_fay();
+    people["rules"] = json!({});
+    for questions in [json!([motion]), json!([people, motion])] {
+        synod.ok(Method::PUT, &path_of(&draft), open_ballots(&questions)).await;
+        let (_, refusal) = synod.ask(Method::POST, &format!("{}/publish", path_of(&draft)), json!({})).await;
+        assert!(refusal.to_string().contains("has one question"), "{refusal}");
+    }
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancys_replacement_does_not_ignore_a_later_winner() {
+    let synod = Synod::start().await;
+    let (path, first) = limited_board_without_ada(&synod).await;
+    open_with(&synod, &first, standing_for(&first, "Eve", "Echo")).await;
+    post(&synod, &format!("{}/cancel", path_of(&first)), json!({"reason": "A wrong date"})).await;
+    let (later, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Cyd"]).await;
+    hold_with(&synod, &later, standing_for(&later, "Fay", "Echo"), &[0]).await;
+    let replacement = post(&synod, &format!("{}/replacement", path_of(&first)), json!({"reason": "A wrong date"})).await;
+    check_refused_for(&synod, &format!("{}/publish", path_of(&replacement)), json!({}), &later).await;
     synod.gateway.stop().await;
 }
 

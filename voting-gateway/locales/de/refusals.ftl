@@ -164,8 +164,15 @@ refusal-needed-for-translations = Übersetzungen
 refusal-needed-for-lists = Rücktritte und Berichtigungen auf geschlossenen Listen
 refusal-needed-for-own-rules = eigene Regeln einer Frage, mehr Sitze als Kandidierende und Streichungen aus dem Verzeichnis
 
-refusal-by-election-published = Die offenen Sitze sind vielleicht an die Wahl { $election } gegangen. Ist noch ein Sitz offen, machen Sie bei deren Ergebnis weiter.
-refusal-by-election-pending = Die offenen Sitze sind vielleicht an die Wahl { $election } gegangen. Für eine Stichwahl müssen Sie jene zuerst löschen oder abbrechen.
+refusal-vacancy-under-way = Für „{ $title }“ ist schon die Wahl { $election } angelegt. Führen Sie sie zu Ende, oder löschen Sie sie bzw. brechen Sie sie ab und besetzen Sie alle freien Sitze in einer Wahl.
+refusal-vacancy-stranger = { $name } hat bei „{ $title }“ keinen Sitz gewonnen.
+refusal-vacancy-none = Bei „{ $title }“ sind alle Sitze besetzt. Geben Sie an, wer zurückgetreten ist.
+refusal-vacancy-name-all = Geben Sie alle an, die bisher aus „{ $title }“ ausgeschieden sind, auch wenn es für ihren Sitz schon eine Nachwahl gab (bisher: { $count }).
+refusal-vacancy-other-team = Ein Sitz wurde in der Wahl { $election } besetzt, die Sie nicht leiten. Lassen Sie sich von der Administration in deren Team aufnehmen.
+refusal-by-election-one-question = Eine Nachwahl hat genau eine Frage, in der Personen kandidieren. Tragen Sie dort alle ein, und ergänzen Sie eine Antwort, mit der man sie ablehnen kann, falls das möglich sein soll.
+refusal-by-election-overtaken = Die Wahl { $election } gilt demselben Amt und kann ändern, welche Sitze frei sind und wer im Amt ist. Sind beide Entwürfe, löschen Sie einen. Sonst löschen Sie diesen und legen für noch freie Sitze eine neue Nachwahl an.
+refusal-by-election-published = Die offenen Sitze sind an die Wahl { $election } gegangen. Ist noch einer frei, legen Sie dafür eine Nachwahl an.
+refusal-by-election-pending = Die offenen Sitze sind an die Wahl { $election } gegangen. Für eine Stichwahl müssen Sie jene zuerst löschen oder abbrechen.
 refusal-run-off-no-choice = Ohne die Letztplatzierten bliebe keine Auswahl, oder ein reservierter Sitz bliebe ohne Kandidatur.
 refusal-run-off-other-candidates = Zu dieser Frage gibt es schon eine Stichwahl mit anderen Kandidierenden. Löschen Sie diese zuerst, oder brechen Sie sie ab.
 refusal-run-off-twice = Zu „{ $title }“ gibt es schon eine andere Stichwahl. Brechen Sie jene ab, oder löschen Sie diesen Entwurf.

@@ -197,8 +197,15 @@ refusal-needed-for-own-rules = a question's own rules, more seats than candidate
 
 ## Run-offs
 
-refusal-by-election-published = the open seats may have gone to the election { $election }: if a seat is still open, go on from that result
-refusal-by-election-pending = the open seats may have gone to the election { $election }: to hold a run-off instead, delete or cancel that one first
+refusal-vacancy-under-way = the election { $election } is already set up for “{ $title }”: finish it first, or delete or cancel it and fill all the open seats in one election
+refusal-vacancy-stranger = { $name } has not won a seat in “{ $title }”
+refusal-vacancy-none = every seat of “{ $title }” is filled: say who has resigned
+refusal-vacancy-name-all = name everybody who has left “{ $title }” so far, including the { $count } whose seats have already been put to a new election
+refusal-vacancy-other-team = a seat was filled in the election { $election }, which you do not run: ask an administrator to add you to its team
+refusal-by-election-one-question = an election for vacant seats has one question, in which people stand: put all the candidates in it, and add “Re-open nominations” if voters should be able to reject them
+refusal-by-election-overtaken = the election { $election } is for the same post, and may change its open seats or who is in office: delete one of the two if both are drafts; otherwise delete this one, and fill any seat that is left as a new vacancy
+refusal-by-election-published = the open seats have gone to the election { $election }: fill any that are left as a new vacancy
+refusal-by-election-pending = the open seats have gone to the election { $election }: to hold a run-off instead, delete or cancel that one first
 refusal-run-off-no-choice = dropping those in last place would leave voters no choice, or a reserved seat without a candidate
 refusal-run-off-other-candidates = this question already has a run-off with other candidates: delete or cancel that one first
 refusal-run-off-twice = `{ $title }` already has another run-off: cancel that one, or delete this draft

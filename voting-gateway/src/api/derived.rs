@@ -6,6 +6,7 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::codes::Code;
 use voting_api::full::{ElectionTemplate, Fields, NewVacancyElection, NextVote, Vacancies, VacancyElection, VoteDifferences};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -45,13 +46,20 @@ impl DerivedApi {
 
     /// List the posts and their vacant seats
     ///
-    /// For those who run the election or meeting. Lists who holds each post after all run-offs and casting votes, including posts
-    /// that needed no vote. It is empty until the result is published, or the meeting is over. Seats that go to lists, and posts that
-    /// await a further round, are left out. A run-off answers for its first round, and a vote for its meeting.
+    /// For those who run the election or meeting. Lists who holds each post after all run-offs, casting votes and by-elections,
+    /// including posts that needed no vote. It is empty until the result is published, or the meeting is over. Seats that go to lists,
+    /// and posts that await a further round, are left out. A run-off answers for its first round, a vote for its meeting, and a
+    /// by-election for the post that it fills.
     #[oai(path = "/elections/:id/vacancies", method = "get", operation_id = "listVacancies")]
     async fn vacancies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Vacancies>, Problem> {
-        let earlier = self.with_all_posts(headers, &id).await?;
-        let posts = self.0.meetings.posts(&earlier).await?.iter().map(Post::model).collect();
+        let (earlier, only) = self.with_all_posts(headers, &id).await?;
+        let mut posts = Vec::new();
+        for post in self.0.meetings.posts(&earlier).await? {
+            if only.as_ref().is_none_or(|key| *key == post.key) {
+                self.check_runs_all(headers, &post).await?;
+                posts.push(post.model());
+            }
+        }
         Ok(Json(Fields::<Vacancies> { posts }.build()))
     }
 
@@ -60,8 +68,8 @@ impl DerivedApi {
     /// For those who run the election or meeting. Creates the draft of an election for a post's vacant seats, and for those of the
     /// winners who have `resigned`. It has no candidates yet, is opened by hand, and has the same team, voters and level of secrecy.
     /// Those who stay count towards the limits, and the open seats keep their names. Only this response has all `differences`.
-    /// The seats of the post's other `elections` are left out, so `resigned` must name everybody who has resigned so far. If no seat
-    /// is left, the request is refused with `wrong_phase`.
+    /// `resigned` must name everybody who has left so far. While the post has another election `under_way`, the request is refused
+    /// with `wrong_phase`.
     #[oai(path = "/elections/:id/vacancies", method = "post", operation_id = "fillVacancy")]
     async fn fill_vacancy(
         &self,
@@ -70,9 +78,10 @@ impl DerivedApi {
         body: Json<NewVacancyElection>,
     ) -> Result<Json<VacancyElection>, Problem> {
         let (caller, _) = self.0.access.require_confirmed_manager(headers, &id).await?;
-        let earlier = self.with_all_posts(headers, &id).await?;
+        let (earlier, _) = self.with_all_posts(headers, &id).await?;
         let request = body.0;
         let post = self.0.meetings.post_with_key(&earlier, &request.post).await?;
+        self.check_runs_all(headers, &post).await?;
         let derive =
             |id: ElectionId| self.0.elections.vacancy_charter(&post, &request.resigned, id, self.0.config.trustees.as_ref());
         let id = match Key::of(headers)? {
@@ -136,11 +145,35 @@ impl DerivedApi {
 }
 
 impl DerivedApi {
-    /// Returns the meeting of a vote, or the first round of an election, if the caller runs that too.
-    async fn with_all_posts(&self, headers: &HeaderMap, id: &str) -> Result<Arc<ElectionState>, Problem> {
+    /// Returns the meeting or the election that first asked the posts, if the caller runs that too. For a by-election, it also
+    /// returns the key of its one post.
+    async fn with_all_posts(&self, headers: &HeaderMap, id: &str) -> Result<(Arc<ElectionState>, Option<String>), Problem> {
         let (_, election) = self.0.access.require_manager(headers, id).await?;
-        let whole = self.0.ledgers.meeting_of(&election);
-        let first = if whole.is_meeting() { whole } else { self.0.elections.run_offs().first_round(whole) };
-        Ok(self.0.access.require_manager(headers, &first.id().to_string()).await?.1)
+        let run_offs = self.0.elections.run_offs();
+        let mut first = self.0.ledgers.meeting_of(&election);
+        let mut key = None;
+        if !first.is_meeting() {
+            first = run_offs.first_round(first);
+            if let Some((vote, post)) = run_offs.post_filled_by(&first) {
+                first = self.0.ledgers.meeting_of(&vote);
+                key = Some(Post::key_of(vote.id(), post));
+            }
+        }
+        let (_, first) = self.0.access.require_manager(headers, &first.id().to_string()).await?;
+        Ok((first, key))
+    }
+
+    /// A post names the winners of its by-elections, whose results may be for members only.
+    async fn check_runs_all(&self, headers: &HeaderMap, post: &Post) -> Result<(), Problem> {
+        for id in post.decided_by() {
+            let id = id.to_string();
+            if let Err(problem) = self.0.access.require_manager(headers, &id).await {
+                if problem.is(Code::UnknownElection) {
+                    return Err(Problem::worded(Code::Forbidden, "refusal-vacancy-other-team", &[("election", &id)]));
+                }
+                return Err(problem);
+            }
+        }
+        Ok(())
     }
 }

@@ -114,8 +114,11 @@ fn describe(posts: &[PostHolders], election: &Election) -> String {
         for id in &post.elections {
             lines.push(format!("   New election: {id}"));
         }
-        if !post.elections.is_empty() && !post.holders.is_empty() {
-            lines.push("   With --resigned, name everybody who has resigned so far".to_owned());
+        if let Some(id) = &post.under_way {
+            lines.push(format!("   Not finished yet: {id}"));
+        } else if post.replaced > 0 {
+            let gone = pluralize(post.replaced, "winner has", "winners have");
+            lines.push(format!("   At least {gone} left. With --resigned, name everybody who has left so far"));
         }
         if post.vacant > 0 {
             lines.push(format!("   {} vacant", pluralize(post.vacant, "seat is", "seats are")));

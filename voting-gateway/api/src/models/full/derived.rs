@@ -61,7 +61,7 @@ complete! {
         pub posts: Vec<PostHolders>,
     }
 
-    /// Who holds a post after all its rounds.
+    /// Who holds a post after all its elections.
     #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
     #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
     pub struct PostHolders {
@@ -69,15 +69,18 @@ complete! {
         pub key: String,
         /// The post.
         pub title: String,
-        /// The seats that nobody has won, and that have not gone to one of the `elections`.
+        /// The seats that its last election left open. It is 0 while another is `under_way`.
         pub vacant: u16,
-        /// The winners. The server does not record resignations.
+        /// The winners of all its elections, the oldest first, because the server does not record resignations. A name that wins
+        /// again gets a number, as in `Ada (2)`.
         pub holders: Vec<String>,
         /// The substitutes, in order, if the post's rules name any.
         pub substitutes: Vec<String>,
         /// The ids of the elections that were set up for its vacancies, unless they were deleted or cancelled.
         pub elections: Vec<String>,
-        /// How many of the `holders` have resigned, and had their seats go to those elections.
+        /// The id of the one, or of its run-off, that has no published result yet. No other can be set up meanwhile.
+        pub under_way: Option<String>,
+        /// How many of the `holders` must have left, because their seats went to those elections.
         pub replaced: u16,
     }
 }
@@ -89,7 +92,7 @@ complete! {
 pub struct NewVacancyElection {
     /// The post's `key`.
     pub post: String,
-    /// Those of its `holders` who have left so far. Their seats are filled too, unless they have gone to another election.
+    /// Those of its `holders` who have left so far, including any who were `replaced`. All the others count as in office.
     #[cfg_attr(feature = "openapi", oai(default))]
     #[serde(default)]
     pub resigned: Vec<String>,

@@ -1,56 +1,88 @@
 //! Finds who holds each post after a vote, and sets up a new election for seats that are vacant.
 //!
 //! A resignation is not recorded: a published result stays as it is. The new election is an ordinary draft.
-//! Its seats belong to it until it is deleted or cancelled, so a vacancy that it leaves is filled from its own result.
+//! So those in office are everybody who has won in one of the post's elections, less those whom the request says have left.
 
 use std::sync::Arc;
 
 use voting_api::codes::Code;
 use voting_api::full::{Fields, PostHolders};
-use voting_api::{PlainVerdict, QuestionKind, QuestionOutcome, RoundStatus};
+use voting_api::{QuestionKind, QuestionOutcome, RoundStatus};
 use voting_core::election::{Charter, Phase, Trustees};
 use voting_core::entry::Wording;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
-use voting_core::text::{join_with_and, pluralize};
 use voting_gateway_base::problem::Problem;
 
-use super::derive::{CalledPost, Derived, HandedOver, Holder, Start, Vacancy, derive, difference};
+use super::derive::{CalledPost, Derived, Holder, Member, Start, Vacancy, derive, difference};
 use super::outcome::Settled;
 use super::preconditions::check_draft;
-use super::run_off::{BY_HAND, ByElection};
+use super::run_off::ByElection;
 use super::service::Elections;
 
-/// A post as it stands after all its rounds.
+/// A post as it stands after all its elections.
 pub struct Post {
     /// The election, or the meeting's vote, that first asked it.
     vote: Arc<ElectionState>,
-    /// Its index among that vote's questions.
-    number: u16,
     pub key: String,
-    called: CalledPost,
-    seats: u16,
-    holders: Vec<Holder>,
-    substitutes: Vec<String>,
+    first: Filling,
     /// The oldest first.
-    by_elections: Vec<(ByElection, HandedOver)>,
+    by_elections: Vec<(ByElection, Filling)>,
     next_id: Option<ElectionId>,
 }
 
+/// What one election and its run-offs have done for a post.
+struct Filling {
+    called: CalledPost,
+    seats: u16,
+    winners: Vec<Holder>,
+    substitutes: Vec<String>,
+    /// The round that has no published result yet.
+    unfinished: Option<ElectionId>,
+}
+
+/// Who has won a post's seats, and what follows from their number.
+struct Seating<'a> {
+    members: Vec<Member<'a>>,
+    /// The seats that the last election left open.
+    vacant: u16,
+    /// How many of the members must have left, because their seats were filled again.
+    replaced: u16,
+    under_way: Option<ElectionId>,
+}
+
 impl Post {
+    /// Returns the key of a vote's question, or of a post that left its ballot.
+    pub fn key_of(vote: ElectionId, post: u16) -> String {
+        format!("{vote}-{post}")
+    }
+
     pub fn model(&self) -> PostHolders {
-        let unwon = self.seats_beside(self.holders.len());
-        let handed_over = seats_of(&self.by_elections);
+        let Seating { members, vacant, replaced, under_way } = self.seating(&self.by_elections);
+        let mut substitutes: Vec<String> = Vec::new();
+        for filling in self.by_elections.iter().rev().map(|(_, filling)| filling).chain([&self.first]) {
+            for name in &filling.substitutes {
+                if !substitutes.contains(name) && members.iter().all(|member| member.name != *name) {
+                    substitutes.push(name.clone());
+                }
+            }
+        }
         let model = Fields::<PostHolders> {
             key: self.key.clone(),
-            title: self.called.contest().title.clone(),
-            vacant: unwon.saturating_sub(handed_over),
-            replaced: handed_over.saturating_sub(unwon),
+            title: self.first.called.contest().title.clone(),
+            vacant,
+            replaced,
             elections: self.by_elections.iter().map(|(one, _)| one.current.id().to_string()).collect(),
-            holders: self.holders.iter().map(|holder| holder.name.clone()).collect(),
-            substitutes: self.substitutes.clone(),
+            under_way: under_way.map(|id| id.to_string()),
+            holders: members.into_iter().map(|member| member.name).collect(),
+            substitutes,
         };
         model.build()
+    }
+
+    /// Returns the by-elections whose winners it names.
+    pub fn decided_by(&self) -> Vec<ElectionId> {
+        self.by_elections.iter().filter(|(_, filling)| !filling.winners.is_empty()).map(|(one, _)| one.current.id()).collect()
     }
 
     /// Returns the id for its next by-election. Two organisers who ask at the same time get the same, and so only one draft.
@@ -58,65 +90,62 @@ impl Post {
         self.next_id.ok_or_else(|| Problem::invalid_field("post", "this post has had too many elections"))
     }
 
-    fn seats_beside(&self, holders: usize) -> u16 {
-        self.seats.saturating_sub(u16::try_from(holders).unwrap_or(u16::MAX))
+    fn seating<'a>(&'a self, by_elections: &'a [(ByElection, Filling)]) -> Seating<'a> {
+        let mut members: Vec<Member<'a>> = Vec::new();
+        let mut unwon = 0;
+        let mut under_way = None;
+        for filling in [&self.first].into_iter().chain(by_elections.iter().map(|(_, filling)| filling)) {
+            for holder in &filling.winners {
+                members.push(Member { name: distinct_name(&holder.name, &members), holder, elected_in: &filling.called });
+            }
+            under_way = under_way.or(filling.unfinished);
+            unwon = filling.seats.saturating_sub(count(&filling.winners));
+        }
+        let seats = self.first.seats;
+        // An organiser may have given a by-election more or fewer seats than were open.
+        let vacant = if under_way.is_some() { 0 } else { unwon.clamp(seats.saturating_sub(count(&members)), seats) };
+        let replaced = count(&members).saturating_add(vacant).saturating_sub(seats);
+        Seating { members, vacant, replaced, under_way }
     }
 
     /// Returns the seats for the election with this `id`. If that exists, the request is a repeated one.
-    fn vacancy(&self, resigned: &[String], id: ElectionId, has_limits: bool) -> Result<Vacancy<'_>, Problem> {
-        let title = &self.called.contest().title;
-        if let Some(stranger) = resigned.iter().find(|name| self.holders.iter().all(|holder| holder.name != **name)) {
-            return Err(Problem::invalid_field("resigned", format!("`{stranger}` has no seat in `{title}`")));
-        }
-        let sitting: Vec<&Holder> = self.holders.iter().filter(|holder| !resigned.contains(&holder.name)).collect();
-        let seats = self.seats_beside(sitting.len());
-        if seats == 0 {
-            return Err(Problem::invalid_field("resigned", format!("every seat of `{title}` is filled: say who has resigned")));
-        }
+    fn vacancy(&self, resigned: &[String], id: ElectionId) -> Result<Vacancy<'_>, Problem> {
         let own = self.by_elections.iter().position(|(one, _)| one.id == id);
         let earlier = &self.by_elections[..own.unwrap_or(self.by_elections.len())];
-        let taken = seats_of(earlier);
-        if seats <= taken {
-            let ids: Vec<String> = earlier.iter().map(|(one, _)| one.current.id().to_string()).collect();
-            let way_out = if earlier.iter().any(|(one, _)| one.current.phase() != Phase::Published) {
-                "Finish the one that is under way, or delete or cancel it"
-            } else if earlier.iter().any(|(_, seats)| seats.post.is_motion()) {
-                "If somebody who was elected by a motion has resigned, create a new election by hand. For any other seat, \
-                 go on from the result that it went to"
-            } else {
-                "If a seat is vacant there, go on from that result"
-            };
-            let detail = format!(
-                "a new election has already been set up for {} of `{title}`: {}. {way_out}. If somebody else has resigned since, \
-                 name everybody who has resigned so far",
-                pluralize(taken, "seat", "seats"),
-                join_with_and(&ids)
-            );
-            return Err(Problem::new(Code::WrongPhase, detail));
+        let Seating { members, replaced, under_way, .. } = self.seating(earlier);
+        let title = ("title", self.first.called.contest().title.as_str());
+        if let Some(other) = under_way {
+            return Err(Problem::worded(Code::WrongPhase, "refusal-vacancy-under-way", &[title, ("election", &other.to_string())]));
         }
-        if has_limits && let Some((pending, _)) = earlier.iter().find(|(_, seats)| seats.is_pending) {
-            let way_out = if pending.current.phase() == Phase::Published {
-                format!("set up and finish its run-off first, or {BY_HAND}")
-            } else {
-                "publish its result first, or delete or cancel it and fill all the seats in one election".to_owned()
-            };
-            let detail = format!("the limits of `{title}` depend on who wins the election {}: {way_out}", pending.current.id());
-            return Err(Problem::new(Code::WrongPhase, detail));
+        let invalid = |id: &str, values: &[(&str, &str)]| Problem::worded(Code::InvalidDefinition, id, values).about("resigned");
+        if let Some(stranger) = resigned.iter().find(|name| members.iter().all(|member| member.name != **name)) {
+            return Err(invalid("refusal-vacancy-stranger", &[title, ("name", stranger)]));
         }
-        if has_limits && let Some((motion, _)) = earlier.iter().find(|(_, seats)| seats.post.is_motion()) {
-            let detail = format!(
-                "the election {} was a motion, so its winner cannot be counted towards the limits of `{title}`: {BY_HAND}",
-                motion.current.id()
-            );
-            return Err(Problem::new(Code::WrongPhase, detail));
+        let (gone, sitting): (Vec<_>, Vec<_>) = members.into_iter().partition(|member| resigned.contains(&member.name));
+        let seats = self.first.seats.saturating_sub(count(&sitting));
+        if count(&gone) < replaced || (seats == 0 && replaced > 0) {
+            return Err(invalid("refusal-vacancy-name-all", &[title, ("count", &replaced.to_string())]));
         }
-        let handed_over = earlier.iter().map(|(_, seats)| seats).collect();
-        Ok(Vacancy { post: &self.called, seats: seats - taken, sitting, handed_over })
+        if seats == 0 {
+            return Err(invalid("refusal-vacancy-none", &[title]));
+        }
+        Ok(Vacancy { post: &self.first.called, seats, sitting, follows_by_election: !earlier.is_empty() })
     }
 }
 
-fn seats_of(by_elections: &[(ByElection, HandedOver)]) -> u16 {
-    by_elections.iter().map(|(_, seats)| seats.post.contest().seats).fold(0, u16::saturating_add)
+fn count<T>(people: &[T]) -> u16 {
+    u16::try_from(people.len()).unwrap_or(u16::MAX)
+}
+
+/// Numbers a name that has won before, so that a request can say which of the two seats was given up.
+fn distinct_name(name: &str, members: &[Member<'_>]) -> String {
+    let mut distinct = name.to_owned();
+    let mut number = 1;
+    while members.iter().any(|member| member.name == distinct) {
+        number += 1;
+        distinct = format!("{name} ({number})");
+    }
+    distinct
 }
 
 impl Elections {
@@ -129,7 +158,7 @@ impl Elections {
             if called.is_for_lists() {
                 continue;
             }
-            let (holders, substitutes) = match outcomes.get(at) {
+            let (winners, substitutes) = match outcomes.get(at) {
                 // It left the ballot when nominations closed.
                 None => (called.unopposed(), Vec::new()),
                 Some(_) if is_empty => (Vec::new(), Vec::new()),
@@ -137,37 +166,31 @@ impl Elections {
                 Some(_) => continue,
             };
             let seats = called.contest().seats.max(outcomes.get(at).map_or(0, |settled| settled.outcome.seats));
+            let first = Filling { called, seats, winners, substitutes, unfinished: None };
             let (found, next_id) = self.run_offs().by_elections(vote.id(), number);
             let mut by_elections = Vec::new();
             for one in found {
-                let handed_over = self.handed_over(&one.current, &called.contest().title).await?;
-                by_elections.push((one, handed_over));
+                let filling = self.filling(&one.current).await?;
+                by_elections.push((one, filling));
             }
-            let key = format!("{}-{at}", vote.id());
-            posts.push(Post { vote: Arc::clone(vote), number, key, called, seats, holders, substitutes, by_elections, next_id });
+            posts.push(Post { vote: Arc::clone(vote), key: Post::key_of(vote.id(), number), first, by_elections, next_id });
         }
         Ok(posts)
     }
 
-    /// Returns the seats for which a by-election was called, and who has won them so far.
-    async fn handed_over(&self, by_election: &Arc<ElectionState>, title: &str) -> Result<HandedOver, Problem> {
+    /// Returns the seats for which a by-election was called, and who has won them so far. It is announced with only one question.
+    async fn filling(&self, by_election: &Arc<ElectionState>) -> Result<Filling, Problem> {
         let history = self.history(by_election).await?;
-        let all = CalledPost::all_in(by_election, &history);
-        // Its organiser may have added questions, or renamed this one.
-        let at = all.iter().position(|post| post.contest().title == title).unwrap_or(0);
-        let (number, post) = (0_u16..).zip(all).nth(at).ok_or_else(|| Problem::internal("an election has no question"))?;
-        if by_election.phase() != Phase::Published {
-            return Ok(HandedOver { post, winners: Vec::new(), is_pending: true });
-        }
-        if at >= by_election.definition().contests.len() {
-            let winners = post.unopposed();
-            return Ok(HandedOver { post, winners, is_pending: false });
-        }
-        let settled = self.run_offs().settled(by_election, number);
-        let is_open = settled.as_ref().is_some_and(|settled| settled.outcome.awaits.is_some() || is_tied(&settled.outcome));
-        let is_pending = is_open || self.run_offs().has_draft(by_election, number);
-        let winners = settled.as_ref().map(holders_of).unwrap_or_default();
-        Ok(HandedOver { post, winners, is_pending })
+        let called = CalledPost::all_in(by_election, &history).into_iter().next();
+        let called = called.ok_or_else(|| Problem::internal("an election has no question"))?;
+        let settled = if by_election.phase() == Phase::Published { self.run_offs().settled(by_election, 0) } else { None };
+        Ok(Filling {
+            seats: called.contest().seats,
+            called,
+            winners: settled.as_ref().map(holders_of).unwrap_or_default(),
+            substitutes: settled.as_ref().map(|settled| self.substitutes(settled)).unwrap_or_default(),
+            unfinished: self.run_offs().unfinished_round(by_election),
+        })
     }
 
     /// Returns the substitutes of the rounds that stand, those of the last round first.
@@ -181,10 +204,7 @@ impl Elections {
             for next in vote.findings(round.contest.into()).into_iter().flat_map(|findings| &findings.substitutes) {
                 let corrected =
                     next.who.option.and_then(|option| vote.wording(&Wording::Option { question: round.contest, option }));
-                let name = corrected.unwrap_or(&next.who.name).to_owned();
-                if !names.contains(&name) && settled.holders.iter().all(|holder| holder.name != name) {
-                    names.push(name);
-                }
+                names.push(corrected.unwrap_or(&next.who.name).to_owned());
             }
         }
         names
@@ -198,11 +218,7 @@ impl Elections {
         id: ElectionId,
         standing: Option<&Trustees>,
     ) -> Result<Derived, Problem> {
-        let has_limits = post.called.has_limits() || self.run_offs().has_had_limits(&post.vote, post.number);
-        if has_limits {
-            self.run_offs().check_held_is_current(&post.vote, post.number, Code::WrongPhase)?;
-        }
-        let vacancy = post.vacancy(resigned, id, has_limits)?;
+        let vacancy = post.vacancy(resigned, id)?;
         let derived = derive(&post.vote, Start::Vacancy(&vacancy), |Charter { mut definition, terms }| {
             definition.id = id;
             definition.registrar = self.ledgers.registrar();
@@ -250,11 +266,8 @@ impl Elections {
         if versions.first().is_none_or(|first| has_same_seats(first, wanted)) {
             return Ok(());
         }
-        let detail = format!(
-            "the election {id} has been set up for other seats of this post: make a new request that names everybody who has \
-             resigned so far"
-        );
-        Err(Problem::new(Code::WrongPhase, detail))
+        let title = wanted.definition.title.as_str();
+        Err(Problem::worded(Code::WrongPhase, "refusal-vacancy-under-way", &[("title", title), ("election", &id.to_string())]))
     }
 }
 
@@ -270,11 +283,6 @@ fn has_same_seats(one: &Charter, other: &Charter) -> bool {
 fn is_decided_post(outcome: &QuestionOutcome) -> bool {
     let was_put = outcome.rounds.iter().any(|round| round.status == RoundStatus::Stands);
     outcome.kind == QuestionKind::Candidates && outcome.awaits.is_none() && was_put
-}
-
-/// Whether the last round has left seats open because of a tie.
-fn is_tied(outcome: &QuestionOutcome) -> bool {
-    outcome.open_seats > 0 && outcome.rounds.last().is_some_and(|round| round.counted == Some(PlainVerdict::Tied))
 }
 
 /// Returns the winners without answers such as *Re-open nominations*, which hold no seat.

@@ -60,6 +60,11 @@ impl Lineage {
         std::iter::successors(self.predecessor(id), |later| self.predecessor(later.id())).collect()
     }
 
+    /// Returns the id under which an election was first set up, before any replacement.
+    pub fn original(&self, id: ElectionId) -> ElectionId {
+        self.predecessors(id).last().map_or(id, |replaced| replaced.id())
+    }
+
     /// Returns the replacement that a cancelled election's links lead to, while it is a draft or takes votes.
     pub fn heir(&self, earlier: &ElectionState) -> Option<Arc<ElectionState>> {
         if earlier.phase() != Phase::Cancelled {

@@ -25,23 +25,22 @@ it('offers an election for a vacant seat and a resignation, and shows the differ
   expect(screen.getByRole('link', { name: 'Go to the draft' }).getAttribute('href')).toBe('/app/admin/new');
 });
 
-it('leads to the election that a seat has gone to, and offers only a further seat', async () => {
+it('leads to the election that is under way, and offers no second one', async () => {
   server.getPosts.mockResolvedValue([
-    { key: 'board', title: 'Board', vacant: 0, holders: ['Ada', 'Bob'], substitutes: [], elections: ['first'], replaced: 1 },
+    { key: 'board', title: 'Board', vacant: 0, holders: ['Ada', 'Bob'], substitutes: [], under_way: 'first', replaced: 0 },
   ]);
   await show(<FillVacancy id="older" />, ['desk', 'admin']);
   expect((await screen.findByRole('link', { name: 'Go to that election' })).getAttribute('href')).toBe('/app/admin/first');
-  fireEvent.click(screen.getByLabelText('Ada'));
-  await vi.waitFor(() => expect(screen.getByLabelText<HTMLInputElement>('Ada').checked).toBe(true));
-  expect(screen.queryByRole('button', { name: /Set up an election/ })).toBeNull();
-  fireEvent.click(screen.getByLabelText('Bob'));
-  await screen.findByRole('button', { name: 'Set up an election for this seat' });
+  expect(screen.queryByLabelText('Ada')).toBeNull();
 });
 
-it('asks for earlier resignations even if the count of seats shows none', async () => {
-  server.getPosts.mockResolvedValue([
-    { key: 'board', title: 'Board', vacant: 0, holders: ['Ada'], substitutes: [], elections: ['second'], replaced: 0 },
-  ]);
+it('asks who has left before, and offers only the seats that are open', async () => {
+  server.getPosts.mockResolvedValue([{ key: 'board', title: 'Board', vacant: 1, holders: ['Ada', 'Bob'], substitutes: [], replaced: 1 }]);
   await show(<FillVacancy id="oldest" />, ['desk', 'admin']);
-  await screen.findByText(/Tick everybody who has resigned so far/);
+  await screen.findByText(/including the person whose seat has already been put to a new election/);
+  expect(screen.queryByRole('button', { name: /Set up an election/ })).toBeNull();
+  fireEvent.click(screen.getByLabelText('Ada'));
+  await screen.findByRole('button', { name: 'Set up an election for this seat' });
+  fireEvent.click(screen.getByLabelText('Bob'));
+  await screen.findByRole('button', { name: 'Set up an election for 2 seats' });
 });

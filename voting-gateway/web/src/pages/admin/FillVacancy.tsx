@@ -25,7 +25,7 @@ export function FillVacancy({ id }: { id: string }): ReactNode {
     refetchOnWindowFocus: false,
   });
   const card = (post: Post) => <Vacancy key={post.key} id={id} post={post} onRefused={() => void refetch()} />;
-  const hasVacancy = ({ vacant, elections }: Post) => vacant > 0 || elections.length > 0;
+  const hasVacancy = (post: Post) => post.vacant > 0 || Boolean(post.under_way);
   const filled = posts.filter((post) => !hasVacancy(post));
   return (
     <>
@@ -41,7 +41,7 @@ export function FillVacancy({ id }: { id: string }): ReactNode {
 }
 
 function Vacancy({ id, post, onRefused }: { id: string; post: Post; onRefused: () => void }): ReactNode {
-  const { key, title, vacant, holders, substitutes, elections, replaced } = post;
+  const { key, title, vacant, holders, substitutes, under_way: underWay, replaced } = post;
   const t = useTranslations('desk.vacancy');
   const region = useRegion();
   const heading = useId();
@@ -77,18 +77,19 @@ function Vacancy({ id, post, onRefused }: { id: string; post: Post; onRefused: (
             </ButtonLink>
           </div>
         </>
+      ) : underWay ? (
+        <>
+          <p>{t('taken')}</p>
+          <div>
+            <ButtonLink to={`/app/admin/${underWay}`}>{t('election')}</ButtonLink>
+          </div>
+        </>
       ) : (
         <>
-          {elections.length > 0 && <p>{t('taken')}</p>}
-          {elections.map((election, place) => (
-            <div key={election}>
-              <ButtonLink to={`/app/admin/${election}`}>{t('election', { count: elections.length, number: place + 1 })}</ButtonLink>
-            </div>
-          ))}
           {holders.length > 0 && (
             <fieldset className="stack-tight">
-              <legend>{t(vacant > 0 ? 'whoElse' : 'who')}</legend>
-              {elections.length > 0 && <p className="muted">{t('replaced')}</p>}
+              <legend>{t(vacant > 0 && replaced === 0 ? 'whoElse' : 'who')}</legend>
+              {replaced > 0 && <p className="muted">{t('replaced', { count: replaced })}</p>}
               {holders.map((name) => (
                 <CheckField
                   key={name}
@@ -101,7 +102,7 @@ function Vacancy({ id, post, onRefused }: { id: string; post: Post; onRefused: (
           )}
           {substitutes.length > 0 && <p>{t('substitutes', { names: formatList(substitutes, region) })}</p>}
           {filling.error && <AdminProblem error={filling.error} />}
-          {seats > 0 && (
+          {seats > 0 && resigned.length >= replaced && (
             <div>
               <Button busy={filling.isPending} onClick={() => filling.mutate()}>
                 {t('fill', { seats })}

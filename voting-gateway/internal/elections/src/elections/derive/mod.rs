@@ -31,7 +31,7 @@ pub use self::differences::Differences;
 pub use self::history::History;
 pub(crate) use self::posts::CalledPost;
 use self::sheet::{Sheet, with_sheets};
-pub(crate) use self::vacancy::{HandedOver, Holder, Vacancy};
+pub(crate) use self::vacancy::{Holder, Member, Vacancy};
 pub use self::words::{difference, in_every_language, listed, number_of};
 use super::labels::with_needed_labels;
 pub use voting_gateway_rolls::current_charter::standing;

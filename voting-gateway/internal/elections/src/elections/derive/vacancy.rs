@@ -25,14 +25,26 @@ pub(crate) struct Holder {
     pub(crate) seat: Option<String>,
 }
 
-/// Seats that have gone to an earlier by-election.
-pub(crate) struct HandedOver {
-    /// Its question.
-    pub(crate) post: CalledPost,
-    /// Empty until its result is published.
-    pub(crate) winners: Vec<Holder>,
-    /// Whether its result, a tie or a run-off is still open.
-    pub(crate) is_pending: bool,
+/// Somebody who has won a seat in one of a post's elections.
+pub(crate) struct Member<'a> {
+    /// No other member of the post has it.
+    pub(crate) name: String,
+    pub(crate) holder: &'a Holder,
+    pub(crate) elected_in: &'a CalledPost,
+}
+
+impl Member<'_> {
+    fn labels(&self) -> Option<&Labelled> {
+        self.elected_in.sheet.bylaws.labels_of(self.elected_in.name_of(self.holder)?)
+    }
+
+    /// Whether it is known if they count towards a limit. A by-election asks for no label whose minimum is met.
+    fn is_known_to(&self, limit: &Limit) -> bool {
+        let asks_the_same = |other: &Limit| other.label == limit.label && (other.value.is_none() || other.value == limit.value);
+        let was_asked =
+            self.elected_in.name_of(self.holder).is_some() && self.elected_in.sheet.bylaws.limits.iter().any(asks_the_same);
+        was_asked || self.labels().is_some_and(|labels| labels.get(&limit.label).is_some())
+    }
 }
 
 /// The seats of a post that are to be filled.
@@ -40,8 +52,8 @@ pub struct Vacancy<'a> {
     pub(crate) post: &'a CalledPost,
     pub(crate) seats: u16,
     /// Those who keep their seats.
-    pub(crate) sitting: Vec<&'a Holder>,
-    pub(crate) handed_over: Vec<&'a HandedOver>,
+    pub(crate) sitting: Vec<Member<'a>>,
+    pub(crate) follows_by_election: bool,
 }
 
 impl CalledPost {
@@ -59,14 +71,6 @@ impl CalledPost {
         self.sheet.bylaws.apportions(&self.sheet.contest)
     }
 
-    pub(crate) const fn has_limits(&self) -> bool {
-        !self.sheet.bylaws.limits.is_empty()
-    }
-
-    pub(crate) const fn is_motion(&self) -> bool {
-        self.sheet.question.is_motion
-    }
-
     /// Returns its candidates as the winners, for a post that needed no vote.
     pub(crate) fn unopposed(&self) -> Vec<Holder> {
         let mut seats = seat_names(&self.sheet.bylaws).into_iter();
@@ -82,10 +86,6 @@ impl CalledPost {
     /// Returns a charter with only this question.
     pub(super) fn alone_in(&self, charter: Charter) -> Charter {
         with_only(charter, &self.sheet)
-    }
-
-    fn labels_of(&self, holder: &Holder) -> Option<&Labelled> {
-        self.sheet.bylaws.labels_of(self.name_of(holder)?)
     }
 
     /// Returns the name under which a winner stood in the first round. Later rounds may have renamed or added somebody.
@@ -135,15 +135,7 @@ impl Vacancy<'_> {
     /// Counts the sitting members towards the limits, and takes their seats off the named ones.
     fn count_sitting(&self, bylaws: &mut Bylaws) {
         let earlier = &self.post.sheet.bylaws;
-        let mut sitting: Vec<&Labelled> = self.sitting.iter().filter_map(|one| self.post.labels_of(one)).collect();
-        for other in &self.handed_over {
-            sitting.extend(other.winners.iter().filter_map(|one| other.post.labels_of(one)));
-            for taken in &other.post.sheet.bylaws.named_seats {
-                if let Some(named) = bylaws.named_seats.iter_mut().find(|named| named.name == taken.name) {
-                    named.seats = named.seats.saturating_sub(taken.seats);
-                }
-            }
-        }
+        let sitting: Vec<&Labelled> = self.sitting.iter().filter_map(Member::labels).collect();
         bylaws.limits.clear();
         for limit in &earlier.limits {
             let left = after_round(limit, earlier, &sitting, self.seats);
@@ -156,7 +148,7 @@ impl Vacancy<'_> {
         if bylaws.limits.is_empty() {
             bylaws.stv_limits = None;
         }
-        for seat in self.sitting.iter().filter_map(|holder| holder.seat.as_ref()) {
+        for seat in self.sitting.iter().filter_map(|member| member.holder.seat.as_ref()) {
             if let Some(named) = bylaws.named_seats.iter_mut().find(|named| named.name == *seat && named.seats > 0) {
                 named.seats -= 1;
             }
@@ -178,19 +170,18 @@ impl Vacancy<'_> {
     /// Says what no rule of the new election can express, and the organiser has to see to.
     pub(super) fn notes(&self, source: &ElectionState) -> Vec<VoteDifference> {
         let mut notes = Vec::new();
-        // The winners of other by-elections are not named, because the caller may have no right to see those results.
-        let names: Vec<&str> = self.sitting.iter().map(|holder| holder.name.as_str()).collect();
+        let names: Vec<&str> = self.sitting.iter().map(|member| member.name.as_str()).collect();
         if !names.is_empty() {
             notes
                 .push(in_every_language(|language| language.say("result-change-sitting", &[("names", &listed(&names, language))])));
         }
-        for holder in &self.sitting {
-            if self.post.has_limits() && self.post.name_of(holder).is_none() {
-                notes.push(difference("result-change-sitting-unknown", &[("name", &holder.name)]));
+        for member in &self.sitting {
+            if let Some(limit) = self.post.sheet.bylaws.limits.iter().find(|limit| !member.is_known_to(limit)) {
+                notes.push(difference("result-change-sitting-unknown", &[("name", &member.name), ("label", &limit.label)]));
             }
         }
-        if !self.handed_over.is_empty() {
-            notes.push(difference("result-change-other-vacancies", &[]));
+        if self.follows_by_election {
+            notes.push(difference("result-change-from-first-election", &[]));
         }
         if self.post.sheet.bylaws.one_office {
             notes.push(difference("result-change-other-offices", &[]));

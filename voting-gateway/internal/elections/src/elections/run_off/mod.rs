@@ -28,7 +28,7 @@ use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::roll::Unlisted;
 
-pub(super) use self::by_elections::{BY_HAND, ByElection};
+pub(super) use self::by_elections::ByElection;
 pub use self::offer::Offer;
 pub use self::offer::Since;
 pub(super) use self::offer::choices_for;

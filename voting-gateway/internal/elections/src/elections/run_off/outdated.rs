@@ -11,8 +11,7 @@ use crate::elections::outcome::{Barred, Candidate};
 impl RunOffs<'_> {
     /// Checks an election before it is announced or opened. One that is neither a run-off nor for a vacancy always passes.
     pub(crate) fn check_up_to_date(&self, run_off: &ElectionState) -> Result<(), Problem> {
-        self.check_seats_are_still_vacant(run_off)?;
-        self.check_seats_can_be_counted(run_off)?;
+        self.check_by_election(run_off)?;
         let Some((earlier, contest)) = self.earlier_round(run_off) else { return Ok(()) };
         self.check_no_by_election(earlier.id(), contest)?;
         let Some(before) = self.settled_by(earlier.id(), contest) else { return Ok(()) };

@@ -214,7 +214,7 @@ impl<'a> RunOffs<'a> {
         if !is_listed(later) {
             return None;
         }
-        let original = self.lineage.predecessors(later.id()).last().map_or(later.id(), |replaced| replaced.id());
+        let original = self.lineage.original(later.id());
         let state = self.ledgers.chains().of(original).replica.state();
         let key = Digest::of_parts("earlier round", &[self.secret, &original.0]);
         let (earlier, contest) = EARLIER.get(key, || self.search(&state, original))?;
