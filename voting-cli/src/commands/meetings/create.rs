@@ -7,8 +7,6 @@ use voting_client::naming::is_same_title;
 use voting_core::Timestamp;
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Phase, Secrecy};
-use voting_gateway_statements::quorum::first_call;
-use voting_wording::Language;
 
 use super::groups::GroupArgs;
 use super::show::{describe, next_steps};
@@ -131,7 +129,11 @@ fn is_stricter(second: QuorumRule, first: QuorumRule) -> bool {
     let shares = [second.of_members.zip(first.of_members), second.of_weight.zip(first.of_weight)];
     shares.into_iter().flatten().any(|(second, first)| rank(second, first) > rank(first, second))
         || second.members.zip(first.members).is_some_and(|(second, first)| second > first)
-        || (first_call(Language::ENGLISH, first).is_none() && first_call(Language::ENGLISH, second).is_some())
+        || (has_condition(second) && !has_condition(first))
+}
+
+fn has_condition(rule: QuorumRule) -> bool {
+    rule.members.is_some_and(|members| members > 0) || rule.of_members.is_some() || rule.of_weight.is_some()
 }
 
 pub(super) async fn run(args: Args, context: &Context) -> Result<()> {

@@ -60,15 +60,20 @@ impl Counted<'_> {
 
     /// Returns the verdict for a reader who may know only the outcome: no order of finishing, and no reason why nobody has won.
     pub fn announced(self) -> Verdict {
-        let mut account = self.account.clone();
-        for option in &mut account.options {
-            option.name = self.name(option);
+        let verdict = self.verdict();
+        let mut said = self.account.announced();
+        let has_people_on_lists = self.account.kind == QuestionKind::Lists && matches!(verdict, Verdict::Elected(_));
+        if !has_people_on_lists {
+            for winner in &mut said.winners {
+                if let Some(option) = self.account.winners().find(|option| option.name == winner.name) {
+                    winner.name = self.name(option);
+                }
+            }
         }
-        let said = account.announced();
         match said.outcome {
             // Too few have voted, which tells nothing about any ballot.
-            AnnouncedOutcome::Undecided => self.verdict(),
-            AnnouncedOutcome::Elected if matches!(self.verdict(), Verdict::Seats(_)) => seats(&said),
+            AnnouncedOutcome::Undecided => verdict,
+            AnnouncedOutcome::Elected if matches!(verdict, Verdict::Seats(_)) => seats(&said),
             _ => announced(&said),
         }
     }
