@@ -19,6 +19,8 @@ result-hands-abstentions = { $count } Enthaltungen
 
 result-chairs-word = Von der Versammlungsleitung festgestellt. Es gibt keine Stimmzettel, an denen sich das nachprüfen lässt.
 result-chairs-word-after-tie = Von der Versammlungsleitung festgestellt. Die Stimmzettel zeigen nur die Stimmengleichheit.
+result-amendment-carried = Der Änderungsantrag ist angenommen.
+result-amendment-rejected = Der Änderungsantrag ist abgelehnt.
 result-amendment-tied = Es besteht Stimmengleichheit. Über den Änderungsantrag steht der Stichentscheid noch aus.
 
 result-unchecked-attendance = Die Regel wurde nicht geprüft, weil nicht festgehalten ist, wer anwesend war.

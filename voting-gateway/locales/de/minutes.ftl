@@ -5,7 +5,6 @@ minutes-weighted = { $people } (Stimmen: { $votes })
 minutes-missing-characters = Zeichen, die dieses Dokument nicht darstellen kann, stehen als [U+…] mit ihrer Unicode-Nummer. Die Website zeigt die richtige Schreibweise.
 minutes-missing-fonts = Um sie zu drucken, braucht der Server weitere Schriften. Wer ihn betreibt, installiert sie unter Debian oder Ubuntu mit: apt install { $packages }
 minutes-numbered = { $number }. { $title }
-minutes-lists = Die Sitze verteilen sich wie folgt.
 
 minutes-units-unknown = Das Wählerverzeichnis liegt nicht mehr vor. Falls die Stimmgewichte Nachkommastellen hatten, sind die Stimmen unten in Zehnteln, Hundertsteln oder kleineren Teilen angegeben. An den Prozentzahlen und am Ergebnis ändert das nichts.
 minutes-units-verify = Intern wird in Schritten von { $unit } Stimmen gezählt. Mit „{ $option }“ zeigt „voting verify“ dieselben Zahlen wie hier.
@@ -88,8 +87,6 @@ minutes-amendment-adds = „{ $new }“ einfügen.
 minutes-amendment-strikes = „{ $old }“ streichen.
 minutes-amendment-replaces = „{ $old }“ durch „{ $new }“ ersetzen.
 minutes-amendment-wording = Der Antrag würde dann lauten:
-minutes-amendment-carried = Der Änderungsantrag ist angenommen.
-minutes-amendment-rejected = Der Änderungsantrag ist abgelehnt.
 minutes-amendment-withdrawn = Änderungsantrag { $number } wurde zurückgezogen.
 minutes-amendment-undecided = Über Änderungsantrag { $number } ist nicht entschieden worden.
 

@@ -29,6 +29,8 @@ result-hands-abstentions = { $count } abstentions
 
 result-chairs-word = Declared by the chair. There are no ballots to check this against.
 result-chairs-word-after-tie = Declared by the chair. The ballots show only the tie.
+result-amendment-carried = The amendment is carried.
+result-amendment-rejected = The amendment is rejected.
 result-amendment-tied = The ballot is tied. The amendment awaits the chair’s casting vote.
 
 ## Follows that, if the figures do not show that the decision meets its rule

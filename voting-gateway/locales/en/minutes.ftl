@@ -7,7 +7,6 @@ minutes-weighted = { $people } (votes: { $votes })
 minutes-missing-characters = Characters that this document cannot show appear as [U+…], with their Unicode number. The website has the original spelling.
 minutes-missing-fonts = To print them, the server needs more fonts. Ask its operator to run this on Debian or Ubuntu: apt install { $packages }
 minutes-numbered = { $number }. { $title }
-minutes-lists = The seats are allocated as follows.
 
 minutes-units-unknown = The voter list is no longer available. If its weights had decimals, the votes below are in tenths, hundredths or smaller parts of a vote. The percentages and the outcome are not affected.
 minutes-units-verify = The ledger counts in steps of { $unit } votes. To see the same figures as here, run “voting verify” with “{ $option }”.
@@ -90,8 +89,6 @@ minutes-amendment-adds = Add “{ $new }”.
 minutes-amendment-strikes = Delete “{ $old }”.
 minutes-amendment-replaces = Replace “{ $old }” with “{ $new }”.
 minutes-amendment-wording = The motion would then read:
-minutes-amendment-carried = The amendment is carried.
-minutes-amendment-rejected = The amendment is rejected.
 minutes-amendment-withdrawn = Amendment { $number } was withdrawn.
 minutes-amendment-undecided = Amendment { $number } has not been decided.
 

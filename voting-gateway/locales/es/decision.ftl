@@ -19,6 +19,8 @@ result-hands-abstentions = { $count } abstenciones
 
 result-chairs-word = Así lo declara la presidencia. No hay papeletas con las que comprobarlo.
 result-chairs-word-after-tie = Así lo declara la presidencia. Las papeletas solo muestran el empate.
+result-amendment-carried = La enmienda queda aprobada.
+result-amendment-rejected = La enmienda queda rechazada.
 result-amendment-tied = Hay empate. La enmienda está pendiente del voto de calidad de la presidencia.
 
 result-unchecked-attendance = La regla no se ha comprobado, porque no consta quién estaba presente.

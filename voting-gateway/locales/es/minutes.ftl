@@ -5,7 +5,6 @@ minutes-weighted = { $people } (votos: { $votes })
 minutes-missing-characters = Los caracteres que este documento no puede mostrar aparecen como [U+…], con su número Unicode. El sitio web muestra la grafía original.
 minutes-missing-fonts = Para imprimirlos, el servidor necesita más fuentes. Quien lo administra puede instalarlas en Debian o Ubuntu con: apt install { $packages }
 minutes-numbered = { $number }. { $title }
-minutes-lists = Los puestos se reparten así.
 
 minutes-units-unknown = El censo ya no está disponible. Si sus ponderaciones tenían decimales, los votos que siguen se expresan en décimas, centésimas o partes menores. Los porcentajes y el resultado no cambian.
 minutes-units-verify = El registro cuenta en pasos de { $unit } votos. Para ver las mismas cifras que aquí, ejecute «voting verify» con «{ $option }».
@@ -88,8 +87,6 @@ minutes-amendment-adds = Añadir «{ $new }».
 minutes-amendment-strikes = Suprimir «{ $old }».
 minutes-amendment-replaces = Sustituir «{ $old }» por «{ $new }».
 minutes-amendment-wording = La moción quedaría así:
-minutes-amendment-carried = Se aprueba la enmienda.
-minutes-amendment-rejected = Se rechaza la enmienda.
 minutes-amendment-withdrawn = Se retiró la enmienda { $number }.
 minutes-amendment-undecided = No se ha decidido sobre la enmienda { $number }.
 

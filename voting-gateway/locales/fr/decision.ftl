@@ -19,6 +19,8 @@ result-hands-abstentions = { $count } abstentions
 
 result-chairs-word = Constaté par la présidence. Aucun bulletin ne permet de le vérifier.
 result-chairs-word-after-tie = Constaté par la présidence. Les bulletins ne montrent que l’égalité.
+result-amendment-carried = L’amendement est adopté.
+result-amendment-rejected = L’amendement est rejeté.
 result-amendment-tied = Il y a égalité des voix. L’amendement attend la voix prépondérante de la présidence.
 
 result-unchecked-attendance = La règle n’a pas été vérifiée, car les présences n’ont pas été consignées.

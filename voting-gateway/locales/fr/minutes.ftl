@@ -5,7 +5,6 @@ minutes-weighted = { $people } (voix : { $votes })
 minutes-missing-characters = Les caractères que ce document ne peut pas afficher figurent sous la forme [U+…], avec leur numéro Unicode. Le site donne l’orthographe d’origine.
 minutes-missing-fonts = Pour les imprimer, le serveur a besoin d’autres polices. Son administrateur peut les installer sous Debian ou Ubuntu avec : apt install { $packages }
 minutes-numbered = { $number }. { $title }
-minutes-lists = Les sièges sont répartis comme suit.
 
 minutes-units-unknown = La liste électorale n’est plus disponible. Si ses pondérations avaient des décimales, les voix ci-dessous sont exprimées en dixièmes, en centièmes ou en fractions plus petites. Les pourcentages et le résultat restent les mêmes.
 minutes-units-verify = Le registre compte par pas de { $unit } voix. Pour retrouver les chiffres de ce document, lancez « voting verify » avec « { $option } ».
@@ -88,8 +87,6 @@ minutes-amendment-adds = Ajouter « { $new } ».
 minutes-amendment-strikes = Supprimer « { $old } ».
 minutes-amendment-replaces = Remplacer « { $old } » par « { $new } ».
 minutes-amendment-wording = La motion se lirait alors ainsi :
-minutes-amendment-carried = L’amendement est adopté.
-minutes-amendment-rejected = L’amendement est rejeté.
 minutes-amendment-withdrawn = L’amendement { $number } a été retiré.
 minutes-amendment-undecided = L’amendement { $number } n’a fait l’objet d’aucune décision.
 

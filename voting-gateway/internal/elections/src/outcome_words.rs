@@ -113,8 +113,8 @@ impl Words<'_> {
             (OutcomeVerdict::Answered, _) => return self.answered(last),
             (OutcomeVerdict::Carried, Some(by)) => return vec![self.declared(by, DecisionOutcome::Carried, &[])],
             (OutcomeVerdict::Rejected, Some(by)) => return vec![self.declared(by, DecisionOutcome::Rejected, &[])],
-            (OutcomeVerdict::Carried, _) if self.subject.is_amendment => "mail-figures-amendment-carried",
-            (OutcomeVerdict::Rejected, _) if self.subject.is_amendment => "mail-figures-amendment-rejected",
+            (OutcomeVerdict::Carried, _) if self.subject.is_amendment => "result-amendment-carried",
+            (OutcomeVerdict::Rejected, _) if self.subject.is_amendment => "result-amendment-rejected",
             (OutcomeVerdict::Carried, _) => "result-carried",
             (OutcomeVerdict::Rejected, _) => "result-rejected",
             // What it is waiting for says it all.

@@ -100,8 +100,8 @@ impl Language {
     #[must_use]
     pub fn verdict_on_amendment(self, verdict: &Verdict) -> String {
         match verdict {
-            Verdict::Carried => self.text("mail-figures-amendment-carried"),
-            Verdict::Rejected | Verdict::Tied { .. } | Verdict::NoMajority { .. } => self.text("mail-figures-amendment-rejected"),
+            Verdict::Carried => self.text("result-amendment-carried"),
+            Verdict::Rejected | Verdict::Tied { .. } | Verdict::NoMajority { .. } => self.text("result-amendment-rejected"),
             _ => self.verdict(verdict),
         }
     }

@@ -35,10 +35,6 @@ impl Words {
             question.options.sort_by(|one, other| one.name.cmp(&other.name));
         }
         match (question.decision, question.kind) {
-            (Decision::Decided, Kind::Lists) => {
-                let won = question.options.iter().filter(|list| list.seats > 0);
-                self.texts.verdict(&Verdict::Seats(won.map(|list| (list.name.clone(), list.seats)).collect()))
-            }
             (_, Kind::Motion) | (Decision::Decided | Decision::NoQuorum | Decision::Withheld, _) => self.outcome(&question, own),
             (_, Kind::Answers) => self.texts.verdict(&Verdict::Rejected),
             _ => self.texts.verdict(&Verdict::Nobody),

@@ -78,8 +78,10 @@ impl Words {
         wording::Majority::new(fraction, is_inclusive, base)
     }
 
+    /// Works the outcome out from the figures, for a program that does not [state it](OwnRules::outcome) as a gateway does.
     pub(super) fn outcome(self, question: &Question, own: &OwnRules) -> String {
         let is_carried = question.options.first().is_some_and(|in_favour| in_favour.seats > 0);
+        let of_motion = if is_carried { Verdict::Carried } else { Verdict::Rejected };
         let is_proposal = question.kind == Kind::Answers;
         self.texts.verdict(&match (question.decision, question.kind) {
             (Decision::Withheld, _) => Verdict::Withheld { has_paper: question.paper.is_some() },
@@ -88,15 +90,15 @@ impl Words {
             (_, Kind::Motion) if self.is_on_amendment && self.awaits_casting_vote => {
                 return self.texts.text("result-amendment-tied");
             }
-            (_, Kind::Motion) if self.is_on_amendment => {
-                return self.texts.text(if is_carried { "minutes-amendment-carried" } else { "minutes-amendment-rejected" });
-            }
-            (_, Kind::Motion) if is_carried => Verdict::Carried,
-            (_, Kind::Motion) => Verdict::Rejected,
+            (_, Kind::Motion) if self.is_on_amendment => return self.texts.verdict_on_amendment(&of_motion),
+            (_, Kind::Motion) => of_motion,
             (Decision::NoVotes, _) => Verdict::NoVotes,
             (Decision::NoMajority, _) => Verdict::NoMajority { is_proposal },
             (Decision::Tied, _) => Verdict::Tied { is_proposal },
-            (Decision::Decided, Kind::Lists) => return self.texts.text("minutes-lists"),
+            (Decision::Decided, Kind::Lists) => {
+                let won = question.options.iter().filter(|list| list.seats > 0);
+                Verdict::Seats(won.map(|list| (list.name.clone(), list.seats)).collect())
+            }
             (Decision::Decided, Kind::Candidates | Kind::Answers) => return self.winners(question, own),
         })
     }

@@ -262,7 +262,6 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Op
         PlainVerdict::Carried => carried.as_str(),
         PlainVerdict::Rejected => rejected.as_str(),
         PlainVerdict::Elected if !people.is_empty() => "Elected: ",
-        PlainVerdict::Elected if account.kind == QuestionKind::Lists && record == "minutes" => "The seats are allocated",
         PlainVerdict::Elected if account.kind == QuestionKind::Lists => "Seats: ",
         PlainVerdict::Elected => "Elected: ",
         PlainVerdict::Answered => "Decision: ",

@@ -136,7 +136,6 @@ impl Course<'_> {
             let Some((at, position)) = self.call(vote) else { continue };
             let mut entry = ballot(at);
             entry.amendment = amendment;
-            entry.awaits_casting_vote = item.ties.iter().any(|tie| tie.vote == *vote);
             entry.summaries =
                 outcome::summaries(item.amendments.iter().flat_map(|it| &it.outcomes).chain(&item.outcomes), vote, self.reader);
             for decision in decisions.iter().filter(|decision| decision.subject == *vote) {

@@ -140,7 +140,7 @@ impl Issuer<'_> {
                 }
                 None => ballot(0),
             };
-            entry.own_rules = own_rules::of(election, self.units.scale(), reader.words());
+            entry.own_rules = own_rules::of(election, self.units.scale(), false, reader.words());
             entry.summaries = outcome::summaries(&self.outcomes, &election.id().to_string(), reader);
             particulars.proceedings.entries = outcome::posts(&self.posts_without_vote, reader);
             particulars.proceedings.entries.extend(outcome::entries(&self.outcomes, true, reader));
@@ -159,7 +159,7 @@ impl Issuer<'_> {
                 && let Some(vote) = course.called.get(entry.vote).and_then(|(id, _)| state.election(*id))
             {
                 entry.withdrawals = reader.withdrawals(vote);
-                entry.own_rules = own_rules::of(vote, self.units.scale(), reader.words());
+                entry.own_rules = own_rules::of(vote, self.units.scale(), entry.amendment.is_some(), reader.words());
             }
         }
         particulars.held = reader.held(&state, &votes);

@@ -1,23 +1,22 @@
-//! Copies what an organisation's own rules and the working of a count add to a result into the minutes' model.
+//! Copies a question's verdict, and what own rules and the working of its count add to the result, into the minutes' model.
 
 use voting_api::{OptionAccount, QuestionKind, Scale};
 use voting_core::count::bylaws::TieStep;
 use voting_core::count::findings::{Findings, Seated};
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template::{self, own_rules};
-use voting_gateway_statements::counted::Counted;
 use voting_minutes::{OwnRules, Standing};
 use voting_wording::{Language, Verdict};
 
 use super::sheets;
 
 /// Describes each question. `scale` is that of the roll. The minutes leave out what a held vote must not show.
-pub(super) fn of(election: &ElectionState, scale: Scale, language: Language) -> Vec<(usize, OwnRules)> {
+pub(super) fn of(election: &ElectionState, scale: Scale, is_amendment: bool, language: Language) -> Vec<(usize, OwnRules)> {
     let texts = election.charter().definition_in(language.tag());
     let words = template::Language::of(language.tag()).unwrap_or_default();
     let mut questions = Vec::new();
     for ((account, working), texts) in own_rules::as_read(election, scale, language).iter().zip(&texts.contests) {
-        let mut own = described(own_rules::OwnRules {
+        let worded = own_rules::OwnRules {
             account,
             contest: &template::as_shown(texts, account.contest, election, words),
             working,
@@ -25,27 +24,29 @@ pub(super) fn of(election: &ElectionState, scale: Scale, language: Language) -> 
             scale,
             is_in_meeting: election.vote().is_some(),
             language,
-        });
+        };
+        let mut own = described(worded, is_amendment);
         own.sheets = sheets::of(account, election);
         questions.push((usize::from(account.contest), own));
     }
     questions
 }
 
-fn described(worded: own_rules::OwnRules<'_>) -> OwnRules {
+fn described(worded: own_rules::OwnRules<'_>, is_amendment: bool) -> OwnRules {
     let own_rules::OwnRules { account, language, .. } = worded;
     let findings = account.findings().unwrap_or_default();
     let counted = worded.counted();
+    let stated = |verdict: Verdict| {
+        let mut lines = vec![if is_amendment { language.verdict_on_amendment(&verdict) } else { language.verdict(&verdict) }];
+        lines.extend(counted.vacancies(account.unfilled_seats));
+        lines.join("\n")
+    };
     let mut own = OwnRules::default();
-    (own.rules, own.explanations) = (worded.rules(), worded.explanations());
-    own.outcome = outcome(counted);
-    // The minutes' model cannot say these two.
-    let has_people = account.kind == QuestionKind::Lists && !findings.seated.is_empty();
-    if has_people || account.is_withheld_for_group() {
-        own.announced = Some(language.verdict(&counted.announced()));
-    }
+    own.rules = worded.rules();
+    own.explanations = worded.explanations();
+    own.outcome = Some(stated(counted.verdict()));
+    own.announced = Some(stated(counted.announced()));
     own.other_result = counted.other_result();
-    own.is_without_reopening = account.without_reopening.is_some();
     own.missed_quorum = worded.missed_quorum();
     own.has_lot = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Lot);
     own.options = account.options.iter().map(standing).collect();
@@ -53,22 +54,6 @@ fn described(worded: own_rules::OwnRules<'_>) -> OwnRules {
         own.people = people(&findings);
     }
     own
-}
-
-/// States the verdict and the empty seats, unless the minutes have more to go on.
-fn outcome(counted: Counted<'_>) -> Option<String> {
-    let verdict = counted.verdict();
-    match verdict {
-        // They introduce the table of the lists' seats instead.
-        Verdict::Seats(_) => return None,
-        Verdict::WithheldForGroup | Verdict::NobodyQualified { .. } => {}
-        // They know whether it is an amendment, and whether that awaits a casting vote.
-        _ if counted.account.kind == QuestionKind::Motion => return None,
-        _ => {}
-    }
-    let mut lines = vec![counted.language.verdict(&verdict)];
-    lines.extend(counted.vacancies(counted.account.unfilled_seats));
-    Some(lines.join("\n"))
 }
 
 fn standing(option: &OptionAccount) -> Standing {
