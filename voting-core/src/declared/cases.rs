@@ -73,7 +73,7 @@ impl<'a> Cases<'a> {
         for scope in trial.scopes() {
             let group = scope.group.as_deref();
             let members = hall.among(&voters, group);
-            let mut weights: Vec<u64> = members.iter().map(|member| if scope.is_by_head { 1 } else { member.weight }).collect();
+            let mut weights: Vec<u64> = members.iter().map(|member| scope.weigh(member.weight)).collect();
             weights.sort_unstable();
             let mut lightest = vec![0];
             let mut sum = 0_u64;

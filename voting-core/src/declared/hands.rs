@@ -5,7 +5,7 @@ use voting_count::internal::{Counted, Figures};
 use super::cases::{Case, Cases, Raised, Sides};
 use super::hall::Hall;
 use super::judgement::{Contradiction, Judgement, Untold};
-use super::rules::{Rules, Trial, has_seat, standing};
+use super::rules::{Rules, has_seat, standing};
 use super::unopposed::is_unopposed;
 use crate::count::Role;
 use crate::count::bylaws::Bylaws;
@@ -36,7 +36,7 @@ struct Hearing<'a> {
 
 pub(super) fn judge_hands(claim: &Claim, rules: Rules<'_>, hall: &Hall) -> Judgement {
     // Without the bylaws, since a meeting may well choose their default option.
-    let hearing = Hearing { claim, rules, hall, roles: rules.contest.roles(Bylaws::none()) };
+    let hearing = Hearing { claim, rules, hall, roles: rules.question.contest.roles(Bylaws::none()) };
     match hearing.check() {
         Ok(None) => Judgement::Agrees,
         Ok(Some(untold)) => Judgement::Unchecked(untold),
@@ -135,14 +135,11 @@ impl Hearing<'_> {
         {
             return Err(Contradiction::MoreHandsThanMembers { counted: hands.total(), members });
         }
-        let needs_only_heads = |trial: Trial<'_>| {
-            trial.scopes().iter().all(|scope| scope.is_everybody && (scope.is_by_head || !self.hall.is_weighted()))
-        };
-        if needs_only_heads(self.rules.quorums()) {
+        if self.rules.quorums().needs_only_heads(self.hall.is_weighted()) {
             self.check_quorums(&fullest)?;
         }
         self.check_limits()?;
-        if needs_only_heads(self.rules.majority()) {
+        if self.rules.majority().needs_only_heads(self.hall.is_weighted()) {
             self.check_majority(&fullest)?;
         }
         Ok(())
@@ -253,15 +250,15 @@ impl Hearing<'_> {
             return None;
         }
         // A ballot would have left out those who hold another office.
-        let mut contest = self.rules.contest.clone();
-        for option in standing(self.rules.contest) {
+        let mut contest = self.rules.question.contest.clone();
+        for option in standing(self.rules.question.contest) {
             let may_be_barred = self.roles[usize::from(option)] == Role::Person && !eligible.contains(&option);
-            if self.rules.bylaws.one_office && may_be_barred && !elected.contains(&option) {
+            if self.rules.question.bylaws.one_office && may_be_barred && !elected.contains(&option) {
                 contest.withdrawn.push(option);
             }
         }
         contest.withdrawn.sort_unstable();
-        if is_unopposed(&contest, self.rules.bylaws) { None } else { Some(Untold::Choice) }
+        if is_unopposed(&contest, self.rules.question.bylaws) { None } else { Some(Untold::Choice) }
     }
 
     fn untold(&self, cases: &Cases<'_>) -> Untold {
@@ -274,7 +271,7 @@ impl Hearing<'_> {
 
     /// `candidates` are those whom the hands are for, unless they are for a proposal.
     fn sides(&self, candidates: &[u16]) -> Sides {
-        let options = standing(self.rules.contest);
+        let options = standing(self.rules.question.contest);
         if !self.is_proposal() {
             return Sides { proposed: candidates.to_vec(), rivals: options.filter(|it| !candidates.contains(it)).collect() };
         }

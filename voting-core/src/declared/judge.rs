@@ -1,5 +1,7 @@
 //! Finds the rules and the attendance that a decision is held against.
 
+use voting_count::internal::QuestionRules;
+
 use super::cases::Raised;
 use super::casting::{casting_tie, named_options, option_named, recount};
 use super::hall::Hall;
@@ -61,8 +63,8 @@ pub fn judge(meeting: &ElectionState, vote: Option<&ElectionState>, decision: &D
     let mut claim = Claim { manner: decision.manner, hands, is_rejected, elected: Vec::new(), eligible: Vec::new() };
     let mut motion = Contest::motion("", ["For", "Against"]);
     motion.thresholds = motion.thresholds.as_motion();
-    let plain = Rules { contest: &motion, bylaws: Bylaws::none(), is_by_head: false, audience: None };
     let Some((vote, rules)) = vote.and_then(|vote| Some((vote, Rules::of(vote, 0)?))) else {
+        let plain = Rules { question: QuestionRules::plain(&motion), audience: None };
         return match judge_hands(&claim, plain, &hall) {
             // Nobody has said which majority this matter needs.
             Judgement::Contradicts(Contradiction::Reached) => Judgement::Unchecked(Untold::Rule),
@@ -71,7 +73,8 @@ pub fn judge(meeting: &ElectionState, vote: Option<&ElectionState>, decision: &D
     };
     if vote.id() != decision.subject.vote() {
         // An amendment has the voters of its motion, but never needs more than a simple majority.
-        return judge_hands(&claim, Rules { is_by_head: rules.is_by_head, audience: rules.audience, ..plain }, &hall);
+        let question = QuestionRules { contest: &motion, bylaws: Bylaws::none(), ..rules.question };
+        return judge_hands(&claim, Rules { question, ..rules }, &hall);
     }
     claim.elected = match named_options(vote, decision) {
         Ok(options) => options,
@@ -110,8 +113,10 @@ fn eligible(vote: &ElectionState, rules: Rules<'_>, moment: Moment<'_>) -> Vec<u
         Moment::Recorded { has_one_office: true, .. } => return Vec::new(),
         Moment::Recorded { .. } => Vec::new(),
     };
-    let roles = rules.contest.roles(Bylaws::none());
-    standing(rules.contest).filter(|option| roles[usize::from(*option)] == Role::Person && !barred.contains(option)).collect()
+    let roles = rules.question.contest.roles(Bylaws::none());
+    standing(rules.question.contest)
+        .filter(|option| roles[usize::from(*option)] == Role::Person && !barred.contains(option))
+        .collect()
 }
 
 fn options_named(vote: &ElectionState, contest: u16, names: &[String]) -> Vec<u16> {

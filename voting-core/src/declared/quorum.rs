@@ -30,7 +30,7 @@ pub fn missed_quorum(meeting: &ElectionState, vote: &ElectionState) -> Option<Mi
 fn missed_in(meeting: &ElectionState, vote: &ElectionState, contest: usize) -> Option<MissedQuorum> {
     let rules = Rules::of(vote, contest)?;
     // Every view of a meeting asks, and few votes have a quorum.
-    if rules.bylaws.conditions.iter().all(|condition| condition.measure.is_per_option()) {
+    if rules.question.bylaws.conditions.iter().all(|condition| condition.measure.is_per_option()) {
         return None;
     }
     let trial = rules.quorums();

@@ -15,10 +15,7 @@ use crate::state::ElectionState;
 /// The rules of one question.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Rules<'a> {
-    /// It has its clauses and withdrawals.
-    pub(super) contest: &'a Contest,
-    pub(super) bylaws: &'a Bylaws,
-    pub(super) is_by_head: bool,
+    pub(super) question: QuestionRules<'a>,
     /// The group that may vote, unless everybody may.
     pub(super) audience: Option<&'a str>,
 }
@@ -27,14 +24,13 @@ pub(super) struct Rules<'a> {
 pub(super) struct Trial<'a> {
     pub(super) contest: Contest,
     pub(super) bylaws: Bylaws,
-    is_by_head: bool,
-    audience: Option<&'a str>,
+    whole: Rules<'a>,
 }
 
 /// The voters whose figures a count asks for, and their unit.
 pub(super) struct Scope {
     pub(super) group: Option<String>,
-    pub(super) is_by_head: bool,
+    is_by_head: bool,
     /// Whether they are all who may vote on the question.
     pub(super) is_everybody: bool,
 }
@@ -42,12 +38,8 @@ pub(super) struct Scope {
 impl<'a> Rules<'a> {
     pub(super) fn of(vote: &'a ElectionState, contest: usize) -> Option<Self> {
         let terms = vote.terms();
-        Some(Self {
-            contest: vote.rules().contests.get(contest)?,
-            bylaws: terms.bylaws(contest),
-            is_by_head: terms.question(contest).is_by_head,
-            audience: terms.audience_name(contest),
-        })
+        let question = terms.rules_for(contest, vote.rules().contests.get(contest)?);
+        Some(Self { question, audience: terms.audience_name(contest) })
     }
 
     pub(super) fn quorums(&self) -> Trial<'a> {
@@ -59,9 +51,9 @@ impl<'a> Rules<'a> {
     /// What a motion or a candidate needs to win, as far as marks can tell.
     pub(super) fn majority(&self) -> Trial<'a> {
         let mut trial = self.trial();
-        if takes_marks(self.contest) {
+        if takes_marks(self.question.contest) {
             trial.bylaws.conditions = self.conditions(|measure| measure == Measure::Votes);
-            if let Some(required) = self.contest.thresholds.required() {
+            if let Some(required) = self.question.contest.thresholds.required() {
                 trial.contest.thresholds = trial.contest.thresholds.with_required(required);
             }
         }
@@ -70,28 +62,28 @@ impl<'a> Rules<'a> {
 
     /// Whether winners need something that only rankings or points can show.
     pub(super) fn measures_more_than_marks(&self) -> bool {
-        let has_bar = self.contest.thresholds.required().is_some() || !self.conditions(Measure::is_per_option).is_empty();
-        has_bar && !takes_marks(self.contest)
+        let has_bar = self.question.contest.thresholds.required().is_some() || !self.conditions(Measure::is_per_option).is_empty();
+        has_bar && !takes_marks(self.question.contest)
     }
 
     pub(super) fn limits(&self) -> Trial<'a> {
         let mut trial = self.trial();
-        trial.bylaws.limits.clone_from(&self.bylaws.limits);
+        trial.bylaws.limits.clone_from(&self.question.bylaws.limits);
         trial.bylaws.ties = vec![TieStep::Listed];
         trial
     }
 
     fn conditions(&self, is_wanted: impl Fn(Measure) -> bool) -> Vec<Condition> {
-        self.bylaws.conditions.iter().filter(|condition| is_wanted(condition.measure)).cloned().collect()
+        self.question.bylaws.conditions.iter().filter(|condition| is_wanted(condition.measure)).cloned().collect()
     }
 
     /// The question with none of its demands. No lot is drawn in a hall, so a tie fails.
     fn trial(&self) -> Trial<'a> {
-        let mut contest = Contest { thresholds: Thresholds::default(), max_score: 0, ..self.contest.clone() };
-        if self.contest.thresholds.is_motion() {
+        let mut contest = Contest { thresholds: Thresholds::default(), max_score: 0, ..self.question.contest.clone() };
+        if self.question.contest.thresholds.is_motion() {
             contest.thresholds = contest.thresholds.as_motion();
         }
-        if let Some(reopen) = self.contest.thresholds.reopen() {
+        if let Some(reopen) = self.question.contest.thresholds.reopen() {
             contest.thresholds = contest.thresholds.with_reopen(reopen);
         }
         if !takes_marks(&contest) {
@@ -99,28 +91,33 @@ impl<'a> Rules<'a> {
         }
         let mut bylaws = Bylaws::default();
         bylaws.ties = vec![TieStep::Fail];
-        bylaws.candidates.clone_from(&self.bylaws.candidates);
-        if self.bylaws.ballot.is_yes_no() {
-            bylaws.ballot = self.bylaws.ballot;
+        bylaws.candidates.clone_from(&self.question.bylaws.candidates);
+        if self.question.bylaws.ballot.is_yes_no() {
+            bylaws.ballot = self.question.bylaws.ballot;
         }
-        Trial { contest, bylaws, is_by_head: self.is_by_head, audience: self.audience }
+        Trial { contest, bylaws, whole: *self }
     }
 }
 
 impl Trial<'_> {
     pub(super) const fn rules(&self) -> QuestionRules<'_> {
-        QuestionRules { contest: &self.contest, bylaws: &self.bylaws, is_by_head: self.is_by_head }
+        QuestionRules { contest: &self.contest, bylaws: &self.bylaws, ..self.whole.question }
     }
 
     /// Returns the question's own scope, and then that of each of its views.
     pub(super) fn scopes(&self) -> Vec<Scope> {
-        let own = self.audience.map(str::to_owned);
-        let mut scopes = vec![Scope { group: own.clone(), is_by_head: self.is_by_head, is_everybody: true }];
+        let own = self.whole.audience.map(str::to_owned);
+        let mut scopes = vec![Scope { group: own.clone(), is_by_head: self.rules().is_by_head, is_everybody: true }];
         for view in self.rules().views() {
             let group = view.among.or_else(|| own.clone());
             scopes.push(Scope { is_everybody: group == own, group, is_by_head: view.is_by_head });
         }
         scopes
+    }
+
+    /// Whether the number of all voters is enough to count it, on a roll that `is_weighted` or not.
+    pub(super) fn needs_only_heads(&self, is_weighted: bool) -> bool {
+        self.scopes().iter().all(|scope| scope.is_everybody && (scope.is_by_head || !is_weighted))
     }
 
     /// Returns a sum of 0 for each option, and for each *no* if the ballot has those.
@@ -160,6 +157,11 @@ impl Trial<'_> {
 }
 
 impl Scope {
+    /// Returns what a member with this weight on the roll counts for.
+    pub(super) const fn weigh(&self, weight: u64) -> u64 {
+        if self.is_by_head { 1 } else { weight }
+    }
+
     /// Returns figures that say who voted and who could, but nothing yet of how they voted.
     pub(super) fn figures(&self, voted: Headcount, present: Headcount, ahead: Headcount, entitled: Headcount) -> Figures {
         let crowd = |figure: &dyn Fn(Headcount) -> u64| Crowd {

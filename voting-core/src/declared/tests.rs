@@ -3,6 +3,8 @@
 use serde_json::{Value, from_value, json};
 use voting_count::internal::{Crowd, Figures, Question};
 
+use voting_count::internal::QuestionRules;
+
 use super::cases::Raised;
 use super::casting::Recount;
 use super::hall::Hall;
@@ -73,7 +75,9 @@ fn hands(in_favour: u64, against: u64, is_rejected: bool) -> Claim {
 }
 
 fn judged(contest: &Contest, rules: &Value, hall: &Hall, claim: &Claim) -> Judgement {
-    judge_hands(claim, Rules { contest, bylaws: &bylaws(rules), is_by_head: false, audience: None }, hall)
+    let bylaws = bylaws(rules);
+    let question = QuestionRules { bylaws: &bylaws, ..QuestionRules::plain(contest) };
+    judge_hands(claim, Rules { question, audience: None }, hall)
 }
 
 #[track_caller]

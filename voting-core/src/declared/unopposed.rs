@@ -1,5 +1,7 @@
 //! Says whether a ballot could make any difference to who is elected.
 
+use voting_count::internal::QuestionRules;
+
 use super::rules::{Rules, has_seat, standing};
 use crate::count::Role;
 use crate::count::bylaws::{Bylaws, Measure};
@@ -18,7 +20,7 @@ pub fn is_unopposed(contest: &Contest, bylaws: &Bylaws) -> bool {
     if bylaws.ballot.is_yes_no() || has_default || bylaws.apportions(contest) {
         return false;
     }
-    let rules = Rules { contest, bylaws, is_by_head: true, audience: None };
+    let rules = Rules { question: QuestionRules { bylaws, ..QuestionRules::plain(contest) }, audience: None };
     // So they can by giving a candidate few points, or no rank.
     if rules.measures_more_than_marks() {
         return false;
