@@ -56,6 +56,12 @@ impl<'a> QuestionRules<'a> {
         condition.counts_heads(self.is_by_head)
     }
 
+    /// Whether a condition counts heads while the contest weighs votes, or the other way round.
+    #[must_use]
+    pub fn is_in_other_unit(self, condition: &Condition) -> bool {
+        self.counts_heads(condition) != self.is_by_head
+    }
+
     /// Returns the view that has a condition's figure, or `None` if the contest's own figures do.
     #[must_use]
     pub fn view(self, condition: &Condition) -> Option<View> {

@@ -38,11 +38,11 @@ pub fn plain_command(election: &ElectionState, at: usize, file: &str, is_weighte
 #[must_use]
 pub fn not_in_file(election: &ElectionState, at: usize, is_weighted: bool) -> Option<String> {
     let bylaws = election.terms().bylaws(at);
-    let is_by_head = election.terms().question(at).is_by_head;
+    let rules = election.terms().rules_for(at, &election.rules().contests[at]);
     let has_weights = election.roll_weight().is_some_and(|weight| weight != election.roll_size());
-    let in_other_unit = |condition: &Condition| match condition.counts_heads(is_by_head) {
+    let in_other_unit = |condition: &Condition| match rules.counts_heads(condition) {
         true => is_weighted && condition.measure.needs_ballots(),
-        false => is_by_head && has_weights,
+        false => has_weights && rules.is_in_other_unit(condition),
     };
     let needs_attendees = refers_to(election, at, &[Base::Present]) && roll(election, at).voters != election.entitled_in(at).voters;
     let what = if !bylaws.groups().is_empty() {

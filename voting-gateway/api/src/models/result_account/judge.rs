@@ -4,6 +4,7 @@ mod own_rules;
 
 use voting_core::count::bylaws::Bylaws;
 use voting_core::count::findings::Findings;
+use voting_core::count::internal::QuestionRules;
 use voting_core::count::{Amount, BallotForm, CountMethodId, MajorityBase, Role, Roll, Ties, share};
 use voting_core::election::Contest;
 use voting_core::tally::{ContestReport, Decision, OptionResult};
@@ -150,6 +151,10 @@ impl QuestionKind {
 }
 
 impl Facts<'_> {
+    const fn question(&self) -> QuestionRules<'_> {
+        QuestionRules { contest: self.rules, bylaws: self.bylaws, is_by_head: self.circumstances.is_by_head }
+    }
+
     fn kind(&self) -> QuestionKind {
         QuestionKind::of(self.rules, &self.roles, self.bylaws)
     }

@@ -22,8 +22,7 @@ impl Facts<'_> {
         let figure = self.own_figure(usual.figure, verdict);
         let options = usual.options.iter().cloned().map(|option| self.own_option(option, figure)).collect();
         let explain = |findings: &Findings| {
-            let known = &self.circumstances;
-            let sentences = findings.sentences(self.bylaws, self.rules, known.scale.decimals(), known.is_by_head);
+            let sentences = self.question().explain(findings, self.circumstances.scale.decimals());
             sentences.iter().map(ToString::to_string).collect()
         };
         let unfilled_seats = match self.findings() {
@@ -181,12 +180,12 @@ impl Facts<'_> {
     }
 
     fn turnout_quorum(&self, condition: &Condition, check: &Checked) -> Option<QuorumAccount> {
-        let (is_by_head, bar) = (self.circumstances.is_by_head, condition.needs);
-        let (of, roll) = match condition.counts_heads(is_by_head) {
+        let bar = condition.needs;
+        let (of, roll) = match self.question().counts_heads(condition) {
             _ if condition.measure != Measure::Turnout || condition.among.is_some() => return None,
             true => (QuorumBase::Voters, Some(self.roll.voters)),
             // The account's own figures are heads, so it has no scale for this one.
-            false if is_by_head => return None,
+            false if self.question().is_in_other_unit(condition) => return None,
             false => (QuorumBase::Weight, self.roll.weight),
         };
         let is_of_roll = condition.base() != Some(Base::RootOfEntitled) && check.base == roll;
