@@ -3,7 +3,6 @@
 //! It counts people as if everybody voted and every proxy were used. A group is small below [`MIN_ANONYMOUS_BALLOTS`], as for the
 //! organiser. Everybody knows how large the whole roll is, so that is named only if it comes down to one or two people.
 
-use voting_api::full::Fields;
 use voting_api::{GroupDisclosure, GroupRisk, SecrecyWarning};
 use voting_core::election::Entitlement;
 use voting_core::entry::Determination;
@@ -30,15 +29,7 @@ pub fn small_sums(
     roll: &Entitlements,
     reader: Option<(Pseudonym, Entitlement)>,
 ) -> SecrecyWarning {
-    let mut warning = Fields::<SecrecyWarning> {
-        few: None,
-        uncountable: None,
-        weights: false,
-        by_head_helps: false,
-        differs_by: None,
-        groups: Vec::new(),
-    }
-    .build();
+    let mut warning = SecrecyWarning::default();
     if !may_have_small_sums(election, home) {
         return warning;
     }

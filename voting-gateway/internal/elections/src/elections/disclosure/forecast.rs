@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use voting_api::full::Fields;
 use voting_api::{GroupDisclosure, GroupRisk, PartnerName, SecrecyWarning};
 use voting_core::election::{Charter, Terms};
 use voting_core::ids::Pseudonym;
@@ -17,15 +16,7 @@ use crate::elections::by_head::{by_head, condition_by_weight};
 /// Examines each question of a sealed charter with those who are entitled to it.
 pub fn forecast(charter: &Charter, entitled: &[Voice]) -> SecrecyWarning {
     let terms = &charter.terms;
-    let mut warning = Fields::<SecrecyWarning> {
-        few: None,
-        uncountable: None,
-        weights: false,
-        by_head_helps: false,
-        differs_by: None,
-        groups: Vec::new(),
-    }
-    .build();
+    let mut warning = SecrecyWarning::default();
     let with_heads = condition_by_weight(charter).is_none().then(|| by_head(charter.clone()).terms);
     for (at, contest) in charter.definition.contests.iter().enumerate() {
         let (form, people) = (Form::of(contest, terms.bylaws(at)), Blocs::of(entitled.iter().copied(), terms, at).people());
