@@ -8,7 +8,7 @@ use voting_core::count::bylaws::Bylaws;
 use voting_core::count::findings::{PassedOver, Reason};
 use voting_core::count::{QuorumOf, Role, Settings, Ties, Unranked};
 use voting_core::election::{BallotForm, Contest, Terms};
-use voting_gateway_statements::counted::{Counted, majority, misleading_sides};
+use voting_gateway_statements::counted::{Counted, majority, misleading_sides, weights};
 use voting_wording::{Language, Rule};
 
 use crate::output::pluralize;
@@ -32,7 +32,7 @@ impl Wording<'_> {
         let language = Language::ENGLISH;
         let counted = Counted { account, shown: &[], language };
         let mut lines = Vec::new();
-        if account.majority.is_some() || account.by_head || account.audience.is_some() {
+        if counted.has_special_rule() {
             lines.push(counted.rule(account.rules.is_some()));
         }
         lines.extend(counted.struck());
@@ -152,7 +152,7 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
             lines.push(format!("A seat that “{}” wins stays vacant.", option.name));
         }
     }
-    lines.extend(terms.question(at).is_by_head.then(|| language.text("result-rule-by-head")));
+    lines.extend(weights(terms, at, language));
     lines
 }
 

@@ -1,6 +1,7 @@
 //! States the rules under which a meeting's vote was counted, or a decision taken in its place.
 
 use voting_core::state::ElectionState;
+use voting_gateway_statements::counted::weights;
 use voting_wording::Language;
 
 use crate::decision::{more_for, rules};
@@ -25,9 +26,7 @@ pub(super) fn all_rules(vote: &ElectionState, at: usize) -> Vec<String> {
 /// Returns the rules of an amendment, which has only the voters and the weights of its motion.
 pub(super) fn amendment_rules(motion: &ElectionState) -> Vec<String> {
     let mut lines = vec![more_for()];
-    if motion.terms().question(0).is_by_head {
-        lines.push(Language::ENGLISH.text("result-rule-by-head"));
-    }
+    lines.extend(weights(motion.terms(), 0, Language::ENGLISH));
     lines.extend(group(motion, 0));
     lines
 }

@@ -7,6 +7,7 @@ use voting_api::{
 };
 use voting_core::count::{BallotForm, CountMethodId};
 use voting_core::election::ContestOption;
+use voting_core::election::Terms;
 use voting_wording::{Base, Language, Majority, Rule, TieBreak, TiePurpose, Unopened, Verdict};
 
 /// The account of one question, for one reader.
@@ -76,6 +77,11 @@ impl Counted<'_> {
             AnnouncedOutcome::Elected if matches!(verdict, Verdict::Seats(_)) => seats(&said),
             _ => announced(&said),
         }
+    }
+
+    /// Whether [its rule](Self::rule) has a majority, a group or one vote per person to state.
+    pub const fn has_special_rule(self) -> bool {
+        self.account.majority.is_some() || self.account.by_head || self.account.audience.is_some()
     }
 
     /// States the count method, the majority and who could vote. `has_further_rules` says that more are stated beside this.
@@ -281,6 +287,11 @@ pub fn method(account: &ResultAccount) -> &str {
         None if account.bylaws().is_some_and(|bylaws| bylaws.ballot.is_yes_no()) => "yes-no",
         None => CountMethodId::from(account.method).as_str(),
     }
+}
+
+/// Says what a ballot weighs in the question with the index `at`, unless the roll decides that.
+pub fn weights(terms: &Terms, at: usize, language: Language) -> Option<String> {
+    terms.question(at).is_by_head.then(|| language.text("result-rule-by-head"))
 }
 
 /// `includes_absent` is for a meeting's vote, where a share of those entitled is one of all members.
