@@ -316,8 +316,8 @@ reference: tools ## Rewrite the manual's reference of commands, settings and err
 	REGENERATE_DOCS=1 $(TESTED) --test it -- reference::
 
 .PHONY: english
-english: node-modules ## Compile the English messages that the counting crates use into them
-	node $(WEB)/scripts/english.mjs
+english: node-modules ## Compile the English messages that the counting crates use into them, and list the languages
+	node $(WEB)/scripts/catalogues.mjs
 
 .PHONY: web-dist
 web-dist: node-modules english counter mixer recounter ## Build the web application that the gateway carries, and the client of its API

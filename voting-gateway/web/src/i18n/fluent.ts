@@ -1,19 +1,15 @@
 /** Turns the Fluent messages of mails and minutes into ICU messages during the build, so that no page loads a second library. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Expression, type Pattern, type Placeable, parse, type SelectExpression } from '@fluent/syntax';
+import type { Expression, Pattern, Placeable, SelectExpression } from '@fluent/syntax';
+import { fluentFiles, patternsIn } from './ftl.mjs';
 
 const PLURAL_FORMS = ['zero', 'one', 'two', 'few', 'many', 'other'];
 
 /** Returns a message in ICU's syntax, if the language has it. */
 export type Messages = (id: string) => string | undefined;
 
-export const fluentFiles = (folder: string): string[] =>
-  readdirSync(folder)
-    .filter((name) => name.endsWith('.ftl') && !name.startsWith('.'))
-    .map((name) => join(folder, name));
-
-/** Reads one language's folder. A message that cannot be parsed counts as missing, as it does for mails. */
+/** Reads one language's folder. */
 export const readMessages = (folder: string): Messages => messagesIn(fluentFiles(folder));
 
 /** Returns a language's own name, as plain text. */
@@ -23,12 +19,7 @@ export function languageName(folder: string): string | undefined {
 }
 
 function messagesIn(files: string[]): Messages {
-  const patterns = new Map<string, Pattern>();
-  for (const file of files) {
-    for (const entry of parse(readFileSync(file, 'utf8'), { withSpans: false }).body) {
-      if (entry.type === 'Message' && entry.value) patterns.set(entry.id.name, entry.value);
-    }
-  }
+  const patterns = patternsIn(files);
   return (id) => {
     const pattern = patterns.get(id);
     try {

@@ -10,7 +10,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { fluentFiles, languageName, type Messages, readMessages } from './fluent.ts';
+import { languageName, type Messages, readMessages } from './fluent.ts';
+import { fluentFiles } from './ftl.mjs';
 
 const MODULE = 'virtual:texts';
 const ENGLISH = 'en';
