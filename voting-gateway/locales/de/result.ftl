@@ -105,7 +105,7 @@ result-abstentions = Enthaltungen
 result-for = Dafür
 result-against = Dagegen
 result-final-round = Stimmen in der letzten Runde
-result-victories = Dahinter platzierte Optionen
+result-victories = Übertroffene Optionen
 result-excluded = ausgeschieden
 result-withdrawn = Zurückgezogen
 

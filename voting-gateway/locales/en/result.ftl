@@ -126,7 +126,7 @@ result-abstentions = Abstentions
 result-for = For
 result-against = Against
 result-final-round = Votes in the final round
-result-victories = Options ranked lower
+result-victories = Options outranked
 result-excluded = excluded
 result-withdrawn = Withdrawn
 

@@ -105,7 +105,7 @@ result-abstentions = Abstenciones
 result-for = A favor
 result-against = En contra
 result-final-round = Votos en la última ronda
-result-victories = Opciones clasificadas por detrás
+result-victories = Opciones superadas
 result-excluded = eliminación
 result-withdrawn = Retirada
 

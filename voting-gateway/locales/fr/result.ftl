@@ -105,7 +105,7 @@ result-abstentions = Abstentions
 result-for = Pour
 result-against = Contre
 result-final-round = Voix au dernier tour
-result-victories = Options classées derrière
+result-victories = Options devancées
 result-excluded = élimination
 result-withdrawn = Retrait
 

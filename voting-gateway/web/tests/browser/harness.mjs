@@ -213,6 +213,9 @@ export async function chooseMethod(within, method) {
   await within.getByLabel('Kind of vote').selectOption(method);
 }
 
+/** The item of a result's summary that has a question's title and its verdict. */
+export const verdictOf = (page, title) => page.getByRole('listitem').filter({ has: page.getByText(title, { exact: true }) });
+
 /** Expands "Technical details". */
 export const openDetails = (page) => page.locator('main').getByText('Technical details').click();
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openWindow, sticksOut, toLastPage, voted } from './harness.mjs';
+import { castVote, openWindow, sticksOut, toLastPage, verdictOf, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const [ANN, BEN, CEM, DEE] = ['ann', 'ben', 'cem', 'dee'].map((name) => `${name}@example.org`);
@@ -79,12 +79,12 @@ test('tells shareholders their weight in each question, and one of them that the
   });
   await finish(id);
   await visit(`/app/elections/${id}/result`, async (page) => {
-    await shows(page, 'Discharge Ben: Carried.');
+    await shows(verdictOf(page, 'Discharge Ben'), 'Carried.');
     await page
       .getByRole('table', { name: 'Discharge Ben' })
       .getByRole('row', { name: /^For 70 / })
       .waitFor();
-    await shows(page, 'Move the office: Rejected.');
+    await shows(verdictOf(page, 'Move the office'), 'Rejected.');
     await page
       .getByRole('table', { name: 'Move the office' })
       .getByRole('row', { name: /^Abstentions 1 / })
@@ -113,7 +113,7 @@ test('warns that a question with too few answers is not counted, and says why it
   // So few ballots give votes away, so the result waits for the organiser.
   await office.api('POST', `/elections/${id}/publish-result`);
   await visit(`/app/elections/${id}/result`, async (page) => {
-    await shows(page, 'Youth trip: There is no result. So few voted');
+    await shows(verdictOf(page, 'Youth trip'), 'There is no result. So few voted');
     await shows(page, 'Only 1 voter answered this question online.');
     assert.equal(await page.getByRole('table').count(), 1, 'only the budget has figures');
     await audit(page, 'a withheld question');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, importElection, openElection, openWindow, PEOPLE, runVoting, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { call, importElection, openElection, openWindow, PEOPLE, runVoting, startSession, sticksOut, tokenOf, verdictOf } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 
 const METHODS = ['scottish-stv', 'schulze', 'plurality'];
@@ -72,7 +72,7 @@ test('a result begins with a sentence, and a secretary files it', async ({ brows
   await runVoting(app.url, ['vote', link, '--contest', '1:Mina Park', '--contest', '2:Yes', '--yes']);
   await call(app.url, 'POST', `/elections/${id}/close`, {}, PEOPLE.admin);
   await page.getByText('Elected: Mina Park.').waitFor();
-  await page.getByText('The new statutes: Decision: Yes.').waitFor();
+  await verdictOf(page, 'The new statutes').getByText('Decision: Yes.').waitFor();
   await page.getByRole('region', { name: 'The new statutes' }).getByText('Needs at least two thirds of the votes cast').waitFor();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download the figures' }).click()]);
   const sheet = await readFile(await download.path(), 'utf8');

@@ -21,6 +21,7 @@ import {
   tabTo,
   tokenOf,
   toLastPage,
+  verdictOf,
   voted,
   WEB,
 } from './harness.mjs';
@@ -284,9 +285,9 @@ test('says so in the result, the spreadsheet and the minutes', async () => {
   const verdict = `${ruling} ${motion.votes[0]} for, ${motion.votes[1]} against, ${motion.blank || 'no'} abstentions.`;
   const rule = 'Needs at least three quarters of the votes cast';
   const readsRight = async (page, what) => {
-    await shows(page, `Board: Elected: ${EXPECTED.board.join(' and ')}. 1 seat stays vacant`);
-    await shows(page, `Amend the statutes: ${ruling}`);
-    await shows(page, `Chair: Elected: ${EXPECTED.chair}.`);
+    await shows(verdictOf(page, 'Board'), `Elected: ${EXPECTED.board.join(' and ')}. 1 seat stays vacant`);
+    await shows(verdictOf(page, 'Amend the statutes'), ruling);
+    await shows(verdictOf(page, 'Chair'), `Elected: ${EXPECTED.chair}.`);
     const [ofYouth, ofMotion] = [1, 2].map((at) => page.getByRole('region', { name: QUESTIONS[at].title, exact: true }));
     await shows(ofYouth, `Only for “Youth”: ${youth.ballots} of 125 voted`);
     await shows(ofYouth, `Minimum turnout: 13 of the 125 voters (10%) had to take part, and ${youth.ballots} did. Reached.`);

@@ -72,7 +72,7 @@ const FIGURES = {
   points: 'Points',
   'first-preferences': 'First preferences',
   'final-round': 'Final count',
-  victories: 'Options ranked lower',
+  victories: 'Options outranked',
 };
 const RANKED = /runoff|stv|schulze|ranked-pairs|borda/;
 const NAMES = new Intl.ListFormat('en');

@@ -47,7 +47,7 @@ it('leads with the outcome of the last round, and says what became of the others
   ]);
   const text = await textOf(outcome, [countOf('a', carried), { id: 'b', phase: 'cancelled' }, countOf('c', rejected)]);
   expect(text).toMatch(
-    /^BoatThe motion is rejected\.Vote 1This round no longer counts.*Vote 2.*cancelled.*Vote 3This round: Rejected/,
+    /^BoatThe motion is rejected\.Vote 1This round no longer counts.*Vote 2.*cancelled.*Vote 3This roundRejected/,
   );
   expect(text).not.toMatch(/carried/i);
 });

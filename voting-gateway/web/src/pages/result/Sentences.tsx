@@ -89,11 +89,6 @@ interface SentencesProps {
   outcomes?: QuestionOutcome[];
 }
 
-function Title({ children: title }: { children: string }): ReactNode {
-  const t = useTranslations('result.sentence');
-  return /[?!.:…]$/.test(title) ? title : t('question', { title });
-}
-
 /** The posts that left the ballot when nominations closed, because they were unopposed or had no nominee. */
 export function PostsWithoutVote({ posts = [] }: { posts: ElectionResult['posts_without_vote'] }): ReactNode {
   const locale = useLocale();
@@ -102,7 +97,8 @@ export function PostsWithoutVote({ posts = [] }: { posts: ElectionResult['posts_
     <ul className="stack-tight">
       {posts.map(({ title, summary }) => (
         <li key={title}>
-          <Title>{title}</Title> <strong>{inLanguage(summary, locale)}</strong>
+          <div>{title}</div>
+          <strong>{inLanguage(summary, locale)}</strong>
         </li>
       ))}
     </ul>
@@ -121,7 +117,7 @@ export function Sentences({ election, accounts, outcomes }: SentencesProps) {
         const part = partOf(outcomes, election, account.contest);
         return (
           <li key={account.contest}>
-            <Title>{account.title}</Title>{' '}
+            <div>{account.title}</div>
             {part ? (
               <Verdict part={part} account={account}>
                 {describe(account)}

@@ -18,7 +18,7 @@ async function textOf(outcome: QuestionOutcome, account = tied): Promise<string 
 
 it('leads with the casting vote, and marks it as the chair’s word', async () => {
   expect(await textOf(castFor('Bob'))).toBe(
-    'Chair: Elected on the chair’s casting vote: Bob.Declared by the chair. The ballots show only the tie.The ballot was tied.',
+    'ChairElected on the chair’s casting vote: Bob.Declared by the chair. The ballots show only the tie.The ballot was tied.',
   );
 });
 
@@ -28,7 +28,7 @@ it('leads a first round with the winner of its run-off', async () => {
     { kind: 'run-off', status: 'stands', vote: 'f', contest: 0 },
   ];
   expect(await textOf({ ...castFor('Bob'), rounds, summary: { en: 'Elected: Bob.' } })).toBe(
-    'Chair: Elected: Bob.This round: The ballot was tied.See the run-off',
+    'ChairElected: Bob.This roundThe ballot was tied.See the run-off',
   );
   expect(screen.getByRole('link').getAttribute('href')).toBe('/app/elections/f/result');
   expect(withMarksOf(partOf([{ ...castFor('Bob'), rounds }], 'e', 0), tied)).toEqual(tied);
@@ -47,7 +47,7 @@ const bobWins = accountOf([{ name: 'Bob', mark: 'won', seats: 1 }], { verdict: '
 
 it('names the winner of a run-off once', async () => {
   const outcome = endingIn('run-off', { summary: { en: 'Elected: Bob.' } });
-  expect(await textOf(outcome, bobWins)).toBe('Chair: Elected: Bob.See the previous round');
+  expect(await textOf(outcome, bobWins)).toBe('ChairElected: Bob.See the previous round');
 });
 
 it('says whom a run-off has added to the winners of the first round', async () => {
@@ -56,14 +56,12 @@ it('says whom a run-off has added to the winners of the first round', async () =
     { name: 'Bob', seats: 1, round: 1 },
   ];
   const outcome = endingIn('run-off', { winners, summary: { en: 'Elected: Ada and Bob.' } });
-  expect(await textOf(outcome, bobWins)).toContain('Elected: Ada and Bob.This round: Elected: Bob.');
+  expect(await textOf(outcome, bobWins)).toContain('Elected: Ada and Bob.This roundElected: Bob.');
 });
 
 it('gives the verdict of a repeated motion once', async () => {
   const outcome = endingIn('repeat', { winners: [], summary: { en: 'The motion is carried.' } });
-  expect(await textOf(outcome, accountOf([], { kind: 'motion', verdict: 'carried' }))).toBe(
-    'Chair: Carried.See the previous round',
-  );
+  expect(await textOf(outcome, accountOf([], { kind: 'motion', verdict: 'carried' }))).toBe('ChairCarried.See the previous round');
 });
 
 it('does not say below the winner of a run-off that nobody is elected', async () => {
@@ -91,7 +89,7 @@ it('names the posts that were filled without a vote', async () => {
   await show(<PostsWithoutVote posts={[{ title: 'Auditor', verdict: 'elected', summary: { en: 'Elected unopposed: Eve.' } }]} />, [
     'result',
   ]);
-  expect((await screen.findByRole('listitem')).textContent).toBe('Auditor: Elected unopposed: Eve.');
+  expect((await screen.findByRole('listitem')).textContent).toBe('AuditorElected unopposed: Eve.');
 });
 
 it('promises no pseudonyms in a vote by name', async () => {

@@ -62,7 +62,8 @@ function ThisRound({ part: { outcome, round }, account, children }: VerdictProps
   if (instead === undefined) {
     return (
       <div>
-        <span className="muted">{t('sentence.question', { title: t('thisRound') })}</span> {reason ?? children}
+        <div className="muted">{t('thisRound')}</div>
+        {reason ?? children}
       </div>
     );
   }

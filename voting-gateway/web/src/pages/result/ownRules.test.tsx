@@ -142,8 +142,8 @@ it('says that the steps of a list method are seats, and gives each winning avera
 });
 
 it.each([
-  ['elected', 1, 'Chair: Elected: Ada. 1 seat is not filled.'],
-  ['nobody-qualified', 0, 'Chair: Nobody is elected, because of the rules for this question.Explained in en.'],
+  ['elected', 1, 'ChairElected: Ada. 1 seat is not filled.'],
+  ['nobody-qualified', 0, 'ChairNobody is elected, because of the rules for this question.Explained in en.'],
 ] as const)('tells of a vacant seat once: %s', async (verdict, unfilled, said) => {
   const account = under(accountOf([ADA], { verdict, unfilled_seats: unfilled }), {}, { vacant: 1 });
   await show(<Sentences election="e" accounts={[{ ...account, explanations: ['The count left 1 seat vacant.'] }]} />, ['result']);
