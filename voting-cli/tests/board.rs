@@ -58,7 +58,6 @@ impl Board {
     }
 }
 
-/// Returns the error code from the JSON output.
 fn files(dir: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(dir).unwrap() {

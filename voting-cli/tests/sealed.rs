@@ -26,7 +26,6 @@ use crate::support::{Ended, Person};
 
 const ROLL: &str = "email,name\nalice@example.com,Alice\nbob@example.com,Bob\ncarol@example.com,Carol\n";
 
-/// Returns the error code from the JSON output.
 fn get(url: &str, path: &str) -> Value {
     http::get(url, path).unwrap().json()
 }

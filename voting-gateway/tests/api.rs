@@ -376,7 +376,7 @@ async fn only_administrators_run_elections() {
         (Method::GET, format!("/elections/{id}/voters"), Value::Null),
         (Method::POST, format!("/elections/{id}/credentials"), json!({"credentials": []})),
     ];
-    let before = gateway.network.replica().state().election(id.parse().unwrap()).unwrap().digest();
+    let before = gateway.election(&id).digest();
     for (method, path, body) in routes {
         let body = Some(body).filter(|body| !body.is_null());
         let (status, problem) = gateway.ask(method.clone(), &path, None, body.clone()).await;
@@ -387,7 +387,7 @@ async fn only_administrators_run_elections() {
     for path in ["/auth/me".to_owned(), "/user/voted-elections".to_owned()] {
         assert_eq!(gateway.get(&path, None).await.0, 401, "{path}");
     }
-    assert_eq!(gateway.network.replica().state().election(id.parse().unwrap()).unwrap().digest(), before);
+    assert_eq!(gateway.election(&id).digest(), before);
     let (status, election) =
         gateway.post(&format!("/elections/{id}/cancel"), Some(&admin), json!({"reason": "Nobody stood for office"})).await;
     assert_eq!(

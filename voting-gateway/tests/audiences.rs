@@ -19,7 +19,7 @@ use voting_gateway::backup::{self, Metadata, Options};
 
 use crate::organisers::someone;
 use crate::support::intercepted::never_settle;
-use crate::support::{Gateway, PATIENCE, assert_refused, key_of, roomy};
+use crate::support::{Gateway, PATIENCE, assert_refused, expect_status, key_of, roomy};
 
 /// Members 1 to 12. The first four are in the youth section. Member 12 has twelve votes, and the others have one.
 pub(crate) struct Club {
@@ -78,9 +78,7 @@ impl Club {
     }
 
     pub(crate) async fn result(&self, election: &Election) -> Value {
-        let (status, result) = self.gateway.get(&format!("/elections/{}/results", election.id()), Some(&self.admin)).await;
-        assert_eq!(status, 200, "{result}");
-        result
+        expect_status(200, self.gateway.get(&format!("/elections/{}/results", election.id()), Some(&self.admin)).await)
     }
 }
 

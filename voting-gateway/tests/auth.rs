@@ -12,8 +12,7 @@ use crate::support::{Gateway, expect_status, problem_of, roomy};
 
 async fn login_cli(gateway: &Gateway) -> (String, String) {
     let body = json!({"email": "alice@example.com", "password": "alicepass", "client": "cli"});
-    let (status, session) = gateway.post("/auth/login", None, body).await;
-    assert_eq!(status, 200, "{session}");
+    let session = expect_status(200, gateway.post("/auth/login", None, body).await);
     let text = |name: &str| session[name].as_str().unwrap().to_owned();
     (text("access_token"), text("refresh_token"))
 }

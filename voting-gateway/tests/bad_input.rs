@@ -326,11 +326,7 @@ async fn a_full_queue_says_so_and_forgets_nothing() {
     let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;
     let credentials: Vec<_> = (0..4).map(|n| json!({"label": format!("b{n}"), "key": key_of(n).public().to_string()})).collect();
-    let path = format!("/elections/{id}");
-    assert_eq!(gateway.post(&format!("{path}/credentials"), Some(&admin), json!({"credentials": credentials})).await.0, 200);
-    for step in ["publish", "open"] {
-        assert_eq!(gateway.post(&format!("{path}/{step}"), Some(&admin), json!({})).await.0, 200);
-    }
+    gateway.open_with_credentials(&admin, &id, &credentials).await;
     // A second gateway on the same network, whose queue nobody empties yet.
     let queue = Arc::new(MemoryQueue::new(2, Arc::clone(gateway.network.clock())));
     let mut backend = gateway.state.backend().clone();

@@ -91,14 +91,7 @@ async fn control(gateway: &Gateway, admin: &str, voters: u64) -> String {
     let keys: Vec<_> = (0..voters)
         .map(|voter| json!({"label": format!("voter {voter}"), "key": key_of(KEYS + voter).public().to_string()}))
         .collect();
-    for some in keys.chunks(800) {
-        let (status, answer) =
-            gateway.post(&format!("/elections/{id}/credentials"), Some(admin), json!({"credentials": some})).await;
-        assert_eq!(status, 200, "{answer}");
-    }
-    for step in ["publish", "open"] {
-        expect_status(200, gateway.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await);
-    }
+    gateway.open_with_credentials(admin, &id, &keys).await;
     id
 }
 

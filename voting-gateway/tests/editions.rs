@@ -140,8 +140,7 @@ async fn a_meeting_is_warned_of_an_older_authority_before_it_has_any_vote() {
     let gateway = Gateway::with(roomy(), |backend| backend.network = backend.network.clone().with_members(members)).await;
     let admin = gateway.login("admin").await;
     let new = json!({"title": "Synod", "secrecy": "open"});
-    let (status, meeting) = gateway.ask(Method::POST, "/meetings", Some(&admin), Some(new)).await;
-    assert!(status < 300, "{meeting}");
+    let meeting = gateway.ok(Method::POST, "/meetings", &admin, new).await;
     let id: ElectionId = meeting["id"].as_str().unwrap().parse().unwrap();
 
     let client = gateway.client().with_token(admin);

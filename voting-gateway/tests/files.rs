@@ -225,8 +225,7 @@ async fn unused_files_go_after_a_week_and_the_total_is_bounded() {
     assert_eq!(gateway.send(Method::DELETE, &format!("/elections/{id}"), Some(&admin), None).await.status(), 204);
     // A meeting that is over keeps the paper that its topic has now, but not the one that it had before.
     let step = async |method: Method, path: String, body: Value| {
-        let (status, answer) = gateway.ask(method, &path, Some(&admin), Some(body)).await;
-        assert!(status < 300, "{path}: {answer}");
+        let answer = gateway.ok(method, &path, &admin, body).await;
         answer["id"].as_str().unwrap_or_default().to_owned()
     };
     let topic = async |bytes: usize| json!({"title": "Report", "attachments": attach(bytes).await["contests"][0]["attachments"]});

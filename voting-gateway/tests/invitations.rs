@@ -9,7 +9,6 @@ use voting_gateway::mail::{Letter, Post};
 use crate::support::site::Mailbox;
 use crate::support::{Gateway, PATIENCE, expect_status, roomy};
 
-/// Hands every mail to the test.
 async fn start() -> (Gateway, String, mpsc::UnboundedReceiver<Letter>) {
     let (sender, mails) = mpsc::unbounded_channel();
     let post = Post::new(Some("https://vote.example.org".to_owned()), Some(Arc::new(Mailbox(sender))), 60_000);

@@ -162,7 +162,7 @@ async fn voting_goes_on_until_a_later_time_for_everybody_to_see() {
 
     let mut heights = gateway.network.replica().heights();
     let election = async |until: Phase| loop {
-        let now = gateway.network.replica().state().election(id.parse().unwrap()).cloned().unwrap();
+        let now = gateway.election(&id);
         if now.phase() >= until {
             return now;
         }

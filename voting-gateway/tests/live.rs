@@ -149,16 +149,9 @@ async fn figures_are_not_sent_to_those_who_may_not_see_them() {
 /// Registers `count` voters by credentials, and opens the election.
 async fn with_credentials(gateway: &Gateway, admin: &str, count: u64) -> String {
     let id = gateway.draft(admin, |_| {}).await;
-    for from in (0..count).step_by(800) {
-        let numbers = from..count.min(from + 800);
-        let credentials: Vec<Value> =
-            numbers.map(|n| json!({"label": format!("seat-{n}"), "key": key_of(1_000 + n).public().to_string()})).collect();
-        let body = json!({"credentials": credentials});
-        expect_status(200, gateway.post(&format!("/elections/{id}/credentials"), Some(admin), body).await);
-    }
-    for step in ["publish", "open"] {
-        expect_status(200, gateway.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await);
-    }
+    let credentials: Vec<Value> =
+        (0..count).map(|n| json!({"label": format!("seat-{n}"), "key": key_of(1_000 + n).public().to_string()})).collect();
+    gateway.open_with_credentials(admin, &id, &credentials).await;
     id
 }
 
@@ -393,9 +386,7 @@ async fn live_accounts_have_the_decimals_of_the_roll() {
     let upload = gateway.http.post(gateway.url(&format!("/elections/{id}/voters"))).bearer_auth(&admin);
     let added = upload.header("content-type", "text/csv").body("email,weight\nalice@example.com,2.5\n").send().await.unwrap();
     assert_eq!(added.status(), 200);
-    for step in ["publish", "open"] {
-        expect_status(200, gateway.post(&format!("/elections/{id}/{step}"), Some(&admin), json!({})).await);
-    }
+    gateway.publish_and_open(&admin, &id).await;
     let results = format!("election:{id}:results");
     let mut client = Client::hello(gateway.address, None, json!({})).await;
     assert_eq!(client.follow(&results).await["data"]["accounts"][0]["decimals"], 1);

@@ -24,8 +24,7 @@ async fn decided(gateway: &Gateway, admin: &str, rules: Value, votes: &[(usize, 
     let seat =
         |(at, weight): (usize, &u64)| json!({"label": format!("share-{at}"), "key": key_of(at as u64).public(), "weight": weight});
     let credentials = json!({"credentials": WEIGHTS.iter().enumerate().map(seat).collect::<Vec<_>>()});
-    let (status, added) = gateway.post(&format!("{path}/credentials"), Some(admin), credentials).await;
-    assert_eq!(status, 200, "{added}");
+    expect_status(200, gateway.post(&format!("{path}/credentials"), Some(admin), credentials).await);
     for step in ["publish", "open"] {
         let (status, answer) = gateway.post(&format!("{path}/{step}"), Some(admin), json!({})).await;
         assert_eq!((status, &answer["roll_weight"]), (200, &json!(100)), "{answer}");

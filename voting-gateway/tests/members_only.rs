@@ -290,9 +290,7 @@ async fn the_result_mail_has_a_link_that_works_and_a_run_off_stays_hidden() {
     let id = gateway.draft(&admin, needing_a_majority).await;
     let pass = hide(&gateway, &admin, &id).await;
     gateway.ok(Method::POST, &format!("/elections/{id}/voters"), &admin, json!({"voters": [{"email": "bob@example.com"}]})).await;
-    for step in ["publish", "open"] {
-        gateway.ok(Method::POST, &format!("/elections/{id}/{step}"), &admin, json!({})).await;
-    }
+    gateway.publish_and_open(&admin, &id).await;
     for (option, voter) in [(0, alice), (1, gateway.login("bob").await)] {
         let key = key_of(u64::from(option));
         gateway.certify(&id, &voter, &key).await;

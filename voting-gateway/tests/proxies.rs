@@ -59,12 +59,7 @@ async fn hall_votes(gateway: Gateway) {
     let keys: Vec<_> = (0..VOTERS as u64).map(|number| key(1_000 + number)).collect();
     let credential = |(number, key): (usize, &voting_core::crypto::SigningKey)| json!({"label": format!("seat-{number}"), "key": key.public().to_string()});
     let credentials: Vec<Value> = keys.iter().enumerate().map(credential).collect();
-    let (status, answer) =
-        gateway.post(&format!("/elections/{id}/credentials"), Some(&admin), json!({"credentials": credentials})).await;
-    assert_eq!(status, 200, "{answer}");
-    for step in ["publish", "open"] {
-        assert_eq!(gateway.post(&format!("/elections/{id}/{step}"), Some(&admin), json!({})).await.0, 200);
-    }
+    gateway.open_with_credentials(&admin, &id, &credentials).await;
     // Everybody has the page of the election open, with its live connection, before the first one votes.
     let mut open = Vec::new();
     for _ in 0..VOTERS {

@@ -8,7 +8,7 @@ use voting_core::election::{Phase, Precedence};
 use voting_core::entry::{Act, PaperMark, PaperStep};
 
 use crate::audiences::Club;
-use crate::support::{Gateway, key_of, new_election};
+use crate::support::{Gateway, expect_status, key_of, new_election};
 
 fn with_contests(contests: &Value) -> Value {
     let mut new = new_election();
@@ -48,8 +48,7 @@ async fn questions_survive_other_changes_of_a_draft_and_can_be_sent_back() {
     ]));
     (new["paper"], new["secrecy"]) = (json!("first-wins"), json!("sealed"));
     new["sealing"] = json!({"trustees": [{"name": "Ann"}, {"name": "Ben", "key": key_of(2).public()}]});
-    let (status, created) = gateway.post("/elections", Some(&admin), new.clone()).await;
-    assert_eq!(status, 201, "{created}");
+    let created = expect_status(201, gateway.post("/elections", Some(&admin), new.clone()).await);
     let (motion, chair) = (&created["contests"][0], &created["contests"][1]);
     assert_eq!((&motion["required_majority"], &motion["options"][1]["name"]), (&share(3, 4, "at-least"), &json!("Against")));
     assert_eq!((&chair["reopen"], &chair["options"][0]["name"]), (&json!(0), &json!("Nobody")), "it follows the tie order");

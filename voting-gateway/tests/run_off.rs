@@ -64,8 +64,7 @@ async fn the_first_rounds_result_and_minutes_lead_with_the_winner_of_the_run_off
     gateway.post(&format!("{first}/close"), Some(&admin), json!({})).await;
     let draft = gateway.post(&format!("{first}/run-off"), Some(&admin), json!({"contest": 0, "keep": "top-two"})).await.1;
     let id = draft["id"].as_str().unwrap();
-    let office = voting_client::Client::new(gateway.url("")).unwrap().with_token(&admin).office();
-    office.election(id.parse().unwrap()).open().await.unwrap();
+    gateway.office(&admin).election(id.parse().unwrap()).open().await.unwrap();
     gateway.certify(id, &gateway.login("alice").await, &key_of(0)).await;
     assert_eq!(gateway.vote(id, &key_of(0), 1, marks(&[1])).await.0, 201);
     gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await;

@@ -91,7 +91,7 @@ async fn a_secret_ballot_is_taken_out_and_nothing_is_decrypted_before_the_final_
 
     assert_eq!(ann.close().await.unwrap().waits_for, Some(WaitsFor::FinalRoll));
     assert_eq!(ann.close().await.unwrap().waits_for, Some(WaitsFor::FinalRoll), "closing again decrypts nothing either");
-    assert!(club.gateway.network.replica().state().election(id).unwrap().sealed().unwrap().parts().is_empty());
+    assert!(club.gateway.election(id).sealed().unwrap().parts().is_empty());
     assert_eq!(club.today().await, "final-roll");
 
     let request = ann.request_strike([label(1), label(4)], REASON).await.unwrap();

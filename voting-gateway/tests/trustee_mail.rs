@@ -112,9 +112,7 @@ impl Board {
     }
 
     async fn ask(&self, method: Method, id: &str, path: &str, body: Option<Value>) -> Value {
-        let (status, answer) = self.gateway.ask(method, &format!("/elections/{id}{path}"), Some(&self.admin), body).await;
-        assert!(status < 300, "{path}: {answer}");
-        answer
+        self.gateway.ok(method, &format!("/elections/{id}{path}"), &self.admin, body.unwrap_or_default()).await
     }
 
     async fn act(&self, id: &str, path: &str) -> Value {
@@ -418,8 +416,7 @@ async fn a_vote_that_shares_a_key_inherits_the_addresses() {
 async fn a_mail_about_a_vote_leads_to_the_page_of_its_meeting() {
     let mut board = Board::start().await;
     let chair = async |board: &Board, path: &str, body: Value| {
-        let (status, answer) = board.gateway.post(&format!("/meetings{path}"), Some(&board.admin), body).await;
-        assert!(status < 300, "{path}: {answer}");
+        let answer = board.gateway.ok(Method::POST, &format!("/meetings{path}"), &board.admin, body).await;
         answer["id"].as_str().unwrap_or_default().to_owned()
     };
     let meeting = &chair(&board, "", json!({"title": "Assembly", "trustees": with_keys(&["Ann", "Ben"])})).await;

@@ -5,12 +5,11 @@ use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::time::Duration;
 
 use voting_gateway::mail::{ImapSettings, Security};
 use voting_gateway::testing::smtp::MailServer;
 
-use super::PATIENCE;
+use super::mailing::until;
 
 pub(crate) struct Dovecot {
     process: Child,
@@ -53,12 +52,7 @@ impl Dovecot {
         let program = if Path::new("/usr/sbin/dovecot").exists() { "/usr/sbin/dovecot" } else { "dovecot" };
         let started = Command::new(program).args(["-F", "-c"]).arg(folder.path().join("dovecot.conf")).stdin(Stdio::null()).spawn();
         let dovecot = Self { process: started.expect("dovecot: apt-get install dovecot-imapd"), folder, port, tls_port };
-        let listens = async {
-            while tokio::net::TcpStream::connect(("127.0.0.1", port)).await.is_err() {
-                tokio::time::sleep(Duration::from_millis(20)).await;
-            }
-        };
-        tokio::time::timeout(PATIENCE, listens).await.expect("Dovecot starts");
+        until("Dovecot starts", async || tokio::net::TcpStream::connect(("127.0.0.1", port)).await.ok()).await;
         dovecot
     }
 

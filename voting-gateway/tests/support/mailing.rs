@@ -67,9 +67,7 @@ impl Club {
     }
 
     pub(crate) async fn ask(&self, method: reqwest::Method, path: &str, body: Option<Value>) -> Value {
-        let (status, answer) = self.gateway.ask(method, path, Some(&self.admin), body).await;
-        assert!(status < 300, "{path}: {answer}");
-        answer
+        self.gateway.ok(method, path, &self.admin, body.unwrap_or_default()).await
     }
 
     pub(crate) async fn get(&self, path: &str) -> Value {

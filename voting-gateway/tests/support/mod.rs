@@ -286,8 +286,7 @@ impl Gateway {
 
     pub(crate) async fn login(&self, name: &str) -> String {
         let (email, password, _) = PEOPLE.iter().find(|(email, ..)| email.starts_with(name)).unwrap();
-        let (status, session) = self.post("/auth/login", None, json!({"email": email, "password": password})).await;
-        assert_eq!(status, 200, "{session}");
+        let session = expect_status(200, self.post("/auth/login", None, json!({"email": email, "password": password})).await);
         session["access_token"].as_str().unwrap().to_owned()
     }
 
@@ -297,6 +296,21 @@ impl Gateway {
         let (status, election) = self.post(&format!("/elections/{id}/open"), Some(admin), json!({})).await;
         assert_eq!((status, election["phase"].as_str()), (200, Some("open")), "{election}");
         id
+    }
+
+    /// Puts voters with keys of their own on a draft's roll, and opens the election.
+    pub(crate) async fn open_with_credentials(&self, admin: &str, id: &str, credentials: &[Value]) {
+        // A request's size is limited.
+        for some in credentials.chunks(800) {
+            expect_status(200, self.post(&format!("/elections/{id}/credentials"), Some(admin), json!({"credentials": some})).await);
+        }
+        self.publish_and_open(admin, id).await;
+    }
+
+    pub(crate) async fn publish_and_open(&self, admin: &str, id: &str) {
+        for step in ["publish", "open"] {
+            expect_status(200, self.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await);
+        }
     }
 
     pub(crate) async fn announce(&self, admin: &str, change: impl FnOnce(&mut Value)) -> String {
@@ -318,9 +332,7 @@ impl Gateway {
     }
 
     pub(crate) async fn certify(&self, id: &str, token: &str, key: &SigningKey) {
-        let (status, answer) =
-            self.post(&format!("/elections/{id}/key"), Some(token), json!({"key": key.public().to_string()})).await;
-        assert_eq!(status, 201, "{answer}");
+        expect_status(201, self.post(&format!("/elections/{id}/key"), Some(token), json!({"key": key.public().to_string()})).await);
     }
 
     /// A ballot for an election as the server describes it.
