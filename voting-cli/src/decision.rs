@@ -33,7 +33,7 @@ impl Wording<'_> {
         let counted = Counted { account, shown: &[], language };
         let mut lines = Vec::new();
         if counted.has_special_rule() {
-            lines.push(counted.rule(account.rules.is_some()));
+            lines.push(counted.rule(account.has_rules_to_state()));
         }
         lines.extend(counted.struck());
         lines.push(counted.ballots());

@@ -22,7 +22,7 @@ use crate::{mistakes, restores, units};
 pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<(ElectionResult, String)> {
     let result = client.accounted_result(election).await?;
     let reasons = revealed(election);
-    let contests = if result.accounts.iter().any(|account| account.rules.is_some()) { election.rules()? } else { Vec::new() };
+    let contests = if result.accounts.iter().any(ResultAccount::has_rules_to_state) { election.rules()? } else { Vec::new() };
     let shown = with_corrections(result.clone(), &contests, &election.full.corrections);
     let outlook = Outlook::of(client, election).await;
     let strikes = election.full.struck.iter().flat_map(|struck| describe_strikes(struck, str::to_owned));
@@ -192,7 +192,8 @@ fn names<'a>(contest: &'a ContestResult, places: &[u16]) -> Vec<&'a str> {
 
 /// Formats the own rules of the question that an account is about, for the lines below its title.
 pub(crate) fn rules_of(account: &ResultAccount, contests: &[Contest], is_in_meeting: bool) -> String {
-    let Some((bylaws, contest)) = account.bylaws().zip(contests.get(usize::from(account.contest))) else { return String::new() };
+    let Some(contest) = contests.get(usize::from(account.contest)) else { return String::new() };
+    let bylaws = account.bylaws().unwrap_or_default();
     indented(rule_sentences(account.rules_for(contest, &bylaws), account.edition(), is_in_meeting && account.contest == 0))
 }
 

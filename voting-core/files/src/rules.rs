@@ -26,6 +26,7 @@ use std::collections::HashSet;
 
 use serde::Serialize;
 use voting_count::bylaws::{BallotKind, Bylaws, Flaw, FurtherMethod, Lists};
+use voting_count::internal::QuestionRules;
 use voting_count::{BallotForm, Contest, CountMethodId, Unranked};
 
 pub use self::document::MAX_RULES_BYTES;
@@ -99,6 +100,13 @@ impl RulesFile {
         // So would an unused label that is called like a setting.
         drop_unused_labels(&mut file.bylaws);
         file
+    }
+
+    /// Joins what it says about the question with a contest, and with the bylaws that it has for that contest.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn rules_for<'a>(&self, contest: &'a Contest, bylaws: &'a Bylaws) -> QuestionRules<'a> {
+        QuestionRules { contest, bylaws, is_by_head: self.by_head }
     }
 
     /// Returns the method that the contest names, if the file decides it. `present` is what the contest names so far.

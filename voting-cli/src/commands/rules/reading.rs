@@ -4,7 +4,7 @@ use serde::Serialize;
 use voting_ballot_files::rules::{RulesFile, check_labels};
 use voting_client::api::fitting::decided_by;
 use voting_core::count::bylaws::{Bylaws, Flaw};
-use voting_core::count::{BallotForm, Thresholds, Ties};
+use voting_core::count::{BallotForm, Edition, Thresholds, Ties};
 use voting_core::election::{Contest, CountMethodId};
 
 use crate::output::fields;
@@ -47,7 +47,7 @@ impl<'a> Reading<'a> {
             cautions.extend(bylaws.cautions(&contest).iter().map(ToString::to_string));
             cautions.extend(rules.note_on_unused_list(&options));
         }
-        let sentences = bylaws.sentences(&contest, rules.by_head).iter().map(ToString::to_string).collect();
+        let sentences = rules.rules_for(&contest, &bylaws).sentences(Edition::LATEST).iter().map(ToString::to_string).collect();
         Self { rules, sentences, is_checked, cautions, flaw }
     }
 

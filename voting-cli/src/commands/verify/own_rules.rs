@@ -2,7 +2,6 @@
 
 use serde::Serialize;
 use voting_client::api::{FindingsDocument, ResultAccount, RulesDocument, Scale};
-use voting_core::count::bylaws::Bylaws;
 use voting_core::election::Contest;
 use voting_core::state::ElectionState;
 
@@ -26,13 +25,16 @@ pub(super) struct RulesPart {
 impl RulesPart {
     pub(super) fn all(election: &ElectionState) -> Vec<Self> {
         let terms = election.terms();
-        if !terms.have_bylaws() {
+        let mut stated: Vec<_> = election.rules().contests.iter().enumerate().collect();
+        stated.retain(|(at, contest)| terms.rules_for(*at, contest).has_rules_to_state());
+        if stated.is_empty() {
             return Vec::new();
         }
         let accounts = if election.report().is_some() { ResultAccount::of_election(election, Scale::WHOLE) } else { Vec::new() };
-        let part = |(at, (contest, bylaws)): (usize, (&Contest, &Bylaws))| {
+        let part = |(at, contest): (usize, &Contest)| {
+            let bylaws = terms.bylaws(at);
             let account = accounts.iter().find(|account| usize::from(account.contest) == at && account.findings.is_some());
-            (!bylaws.is_empty()).then(|| Self {
+            Self {
                 contest: at,
                 method: bylaws.method_name(contest.method),
                 rules: bylaws.into(),
@@ -40,8 +42,8 @@ impl RulesPart {
                 elected: account.map(ResultAccount::winner_names),
                 findings: account.and_then(|account| account.findings.clone()),
                 explanations: account.map(|account| account.explanations.clone()).unwrap_or_default(),
-            })
+            }
         };
-        election.rules().contests.iter().zip(terms.all_bylaws()).enumerate().filter_map(part).collect()
+        stated.into_iter().map(part).collect()
     }
 }

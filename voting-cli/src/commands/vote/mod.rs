@@ -277,8 +277,9 @@ async fn cast(voter: &Voter, booth: Booth, args: &Args, out: &Output) -> Result<
     let plan = match booth.plan(wanted).await {
         Err(Error::Vote(VoteError::NoChoice)) => {
             let questions = mistakes::marked(questions?, &election.full.corrections);
+            let has_rules = questions.iter().any(|(at, contest)| terms.rules_for(*at, contest).has_rules_to_state());
             // Otherwise the error names all that the ballot has.
-            if questions.len() > 1 || !terms.questions().is_empty() || terms.have_bylaws() {
+            if questions.len() > 1 || !terms.questions().is_empty() || has_rules {
                 out.note(ballot_paper(&questions, &terms, edition, order_seed));
             }
             return Err(no_choice(&questions, &terms, order_seed));

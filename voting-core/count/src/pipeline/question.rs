@@ -36,6 +36,12 @@ impl<'a> QuestionRules<'a> {
         Self { contest, bylaws: Bylaws::none(), is_by_head: false }
     }
 
+    /// Whether there are rules to read back. Code that words them asks this; code that counts asks [`Bylaws::is_empty`].
+    #[must_use]
+    pub fn has_rules_to_state(self) -> bool {
+        !self.bylaws.is_empty()
+    }
+
     /// States the contest's own quorum and majority as conditions.
     #[must_use]
     pub fn own_conditions(self) -> Vec<Condition> {

@@ -167,6 +167,13 @@ impl ResultAccount {
         self.rules.as_ref()?.bylaws().ok()
     }
 
+    /// Whether it [has rules to read back](QuestionRules::has_rules_to_state), even if this version cannot parse them.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_rules_to_state(&self) -> bool {
+        self.rules.is_some()
+    }
+
     /// Returns the rules by which it was counted, given its contest and its parsed [`bylaws`](Self::bylaws).
     #[doc(hidden)]
     #[must_use]

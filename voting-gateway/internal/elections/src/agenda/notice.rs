@@ -121,12 +121,15 @@ fn question(meeting: &ElectionState, vote: &ElectionState, terms: &Terms, at: us
 
 /// Words a question's own rules in every language, because one notice serves all readers.
 fn own_rules(vote: &ElectionState, at: usize, rules: &Contest) -> BTreeMap<String, Vec<String>> {
+    if !vote.terms().rules_for(at, rules).has_rules_to_state() {
+        return BTreeMap::new();
+    }
     let edition = crate::edition::expected_edition(vote);
     let worded = |language: Language| {
         let contest = as_shown(rules, at as u16, vote, language);
         (language.tag().to_owned(), read_back(edition, vote.terms().rules_for(at, &contest), Place::of(true, at), *language))
     };
-    Language::all().filter(|_| !vote.terms().bylaws(at).is_empty()).map(worded).collect()
+    Language::all().map(worded).collect()
 }
 
 fn is_described(candidate: &NoticeCandidate) -> bool {

@@ -17,6 +17,7 @@ use voting_wording::Language;
 /// that only for a reader who may see the figures.
 pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option<&str>) -> ElectionRules {
     let terms = election.terms();
+    let edition = crate::edition::expected_edition(election);
     let mut all = Fields::<ElectionRules> { contests: Vec::new(), problem: None, counting_warning: None }.build();
     let language = found(language);
     let (texts, words) =
@@ -24,17 +25,14 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
     let accounts = scale.map(|scale| as_read(election, scale, language)).unwrap_or_default();
     for (at, texts) in texts.contests.iter().enumerate() {
         let contest = template::as_shown(texts, at as u16, election, words);
-        let bylaws = terms.bylaws(at);
-        let mut rules = Fields::<ContestRules> { contest: at as u16, rules: Vec::new(), explanations: Vec::new() }.build();
-        if !bylaws.is_empty() {
-            let edition = crate::edition::expected_edition(election);
-            rules.rules = read_back(edition, terms.rules_for(at, &contest), Place::of(election.vote().is_some(), at), language);
-        }
+        let question = terms.rules_for(at, &contest);
+        let stated = read_back(edition, question, Place::of(election.vote().is_some(), at), language);
+        let mut rules = Fields::<ContestRules> { contest: at as u16, rules: stated, explanations: Vec::new() }.build();
         if let Some(((account, working), scale)) = accounts.iter().find(|(account, _)| account.contest == rules.contest).zip(scale)
         {
             rules.explanations = explain(account, working, &contest, scale, language);
         }
-        if !bylaws.is_empty() || !rules.explanations.is_empty() {
+        if question.has_rules_to_state() || !rules.explanations.is_empty() {
             all.contests.push(rules);
         }
     }

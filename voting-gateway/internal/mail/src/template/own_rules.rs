@@ -41,7 +41,7 @@ impl<'a> OwnRules<'a> {
 
     /// Reads the rules back. They are public even while the figures are not.
     pub fn rules(&self) -> Vec<String> {
-        let Some(bylaws) = self.account.bylaws() else { return Vec::new() };
+        let bylaws = self.account.bylaws().unwrap_or_default();
         let place = Place::of(self.is_in_meeting, self.account.contest.into());
         read_back(self.edition, self.account.rules_for(self.contest, &bylaws), place, self.language)
     }
