@@ -19,10 +19,13 @@ export const isIn = (entitlement: Entitlement, audience: number): boolean => (en
 /** Whose ballots a contest or a further sum has, and in which unit. */
 export type Weighing = Pick<Question, 'audience' | 'by_head'>;
 
+/** Returns what some voters weigh in a sum, given their number and their weight on the roll. */
+export const weigh = <Weight>(sum: Weighing, voters: bigint, weight: Weight): bigint | Weight => (sum.by_head ? voters : weight);
+
 /** Returns a voter's weight in a contest, which is 0 if they may not answer it. */
-export function weightIn({ audience, by_head: isByHead }: Weighing, entitlement: Entitlement): bigint {
-  if (audience !== null && !isIn(entitlement, audience)) return 0n;
-  return isByHead ? 1n : weightOf(entitlement);
+export function weightIn(sum: Weighing, entitlement: Entitlement): bigint {
+  if (sum.audience !== null && !isIn(entitlement, sum.audience)) return 0n;
+  return weigh(sum, 1n, weightOf(entitlement));
 }
 
 /** Returns the headcount of those voters who may answer a question. */

@@ -10,7 +10,7 @@ import { concat, encode, hex, u16, u64, unhex } from '../ballot/codec.js';
 import type { Definition } from '../ballot/definition.js';
 import { summary, type Summary } from '../ballot/election.js';
 import { epoch as epochCodec, type Epoch } from '../ballot/genesis.js';
-import { questionOf } from '../ballot/statutes.js';
+import { PLAIN_QUESTION, questionOf } from '../ballot/statutes.js';
 import { isUsableKey } from '../ballot/strict.js';
 import { isLine } from '../ballot/text.js';
 import { asked } from '../bylaws/asked.js';
@@ -23,7 +23,7 @@ import { SHORT_ATTEMPT } from '../sealing/ceremony/messages.js';
 import { type Charter, charterContext, hasMeetingTerms, NO_TERMS, type Terms } from '../sealing/charter.js';
 import type { PartialDecryption } from '../sealing/decrypt.js';
 import { MAX_TOTAL } from '../sealing/dlog.js';
-import { Audiences, type Entitlement, type Headcount, headcountIn, headcountOf, isIn, MAX_WEIGHT, type Roll, weightIn, weightOf } from './audiences.js';
+import { Audiences, type Entitlement, type Headcount, headcountIn, headcountOf, isIn, MAX_WEIGHT, type Roll, weigh, weightIn, weightOf } from './audiences.js';
 import { Corrections } from './corrections.js';
 import { type Determination, Determinations, FIRST_EDITION, LATEST_EDITION, type ListWithdrawal, type StrikeOrder, type TieOrder } from './determinations.js';
 import { type Act, type Certification, charterIn, type Entry, type PaperStep, type Restore, type RollExtension, type Withdrawal, type KeyReplacement, type TrusteeAct } from './entries.js';
@@ -185,7 +185,7 @@ export class ElectionReplay {
 
   /** Describes a contest, or a further sum. The methods that take an `index` know both. */
   sumAt(index: number): TalliedSum {
-    return this.tallied[index] ?? { contest: index, audience: null, by_head: false, hasVotes: false };
+    return this.tallied[index] ?? { ...PLAIN_QUESTION, contest: index, hasVotes: false };
   }
 
   /** Returns the counted selections in a sum, ascending by pseudonym. */
@@ -227,12 +227,12 @@ export class ElectionReplay {
 
   /** Returns those who may have a part in a sum, without the struck. */
   entitledIn(index: number): Roll {
-    const { audience, by_head: isByHead } = this.sumAt(index);
-    const stated = this.audiences.sizes[audience ?? -1] ?? this.roll;
-    const struck = headcountIn({ audience, by_head: false }, [...this.determinations.struck.values()]);
+    const sum = this.sumAt(index);
+    const stated = this.audiences.sizes[sum.audience ?? -1] ?? this.roll;
+    const struck = headcountIn(sum, [...this.determinations.struck.values()]);
     const less = (all: bigint, some: bigint): bigint => (all > some ? all - some : 0n);
     const voters = less(stated.voters, struck.voters);
-    return { voters, weight: isByHead ? voters : stated.weight === null ? null : less(stated.weight, struck.weight) };
+    return { voters, weight: weigh(sum, voters, stated.weight === null ? null : less(stated.weight, struck.weight)) };
   }
 
   /** Like {@link entitledIn}, but in a meeting's vote with the absent members too. */

@@ -5,7 +5,7 @@ import { encode, equal } from '../ballot/codec.js';
 import { ceremonyRecord } from '../sealing/ceremony/messages.js';
 import type { Charter } from '../sealing/charter.js';
 import { type Attendance, type Attendee, isMet, type QuorumCount } from './attendance.js';
-import { type Entitlement, type Headcount, headcountIn, headcountOf, isIn, type Roll, weightOf } from './audiences.js';
+import { type Entitlement, type Headcount, headcountIn, headcountOf, isIn, type Roll, weigh, weightOf } from './audiences.js';
 import { type About, ElectionReplay, type Voter } from './election.js';
 import type { Act, Entry, PaperStep } from './entries.js';
 import { require } from './fault.js';
@@ -72,9 +72,9 @@ export class VoteReplay extends ElectionReplay {
 
   override membersIn(index: number): Roll {
     if (!this.call) return super.membersIn(index);
-    const { audience, by_head: isByHead } = this.sumAt(index);
-    const { voters, weight } = this.call.roll.audiences[audience ?? -1] ?? this.call.roll.all;
-    return { voters, weight: isByHead ? voters : weight };
+    const sum = this.sumAt(index);
+    const { voters, weight } = this.call.roll.audiences[sum.audience ?? -1] ?? this.call.roll.all;
+    return { voters, weight: weigh(sum, voters, weight) };
   }
 
   override aheadIn(index: number): Headcount {
