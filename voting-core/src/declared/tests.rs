@@ -1,9 +1,7 @@
 //! Declarations and ties under all kinds of rules, without a ledger.
 
 use serde_json::{Value, from_value, json};
-use voting_count::internal::{Crowd, Figures, Question};
-
-use voting_count::internal::QuestionRules;
+use voting_count::internal::{Crowd, Figures, Question, QuestionRules};
 
 use super::cases::Raised;
 use super::casting::Recount;

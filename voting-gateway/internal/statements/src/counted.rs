@@ -6,8 +6,7 @@ use voting_api::{
     UnopenedEffectModel,
 };
 use voting_core::count::{BallotForm, CountMethodId};
-use voting_core::election::ContestOption;
-use voting_core::election::Terms;
+use voting_core::election::{ContestOption, Terms};
 use voting_wording::{Base, Language, Majority, Rule, TieBreak, TiePurpose, Unopened, Verdict};
 
 /// The account of one question, for one reader.
