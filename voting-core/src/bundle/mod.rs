@@ -40,7 +40,7 @@ pub use write::{BundleWriter, EncodedBlock, WriteBundleError};
 use crate::block::{BlockHeader, EntryBytes, FinalizedBlock, MAX_BLOCK_ENTRIES};
 use crate::certificate::Certificate;
 use crate::codec::Canonical;
-use crate::election::Phase;
+use crate::election::{NEWEST_FORMAT, Phase};
 use crate::epoch::Genesis;
 use crate::epoch::change::Handover;
 use crate::ids::{ElectionId, EntryHash, PartitionId};
@@ -50,6 +50,8 @@ use crate::tally::ElectionReport;
 const MAX_HANDOVER_BYTES: usize = 4 * 1024 * 1024;
 /// First bytes of every bundle, of whatever version.
 const MAGIC: &[u8; 14] = b"voting/bundle/";
+
+const _: () = assert!(NEWEST_FORMAT <= 9, "a bundle has one digit for its format: decide how it names a later one");
 
 /// The two bytes after [`MAGIC`].
 const fn version(format: u8) -> [u8; 2] {
