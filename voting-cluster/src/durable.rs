@@ -5,9 +5,14 @@
 use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::Path;
+use std::time::Duration;
 
 use serde::Serialize;
 use tempfile::NamedTempFile;
+
+const DRAFT_PREFIX: &str = ".voting-draft-";
+/// No write takes this long, so an older draft belongs to a process that was killed.
+const MAX_DRAFT_AGE: Duration = Duration::from_hours(1);
 
 /// Replaces the file `name` in `folder` with a private one that holds this JSON.
 pub(crate) fn replace_json(folder: &Path, name: &str, value: &impl Serialize) -> io::Result<()> {
@@ -17,22 +22,32 @@ pub(crate) fn replace_json(folder: &Path, name: &str, value: &impl Serialize) ->
 /// Creates or replaces a private file, in a folder that exists. The change survives a power cut.
 pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     swap(path, bytes)?;
-    flush_folder(folder_of(path))
+    flush_folder(&path.with_file_name(""))
 }
 
 /// Like [`replace`], but a power cut may bring the old file back until the folder is flushed.
 pub fn swap(path: &Path, bytes: &[u8]) -> io::Result<()> {
     // Its name is random, because a command may write the same file as the server. Its mode is 0600.
-    let mut file = NamedTempFile::new_in(folder_of(path))?;
+    let mut file = NamedTempFile::with_prefix_in(DRAFT_PREFIX, path.with_file_name(""))?;
+    let _ = remove_abandoned_drafts(&file); // what stays only wastes space
     file.as_file_mut().write_all(bytes)?;
     file.as_file().sync_all()?;
     file.persist(path)?;
     Ok(())
 }
 
-/// Returns the folder of a file, which is `.` for a bare name.
-pub fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
+/// Removes the drafts that killed processes have left beside a new one.
+fn remove_abandoned_drafts(new: &NamedTempFile) -> io::Result<()> {
+    // The folder may be on a share, which has its own clock.
+    let now = new.as_file().metadata()?.modified()?;
+    for entry in fs::read_dir(new.path().with_file_name(""))? {
+        let entry = entry?;
+        let is_draft = entry.file_name().to_string_lossy().starts_with(DRAFT_PREFIX);
+        if is_draft && now.duration_since(entry.metadata()?.modified()?).is_ok_and(|age| age > MAX_DRAFT_AGE) {
+            fs::remove_file(entry.path())?;
+        }
+    }
+    Ok(())
 }
 
 /// Removes the file `name` from `folder` for good.
@@ -41,7 +56,7 @@ pub(crate) fn remove(folder: &Path, name: &str) -> io::Result<()> {
     flush_folder(folder)
 }
 
-/// Makes the names in a folder survive a power cut.
+/// Makes the names in a folder survive a power cut. The folder of a bare file name is empty, and means the current one.
 pub fn flush_folder(folder: &Path) -> io::Result<()> {
     if !cfg!(unix) {
         return Ok(()); // elsewhere folders cannot be opened as files
@@ -63,5 +78,23 @@ mod tests {
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
         #[cfg(unix)]
         assert_eq!(std::os::unix::fs::MetadataExt::mode(&fs::metadata(&path).unwrap()) & 0o777, 0o600);
+    }
+
+    #[test]
+    fn a_write_removes_abandoned_drafts_and_nothing_else() {
+        let folder = tempfile::tempdir().unwrap();
+        let create = |name: &str, age: Duration| {
+            let path = folder.path().join(name);
+            let file = File::create(&path).unwrap();
+            file.set_modified(file.metadata().unwrap().modified().unwrap() - age).unwrap();
+            path
+        };
+        let abandoned = create(".voting-draft-abandoned", 2 * MAX_DRAFT_AGE);
+        let in_use = create(".voting-draft-in-use", Duration::ZERO);
+        let other = create("key", 2 * MAX_DRAFT_AGE);
+        replace(&folder.path().join("token"), b"new").unwrap();
+        assert!(!abandoned.exists());
+        assert!(in_use.exists());
+        assert!(other.exists());
     }
 }

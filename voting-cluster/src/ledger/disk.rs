@@ -82,7 +82,7 @@ impl Disk for RealDisk {
     }
 
     fn flush_name(&self, path: &Path) -> io::Result<()> {
-        durable::flush_folder(path.parent().unwrap_or(Path::new(".")))
+        durable::flush_folder(&path.with_file_name(""))
     }
 }
 

@@ -28,7 +28,6 @@ use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use tempfile::NamedTempFile;
-use voting_cluster::durable::folder_of;
 use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical as _;
 use voting_core::epoch::Genesis;
@@ -194,7 +193,8 @@ impl Writer {
 
     /// Creates a private temporary file beside `to`.
     pub(super) fn new_file(to: &Path) -> Result<NamedTempFile, BackupError> {
-        let file = tempfile::Builder::new().prefix(TEMPORARY_PREFIX).tempfile_in(folder_of(to)).map_err(BackupError::file(to))?;
+        let file =
+            tempfile::Builder::new().prefix(TEMPORARY_PREFIX).tempfile_in(to.with_file_name("")).map_err(BackupError::file(to))?;
         private(&file).map_err(BackupError::file(to))?;
         Ok(file)
     }
@@ -273,7 +273,7 @@ impl<W: Write + Send + 'static> Writer<W> {
 pub(super) fn persist(file: NamedTempFile, to: &Path, replace: bool) -> Result<(), BackupError> {
     file.as_file().sync_all().map_err(BackupError::file(to))?;
     match if replace { file.persist(to) } else { file.persist_noclobber(to) } {
-        Ok(_) => sync_folder(folder_of(to)).map_err(BackupError::file(to)),
+        Ok(_) => sync_folder(&to.with_file_name("")).map_err(BackupError::file(to)),
         Err(error) if error.error.kind() == ErrorKind::AlreadyExists => Err(BackupError::Exists { path: to.to_owned() }),
         Err(error) => Err(BackupError::file(to)(error.error)),
     }
