@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use voting_count::internal::{Counted, Figures, Question};
 
 use super::rules::{has_seat, standing, takes_marks};
-use crate::count::Role;
 use crate::count::bylaws::{Bylaws, Labelled, TieStep};
 use crate::count::findings::Reason;
+use crate::count::{CountMethodId, Role};
 use crate::entry::{Decision, Ruling, Wording};
 use crate::state::ElectionState;
 
@@ -66,6 +66,13 @@ struct Ending {
     tied: BTreeSet<u16>,
 }
 
+/// Whether no casting vote can decide a question's ties: its seats go to lists, or ranked pairs has bylaws and so needs its lot.
+#[must_use]
+pub fn is_beyond_casting_vote(method: CountMethodId, bylaws: &Bylaws) -> bool {
+    let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
+    has_lists || (method == CountMethodId::RankedPairs && !bylaws.is_empty())
+}
+
 /// Returns what a casting vote can decide about a question of a counted vote. It does not look at any decision since.
 #[must_use]
 pub fn casting_tie(vote: &ElectionState, contest: u16) -> Option<CastingTie> {
@@ -116,10 +123,10 @@ pub(super) fn recount<T>(vote: &ElectionState, contest: u16, ask: impl FnOnce(&R
 }
 
 impl<'a> Recount<'a> {
-    /// Returns `None` if the question has missed its quorum, or its seats go to lists.
+    /// Returns `None` if the question has missed its quorum, or [is beyond a casting vote](is_beyond_casting_vote).
     pub(super) fn of(question: &'a Question<'a>) -> Option<Self> {
         let contest = question.contest;
-        if question.bylaws.apportions(contest) {
+        if is_beyond_casting_vote(contest.method, question.bylaws) {
             return None;
         }
         let certified = question.count();

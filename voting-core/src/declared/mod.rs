@@ -18,7 +18,7 @@ mod rules;
 mod tests;
 mod unopposed;
 
-pub use casting::{CastingTie, SeatHolder, casting_tie, option_named, seated_after_casting_vote};
+pub use casting::{CastingTie, SeatHolder, casting_tie, is_beyond_casting_vote, option_named, seated_after_casting_vote};
 pub use judge::{Moment, judge, vote_of};
 pub use judgement::{Contradiction, Judgement, Untold};
 pub use quorum::{MissedQuorum, missed_quorum};

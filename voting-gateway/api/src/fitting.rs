@@ -2,6 +2,7 @@
 
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::count::{BallotForm, CountMethodId, Thresholds};
+use voting_core::declared::is_beyond_casting_vote;
 use voting_core::election::MAX_SCORE;
 use voting_core::formats::rules::{RulesFile, check_labels};
 
@@ -73,9 +74,10 @@ pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Resul
     if has_lists || !method.takes_thresholds() || venue != Venue::Election {
         move_quorum(contest, &mut bylaws);
     }
-    // Ranked pairs needs its lot once it has bylaws, and more seats than options are bylaws too.
-    let has_bylaws = !bylaws.is_empty() || contest.seats.is_some_and(|seats| usize::from(seats) > contest.options.len());
-    let needs_lot = has_lists || (method == CountMethodId::RankedPairs && has_bylaws);
+    // More seats than options become a bylaw later.
+    let mut completed = bylaws.clone();
+    completed.allows_vacancies |= contest.seats.is_some_and(|seats| usize::from(seats) > contest.options.len());
+    let needs_lot = is_beyond_casting_vote(method, &completed);
     if !bylaws.ties.is_empty() && contest.motion != Some(true) {
         contest.ties = Some(TieRule::Lot);
     } else if venue == (Venue::Meeting { has_casting_vote: true }) && !needs_lot && contest.tie_order.iter().all(Vec::is_empty) {

@@ -2,13 +2,13 @@
 
 use voting_core::count::Ties;
 use voting_core::count::bylaws::{Bylaws, TieStep};
-use voting_core::election::{Contest, CountMethodId};
+use voting_core::declared::is_beyond_casting_vote;
+use voting_core::election::Contest;
 use voting_core::state::ElectionState;
 
 /// Returns the id of the message for such a question, which takes its `$title`.
 pub fn exception_to_casting_vote(meeting: &ElectionState, contest: &Contest, bylaws: &Bylaws) -> Option<&'static str> {
-    let is_beyond_it = bylaws.apportions(contest) || (contest.method == CountMethodId::RankedPairs && !bylaws.is_empty());
-    if !is_beyond_it || !meeting.proceedings().procedure().has_casting_vote {
+    if !is_beyond_casting_vote(contest.method, bylaws) || !meeting.proceedings().procedure().has_casting_vote {
         return None;
     }
     match bylaws.ties.last() {
