@@ -341,6 +341,12 @@ impl ElectionState {
         &self.acts
     }
 
+    /// The act with which it entered a phase, if it has.
+    #[must_use]
+    pub fn entered(&self, phase: Phase) -> Option<&ActRecord> {
+        self.acts.iter().find(|act| act.phase == phase)
+    }
+
     /// The reason for the cancellation, if any.
     #[must_use]
     pub fn cancel_reason(&self) -> Option<&str> {

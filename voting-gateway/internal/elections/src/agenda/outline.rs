@@ -159,7 +159,7 @@ impl<'a> Outline<'a> {
 
 /// Returns the topics as they read now. One that is reworded during the meeting counts as from the floor, as a vote does.
 fn topics(meeting: &ElectionState) -> Vec<Item<'_>> {
-    let opening = meeting.acts().iter().find(|act| act.phase == Phase::Open).map(|act| act.position);
+    let opening = meeting.entered(Phase::Open).map(|act| act.position);
     let mut items: BTreeMap<ItemId, Item<'_>> = BTreeMap::new();
     for minuted in meeting.proceedings().iter() {
         let Proceeding::Topic(topic) = &minuted.proceeding else { continue };

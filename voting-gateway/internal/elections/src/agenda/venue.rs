@@ -27,7 +27,7 @@ pub struct Venue {
 /// Returns when and where a meeting is held. The time in its definition is only the one that was first announced.
 pub fn venue(meeting: &ElectionState) -> Venue {
     let defined = Some(meeting.definition().opens_at).filter(|start| *start != NO_START);
-    let announcement = meeting.acts().iter().find(|act| act.phase == Phase::Scheduled).map(|act| act.position);
+    let announcement = meeting.entered(Phase::Scheduled).map(|act| act.position);
     let mut venue = Venue { starts_at: defined, ..Venue::default() };
     for minuted in meeting.proceedings().iter() {
         let (starts_at, place) = match &minuted.proceeding {

@@ -5,7 +5,7 @@ use voting_api::{HeadcountModel, MeetingRules, RollUnits, VoteObstacle, Withdraw
 use voting_core::election::{Phase, Secrecy, SecrecyLevel};
 use voting_core::entry::{Determination, Proceeding};
 use voting_core::ids::{ElectionId, Height};
-use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, VoteState};
+use voting_core::state::{Call, ElectionState, LedgerState, VoteState};
 use voting_gateway_elections::agenda::{self, quorum_status};
 use voting_gateway_elections::elections::corrections::corrections;
 use voting_gateway_ledger::ledger::visibility::{counted_voters, is_visible};
@@ -142,7 +142,7 @@ pub(super) fn last_step(election: &ElectionState) -> Option<Height> {
     let acts = election.acts();
     let act = match election.phase() {
         Phase::Draft => acts.last(),
-        Phase::Tallied if !is_held(election) => first_act_in(election, Phase::Closed),
+        Phase::Tallied if !is_held(election) => election.entered(Phase::Closed),
         phase => acts.iter().rev().take_while(|act| act.phase == phase).last(),
     };
     act.map(|act| act.position.height)
@@ -190,12 +190,8 @@ fn roll_of(election: &ElectionState) -> HeadcountModel {
     HeadcountModel { voters, weight: election.roll_weight().unwrap_or(voters) }
 }
 
-fn first_act_in(election: &ElectionState, phase: Phase) -> Option<&ActRecord> {
-    election.acts().iter().find(|act| act.phase == phase)
-}
-
 fn entered_at(election: &ElectionState, phase: Phase) -> Option<String> {
-    first_act_in(election, phase).map(|act| act.timestamp.to_string())
+    election.entered(phase).map(|act| act.timestamp.to_string())
 }
 
 /// The members who have only handed in paper, until the marks are settled. The chair must not wait for their votes.

@@ -289,7 +289,7 @@ impl Reader {
 
     /// Returns when an election entered a phase.
     fn entered(self, election: &ElectionState, phase: Phase) -> Option<Time> {
-        election.acts().iter().find(|act| act.phase == phase).map(|act| self.time(act.timestamp))
+        election.entered(phase).map(|act| self.time(act.timestamp))
     }
 
     fn time(self, at: Timestamp) -> Time {

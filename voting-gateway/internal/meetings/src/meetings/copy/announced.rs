@@ -48,13 +48,13 @@ impl Announced {
     }
 
     fn keeping(meeting: &ElectionState, votes: Vec<Arc<ElectionState>>, kept: &[ItemId]) -> Self {
-        let opening = entered(meeting, Phase::Open);
+        let opening = meeting.entered(Phase::Open).map(|act| act.position);
         let is_early = |position: Position| opening.is_none_or(|opening| position < opening);
         let mut items: Vec<(Position, Item)> = Vec::new();
         for vote in votes {
             let went_with_meeting = vote.cancel_reason() == Some(ServerReason::MeetingCancelled.as_str());
             let is_kept = went_with_meeting || kept.contains(&vote.id().into());
-            let was_taken_off = entered(&vote, Phase::Cancelled).is_some_and(is_early) && !is_kept;
+            let was_taken_off = vote.entered(Phase::Cancelled).is_some_and(|act| is_early(act.position)) && !is_kept;
             let set_up = vote.acts().first().map(|act| act.position).filter(|at| is_early(*at) && !was_taken_off);
             items.extend(set_up.map(|at| (at, Item::Vote(vote))));
         }
@@ -95,8 +95,4 @@ impl Item {
 /// Whether one of a vote's questions is limited to the audience with this name.
 pub(super) fn is_limited_to(vote: &ElectionState, audience: &str) -> bool {
     (0..vote.definition().contests.len()).any(|contest| vote.terms().audience_name(contest) == Some(audience))
-}
-
-fn entered(election: &ElectionState, phase: Phase) -> Option<Position> {
-    election.acts().iter().find(|act| act.phase == phase).map(|act| act.position)
 }
