@@ -51,6 +51,12 @@ impl<'a> Outline<'a> {
         })
     }
 
+    /// Returns what was done about the item or the amendment that has this id, or a vote with it.
+    pub fn business(&self, id: ItemId) -> Option<&Business<'a>> {
+        let (item, moved) = self.find(id)?;
+        Some(moved.map_or(&item.own, |moved| &moved.own))
+    }
+
     pub fn status(&self, item: &Item<'_>) -> AgendaStatus {
         let (is_over, is_debated) = (self.meeting.phase() > Phase::Open, self.debated == Some(item.own.id));
         match item.matter {

@@ -42,8 +42,7 @@ impl Meetings {
             self.end_vote(subject.vote(), DECIDED.to_owned()).await?;
         }
         self.outlined(meeting, |outline| {
-            let (item, moved) = outline.find(subject).ok_or(Code::NoItem)?;
-            let business = moved.map_or(&item.own, |moved| &moved.own);
+            let business = outline.business(subject).ok_or(Code::NoItem)?;
             let declared = business.decisions.iter().rfind(|it| it.decision.subject == subject && it.decision.contest == contest);
             Ok(declared.ok_or(Code::NoItem)?.model())
         })

@@ -13,7 +13,6 @@ use voting_gateway_elections::elections::derive::{Derived, Start, derive, standi
 use super::held::is_held;
 use super::service::Meetings;
 use super::since::{all_corrections, check_is_current, undone_by_repeat, unsettled_seat_names, with_all_withdrawals};
-use super::view::is_called;
 
 impl Meetings {
     /// Calls the vote that follows `earlier`, and returns its id. `title` makes its title from the subject.
@@ -36,7 +35,7 @@ impl Meetings {
         RepeatVote { keep, contest }: RepeatVote,
         title: impl FnOnce(&str) -> String,
     ) -> Result<Derived, Problem> {
-        if !(earlier.phase().is_finished() || is_held(earlier)) || !is_called(earlier) {
+        if !(earlier.phase().is_finished() || is_held(earlier)) || !earlier.is_called() {
             return Err(Problem::new(Code::WrongPhase, "only a vote that has been called and is over can be repeated"));
         }
         if is_held(earlier) && (keep != RunOffKeep::All || contest.is_some_and(|contest| contest > 0)) {

@@ -19,7 +19,7 @@ use voting_gateway_elections::agenda::{adjournments, successor_id, venue};
 use super::amendments::AMENDED;
 use super::decisions::DECIDED;
 use super::service::Meetings;
-use super::view::{is_called, obstacle};
+use super::view::obstacle;
 
 /// The public reasons for cancelling votes along with their meeting, or at its end.
 const NOT_CALLED: &str = voting_api::ServerReason::NotCalled.as_str();
@@ -85,7 +85,7 @@ impl Meetings {
             Phase::Open | Phase::Closed => {}
             phase => return Err(Refusal::Phase { phase, action: "closing the meeting" }.into()),
         }
-        if self.ledgers.votes_of(&meeting).iter().any(|vote| vote.phase() == Phase::Open && is_called(vote)) {
+        if self.ledgers.votes_of(&meeting).iter().any(|vote| vote.phase() == Phase::Open && vote.is_called()) {
             return Err(Refusal::from(MeetingRefusal::VoteInProgress).into());
         }
         self.cancel_hopeless_votes(id).await?;
@@ -103,7 +103,7 @@ impl Meetings {
 
     async fn cancel_hopeless_votes(&self, id: ElectionId) -> Result<(), Problem> {
         for vote in self.ledgers.votes_of(&*self.current(id)?) {
-            if !vote.phase().is_finished() && !is_called(&vote) {
+            if !vote.phase().is_finished() && !vote.is_called() {
                 self.end_vote(vote.id(), self.why_not_called(id, &vote)?.to_owned()).await?;
             } else if obstacle(&vote) == Some(VoteObstacle::Ballots) || self.elections.is_refused_for_good(&vote).await? {
                 self.end_vote(vote.id(), TOO_FEW_BALLOTS.to_owned()).await?;

@@ -16,7 +16,7 @@ use super::held::is_held;
 
 /// Refuses to go on from a round that the meeting has left behind. That would bring back the winners and the seats of that time.
 pub(super) fn check_is_current(outline: &Outline<'_>, earlier: &ElectionState) -> Result<(), Problem> {
-    let Some(business) = business_of(outline, earlier) else { return Ok(()) };
+    let Some(business) = outline.business(earlier.id().into()) else { return Ok(()) };
     if business.has_gone_past(earlier) {
         return Err(Problem::new(Code::WrongPhase, "this question has been put again since: go on from its latest round"));
     }
@@ -29,7 +29,7 @@ pub(super) fn check_is_current(outline: &Outline<'_>, earlier: &ElectionState) -
 
 /// Marks as withdrawn whoever has withdrawn in another round. `charter` has the questions and the options of `earlier`.
 pub(super) fn with_all_withdrawals(outline: &Outline<'_>, earlier: &ElectionState, mut charter: Charter) -> Charter {
-    let Some(business) = business_of(outline, earlier) else { return charter };
+    let Some(business) = outline.business(earlier.id().into()) else { return charter };
     for (at, contest) in (0_u16..).zip(&mut charter.definition.contests) {
         contest.withdrawn.extend(business.withdrawn_in_past_rounds(earlier, at));
         contest.withdrawn.sort_unstable();
@@ -91,7 +91,7 @@ fn people_on_lists<'a>(business: &Business<'a>, earlier: &ElectionState, charter
 /// Returns the corrections that a vote needs if it follows `earlier`: that round's, and those of the rounds since.
 pub(super) fn all_corrections(outline: &Outline<'_>, earlier: &ElectionState, charter: &Charter) -> Vec<Correction> {
     let mut corrections = carried_corrections(earlier, charter);
-    let Some(business) = business_of(outline, earlier) else { return corrections };
+    let Some(business) = outline.business(earlier.id().into()) else { return corrections };
     for later in business.votes_after(earlier.id()) {
         if later.id() != charter.definition.id {
             carry_corrections(&mut corrections, later, charter);
@@ -172,9 +172,4 @@ fn lost_wins(outline: &Outline<'_>, earlier: &ElectionState) -> Vec<VoteDifferen
         }
     }
     sentences
-}
-
-fn business_of<'o, 'a>(outline: &'o Outline<'a>, vote: &ElectionState) -> Option<&'o Business<'a>> {
-    let (item, moved) = outline.find(vote.id().into())?;
-    Some(moved.map_or(&item.own, |moved| &moved.own))
 }

@@ -163,10 +163,6 @@ pub(super) fn obstacle(vote: &ElectionState) -> Option<VoteObstacle> {
     (vote.definition().secrecy.level() == SecrecyLevel::Guarded).then_some(VoteObstacle::Trustees)
 }
 
-pub(super) fn is_called(vote: &ElectionState) -> bool {
-    call_of(vote).is_some()
-}
-
 pub(super) fn call_of(vote: &ElectionState) -> Option<&Call> {
     vote.vote()?.call()
 }

@@ -22,7 +22,6 @@ use super::audiences::{is_still, sharing};
 use super::guards::check_may_open;
 use super::order::out_of_order;
 use super::service::Meetings;
-use super::view::is_called;
 
 impl Meetings {
     /// Says what the chair should know before calling a vote with this charter: who is left out, and where there is no casting vote.
@@ -104,7 +103,7 @@ impl Meetings {
 
     async fn open_unchanged(&self, meeting: &ElectionState, vote: &ElectionState, is_ahead: bool) -> Result<(), Problem> {
         let id = vote.id();
-        let is_done = |now: &ElectionState| now.phase() == Phase::Open && (is_ahead || is_called(now));
+        let is_done = |now: &ElectionState| now.phase() == Phase::Open && (is_ahead || now.is_called());
         let outcome = match vote.phase() {
             _ if is_done(vote) => Ok(()),
             Phase::Draft => self.open_with(meeting, fitted(meeting, vote.charter())?, is_ahead, &is_still(vote)).await,
