@@ -52,6 +52,12 @@ impl Deref for Language {
     }
 }
 
+impl From<voting_wording::Language> for Language {
+    fn from(language: voting_wording::Language) -> Self {
+        Self(language)
+    }
+}
+
 impl Default for Language {
     fn default() -> Self {
         Self::ENGLISH

@@ -123,12 +123,13 @@ impl Issuer<'_> {
         let mut particulars = Particulars::default();
         // The meeting and its votes must be of the same moment, or a vote could lack its item.
         let state = self.ledgers.chains().of(election.id()).replica.state();
-        let (corrected, words) = (corrections(&state, election.id()), template::Language::of(reader.language.tag()));
-        particulars.remarks = remarks::paragraphs(self.replaces.as_ref(), &corrected, words.unwrap_or_default(), reader.zone);
-        particulars.remarks.extend(remarks::repairs(&self.repairs, self.is_roll_outdated, words.unwrap_or_default(), reader.zone));
+        let corrected = corrections(&state, election.id());
+        let words = template::Language::from(reader.words());
+        particulars.remarks = remarks::paragraphs(self.replaces.as_ref(), &corrected, words, reader.zone);
+        particulars.remarks.extend(remarks::repairs(&self.repairs, self.is_roll_outdated, words, reader.zone));
         particulars.remarks.extend(template::own_rules::struck(election, reader.words()));
         if let Some(partner) = &self.partner {
-            let worded = PartnerWords { state: &state, election, partner, language: words.unwrap_or_default(), zone: reader.zone };
+            let worded = PartnerWords { state: &state, election, partner, language: words, zone: reader.zone };
             particulars.remarks.extend(worded.reservations(self.now));
             particulars.remarks.extend(worded.no_objections(self.now));
             particulars.partner = Some(without_pass(partner));
@@ -250,7 +251,7 @@ impl Reader {
 
     fn withdrawals(self, election: &ElectionState) -> Vec<Incident> {
         let texts = election.charter().definition_in(self.language.tag());
-        let words = template::Language::of(self.language.tag()).unwrap_or_default();
+        let words = template::Language::from(self.words());
         let withdrawn = election.withdrawals().iter().map(|withdrawal| {
             let name = texts.option_name(withdrawal.contest, withdrawal.option).unwrap_or_default();
             let place = Wording::Option { question: withdrawal.contest, option: withdrawal.option };

@@ -13,12 +13,11 @@ use super::sheets;
 /// Describes each question. `scale` is that of the roll. The minutes leave out what a held vote must not show.
 pub(super) fn of(election: &ElectionState, scale: Scale, is_amendment: bool, language: Language) -> Vec<(usize, OwnRules)> {
     let texts = election.charter().definition_in(language.tag());
-    let words = template::Language::of(language.tag()).unwrap_or_default();
     let mut questions = Vec::new();
     for ((account, working), texts) in own_rules::as_read(election, scale, language).iter().zip(&texts.contests) {
         let worded = own_rules::OwnRules {
             account,
-            contest: &template::as_shown(texts, account.contest, election, words),
+            contest: &template::as_shown(texts, account.contest, election, language.into()),
             working,
             edition: election.edition(),
             scale,

@@ -26,7 +26,6 @@ pub(super) fn of(
     let roles = election.rules().contests.get(place)?.roles(election.terms().bylaws(place));
     let has_totals = rule.unit == Unit::FirstPreferences && account.figure != DecidingFigure::FirstPreferences;
     let order: Vec<u16> = account.options.iter().map(|option| option.option).collect();
-    let words = template::Language::of(language.tag()).unwrap_or_default();
     let choice = |option: &OptionAccount| {
         let at = usize::from(option.option);
         // The count compares the others with nobody, whatever the ballots say.
@@ -36,13 +35,9 @@ pub(super) fn of(
             _ => &[],
         };
         let name = texts.options.get(at).map_or(&option.name, |translated| &translated.name);
+        let place = Wording::Option { question: account.contest, option: option.option };
         Choice {
-            name: template::marked_name(
-                name,
-                Wording::Option { question: account.contest, option: option.option },
-                election,
-                words,
-            ),
+            name: template::marked_name(name, place, election, language.into()),
             votes: option.votes,
             share: option.share.clone(),
             total: (has_totals && template::own_rules::has_deciding_figure(account, option)).then(|| option.deciding.clone()),
