@@ -3,7 +3,6 @@
 mod trustees;
 
 use std::io::Read as _;
-use std::path::PathBuf;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -13,7 +12,7 @@ use voting_gateway::api::{Bounce, BounceNoted, MailQuota, MailStatus, MailTrial,
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::office::Office;
+use crate::office::OfficeArgs;
 use crate::output::{fields, sanitize};
 
 /// The longest message that is read.
@@ -24,12 +23,8 @@ const MAX_BYTES: u64 = 512 * 1024;
 pub(crate) struct Args {
     #[command(subcommand)]
     command: Command,
-    /// On the server itself: the configuration of `voting serve` or of a gateway; no account is needed then
-    #[arg(long, value_name = "FILE", global = true)]
-    config: Option<PathBuf>,
-    /// Override one setting of the file or the environment; may be given several times
-    #[arg(long, value_name = "KEY=VALUE", global = true, requires = "config")]
-    set: Vec<String>,
+    #[command(flatten)]
+    place: OfficeArgs,
 }
 
 #[derive(Debug, Subcommand)]
@@ -76,13 +71,8 @@ Examples:
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let Some(config) = &args.config else {
-        let client = context.client()?;
-        client.signed_in().await?;
-        return dispatch(&args.command, &client, context).await;
-    };
-    let office = Office::load(config, &args.set)?;
-    dispatch(&args.command, &office.client(context.out)?, context).await.map_err(|error| office.explain(error))
+    let Args { command, place } = args;
+    place.run(context, |client| async move { dispatch(&command, &client, context).await }).await
 }
 
 async fn dispatch(command: &Command, client: &Client, context: &Context) -> Result<()> {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use voting_cluster::deploy::{Overrides, PortableSettings, ServeSettings, ServerFiles};
+use voting_cluster::deploy::{PortableSettings, ServerFiles};
 use voting_gateway::backup::BackupError;
 use voting_gateway::backup::moving::{self, Arrival, MoveError};
 
@@ -11,6 +11,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::copy::{self, KeySource};
 use crate::exit::{CliError, Result};
+use crate::office::ServerArgs;
 use crate::output::fields;
 use crate::server::{invalid_config, service_commands};
 
@@ -84,23 +85,6 @@ struct Cancel {
     server: ServerArgs,
     #[command(flatten)]
     consent: Consent,
-}
-
-#[derive(Debug, clap::Args)]
-struct ServerArgs {
-    /// The settings of the server
-    #[arg(long, value_name = "FILE")]
-    config: PathBuf,
-    /// Override one setting of the file or the environment; may be given several times
-    #[arg(long, value_name = "KEY=VALUE")]
-    set: Vec<String>,
-}
-
-impl ServerArgs {
-    fn load(&self) -> Result<(ServeSettings, Overrides)> {
-        let overrides = Overrides::parse(&self.set).map_err(invalid_config)?;
-        Ok((ServeSettings::load(&self.config, &overrides).map_err(invalid_config)?, overrides))
-    }
 }
 
 #[derive(Debug, Serialize)]

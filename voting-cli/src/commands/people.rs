@@ -1,7 +1,5 @@
 //! `voting people`: manages accounts and roles.
 
-use std::path::PathBuf;
-
 use clap::Subcommand;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use voting_gateway::Role;
@@ -11,7 +9,7 @@ use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::office::Office;
+use crate::office::OfficeArgs;
 use crate::output::{fields, table};
 use crate::session::real_address;
 
@@ -22,17 +20,6 @@ pub(crate) struct Args {
     command: Command,
     #[command(flatten)]
     place: OfficeArgs,
-}
-
-/// Options for running on the server, as the office.
-#[derive(Debug, clap::Args)]
-struct OfficeArgs {
-    /// On the server itself: the configuration of `voting serve` or of a gateway; no account is needed then
-    #[arg(long, value_name = "FILE", global = true)]
-    config: Option<PathBuf>,
-    /// Override one setting of the file or the environment; may be given several times
-    #[arg(long, value_name = "KEY=VALUE", global = true, requires = "config")]
-    set: Vec<String>,
 }
 
 #[derive(Debug, Subcommand)]
@@ -125,13 +112,7 @@ struct Remove {
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let Args { command, place } = args;
-    let Some(config) = &place.config else {
-        let client = context.client()?;
-        client.signed_in().await?;
-        return dispatch(command, &client, context).await;
-    };
-    let office = Office::load(config, &place.set)?;
-    dispatch(command, &office.client(context.out)?, context).await.map_err(|error| office.explain(error))
+    place.run(context, |client| async move { dispatch(command, &client, context).await }).await
 }
 
 async fn dispatch(command: Command, client: &Client, context: &Context) -> Result<()> {

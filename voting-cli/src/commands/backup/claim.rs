@@ -1,15 +1,12 @@
 //! `voting backup claim`: lets a server take a copy that it would otherwise leave alone.
 
-use std::path::PathBuf;
-
-use voting_cluster::deploy::{Overrides, ServeSettings};
 use voting_gateway::backup::copy::allow_claim;
 
 use super::file_error;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::Result;
-use crate::server::invalid_config;
+use crate::office::ServerArgs;
 
 /// Give the continuous copy back to this server
 ///
@@ -23,19 +20,14 @@ use crate::server::invalid_config;
 Examples:
   voting backup claim --config /srv/voting/voting.toml")]
 pub(super) struct Args {
-    /// The settings of the server
-    #[arg(long, value_name = "FILE")]
-    config: PathBuf,
-    /// Override one setting of the file or the environment; may be given several times
-    #[arg(long, value_name = "KEY=VALUE")]
-    set: Vec<String>,
+    #[command(flatten)]
+    server: ServerArgs,
     #[command(flatten)]
     consent: Consent,
 }
 
 pub(super) fn run(args: &Args, context: &Context) -> Result<()> {
-    let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
-    let settings = ServeSettings::load(&args.config, &overrides).map_err(invalid_config)?;
+    let (settings, _) = args.server.load()?;
     let question =
         "Any other server that uses this copy will stop. If the copy's place is empty, a new copy begins there.\nGo ahead?";
     args.consent.confirm(&context.out, question, "nothing was changed")?;

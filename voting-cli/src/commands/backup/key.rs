@@ -1,15 +1,12 @@
 //! `voting backup key`: shows a server's recovery key, and creates it if there is none.
 
-use std::path::PathBuf;
-
 use serde::Serialize;
-use voting_cluster::deploy::{Overrides, ServeSettings};
 
 use crate::context::Context;
 use crate::copy;
 use crate::exit::Result;
+use crate::office::ServerArgs;
 use crate::output::fields;
-use crate::server::invalid_config;
 
 /// Show the recovery key of `voting serve`, or create one
 ///
@@ -20,12 +17,8 @@ use crate::server::invalid_config;
 Examples:
   voting backup key --config /srv/voting/voting.toml")]
 pub(super) struct Args {
-    /// The settings of the server
-    #[arg(long, value_name = "FILE")]
-    config: PathBuf,
-    /// Override one setting of the file or the environment; may be given several times
-    #[arg(long, value_name = "KEY=VALUE")]
-    set: Vec<String>,
+    #[command(flatten)]
+    server: ServerArgs,
 }
 
 #[derive(Debug, Serialize)]
@@ -37,8 +30,7 @@ struct KeyOutput<'a> {
 }
 
 pub(super) fn run(args: &Args, context: &Context) -> Result<()> {
-    let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
-    let settings = ServeSettings::load(&args.config, &overrides).map_err(invalid_config)?;
+    let (settings, _) = args.server.load()?;
     let (key, created) = copy::key_of(&settings.data)?;
     let (to, endpoint) = settings.copy.as_ref().map_or((None, None), |copy| (Some(copy.to.as_str()), copy.endpoint.as_deref()));
     context.out.result(&KeyOutput { recovery_key: key.to_string(), created, to, endpoint }, || {
