@@ -10,7 +10,7 @@ import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { oneTimeCode, plugIn, withoutAutofill } from './factors.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, demoElection, freePort, openElection, openWindow, PEOPLE, runAs, signIn, startGateway, startServing, sticksOut, tokenOf, voted, VOTING } from './harness.mjs';
+import { button, call, castVote, demoElection, freePort, heading, mailTexts, openElection, openWindow, PEOPLE, runAs, signIn, startGateway, startServing, sticksOut, tokenOf, voted, VOTING } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { startProxy } from './proxy.mjs';
 
@@ -33,11 +33,9 @@ test.afterEach(async () => {
 test.afterAll(closeWindows);
 test.afterAll(() => gateway?.stop());
 
-const button = (within, name) => within.getByRole('button', { name, exact: true });
 const press = (within, name) => button(within, name).click();
 const follow = (page, name) => page.locator('main').getByRole('link', { name, exact: true }).click();
 const sees = (within, text) => within.getByText(text).first().waitFor();
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 const dialog = (page) => page.getByRole('dialog');
 const asking = (page) => page.getByRole('dialog', { name: 'Confirm that it is you' });
 const entries = (page, name) => page.getByRole('region', { name }).getByRole('listitem');
@@ -69,16 +67,7 @@ async function inspect(page, name) {
 }
 
 /** Waits until the outbox has `count` such mails, and returns the texts of all, newest first. */
-async function mailsTo({ email }, subject, count = 1) {
-  const headers = { authorization: `Bearer ${await tokenOf(url, PEOPLE.admin)}` };
-  const get = async (path) => (await fetch(url + path, { headers })).json();
-  for (const until = Date.now() + 30_000; Date.now() < until; ) {
-    const found = (await get('/outbox')).mails.filter((mail) => mail.to === email && subject.test(mail.subject));
-    if (found.length >= count) return Promise.all(found.map(async ({ id }) => (await get(`/outbox/${id}`)).text));
-    await new Promise((resolve) => setTimeout(resolve, 100)); // poll interval
-  }
-  assert.fail(`no mail ${subject} to ${email}`);
-}
+const mailsTo = ({ email }, subject, count) => mailTexts(url, (mail) => mail.to === email && subject.test(mail.subject), count);
 
 const setupLink = (text) => text.match(/\/app\/password#\S+/)[0];
 

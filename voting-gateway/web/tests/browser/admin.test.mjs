@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, chooseMethod, openDetails, openElection, openRule, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
+import { button, call, callWithToken, castVote, chooseMethod, inDialog, openDetails, openElection, openRule, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, token, office;
@@ -20,19 +20,11 @@ test.beforeAll(async ({ browser }) => {
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const inDialog = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { level: 1, name, exact: true }).waitFor();
 const step = (page, name) => page.getByRole('navigation', { name: 'Setup steps' }).getByRole('button', { name }).click();
 const csv = (text) => ({ name: 'voters.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
 
-async function api(method, path, body, type = 'application/json') {
-  const headers = { 'content-type': type, authorization: `Bearer ${token}` };
-  const answer = await fetch(app.url + path, { method, headers, body: typeof body === 'string' ? body : JSON.stringify(body) });
-  const value = await answer.json();
-  assert.ok(answer.ok, `${method} ${path}: ${JSON.stringify(value)}`);
-  return value;
-}
+const api = (...request) => callWithToken(app.url, token, ...request);
 
 const DAY = 86_400_000;
 const times = () => ({ start_date: new Date(Date.now() + DAY).toISOString(), end_date: new Date(Date.now() + 9 * DAY).toISOString() });
@@ -195,7 +187,7 @@ test.describe('setting up', () => {
 
   test('searches the roll, corrects a voter and strikes one out, with the keyboard', async () => {
     const id = await draft('Corrected');
-    await api('POST', `/elections/${id}/voters`, 'Member no,Name,Votes\n1,Ann Lee,1\n2,Ben Lee,0.5\n3,Cyd,1\n', 'text/csv');
+    await api('POST', `/elections/${id}/voters`, 'Member no,Name,Votes\n1,Ann Lee,1\n2,Ben Lee,0.5\n3,Cyd,1\n');
     const { page } = office;
     await page.goto(`/app/admin/${id}/voters`);
     await page.getByLabel('Search the roll').fill('lee');
@@ -365,7 +357,7 @@ test.describe('pages of the administration', () => {
   let paths;
   test.beforeAll(async () => {
     const id = await draft('Looked at');
-    await api('POST', `/elections/${id}/voters`, 'email,name\nalice@example.com,Alice\n', 'text/csv');
+    await api('POST', `/elections/${id}/voters`, 'email,name\nalice@example.com,Alice\n');
     const open = await openElection(app.url, token, { title: 'Looked at while open', candidates: ['Ada', 'Bob'] });
     const cancelled = await openElection(app.url, token, { title: 'Looked at when cancelled', candidates: ['Ada', 'Bob'] });
     await api('POST', `/elections/${cancelled}/cancel`, { reason: 'The list of candidates was wrong.' });

@@ -4,8 +4,20 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openSetting } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, openWindow, PEOPLE, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
-import { button, PHONE, shows } from './meeting.mjs';
+import {
+  button,
+  call,
+  callWithToken,
+  castVote,
+  openWindow,
+  PEOPLE,
+  startApp,
+  startSession,
+  sticksOut,
+  tokenOf,
+  voted,
+} from './harness.mjs';
+import { PHONE, shows } from './meeting.mjs';
 
 const NAME = 'The <b>Thornbury</b> & "District" Amateur Rowing, Sculling and Canoeing Association of 1887';
 const YELLOW = '#ffee00';
@@ -21,12 +33,7 @@ test.describe.configure({ mode: 'serial' });
 test.beforeAll(async () => {
   app = await startApp();
   const token = await tokenOf(app.url, PEOPLE.admin);
-  ask = async (path, body, method = 'POST') => {
-    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-    const response = await fetch(app.url + path, { headers, ...(body && { method, body: JSON.stringify(body) }) });
-    assert.ok(response.ok, `${path}: ${await response.clone().text()}`);
-    return response.json();
-  };
+  ask = (path, body, method = body ? 'POST' : 'GET') => callWithToken(app.url, token, method, path, body);
   const dates = { start_date: new Date().toISOString(), end_date: new Date(Date.now() + 86_400_000).toISOString() };
   ({ id: election } = await ask('/elections', {
     title: 'Committee',

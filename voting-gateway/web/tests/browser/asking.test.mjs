@@ -2,8 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { linksOf, openElection, openWindow, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
-import { button } from './meeting.mjs';
+import { button, linksOf, openElection, openWindow, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 const VOTERS = [

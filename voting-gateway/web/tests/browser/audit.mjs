@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { sticksOut } from './harness.mjs';
 import { inTurn } from './sweep.mjs';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -22,6 +23,31 @@ export async function audit(page, what, ...others) {
     assert.deepEqual(found, [], `${what}, ${theme}: ${found.join('\n')}`);
   }
   if (shown) await page.evaluate((theme) => void (document.documentElement.dataset.theme = theme), shown);
+}
+
+/** Checks that a page fits its window, and audits it. */
+export async function auditLayout(page, what) {
+  assert.deepEqual(await sticksOut(page), [], what);
+  await audit(page, what);
+}
+
+/** Checks that a page fits each of these widths, and audits it at the last, which the window keeps. */
+export async function auditWidths(page, what, widths = [390, 1280]) {
+  for (const width of widths) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.waitForFunction((wanted) => innerWidth === wanted, width);
+    assert.deepEqual(await sticksOut(page), [], `${what} at ${width}`);
+  }
+  await audit(page, what);
+}
+
+/** Audits a page, and checks that it would fit a small phone too. */
+export async function auditWithPhone(page, what) {
+  await audit(page, what);
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 360, height: 740 });
+  assert.deepEqual(await sticksOut(page), [], what);
+  await page.setViewportSize(size);
 }
 
 /** Runs in the page, with colour transitions completed. */

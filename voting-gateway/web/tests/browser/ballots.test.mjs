@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, startSession, tokenOf } from './harness.mjs';
+import { call, callWithToken, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, startSession, tokenOf } from './harness.mjs';
 
 let app, admin;
 test.beforeAll(async ({ demo }) => {
@@ -13,8 +13,7 @@ test.beforeAll(async ({ demo }) => {
 test.afterAll(closeWindows);
 
 async function closed(id) {
-  const answer = await fetch(`${app.url}/elections/${id}/close`, { method: 'POST', headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }, body: '{"publish": true}' });
-  assert.ok(answer.ok, await answer.text());
+  await callWithToken(app.url, admin, 'POST', `/elections/${id}/close`, { publish: true });
   for (let tries = 0; tries < 100; tries++) {
     const result = await call(app.url, 'GET', `/elections/${id}/results`).catch(() => null);
     if (result?.final) return result;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, demoElection, openDetails, openElection, openWindow, PEOPLE, signIn, startSession, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
+import { button, call, callWithToken, castVote, demoElection, heading, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
 
 let app, admin;
 /** The demonstration's sealed election, and a new open one on each chain, by number. */
@@ -25,8 +25,6 @@ test.beforeAll(async () => {
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 const listChains = async () => (await call(app.url, 'GET', '/network/chains')).chains;
 
 /** Computes an election's chain as the specification does. */
@@ -140,8 +138,7 @@ test.describe('a network with three chains', () => {
       await vote(page, /^Bob$/);
       await item(number).getByText('1 of 3 have voted').waitFor({ timeout: 5_000 });
     }
-    const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' };
-    assert.ok((await fetch(`${app.url}/elections/${ids[1]}/close`, { method: 'POST', headers, body: '{}' })).ok);
+    await callWithToken(app.url, admin, 'POST', `/elections/${ids[1]}/close`, {});
     await item(1).getByText('Final result').waitFor({ timeout: 15_000 });
     await verifyEverything(page, ids[1]);
     await page.getByText('All checks passed', { exact: true }).waitFor({ timeout: 60_000 });

@@ -2,15 +2,13 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
+import { castVote, heading, openDetails, openElection, openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
 let app;
 test.beforeAll(({ demo }) => {
   app = demo;
 });
 test.afterAll(closeWindows);
-
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
 test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, async ({ browser }) => {
   const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Treasurer', candidates: ['Ina', 'Bob'] });

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, openWindow, PEOPLE, runAs, sticksOut, tokenOf, voted } from './harness.mjs';
+import { call, callWithToken, castVote, openWindow, PEOPLE, runAs, sticksOut, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 
@@ -22,13 +22,7 @@ test.beforeAll(async ({ demo }) => {
 test.afterAll(closeWindows);
 test.afterAll(() => mail?.stop());
 
-const post = async (path, body = {}) => {
-  const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' };
-  const answer = await fetch(app.url + path, { method: 'POST', headers, body: JSON.stringify(body) });
-  const value = await answer.json();
-  assert.ok(answer.ok, `${path}: ${JSON.stringify(value)}`);
-  return value;
-};
+const post = (path, body = {}) => callWithToken(app.url, admin, 'POST', path, body);
 
 /** Creates an election whose keys are generated offline and mailed. Returns its id and the links by address. */
 async function invited(title, more) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openSection } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
+import { callWithToken, inDialog, openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
 let app, token, office;
 test.beforeAll(async ({ browser, demo }) => {
@@ -15,17 +15,10 @@ test.beforeAll(async ({ browser, demo }) => {
 });
 test.afterAll(closeWindows);
 
-const inDialog = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { level: 1, name, exact: true }).waitFor();
 const asked = (page) => page.getByRole('dialog', { name: 'Leave without saving?' });
 
-async function api(method, path, body) {
-  const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
-  const answer = await fetch(app.url + path, { method, headers, body: body && JSON.stringify(body) });
-  const value = await answer.json();
-  assert.ok(answer.ok, `${method} ${path}: ${JSON.stringify(value)}`);
-  return value;
-}
+const api = (...request) => callWithToken(app.url, token, ...request);
 
 const DAY = 86_400_000;
 const definition = (title) => ({ title, secrecy: 'open', candidates: ['Ada', 'Bob'], start_date: new Date(Date.now() + DAY).toISOString(), end_date: new Date(Date.now() + 9 * DAY).toISOString() });

@@ -1,10 +1,10 @@
 // Setting up what statutes ask for in the editor, and starting a run-off.
 import assert from 'node:assert/strict';
 import { expect } from '@playwright/test';
-import { audit } from './audit.mjs';
+import { audit, auditWithPhone } from './audit.mjs';
 import { chooseMore } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openRule, openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut } from './harness.mjs';
+import { openRule, openWindow, PEOPLE, runVoting, startApp, startSession } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const DESKTOP = { width: 1280, height: 800 };
@@ -40,15 +40,6 @@ async function toStep(name) {
 async function pick(button, within, file) {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(button, within)]);
   await chooser.setFiles(file);
-}
-
-/** Checks the page's accessibility, and that it fits a phone. */
-async function check(what) {
-  await audit(page, what);
-  const size = page.viewportSize();
-  await page.setViewportSize(PHONE);
-  assert.deepEqual(await sticksOut(page), [], what);
-  await page.setViewportSize(size);
 }
 
 /** Returns the stored rules of a draft, without what depends on its roll. */
@@ -114,7 +105,7 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await writeSeat(region('Question 1'));
   await press('Add a question');
   await writeMotion(region('Question 2'));
-  await check('the questions');
+  await auditWithPhone(page, 'the questions');
 
   await toStep('Checklist');
   await page.getByRole('button', { name: /^Fix it in Questions: Question 2: The title is too long/ }).click();
@@ -132,7 +123,7 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await motion.getByLabel('Leave someone out').fill('dan');
   await press('Leave out Dan (4)', motion);
   await sees('Dan (4) may not answer', motion);
-  await check('who may answer');
+  await auditWithPhone(page, 'who may answer');
   await press('Save and count', motion);
   await sees('11 voters may answer', motion);
 
@@ -163,7 +154,7 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await region('2. Youth seat').getByRole('img', { name: 'Photo of Ann' }).waitFor();
   await page.getByText('Try the ballot').click();
   await page.getByLabel('Abstain').waitFor();
-  await check('the checklist');
+  await auditWithPhone(page, 'the checklist');
 
   const id = draftId();
   const rules = await rulesOf(id);
@@ -263,7 +254,7 @@ test('one press opens a run-off between the top two', async () => {
 
   await page.goto(`/app/admin/${id}`);
   await region('Run-off: Chair').getByLabel('The top two').check();
-  await check('the offer of a run-off');
+  await auditWithPhone(page, 'the offer of a run-off');
   await press('Start the run-off');
   await page.getByRole('button', { name: 'Close voting' }).waitFor();
   const runOff = await office.api('GET', `/elections/${draftId()}`);

@@ -1,13 +1,12 @@
 // Personal data: a hold, the retention period, erasing an election, and one member's data.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { audit } from './audit.mjs';
+import { auditWithPhone } from './audit.mjs';
 import { chooseMore, openSetting, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, startApp, startSession } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
-const PHONE = { width: 360, height: 740 };
 const VOTERS = [
   { email: 'ann@example.org', name: 'Ann Lee' },
   { email: 'ben@example.org', name: 'Ben Ott' },
@@ -35,11 +34,7 @@ const confirm = (name) => press(name, page.getByRole('dialog'));
 /** Waits for a text, and checks the page's accessibility and that it fits a phone. */
 async function shows(text) {
   await page.getByText(text).waitFor();
-  await audit(page, text);
-  const size = page.viewportSize();
-  await page.setViewportSize(PHONE);
-  assert.deepEqual(await sticksOut(page), [], text);
-  await page.setViewportSize(size);
+  await auditWithPhone(page, text);
 }
 
 test('an administrator exports and erases one member, and sets a retention period', async () => {

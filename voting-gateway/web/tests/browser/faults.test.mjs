@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { startDeployment } from './deployment.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, call, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, voted } from './harness.mjs';
+import { applicationAt, call, callWithToken, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, toReview, voted } from './harness.mjs';
 
 let network, front, admin, url;
 test.beforeAll(async () => {
@@ -17,13 +17,6 @@ test.afterAll(async () => {
 });
 
 const fresh = (title) => openElection(url, admin, { title, candidates: ['Ada', 'Bob'] });
-const asAdmin = (path) => fetch(url + path, { method: 'POST', headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }, body: '{}' });
-
-async function toReview(page, id, choice) {
-  await page.goto(`/app/elections/${id}/vote`);
-  await page.getByLabel(choice, { exact: true }).check();
-  await toLastPage(page);
-}
 
 async function signOutElsewhere(person) {
   const headers = { authorization: `Bearer ${await tokenOf(url, person)}` };
@@ -45,7 +38,7 @@ test.describe('faults while voting', () => {
     const { context, page, faults } = await openWindow(browser, url);
     await startSession(page, PEOPLE.alice);
     await toReview(page, id, 'Ada');
-    assert.ok((await asAdmin(`/elections/${id}/close`)).ok);
+    await callWithToken(url, admin, 'POST', `/elections/${id}/close`, {});
     await castVote(page);
     await page.getByText('Your ballot arrived too late and does not count.').waitFor();
     assert.equal((await call(url, 'GET', `/elections/${id}`)).voted, 0);

@@ -9,6 +9,7 @@ import { readFile } from 'node:fs/promises';
 import net from 'node:net';
 import { dirname, extname, join, normalize } from 'node:path';
 import { createInterface } from 'node:readline';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { spawnChild, temporaryFolder } from './leftovers.mjs';
@@ -151,6 +152,16 @@ export async function openWindow(browser, url, options = {}) {
   return { context, page, faults };
 }
 
+export const button = (within, name) => within.getByRole('button', { name, exact: true });
+export const inDialog = (page, name) => button(page.getByRole('dialog'), name);
+export const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
+
+/** Presses a button, and then the one in the dialog that asks whether to go ahead. */
+export async function pressAndConfirm(page, name, action = name) {
+  await button(page, name).click();
+  await inDialog(page, action).click();
+}
+
 /** Signs in through the API, which saves loading two pages, and opens `path` if given. */
 export async function startSession(page, { email, password }, path) {
   const context = page.context();
@@ -188,13 +199,20 @@ export async function toLastPage(page) {
   await page.getByRole('button', { name: 'Cast my vote', disabled: false }).waitFor();
 }
 
+/** Opens a ballot, makes a choice, and continues until it can be cast. */
+export async function toReview(page, id, choice) {
+  await page.goto(`/app/elections/${id}/vote`);
+  await page.getByLabel(choice, { exact: true }).check();
+  await toLastPage(page);
+}
+
 /** Casts the current choices. */
 export async function castVote(page) {
   await toLastPage(page);
   await page.getByRole('button', { name: 'Cast my vote' }).click();
 }
 
-export const voted = (page) => page.getByRole('heading', { level: 1, name: 'You have voted' }).waitFor();
+export const voted = (page) => heading(page, 'You have voted');
 
 /** Opens a rule of the unfolded question, and adds it if the question does not have it. */
 export async function openRule(within, name) {
@@ -241,38 +259,42 @@ export const revealBallots = (page) =>
     };
   });
 
+/** Calls the API, with a session if there is a token, and fails on a refusal. Sends a string as CSV. */
+export async function callWithToken(url, token, method, path, body) {
+  const isCsv = typeof body === 'string';
+  const headers = { 'content-type': isCsv ? 'text/csv' : 'application/json' };
+  if (token) headers.authorization = `Bearer ${token}`;
+  const answer = await fetch(url + path, { method, headers, body: isCsv ? body : JSON.stringify(body) });
+  const text = await answer.text();
+  if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${text}`);
+  return JSON.parse(text || 'null');
+}
+
 /** Calls the API, as `person` if given. */
-export async function call(url, method, path, body, person) {
-  const headers = { 'content-type': 'application/json' };
-  if (person) {
-    const session = await call(url, 'POST', '/auth/login', person);
-    headers.authorization = `Bearer ${session.access_token}`;
+export const call = async (url, method, path, body, person) => callWithToken(url, person && (await tokenOf(url, person)), method, path, body);
+
+/** Waits until the outbox has `count` mails that fit, and returns the texts of all those, newest first. */
+export async function mailTexts(url, fits, count = 1) {
+  const token = await tokenOf(url, PEOPLE.admin);
+  const read = (path) => callWithToken(url, token, 'GET', path);
+  for (const until = Date.now() + 30_000; Date.now() < until; ) {
+    const found = (await read('/outbox')).mails.filter(fits);
+    if (found.length >= count) return Promise.all(found.map(async ({ id }) => (await read(`/outbox/${id}`)).text));
+    await pause(100); // poll interval
   }
-  const answer = await fetch(url + path, { method, headers, body: body === undefined ? undefined : JSON.stringify(body) });
-  const value = await answer.json().catch(() => null);
-  if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${JSON.stringify(value)}`);
-  return value;
+  throw new Error(`the outbox has fewer than ${count} mails that fit ${fits}`);
 }
 
 /** Invites another administrator, and sets the password with the link from the outbox. Files that share a server need different addresses. */
 export async function addAdministrator(url, { email, password }) {
   await call(url, 'POST', '/people', { email, name: 'Chair', roles: ['admin'] }, PEOPLE.admin);
-  // The mail is written shortly after the response.
-  let mail;
-  while (!mail) mail = (await call(url, 'GET', '/outbox', undefined, PEOPLE.admin)).mails.find(({ to }) => to === email);
-  const { text } = await call(url, 'GET', `/outbox/${mail.id}`, undefined, PEOPLE.admin);
+  const [text] = await mailTexts(url, ({ to }) => to === email);
   await call(url, 'POST', '/auth/password', { token: text.match(/password#(\S+)/)[1], password });
 }
 
 /** Creates an election, adds voters, opens it and returns its id. */
 export async function openElection(url, token, definition, voters = Object.values(PEOPLE).slice(0, 3)) {
-  const post = async (path, body) => {
-    const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
-    const answer = await fetch(url + path, { method: 'POST', headers, body: JSON.stringify(body ?? {}) });
-    const value = await answer.json();
-    if (!answer.ok) throw new Error(`${path}: ${answer.status} ${JSON.stringify(value)}`);
-    return value;
-  };
+  const post = (path, body = {}) => callWithToken(url, token, 'POST', path, body);
   const day = 86_400_000;
   const times = { start_date: new Date(Date.now() - 60_000).toISOString(), end_date: new Date(Date.now() + 3 * day).toISOString() };
   const { id } = await post('/elections', { timing: 'officer', secrecy: 'open', results: 'voters', ...times, ...definition });
@@ -351,10 +373,7 @@ export async function tokenOf(url, person) {
 }
 
 /** The voters' links of an election, as `{ url, code, email, … }`. */
-export async function linksOf(url, token, id) {
-  const answer = await fetch(`${url}/elections/${id}/links`, { headers: { authorization: `Bearer ${token}` } });
-  return (await answer.json()).links;
-}
+export const linksOf = async (url, token, id) => (await callWithToken(url, token, 'GET', `/elections/${id}/links`)).links;
 
 export async function demoElection(url, title) {
   return (await call(url, 'GET', '/elections')).find((election) => election.title === title).id;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
+import { heading, openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
@@ -23,8 +23,6 @@ async function invite(title, rules = {}) {
   const id = await office.open(await office.draft(title, { secrecy: 'open', ...rules }, [ANN]));
   return { id, link: (await office.links(id))[ANN.email] };
 }
-
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
 test('a link works as mail programs pass it on', async ({ browser }) => {
   const { link } = await invite('Damaged');

@@ -1,9 +1,9 @@
 // Inviting trustees by link, so that nobody has to paste a key.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { audit } from './audit.mjs';
+import { auditLayout } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
+import { button, call, openWindow, PEOPLE, startSession } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, browser;
@@ -15,13 +15,7 @@ test.beforeAll(({ browser: chromium, demo }) => {
 test.afterAll(closeWindows);
 
 const PHONE = { viewport: { width: 390, height: 844 } };
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 const step = (page, name) => page.getByRole('navigation', { name: 'Steps' }).getByRole('button', { name }).click();
-
-async function inOrder(page, what) {
-  assert.deepEqual(await sticksOut(page), [], what);
-  await audit(page, what);
-}
 
 /** The link that the page copies for a trustee. */
 async function copied(page, name) {
@@ -37,12 +31,12 @@ async function makeKey(link, name) {
   const { pathname, hash } = new URL(link);
   await page.goto(pathname + hash);
   await page.getByText(`${name}, Demo Administrator would like you to be a trustee for “Statutes”.`).waitFor();
-  await inOrder(page, 'what a trustee is asked for');
+  await auditLayout(page, 'what a trustee is asked for');
   const saved = page.waitForEvent('download');
   await button(page, 'Make a key').click();
   await (await saved).saveAs(join(folder, `${name}.key`));
   await page.getByText(`Thank you, ${name}.`).waitFor();
-  await inOrder(page, 'thanks');
+  await auditLayout(page, 'thanks');
   return window;
 }
 
@@ -71,7 +65,7 @@ test.describe('trustees asked by a link', () => {
     await page.getByText('These trustees have not made their keys yet: Ann, Ben.').waitFor();
     assert.equal(await button(page, 'Start the key ceremony').getAttribute('aria-disabled'), 'true');
     await page.getByRole('button', { name: /These trustees have not made/ }).click();
-    await inOrder(page, 'links for trustees in the wizard');
+    await auditLayout(page, 'links for trustees in the wizard');
     const mail = new URL(await page.getByRole('link', { name: 'Email Ann' }).getAttribute('href'));
     const ann = await copied(page, 'Ann');
     assert.ok(mail.searchParams.get('body').includes(ann), 'the mail has the link');
@@ -105,7 +99,7 @@ test.describe('trustees asked by a link', () => {
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await page.goto(`/app/trustee/${id}#AAAAAAAAAAAAAAAAAAAAAA`);
     await page.getByText('This link is no longer valid').waitFor();
-    await inOrder(page, 'a link that is no longer good');
+    await auditLayout(page, 'a link that is no longer good');
     await context.close();
   });
 });

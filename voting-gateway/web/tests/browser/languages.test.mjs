@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { linksOf, openWindow, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { heading, linksOf, openWindow, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 } };
@@ -26,7 +26,6 @@ async function newPage(options) {
 
 const press = (page, name) => page.getByRole('button', { name, exact: true, disabled: false }).click();
 const pathOf = (link) => link.slice(link.indexOf('/vote/'));
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
 /** Translates a draft in the wizard, and opens it. Returns its id and the voters' links. */
 async function translatedElection(secrecy) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, startApp, startSession } from './harness.mjs';
+import { call, callWithToken, openWindow, PEOPLE, startApp, startSession } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const ORGANISATION = {
@@ -35,12 +35,7 @@ test.afterAll(() => app?.stop());
 
 test('prints one page for each voter, in their language', async ({ browser }) => {
   const { access_token: token } = await call(app.url, 'POST', '/auth/login', PEOPLE.admin);
-  const api = async (method, path, body = {}) => {
-    const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
-    const answer = await fetch(app.url + path, { method, headers, body: JSON.stringify(body) });
-    assert.ok(answer.ok, `${path}: ${answer.status}`);
-    return answer.json();
-  };
+  const api = (method, path, body = {}) => callWithToken(app.url, token, method, path, body);
   await api('PUT', '/organisation', ORGANISATION);
   const { id } = await api('POST', '/elections', {
     title: 'Board',

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openElection, openWindow, PEOPLE, signIn, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { castVote, linksOf, openElection, openWindow, PEOPLE, signIn, startSession, sticksOut, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -15,8 +15,7 @@ test.afterAll(closeWindows);
 
 /** Returns a voter's access code, as printed in a letter. */
 async function codeOf(election, label) {
-  const answer = await fetch(`${app.url}/elections/${election}/links`, { headers: { authorization: `Bearer ${admin}` } });
-  const { links } = await answer.json();
+  const links = await linksOf(app.url, admin, election);
   return links.find((link) => link.label === label).code;
 }
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startSession, sticksOut, tabTo } from './harness.mjs';
+import { button, openWindow, PEOPLE, startSession, sticksOut, tabTo } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { workbook } from './workbook.mjs';
 
@@ -30,7 +30,6 @@ function clubWorkbook(members) {
   return workbook({ Adults: [['Members'], HEADINGS, ...adults, [adults.length, 'Total']], Juniors: [HEADINGS, ...juniors] });
 }
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 const upload = (page, name, buffer) =>
   page.getByLabel('Or open a file').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
 

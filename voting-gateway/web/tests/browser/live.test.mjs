@@ -1,7 +1,7 @@
 // Live updates, and the effects of other tabs and devices.
 import assert from 'node:assert/strict';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
+import { callWithToken, castVote, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
 
 let app, admin;
 test.beforeAll(async ({ demo }) => {
@@ -43,7 +43,7 @@ test.describe('live', () => {
     assert.ok(frames.length > 0, 'carol is connected');
     assert.ok(!frames.some((frame) => /"tally"|"contests"/.test(frame)), 'no figure reaches her');
 
-    await fetch(`${app.url}/elections/${id}/close`, { method: 'POST', headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }, body: '{}' });
+    await callWithToken(app.url, admin, 'POST', `/elections/${id}/close`, {});
     await alice.page.getByText('Final and verified').waitFor({ timeout: 10_000 });
     await item.getByText('Final result').waitFor({ timeout: 5_000 });
     for (const window of [alice, bob, carol]) await window.context.close();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openElection, openWindow, PEOPLE, signIn, startSession, startApp, sticksOut, tabTo, tokenOf } from './harness.mjs';
+import { button, openElection, openWindow, PEOPLE, signIn, startApp, startSession, sticksOut, tabTo, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -13,8 +13,6 @@ test.beforeAll(async () => {
 });
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
-
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 test.describe('mail', () => {
   test('leads from the words of an organiser to a ballot on a phone', async ({ browser }) => {

@@ -1,8 +1,8 @@
 // The chair with only a phone in hand.
 import { expect } from '@playwright/test';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startSession } from './harness.mjs';
-import { button, confirm, PHONE, press, shows } from './meeting.mjs';
+import { button, openWindow, PEOPLE, startSession } from './harness.mjs';
+import { confirm, PHONE, press, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
 const MEMBERS = ['ada', 'bob', 'cem', 'dee'].map((name) => `${name}@example.org`);

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, openRule, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
-import { button, confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
+import { addAdministrator, button, openRule, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
+import { confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
 const DEPUTY = { email: 'deputy@example.org', password: 'correct horse battery staple' };

@@ -12,6 +12,7 @@ import { closeWindows, test } from './fixtures.mjs';
 import {
   addAdministrator,
   applicationAt,
+  button,
   freePort,
   openWindow,
   PEOPLE,
@@ -21,7 +22,7 @@ import {
   WEB,
 } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
-import { barsIn, button, confirm, PHONE, press, recordProxy, region, shows, unfoldFloor } from './meeting.mjs';
+import { barsIn, confirm, PHONE, press, recordProxy, region, shows, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 import { Register } from './register.mjs';
 

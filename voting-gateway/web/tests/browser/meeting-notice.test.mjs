@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, runVoting, startSession } from './harness.mjs';
+import { button, openWindow, PEOPLE, runVoting, startSession } from './harness.mjs';
 import { linkIn } from './mailserver.mjs';
-import { button, confirm, notePresses, press, region, shows } from './meeting.mjs';
+import { confirm, notePresses, press, region, shows } from './meeting.mjs';
 import { download, having, readEditableMinutes, readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 

@@ -1,9 +1,9 @@
 // What people do in a meeting's pages.
 import { encode } from 'uqr';
+import { button } from './harness.mjs';
 
 export const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 
-export const button = (within, name) => within.getByRole('button', { name, exact: true });
 export const region = (page, name) => page.getByRole('region', { name, exact: true });
 export const shows = (within, text) => within.getByText(text).filter({ visible: true }).first().waitFor();
 /** Waits until a button takes presses. */

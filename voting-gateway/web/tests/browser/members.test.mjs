@@ -1,13 +1,12 @@
 // The standing list of members: importing it twice, and filling rolls from it.
 import assert from 'node:assert/strict';
-import { audit } from './audit.mjs';
+import { auditWithPhone } from './audit.mjs';
 import { chooseMore } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, startApp, startSession } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { workbook } from './workbook.mjs';
 
-const PHONE = { width: 360, height: 740 };
 const HEADINGS = ['Member no', 'Name', 'E-mail', 'Section', 'Shoe size'];
 const ANN = [1, 'Ann Lee', 'ann@example.org', 'Rowing', 38];
 const DAN = [4, 'Dan Roe', 'dan@example.org', 'Chess', 44];
@@ -40,15 +39,6 @@ const upload = (rows) =>
     .setInputFiles({ name: 'members.xlsx', mimeType: 'application/octet-stream', buffer: workbook({ Members: rows }) });
 const labels = async (id) => (await office.api('GET', `/elections/${id}/voters`)).voters.map(({ label }) => label);
 
-/** Checks the page's accessibility, and that it fits a phone. */
-async function check(what) {
-  await audit(page, what);
-  const size = page.viewportSize();
-  await page.setViewportSize(PHONE);
-  assert.deepEqual(await sticksOut(page), [], what);
-  await page.setViewportSize(size);
-}
-
 /** Opens the voters of a new draft. */
 async function newDraft(title) {
   const id = await office.draft(title, { secrecy: 'open' }, []);
@@ -63,7 +53,7 @@ test('the list is imported with groups, and again with who joined, changed and l
   await press('Import the members');
   await page.getByLabel('Chess (2)').check();
   await page.getByText('Members 1 to 2 of 2').waitFor();
-  await check('the member list');
+  await auditWithPhone(page, 'the member list');
 
   await chooseMore(page, 'Import a new version');
   await upload(CLUB_LATER);
@@ -74,7 +64,7 @@ test('the list is imported with groups, and again with who joined, changed and l
     /1 joined\s+Eve Poe \(5\)\s+1 changed\s+Ben Ott \(2\) Section: Chess → Tennis\s+1 left\s+Cleo Oz \(3\)/,
   );
   assert.equal((await office.api('GET', '/members?search=cleo')).found, 1, 'nothing has changed yet');
-  await check('the changes');
+  await auditWithPhone(page, 'the changes');
   await press('Replace the member list');
   await page.getByLabel('Rowing (2)').waitFor();
   assert.equal((await office.api('GET', '/members?search=cleo')).found, 0);
@@ -85,7 +75,7 @@ test('an election takes two groups, and the next takes its roll without some vot
   await page.getByLabel('Rowing (2)').check();
   await page.getByLabel('Tennis (1)').check();
   await page.getByText('3 voters will be added.').waitFor();
-  await check('groups for a roll');
+  await auditWithPhone(page, 'groups for a roll');
   await press('Put them on the roll');
   await page.getByText('Voters 1 to 3 of 3').waitFor();
   assert.deepEqual(await labels(first), ['1', '2', '5']);
@@ -98,7 +88,7 @@ test('an election takes two groups, and the next takes its roll without some vot
   await press('Select several voters');
   await page.getByLabel('Everybody on this page').check();
   await page.getByLabel('Ben Ott').uncheck();
-  await check('a selection');
+  await auditWithPhone(page, 'a selection');
   await press('Remove 2 voters');
   await page.getByText('Ann Lee, Eve Poe will not be able to vote.').waitFor();
   await press('Remove');
@@ -112,23 +102,23 @@ test('a member is added, and a card sends a link, shows the code and prints a le
   await press('Add a member');
   await page.getByLabel('Name', { exact: true }).fill('Fay Orr');
   await page.getByLabel('Email address').fill('fay@example.org');
-  await check('a new member');
+  await auditWithPhone(page, 'a new member');
   await press('Add the member');
   const election = page.getByRole('region', { name: 'Boat committee' });
   await election.getByRole('button', { name: 'Add to the roll' }).waitFor();
   // An address in the path must not be taken for a file.
   await page.reload();
   await election.getByRole('button', { name: 'Add to the roll' }).click();
-  await check('a missing member');
+  await auditWithPhone(page, 'a missing member');
 
   await page.goto('/app/members/1');
   await election.getByRole('button', { name: 'Send the link' }).click();
   await election.getByRole('button', { name: 'Show the code' }).click();
   await election.getByRole('img', { name: 'QR code of the voting link' }).waitFor();
-  await check('a card');
+  await auditWithPhone(page, 'a card');
   await press('Hide the code');
   await election.getByRole('button', { name: 'Print one letter' }).click();
   await page.getByRole('article', { name: 'Letter to Ann Lee' }).waitFor();
-  await check('one letter');
+  await auditWithPhone(page, 'one letter');
   assert.deepEqual(faults, []);
 });

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit } from './audit.mjs';
+import { auditWidths } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openDetails, openWindow, runVoting, sticksOut } from './harness.mjs';
+import { button, openDetails, openWindow, runVoting } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { officeAt } from './office.mjs';
 
@@ -37,19 +37,9 @@ test.beforeAll(async ({ browser: chromium, demo }) => {
 });
 test.afterAll(closeWindows);
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 const shows = (page, text) => page.getByText(text).first().waitFor();
 const fileOf = (name) => join(folder, `${name}.key`);
 const secrecyOf = (id) => office.api('GET', `/elections/${id}/secrecy`);
-
-async function inOrder(page, what) {
-  for (const width of [390, 1280]) {
-    await page.setViewportSize({ width, height: 900 });
-    await page.waitForFunction((wanted) => innerWidth === wanted, width);
-    assert.deepEqual(await sticksOut(page), [], `${what} at ${width}`);
-  }
-  await audit(page, what);
-}
 
 /** A browser that keeps its storage between visits. It notes every click, and every request for the mixer. */
 async function newDevice() {
@@ -130,7 +120,7 @@ test.describe('three trustees who are never online together', () => {
         await shows(page, 'each needs up to 3 short visits before voting opens');
         await makeKey(page, name);
         await shows(page, 'Your key is on this device');
-        if (name === 'Ann') await inOrder(page, 'a key that stays on the device');
+        if (name === 'Ann') await auditWidths(page, 'a key that stays on the device');
       });
     }
     await office.api('POST', `/elections/${id}/publish`);
@@ -140,7 +130,7 @@ test.describe('three trustees who are never online together', () => {
       await visit(devices[name], links[name], async (page) => {
         if (devices[name].presses.length === 1) await button(page, `Take part as trustee ${trustee}`).click();
         await shows(page, /^(That is all for now|You have done your part|The key is ready)/);
-        if (name === 'Ann') await inOrder(page, 'a ceremony that waits for others');
+        if (name === 'Ann') await auditWidths(page, 'a ceremony that waits for others');
       });
     }
     // The presses of each visit. Cyd deals last, and so can check at once.
@@ -162,7 +152,7 @@ test.describe('three trustees who are never online together', () => {
       await shows(page, COME_BACK);
       await shows(page, '2 more trustees must shuffle');
       await shows(page, '5 ballots count');
-      await inOrder(page, 'a trustee who must come back');
+      await auditWidths(page, 'a trustee who must come back');
     });
     await visit(devices.Ben, links.Ben, (page) => shows(page, 'One more trustee must shuffle'));
     for (const name of ['Cyd', 'Ann', 'Ben']) await visit(devices[name], links[name], (page) => shows(page, DECRYPTED));
@@ -204,7 +194,7 @@ test.describe('three trustees who are never online together', () => {
     const refuses = async (page) => {
       await shows(page, 'It comes from an earlier ceremony');
       await shows(page, 'Use your key for “Treasurer”?');
-      await inOrder(page, 'a new election under a shared key');
+      await auditWidths(page, 'a new election under a shared key');
       await button(page, AGREE).click();
       await shows(page, 'A check has failed');
     };
@@ -250,7 +240,7 @@ test.describe('three trustees who are never online together', () => {
     const works = async (page) => {
       await button(page, AGREE).click();
       await page.getByRole('progressbar', { name: 'Sending your part' }).waitFor();
-      await inOrder(page, 'a mix in progress');
+      await auditWidths(page, 'a mix in progress');
       release();
       await shows(page, COME_BACK);
     };
@@ -282,7 +272,7 @@ test.describe('three trustees who are never online together', () => {
     });
     await visit(devices.Ben, second.link, async (page) => {
       await shows(page, 'this device helped to decrypt 4 ballots');
-      await inOrder(page, 'a second set of ballots');
+      await auditWidths(page, 'a second set of ballots');
       assert.deepEqual((await secrecyOf(second.id)).due, [{ trustee: 2, duty: 'decrypt' }]);
       await page.getByLabel('We have agreed to accept').check();
       await button(page, 'Continue').click();
@@ -298,7 +288,7 @@ test.describe('three trustees who are never online together', () => {
       await page.evaluate(([name, text]) => localStorage.setItem(name, text), [`voting.trustee.decrypted.${second.id}`, earlier]);
       await page.reload();
       await shows(page, 'The result of “Treasurer” is not the one that you helped to decrypt');
-      await inOrder(page, 'another result');
+      await auditWidths(page, 'another result');
     });
   });
 
@@ -309,7 +299,7 @@ test.describe('three trustees who are never online together', () => {
       await page.getByRole('region', { name: 'Keys on this device' }).getByText('Board').waitFor();
       assert.equal(await isKept(page), true);
       await button(page, 'Remove from this device').click();
-      await inOrder(page, 'removing a key');
+      await auditWidths(page, 'removing a key');
       await button(page, 'Remove the key').click();
       await shows(page, 'The key has been removed');
       assert.equal(await isKept(page), false);

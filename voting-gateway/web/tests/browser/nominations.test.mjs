@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { audit } from './audit.mjs';
+import { auditLayout } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openWindow, PEOPLE, startSession, sticksOut, voted, WEB } from './harness.mjs';
+import { castVote, openWindow, PEOPLE, startSession, voted, WEB } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -23,8 +23,7 @@ const answer = (page, name) => page.getByRole('dialog').getByRole('button', { na
 /** Waits for a text, and checks the page that has it. */
 async function check(page, text) {
   await page.getByText(text).first().waitFor();
-  await audit(page, text);
-  assert.deepEqual(await sticksOut(page), [], text);
+  await auditLayout(page, text);
 }
 
 /** Returns the path in the first mail to a member, which is the call. */

@@ -1,24 +1,13 @@
 // The administrator of `voting dev`, who sets up elections. Its own trustees do their part.
 import { setTimeout as pause } from 'node:timers/promises';
-import { PEOPLE, tokenOf } from './harness.mjs';
+import { callWithToken, PEOPLE, tokenOf } from './harness.mjs';
 
 const POLL_MS = 100;
 const DAY = 86_400_000;
 
 export async function officeAt(url, person = PEOPLE.admin) {
   const token = await tokenOf(url, person);
-  /** Sends a string as CSV. */
-  const api = async (method, path, body) => {
-    const isCsv = typeof body === 'string';
-    const answer = await fetch(url + path, {
-      method,
-      headers: { 'content-type': isCsv ? 'text/csv' : 'application/json', authorization: `Bearer ${token}` },
-      body: isCsv ? body : body && JSON.stringify(body),
-    });
-    const value = await answer.json();
-    if (!answer.ok) throw new Error(`${path}: ${answer.status} ${JSON.stringify(value)}`);
-    return value;
-  };
+  const api = (...request) => callWithToken(url, token, ...request);
   const until = async (id, condition) => {
     while (!condition(await api('GET', `/elections/${id}`))) await pause(POLL_MS);
   };

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, castVote, freePort, openWindow, runAs, startServing, tokenOf, voted } from './harness.mjs';
+import { applicationAt, button, callWithToken, castVote, freePort, inDialog, openWindow, runAs, startServing, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 import { IS_FULL_SWEEP } from './sweep.mjs';
@@ -22,9 +22,6 @@ function membershipList() {
   for (let number = 1; number <= MEMBERS; number++) rows.push(`${1000 + number};Jörg ${number};Müller;${addressOf(number)}`);
   return Buffer.from([...rows, ';;;', ''].join('\r\n'), 'latin1');
 }
-
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const inDialog = (page, name) => button(page.getByRole('dialog'), name);
 
 let folder, mail, server, app, browser;
 test.beforeAll(async ({ browser: chromium }) => {
@@ -164,18 +161,12 @@ test.describe('a club', () => {
     writeFileSync(join(mail.bounces, 'returned'), bounceOf(letters.get(addressOf(9))));
     const token = await tokenOf(server.url, { email: 'secretary@example.org', password: PASSWORD });
     await mail.until((taken) => taken.some(({ to, text }) => to === 'secretary@example.org' && text.includes('A new device signed in')));
-    const authorization = `Bearer ${token}`;
-    const mailings = async () => (await fetch(`${server.url}/elections/${id}/mailings`, { headers: { authorization } })).json();
+    const mailings = () => callWithToken(server.url, token, 'GET', `/elections/${id}/mailings`);
     while ((await mailings()).unreached < 2) await page.waitForTimeout(200); // poll interval
     await page.reload();
     await page.getByText('2 voters have no working address').waitFor();
     for (const number of [7, 9]) {
-      const answer = await fetch(`${server.url}/elections/${id}/voters/${1000 + number}`, {
-        method: 'PUT',
-        headers: { authorization, 'content-type': 'application/json' },
-        body: JSON.stringify({ email: `new-${number}@example.org` }),
-      });
-      assert.ok(answer.ok, await answer.text());
+      await callWithToken(server.url, token, 'PUT', `/elections/${id}/voters/${1000 + number}`, { email: `new-${number}@example.org` });
     }
     await page.reload();
     await page.getByRole('article', { name: 'Invitation 1' }).getByRole('button', { name: 'Send again' }).click();

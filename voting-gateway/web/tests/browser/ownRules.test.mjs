@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openRule, openWindow, PEOPLE, startApp, startSession, voted } from './harness.mjs';
+import { button, castVote, openRule, openWindow, PEOPLE, pressAndConfirm, startApp, startSession, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const BOARD = { method: 'approval', seats: 2, limits: [{ label: 'employer', at_most: 1 }] };
@@ -12,13 +12,7 @@ const EMPLOYERS = { Ada: 'Acme', Bob: 'Acme', Cyd: 'Bolt' };
 const BALLOTS = [['Ada', 'Bob'], ['Ada', 'Bob', 'Cyd'], ['Ada']];
 const CAP = /No two .*employer/;
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 const step = (page, name) => page.getByRole('navigation', { name: 'Setup steps' }).getByRole('button', { name }).click();
-
-async function confirm(page, name) {
-  await button(page, name).click();
-  await button(page.getByRole('dialog'), name).click();
-}
 
 test.afterAll(closeWindows);
 
@@ -50,8 +44,8 @@ test(
     await step(page, 'Checklist');
     await page.getByText('Everything is ready').waitFor();
     await page.getByText(CAP).first().waitFor();
-    await confirm(page, 'Announce the election');
-    await confirm(page, 'Open voting');
+    await pressAndConfirm(page, 'Announce the election');
+    await pressAndConfirm(page, 'Open voting');
     await office.until(id, ({ phase }) => phase === 'open');
 
     for (const [number, link] of Object.values(await office.links(id)).entries()) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, startSession, startApp, tokenOf, toLastPage } from './harness.mjs';
+import { callWithToken, castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, startApp, startSession, tokenOf, toLastPage } from './harness.mjs';
 import { HOSTILE, MIXED, RANKED, SHARED } from './samples.mjs';
 
 let app, browser, admin, ids;
@@ -20,7 +20,7 @@ test.beforeAll(async ({ browser: chromium }) => {
   };
   await castOne(ids.closed, (page) => page.getByRole('button', { name: /Rank as number 1: Elijah/ }).click());
   await castOne(ids.demo, (page) => page.getByLabel(/^Grace Hopper/).check());
-  await fetch(`${app.url}/elections/${ids.closed}/close`, { method: 'POST', headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }, body: '{}' });
+  await callWithToken(app.url, admin, 'POST', `/elections/${ids.closed}/close`, {});
 });
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit } from './audit.mjs';
+import { auditWidths } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, call, openDetails, openWindow, PEOPLE, runVoting, sticksOut } from './harness.mjs';
+import { addAdministrator, call, openDetails, openWindow, PEOPLE, runVoting } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { officeAt } from './office.mjs';
 
@@ -46,15 +46,6 @@ test.beforeAll(async ({ demo }) => {
 });
 test.afterAll(closeWindows);
 
-async function inOrder(page, what) {
-  for (const width of [390, 1280]) {
-    await page.setViewportSize({ width, height: 900 });
-    await page.waitForFunction((wanted) => innerWidth === wanted, width);
-    assert.deepEqual(await sticksOut(page), [], `${what} at ${width}`);
-  }
-  await audit(page, what);
-}
-
 test('a trustee decrypts only once the tellers agree', async ({ browser }) => {
   await office.api('POST', `/elections/${id}/paper/mark`, { labels: labels.slice(3, 5) });
   await office.api('POST', `/elections/${id}/close`);
@@ -62,7 +53,7 @@ test('a trustee decrypts only once the tellers agree', async ({ browser }) => {
   await page.goto(`/app/trustee/${id}`);
   await page.getByLabel('Your key file', { exact: true }).setInputFiles(key);
   await page.getByText('The paper ballots must be counted before anyone can decrypt.').waitFor();
-  await inOrder(page, 'a trustee who waits for the tellers');
+  await auditWidths(page, 'a trustee who waits for the tellers');
 
   await office.api('POST', `/elections/${id}/paper/settle`, {});
   for (const teller of [PEOPLE.admin, TELLER]) {
@@ -86,6 +77,6 @@ test('“Verify everything” names the tellers', async ({ browser }) => {
   assert.match(found, /2 paper ballots rest on the tellers’ word.*1 person also voted online/s);
   assert.match(found, /Treasurer: 2 paper ballots, counted by .+ and .+\./);
   assert.match(found, /Ada\s+3\s+Bob\s+2/);
-  await inOrder(page, 'findings with paper');
+  await auditWidths(page, 'findings with paper');
   assert.deepEqual(faults, []);
 });

@@ -1,20 +1,22 @@
 // An election that two servers guard, from the editor to an objection, as its organiser, a member and the scrutineer see it.
 import assert from 'node:assert/strict';
 import { expect } from '@playwright/test';
-import { audit } from './audit.mjs';
+import { auditLayout } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import {
   applicationAt,
+  button,
   call,
+  callWithToken,
   castVote,
   linksOf,
   openDetails,
   openWindow,
   PEOPLE,
+  pressAndConfirm,
   runVoting,
   startApp,
   startSession,
-  sticksOut,
   tokenOf,
   toLastPage,
   voted,
@@ -27,18 +29,7 @@ const MEMBERS = ['ann@example.org', 'ben@example.org', 'cem@example.org'];
 
 test.afterAll(closeWindows);
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 const sees = (page, text) => page.getByText(text).first().waitFor({ timeout: 60_000 });
-
-async function isFit(page, what) {
-  assert.deepEqual(await sticksOut(page), [], what);
-  await audit(page, what);
-}
-
-async function confirm(page, name) {
-  await button(page, name).click();
-  await button(page.getByRole('dialog'), name).click();
-}
 
 /** Sets an election up without touching its level of secrecy, opens it, and returns its id. */
 async function openInEditor(page) {
@@ -57,16 +48,16 @@ async function openInEditor(page) {
   await button(page, 'Save and continue').click();
   await page.getByRole('radio', { name: new RegExp(PARTNER), checked: true }).waitFor();
   await button(page, 'Save and continue').click();
-  await confirm(page, 'Announce the election');
-  await confirm(page, 'Open voting');
+  await pressAndConfirm(page, 'Announce the election');
+  await pressAndConfirm(page, 'Open voting');
   await page.locator('.chip', { hasText: 'Open' }).waitFor();
   return new URL(page.url()).pathname.split('/')[3];
 }
 
 /** Waits for a mail in the partner's outbox with a link to this page, and returns the link's path. */
 async function mailedPath(url, to, page) {
-  const headers = { authorization: `Bearer ${await tokenOf(url, PEOPLE.admin)}` };
-  const read = async (path) => (await fetch(url + path, { headers })).json();
+  const token = await tokenOf(url, PEOPLE.admin);
+  const read = (path) => callWithToken(url, token, 'GET', path);
   let path;
   await expect(async () => {
     const mails = (await read('/outbox')).mails.filter((mail) => mail.to === to);
@@ -92,7 +83,7 @@ test('guards an election with a partner, whose pages check it and take an object
   const guarded = `/app/guarded/${id}`;
   await page.goto(await mailedPath(partnerUrl, 'scrutineer@example.com', `${guarded}/list`));
   await sees(page, MEMBERS[0]);
-  await isFit(page, 'the list of addresses');
+  await auditLayout(page, 'the list of addresses');
   await button(page, 'Approve these addresses').click();
   await sees(page, 'may write to them');
   const list = page.url();
@@ -108,7 +99,7 @@ test('guards an election with a partner, whose pages check it and take an object
   const seal = await voter.page.locator(`a[href^="${partnerUrl}${guarded}/check#"]`).getAttribute('href');
   await page.goto(seal.slice(partnerUrl.length));
   await page.getByRole('region', { name: 'This ballot contained:' }).getByText('Grace').waitFor();
-  await isFit(page, 'the test of the seal');
+  await auditLayout(page, 'the test of the seal');
 
   await button(voter.page, 'Vote now').click();
   await castVote(voter.page);
@@ -116,7 +107,7 @@ test('guards an election with a partner, whose pages check it and take an object
   await sees(voter.page, `${PARTNER} has this ballot too.`);
   const code = await voter.page.locator('[data-code]').getAttribute('data-code');
   for (const path of others) await runVoting(home.gatewayUrl, ['vote', home.gatewayUrl + path, '--choice', 'Ada', '--yes']);
-  await confirm(office.page, 'Close voting');
+  await pressAndConfirm(office.page, 'Close voting');
 
   // It is for members only, and the test of the seal has left no pass behind.
   await page.goto(guarded);
@@ -126,7 +117,7 @@ test('guards an election with a partner, whose pages check it and take an object
   // So few ballots say much about each other, and their result is held back at both servers.
   await sees(page, `${HOME} has not published the result`);
   assert.equal(await button(page, 'Verify everything').count(), 0);
-  await confirm(office.page, 'Publish the result');
+  await pressAndConfirm(office.page, 'Publish the result');
   await office.page.locator('.chip', { hasText: 'Final result' }).waitFor({ timeout: 60_000 });
 
   await voter.page.goto(`/app/elections/${id}/board`);
@@ -137,7 +128,7 @@ test('guards an election with a partner, whose pages check it and take an object
 
   await page.goto(await mailedPath(partnerUrl, MEMBERS[1], `${guarded}/notice`));
   await sees(page, '1 ballot was cast online in your name.');
-  await isFit(page, 'the notice');
+  await auditLayout(page, 'the notice');
   await button(page, 'That was not me').click();
   await sees(page, 'does not remove or add a ballot');
 
@@ -151,7 +142,7 @@ test('guards an election with a partner, whose pages check it and take an object
   await button(page, 'Verify everything').click();
   await sees(page, 'This page shows the same totals and the same winners.');
   await openDetails(page);
-  await isFit(page, 'the partner’s page');
+  await auditLayout(page, 'the partner’s page');
 
   await page.goto(list);
   await page.getByRole('region', { name: '1 member has objected' }).getByText(MEMBERS[1]).waitFor();

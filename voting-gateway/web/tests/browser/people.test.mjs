@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openSection, openSetting } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, startSession, startApp, tabTo } from './harness.mjs';
+import { mailTexts, openWindow, PEOPLE, startApp, startSession, tabTo } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const PASSWORD = 'correct horse battery staple';
@@ -17,11 +17,8 @@ test.afterAll(() => app?.stop());
 
 /** Returns the link in the newest mail to `to`, from the demonstration's outbox. */
 async function mailedLink(to) {
-  for (;;) {
-    const { mails } = await call(app.url, 'GET', '/outbox', undefined, PEOPLE.admin);
-    const mail = mails.find((one) => one.to === to);
-    if (mail) return (await call(app.url, 'GET', `/outbox/${mail.id}`, undefined, PEOPLE.admin)).text.match(/https?:\S+#\S+/)[0];
-  }
+  const [text] = await mailTexts(app.url, (mail) => mail.to === to);
+  return text.match(/https?:\S+#\S+/)[0];
 }
 
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);

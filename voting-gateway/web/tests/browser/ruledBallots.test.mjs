@@ -2,19 +2,23 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { addAdministrator, castVote, openWindow, PEOPLE, startSession, sticksOut, toLastPage, voted } from './harness.mjs';
+import {
+  addAdministrator,
+  button,
+  castVote,
+  openWindow,
+  PEOPLE,
+  pressAndConfirm,
+  startSession,
+  sticksOut,
+  toLastPage,
+  voted,
+} from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 720 } };
 const options = ['Ada', 'Bob', 'Cem'].map((name) => ({ name }));
 const voters = ['ann', 'ben', 'dee'].map((name) => ({ email: `${name}@example.org`, name }));
-
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-
-async function confirm(page, name, action = name) {
-  await button(page, name).click();
-  await button(page.getByRole('dialog'), action).click();
-}
 
 /** Runs `work` in a window of its own, which must report no errors. */
 async function visit(browser, url, work, look) {
@@ -104,7 +108,7 @@ test('two organisers strike a voter, the roll is declared final, and the tie tha
     await button(page, 'Take back the request').waitFor();
   });
   await asOrganiser(second, '/voters', async (page) => {
-    await confirm(page, 'Approve', 'Strike from the roll');
+    await pressAndConfirm(page, 'Approve', 'Strike from the roll');
     await page.getByRole('row', { name: /dee.*Struck from the roll/ }).waitFor();
   });
   await asVoter('dee', (page) => page.getByText('You have been struck off the list of voters').waitFor());
@@ -113,7 +117,7 @@ test('two organisers strike a voter, the roll is declared final, and the tie tha
     await button(page, 'Close voting').click();
     await page.getByText('Nothing will be counted until you declare the roll final.').waitFor();
     await button(page.getByRole('dialog'), 'Close voting').click();
-    await confirm(page, 'Declare the roll final');
+    await pressAndConfirm(page, 'Declare the roll final');
     await button(page, 'Decide the tie').click();
     await page.getByRole('radio', { name: 'Bob: 1 vote' }).check();
     await page.getByRole('dialog').getByRole('status').getByText('This elects Bob.').waitFor();

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit } from './audit.mjs';
+import { auditWidths } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, chooseMethod, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
+import { button, castVote, chooseMethod, demoElection, goOn, inDialog, openDetails, openWindow, PEOPLE, runVoting, startApp, startSession, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, admin, shed;
@@ -21,8 +21,6 @@ test.beforeAll(async () => {
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const inDialog = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true });
 const step = (page, name) => page.locator('.wizard-steps').getByRole('button', { name }).click();
 const api = async (method, path, body) => {
   const headers = { 'content-type': 'application/json', authorization: `Bearer ${admin}` };
@@ -32,12 +30,7 @@ const api = async (method, path, body) => {
 
 /** Audits a page at a narrow and a wide width. */
 async function inOrder(page, what) {
-  for (const width of [1280, 390]) {
-    await page.setViewportSize({ width, height: 900 });
-    await page.waitForFunction((wanted) => innerWidth === wanted, width);
-    assert.deepEqual(await sticksOut(page), [], `${what} at ${width}`);
-  }
-  await audit(page, what);
+  await auditWidths(page, what, [1280, 390]);
   await page.setViewportSize({ width: 1280, height: 900 });
 }
 

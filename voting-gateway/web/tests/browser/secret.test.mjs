@@ -7,9 +7,12 @@ import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import {
   applicationAt,
+  button,
+  callWithToken,
   castVote,
   chooseMethod,
   freePort,
+  heading,
   linksOf,
   openRule,
   openWindow,
@@ -65,11 +68,8 @@ test.afterAll(async () => {
   await server?.stop();
 });
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 const level = (page, name) => page.locator('label', { has: page.getByText(name, { exact: true }) }).getByRole('radio');
-const secrecyOf = async (id) =>
-  (await fetch(`${server.url}/elections/${id}/secrecy`, { headers: { authorization: `Bearer ${token}` } })).json();
+const secrecyOf = (id) => callWithToken(server.url, token, 'GET', `/elections/${id}/secrecy`);
 
 async function step(page, name) {
   await page.getByRole('navigation', { name: 'Setup steps' }).getByRole('button', { name }).click();

@@ -6,18 +6,18 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { audit } from './audit.mjs';
+import { auditLayout } from './audit.mjs';
 import { ballotOf, count, isYouth, MEMBERS, QUESTIONS, REOPEN, SPOILT, sumsOf } from './club.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import {
   call,
   castVote,
+  heading,
   openDetails,
   openWindow,
   PEOPLE,
   runAs,
   startApp,
-  sticksOut,
   tabTo,
   tokenOf,
   toLastPage,
@@ -115,7 +115,6 @@ async function setUp(token) {
 }
 
 const button = (page, name) => page.getByRole('button', { name });
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 const shows = (within, text) => within.getByText(text).first().waitFor();
 
 async function visit(path, work, options) {
@@ -124,11 +123,6 @@ async function visit(path, work, options) {
   await work(page);
   assert.deepEqual(faults, []);
   await context.close();
-}
-
-async function isAccessible(page, what) {
-  assert.deepEqual(await sticksOut(page), [], what);
-  await audit(page, what);
 }
 
 /** Answers a member's questions. `onEach` looks at each page first. */
@@ -164,7 +158,7 @@ test('shows an adult the rules, the candidates and the motion, but not the youth
       await page.keyboard.press('Enter');
       await page.getByRole('link', { name: 'cleo@club.example' }).waitFor();
       assert.equal(await page.getByRole('checkbox', { checked: true }).count(), 0, 'reading a statement ticks nobody');
-      await isAccessible(page, 'candidates');
+      await auditLayout(page, 'candidates');
     };
     const motion = async () => {
       await shows(page, 'The motion needs at least three quarters of the votes cast. Abstentions do not count.');
@@ -173,7 +167,7 @@ test('shows an adult the rules, the candidates and the motion, but not the youth
       assert.deepEqual(await page.locator('.option').allInnerTexts(), ['For', 'Against', 'Abstain']);
       const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'New statutes').click()]);
       assert.deepEqual(readFileSync(await saved.path()), PDF);
-      await isAccessible(page, 'a motion');
+      await auditLayout(page, 'a motion');
     };
     await fillIn(page, ballotOf(ADULT), { Board: board, 'Amend the statutes': motion });
     const own = ['Board', 'Amend the statutes', 'Chair'];
@@ -294,7 +288,7 @@ test('says so in the result, the spreadsheet and the minutes', async () => {
     await shows(ofYouth, /Paper ballots included: 3, counted by .+ and .+\./);
     for (const text of [rule, 'Paper ballots included: 12', `${motion.ballots} ballots, 1 invalid`]) await shows(ofMotion, text);
     assert.doesNotMatch(await ofMotion.innerText(), /Most votes win/);
-    await isAccessible(page, what);
+    await auditLayout(page, what);
   };
   const read = async (page) => {
     await readsRight(page, 'the result');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { button, callWithToken, inDialog, openWindow, PEOPLE, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 const DAY = 86_400_000;
@@ -18,15 +18,7 @@ test.beforeAll(async ({ demo }) => {
 });
 test.afterAll(closeWindows);
 
-async function api(method, path, body) {
-  const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
-  const answer = await fetch(app.url + path, { method, headers, body: body && JSON.stringify(body) });
-  assert.ok(answer.ok, `${method} ${path}: ${answer.status}`);
-  return answer.json();
-}
-
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const inDialog = (page, name) => button(page.getByRole('dialog'), name);
+const api = (...request) => callWithToken(app.url, token, ...request);
 
 /** Votes with a link's code, without the browser. */
 async function vote(id, { code }, choice) {

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit } from './audit.mjs';
+import { auditWidths } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, demoElection, openDetails, openWindow, PEOPLE, runVoting, startSession, sticksOut, tokenOf, toLastPage } from './harness.mjs';
+import { button, call, callWithToken, demoElection, openDetails, openWindow, PEOPLE, runVoting, startSession, tokenOf, toLastPage } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, admin;
@@ -20,23 +20,7 @@ test.beforeAll(async ({ demo }) => {
 });
 test.afterAll(closeWindows);
 
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const post = async (path, body = {}) => {
-  const headers = { 'content-type': 'application/json', authorization: `Bearer ${admin}` };
-  const answer = await fetch(app.url + path, { method: 'POST', headers, body: JSON.stringify(body) });
-  assert.ok(answer.ok, `${path}: ${answer.status} ${await answer.clone().text()}`);
-  return answer.json();
-};
-
-/** Audits a page at a narrow and a wide width. */
-async function inOrder(page, what) {
-  for (const width of [390, 1280]) {
-    await page.setViewportSize({ width, height: 900 });
-    await page.waitForFunction((wanted) => innerWidth === wanted, width);
-    assert.deepEqual(await sticksOut(page), [], `${what} at ${width}`);
-  }
-  await audit(page, what);
-}
+const post = (path, body = {}) => callWithToken(app.url, admin, 'POST', path, body);
 
 /** Returns the page's browser storage as text. */
 const keptBy = async (page) => {
@@ -83,7 +67,7 @@ test.describe('a trustee’s key', () => {
     for (const name of ['ann', 'ben']) {
       const { context, page, faults } = await openWindow(browser, app.url);
       await page.goto('/app/trustee');
-      if (name === 'ann') await inOrder(page, 'page to make a key');
+      if (name === 'ann') await auditWidths(page, 'page to make a key');
       await declineKeeping(page);
       await button(page, 'Make a key').click();
       const saved = page.waitForEvent('download');
@@ -97,7 +81,7 @@ test.describe('a trustee’s key', () => {
         await page.getByRole('alert').getByText('This is not a trustee’s key file').waitFor();
         await load(page, 'The copy of the key file', fileOf('other'));
         await page.getByRole('alert').getByText('This file contains a different key').waitFor();
-        await inOrder(page, 'a copy that is wrong');
+        await auditWidths(page, 'a copy that is wrong');
       }
       await load(page, 'The copy of the key file', fileOf(name));
       await page.getByText('The copy is intact').waitFor();
@@ -106,7 +90,7 @@ test.describe('a trustee’s key', () => {
       assert.equal(JSON.stringify(shown).includes(key), true, 'the program reads the same key from the file');
       await page.getByText(shown.fingerprint.match(/.{4}/g).join(' ')).waitFor();
       await keepsNoKey(page, name);
-      if (name === 'ann') await inOrder(page, 'a key that is handed over');
+      if (name === 'ann') await auditWidths(page, 'a key that is handed over');
       assert.deepEqual(faults, []);
       await context.close();
     }
@@ -139,10 +123,10 @@ test.describe('an election with trustees in the browser', () => {
     await ann.page.getByRole('alert').getByText('This key does not belong to any of the trustees').waitFor();
     await ann.page.getByText('I have lost my file').click();
     await ann.page.getByText('The file cannot be recovered').waitFor();
-    await inOrder(ann.page, 'a stranger’s key');
+    await auditWidths(ann.page, 'a stranger’s key');
     await loadKey(ann.page, 'ann');
     await ann.page.getByText('You are trustee 1, ann.').waitFor();
-    await inOrder(ann.page, 'before the ceremony');
+    await auditWidths(ann.page, 'before the ceremony');
     assert.equal((await call(app.url, 'GET', `/elections/${id}/ceremony`)).waits_for.length, 3, 'nothing is said before it is confirmed');
     await button(ann.page, 'Take part as trustee 1').click();
     await ann.page.getByText('Waiting for ben, cyd.').waitFor();
@@ -173,7 +157,7 @@ test.describe('an election with trustees in the browser', () => {
     assert.equal(new Set(transcripts).size, 1, 'all have seen the same ceremony');
     const status = JSON.parse(await runVoting(app.url, ['trustee', 'status', id, '--output', 'json']));
     assert.equal(transcripts[0].replaceAll(' ', ''), status.transcript.slice(0, 32));
-    await inOrder(ann.page, 'a ceremony that is done');
+    await auditWidths(ann.page, 'a ceremony that is done');
   });
 
   test('has backups proved: by the program one that the browser made, and here', async () => {
@@ -218,7 +202,7 @@ test.describe('an election with trustees in the browser', () => {
     await reader.page.getByText('Every sealed ballot comes with proof that it is filled in according to the rules').waitFor();
     assert.equal(await reader.page.getByText(/seals? (was|were) tested/).count(), 0, 'a test leaves no trace');
     await reader.page.getByText('All the authorities run on this one server').waitFor();
-    await inOrder(reader.page, 'verified while it is open');
+    await auditWidths(reader.page, 'verified while it is open');
     assert.equal(await reader.page.locator('.verify-sums').count(), 0);
     assert.doesNotMatch(await reader.page.locator('main').innerText(), /Ada|Grace/);
     assert.doesNotMatch(frames.join(), /"tally"|"votes"/);
@@ -252,7 +236,7 @@ test.describe('an election with trustees in the browser', () => {
     };
     await lieAboutEntries(page, (entries) => entries.map((entry, at) => (at === 1 ? Buffer.from(entry.map((byte, place) => (place === 300 ? byte ^ 1 : byte))) : entry)));
     await named('on the list is missing, or is not the one', codes[1]);
-    await inOrder(page, 'a lie that is caught');
+    await auditWidths(page, 'a lie that is caught');
     await page.unroute('**/tile/entries/**');
     await lieAboutEntries(page, (entries) => entries.slice(0, 2));
     await named('on the list is missing, or is not the one', codes[2]);
@@ -283,7 +267,7 @@ test.describe('an election with trustees in the browser', () => {
     await post(`/elections/${id}/close`);
     await card.getByRole('alert').getByText('on the list is missing').waitFor({ timeout: 60_000 });
     assert.equal(await card.locator('[data-code]').getAttribute('data-code'), codes[0]);
-    await inOrder(page, 'a trustee who is lied to');
+    await auditWidths(page, 'a trustee who is lied to');
     await page.unroute('**/tile/entries/**');
     assert.equal(sent, 0, 'nothing is sent unless everything holds');
     await button(card, 'Try again').click();
@@ -291,7 +275,7 @@ test.describe('an election with trustees in the browser', () => {
     await card.getByText('Few people have voted').waitFor();
     await keepsNoKey(page, 'ben');
     await card.getByText('One more trustee must decrypt. So far: ben.').waitFor({ timeout: 60_000 });
-    await inOrder(page, 'a part that is recorded');
+    await auditWidths(page, 'a part that is recorded');
     assert.equal(sent, 1);
     assert.deepEqual(mixer, [], 'sums need no WebAssembly');
 
@@ -317,7 +301,7 @@ test.describe('an election with trustees in the browser', () => {
     await page.getByText('The result page shows the same totals and the same winners.').waitFor();
     const rows = await page.locator('.verify-sums tbody tr').allInnerTexts();
     assert.deepEqual(rows.map((row) => row.split(/\s+/)), [['Ada', '2'], ['Grace', '1'], ['Joan', '0'], ['Mary', '0'], ['Lise', '0'], ['Blank', '0']]);
-    await inOrder(page, 'a result that was recomputed');
+    await auditWidths(page, 'a result that was recomputed');
     await page.route('**/results', async (route) => {
       const answer = await route.fetch();
       const result = await answer.json();
@@ -336,14 +320,14 @@ test.describe('an election with trustees in the browser', () => {
     await page.locator('main').getByText('Technische Einzelheiten').click();
     await button(page, 'Alles prüfen').click();
     await page.getByText('Alles stimmt', { exact: true }).waitFor({ timeout: 60_000 });
-    await inOrder(page, 'verified in German');
+    await auditWidths(page, 'verified in German');
     await page.goto('/app/trustee');
     await button(page, 'Schlüssel erstellen').waitFor();
-    await inOrder(page, 'page to make a key in German');
+    await auditWidths(page, 'page to make a key in German');
     await page.goto(`/app/trustee/${id}`);
     await load(page, 'Ihre Schlüsseldatei', fileOf('cyd'));
     await page.getByText('Die Wahl ist ausgezählt').waitFor();
-    await inOrder(page, 'page of a trustee in German');
+    await auditWidths(page, 'page of a trustee in German');
     await context.close();
   });
 
@@ -353,7 +337,7 @@ test.describe('an election with trustees in the browser', () => {
     await page.goto(`/app/elections/${board}/board`);
     await verify(page);
     await page.getByText('You cannot see the ballots themselves until the result is out.').waitFor();
-    await inOrder(page, 'an open election, verified');
+    await auditWidths(page, 'an open election, verified');
     await context.close();
   });
 });
@@ -373,17 +357,17 @@ test.describe('a test of the seal', () => {
     await page.getByRole('img', { name: 'QR code for repeating this check' }).waitFor();
     const code = await page.locator('main [data-code]').getAttribute('data-code');
     const address = await page.locator('a[href*="/app/check-seal#"]').getAttribute('href');
-    await inOrder(page, 'a tested seal with its code to photograph');
+    await auditWidths(page, 'a tested seal with its code to photograph');
 
     const second = await openWindow(browser, app.url);
     await second.page.goto(address);
     await second.page.getByText('This is what the ballot contained').waitFor();
     await second.page.getByRole('region', { name: 'This ballot contained:' }).getByText('Later').waitFor();
     assert.equal(await second.page.locator('main [data-code]').getAttribute('data-code'), code);
-    await inOrder(second.page, 'a test recomputed elsewhere');
+    await auditWidths(second.page, 'a test recomputed elsewhere');
     await second.page.goto(`/app/check-seal/${shed}/0000-0000-0000-0000-0000-0000-0000-0000`);
     await second.page.getByText('No opened ballot has this code').waitFor();
-    await inOrder(second.page, 'a test that is not there');
+    await auditWidths(second.page, 'a test that is not there');
     assert.deepEqual(second.faults, []);
     await second.context.close();
     await context.close();

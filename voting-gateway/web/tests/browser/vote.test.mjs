@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startSession, startApp, sticksOut, tabTo, tokenOf, toLastPage, voted } from './harness.mjs';
+import { callWithToken, castVote, heading, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startApp, startSession, sticksOut, tabTo, tokenOf, toLastPage, toReview, voted } from './harness.mjs';
 import { MIXED } from './samples.mjs';
 
 let app, admin;
@@ -20,17 +20,10 @@ function countPuts(page) {
   return puts;
 }
 
-async function toReview(page, id, choice) {
-  await page.goto(`/app/elections/${id}/vote`);
-  await page.getByLabel(choice, { exact: true }).check();
-  await toLastPage(page);
-}
-
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const fresh = (title) => openElection(app.url, admin, { title, candidates: ['Ada', 'Bob'] });
 const castButton = (page) => page.getByRole('button', { name: 'Cast my vote' });
 const next = (page) => page.getByRole('button', { name: 'Continue' });
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 /** Technical terms that voters should not need to know. */
 const JARGON = /\b(blocks?|quorum|genesis|gateway|seal(s|ed)?|view|keys?|hash|ledger)\b/i;
 /** The maximum number of words from the ballot page to the confirmation. */
@@ -289,8 +282,7 @@ test.describe('voting', () => {
       await context.close();
     }
     assert.notEqual(orders[0], orders[1]);
-    const answer = await fetch(`${app.url}/elections/${id}/results`, { headers: { authorization: `Bearer ${admin}` } });
-    const { contests } = await answer.json();
+    const { contests } = await callWithToken(app.url, admin, 'GET', `/elections/${id}/results`);
     const marked = contests[0].options.filter(({ votes }) => votes > 0);
     assert.deepEqual(marked.map(({ name, votes }) => [name, votes]), [['Ida', 2], [names[0], 1], ['Dan', 1]]);
   });
@@ -445,12 +437,7 @@ test.describe('lost connections', () => {
 
 test.describe('the times of an election', () => {
   test('whoever waits for the opening sees it, and hears of it', async ({ browser }) => {
-    const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' };
-    const post = async (path, body = {}) => {
-      const answer = await fetch(app.url + path, { method: 'POST', headers, body: JSON.stringify(body) });
-      assert.ok(answer.ok, `${path}: ${answer.status}`);
-      return answer.json();
-    };
+    const post = (path, body = {}) => callWithToken(app.url, admin, 'POST', path, body);
     const times = { start_date: new Date(Date.now() + 3_600_000).toISOString(), end_date: new Date(Date.now() + 7_200_000).toISOString() };
     const { id } = await post('/elections', { title: 'At the meeting', candidates: ['Ada', 'Bob'], secrecy: 'open', timing: 'officer', ...times });
     await post(`/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });

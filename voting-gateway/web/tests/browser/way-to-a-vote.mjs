@@ -5,7 +5,7 @@
 // static pages with one script. They and the gateway are behind the same proxy, which speaks HTTP/1.1 as the gateway does.
 import { randomBytes } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { linksOf, openElection, openWindow, PEOPLE, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { button, linksOf, openElection, openWindow, PEOPLE, startApp, startBrowser, tokenOf } from './harness.mjs';
 import { startProxy } from './proxy.mjs';
 import { bytesOf, printWaterfall, waterfallOf } from './waterfall.mjs';
 
@@ -29,8 +29,6 @@ const browser = await startBrowser();
 const admin = await tokenOf(app.url, PEOPLE.admin);
 const id = await openElection(app.url, admin, { title: TITLE, candidates: [CHOICE, 'Grace Hopper', 'Emmy Noether'] }, [PEOPLE.alice, PEOPLE.bob]);
 const { code } = (await linksOf(app.url, admin, id)).find(({ email }) => email === PEOPLE.bob.email);
-
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 /** Alice signs in and finds the election; Bob has a link. `usable`, which shows `text`, is there once the first page can be used. */
 const WAYS = [
