@@ -120,7 +120,7 @@ impl Elections {
         voter: Option<(Pseudonym, Entitlement)>,
     ) -> Result<Checked, Problem> {
         self.ledgers.catch_up(id).await?;
-        let election = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        let election = self.ledgers.current(id)?;
         self.check(&election, ballot, voter).await
     }
 

@@ -23,13 +23,13 @@ const FORMAT: u8 = Determination::EDITIONS_FORMAT_VERSION;
 impl Elections {
     /// Fixes the edition of an election that is about to be announced.
     pub(super) async fn choose_edition(&self, id: ElectionId) -> Result<(), Problem> {
-        let election = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        let election = self.ledgers.current(id)?;
         if election.depends_on_edition() { self.name_latest_edition(&election).await } else { Ok(()) }
     }
 
     /// Fixes the edition of a vote that is about to open. It takes that of its meeting.
     pub async fn choose_edition_of_vote(&self, meeting: ElectionId, vote: &Charter) -> Result<(), Problem> {
-        let meeting = self.ledgers.chains().election(meeting).ok_or_else(|| Problem::no_election(meeting))?;
+        let meeting = self.ledgers.current(meeting)?;
         let rules = vote.rules();
         let matters = rules.contests.iter().enumerate().any(|(at, contest)| Edition::matters_for(contest, vote.terms.bylaws(at)));
         // In any other phase, the ledger refuses the vote.

@@ -39,7 +39,7 @@ impl Elections {
     ///
     /// The store's files keep deleted values until they are purged.
     pub async fn forget_secrets(&self, id: ElectionId) -> Result<Forgotten, Problem> {
-        let election = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        let election = self.ledgers.current(id)?;
         if election.meeting_id().is_some() || !self.ledgers.is_concluded(&election) {
             return Err(Problem::new(Code::WrongPhase, "only a finished election, or a whole meeting, can lose its secrets"));
         }

@@ -68,7 +68,7 @@ impl Elections {
         };
         let context = self.context_of(&charter);
         self.define(charter, &is_unchanged).await?;
-        let now = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        let now = self.ledgers.current(id)?;
         if now.context() == context { Ok(Some(now)) } else { Err(changed_meanwhile(&now, expected)) }
     }
 }

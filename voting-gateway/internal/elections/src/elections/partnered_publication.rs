@@ -40,9 +40,8 @@ impl Elections {
         if expected.is_some_and(|expected| expected != seen.context() && expected != draft) {
             return Err(changed_meanwhile(seen, expected));
         }
-        let current = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
         for _ in 0..MAX_STEPS {
-            let now = current()?;
+            let now = self.ledgers.current(id)?;
             if self.context_without_key(&now) != draft {
                 return Err(changed_meanwhile(&now, expected));
             }
@@ -52,7 +51,7 @@ impl Elections {
                 // This words the refusal.
                 _ => return self.advance_publication(&now, None).await,
             };
-            let has_moved_on = current()?.phase() != now.phase();
+            let has_moved_on = self.ledgers.current(id)?.phase() != now.phase();
             outcome.or_else(|problem| if has_moved_on || problem.is(Code::ChangedMeanwhile) { Ok(()) } else { Err(problem) })?;
         }
         Err(Problem::new(Code::ActSequence, "others keep changing this election; check it and try again"))

@@ -142,12 +142,11 @@ impl Elections {
     pub async fn close(&self, before: &ElectionState, publish: Publish) -> Result<(), Problem> {
         let (id, publishes) = (before.id(), publish != Publish::No);
         let may_reveal = publish == Publish::OnceWarned && before.tally().is_some();
-        let now = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
         if !matches!(before.phase(), Phase::Closed | Phase::Tallied) {
             self.check_partner_can_count(before).await?;
             self.ledgers.advance(before, Phase::Closed).await?;
         }
-        let closed = now()?;
+        let closed = self.ledgers.current(id)?;
         let needs_nobody = is_decrypted_by_servers(closed.definition());
         let may_wait = closed.awaits_paper() || closed.terms().allow_striking() || closed.may_have_open_tie();
         if closed.phase() == Phase::Closed && (needs_nobody || may_wait || lacks_only_server(&closed)) {
@@ -164,7 +163,7 @@ impl Elections {
 
     /// Goes on with a count that has waited for a decision, as far as closing would have taken it. A revealing result stays held.
     pub async fn resume_count(&self, id: ElectionId) -> Result<(), Problem> {
-        let closed = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        let closed = self.ledgers.current(id)?;
         if !matches!(closed.phase(), Phase::Closed | Phase::Tallied) {
             return Ok(());
         }
@@ -180,19 +179,18 @@ impl Elections {
     /// Certifies and publishes the result of an election that was like `closed` before the server had its turn, unless it waits.
     async fn finish_count(&self, closed: &ElectionState, publishes: bool, may_reveal: bool) -> Result<(), Problem> {
         let id = closed.id();
-        let now = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
         if has_nothing_to_count(closed) || closed.awaits_paper() || closed.awaits_final_roll() {
             return Ok(());
         }
-        let decrypted = now()?;
+        let decrypted = self.ledgers.current(id)?;
         if decrypted.phase() == Phase::Closed && decrypted.tally().is_some() && self.open_tie(&decrypted).await?.is_none() {
             self.certify_result(id).await?;
         }
-        let counted = now()?;
+        let counted = self.ledgers.current(id)?;
         if publishes && counted.phase() == Phase::Tallied && (may_reveal || Disclosure::of(&counted).is_none()) {
             self.publish_result(&counted).await?;
         }
-        if now()?.phase() == Phase::Cancelled {
+        if self.ledgers.current(id)?.phase() == Phase::Cancelled {
             return Err(Problem::new(Code::WrongPhase, "the election was cancelled meanwhile; it has no result"));
         }
         Ok(())

@@ -124,6 +124,11 @@ impl Ledgers {
         is_over(election, || self.votes_of(election)) || self.erased_at(election.id()).is_some()
     }
 
+    /// Returns the newest state of an election, visible or not.
+    pub fn current(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
+        self.chains.election(id).ok_or_else(|| Problem::no_election(id))
+    }
+
     /// Looks up an election. Whether a caller may see drafts is for `Access` to decide.
     pub fn election(&self, id: &str, sees_drafts: bool) -> Result<Arc<ElectionState>, Problem> {
         let known: ElectionId = id.parse().map_err(|_| unknown_election(id))?;

@@ -22,8 +22,7 @@ impl Meetings {
     fn offer(&self, election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
         let Some(meeting) = election.meeting_id() else { return self.elections.offer(election, contest) };
         self.outlined(meeting, |outline| {
-            let (item, moved) = outline.find(election.id().into()).ok_or(Code::NoRunOff)?;
-            let business = moved.map_or(&item.own, |moved| &moved.own);
+            let business = outline.business(election.id().into()).ok_or(Code::NoRunOff)?;
             let is_overtaken = match self.elections.run_off_of(election.id(), contest) {
                 Some(run_off) => run_off.phase().is_finished(),
                 None => business.is_put_again(election, contest),

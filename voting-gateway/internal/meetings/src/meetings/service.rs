@@ -57,6 +57,6 @@ impl Meetings {
 
     /// Returns the current state of a meeting or a vote.
     pub fn current(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
+        self.ledgers.current(id)
     }
 }
