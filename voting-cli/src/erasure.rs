@@ -1,11 +1,10 @@
 //! Words for the erasure of personal data.
 
 use voting_client::office::Election;
-use voting_core::Timestamp;
 use voting_gateway::api::Remainder;
 use voting_gateway::api::full::ErasureStatus;
 
-use crate::local_time::format_relative;
+use crate::local_time::format_reported;
 use crate::output::sanitize;
 
 /// Returns a line about an election's erasure or hold, or nothing. An older gateway has neither.
@@ -25,11 +24,10 @@ pub(crate) fn describe_partner(status: &ErasureStatus) -> Option<String> {
 
 /// Says when the personal data was erased or will be, or why it is kept.
 pub(crate) fn describe(status: &ErasureStatus) -> Option<String> {
-    let time = |text: &str| text.parse::<Timestamp>().map_or_else(|_| sanitize(text), format_relative);
     match (&status.erased_at, &status.hold, &status.due_at) {
-        (Some(at), ..) => Some(format!("Personal data erased: {}", time(at))),
+        (Some(at), ..) => Some(format!("Personal data erased: {}", format_reported(at))),
         (_, Some(hold), _) => Some(format!("Personal data put on hold by {}: {}", sanitize(&hold.by), sanitize(&hold.reason))),
-        (.., Some(at)) => Some(format!("Personal data to be erased: {}", time(at))),
+        (.., Some(at)) => Some(format!("Personal data to be erased: {}", format_reported(at))),
         _ => None,
     }
 }

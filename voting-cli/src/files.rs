@@ -35,9 +35,13 @@ pub(crate) fn make_readable(_: &tempfile::NamedTempFile) -> std::io::Result<()> 
     Ok(())
 }
 
+pub(crate) fn read(path: &Path) -> Result<Vec<u8>> {
+    std::fs::read(path).map_err(|error| state::io_error("read", path, &error))
+}
+
 /// Reads a text in any common encoding, and leaves its layout as it is.
 pub(crate) fn read_text(path: &Path) -> Result<String> {
-    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+    let bytes = read(path)?;
     let (text, _) =
         text_of(&bytes).map_err(|_| CliError::usage(format!("{} is not plain text", path.display()), "save it as plain text"))?;
     Ok(text.into_owned())

@@ -1,9 +1,10 @@
 //! Tells an organiser when a link may be in the wrong hands, and what replacing it does not undo.
 
 use voting_client::office::Election;
-use voting_gateway::api::{AddressCheck, AddressFindings, CardEventKind, CardLink, CardVoter, FactCorrection, LinkRemedy};
+use voting_gateway::api::{AddressCheck, AddressFindings, CardEventKind, CardLink, CardVoter, LinkRemedy};
 
 use crate::lists::quoted;
+use crate::member::describe_changes;
 use crate::output::{Output, pluralize, sanitize};
 
 /// Returns a voter's entry. Advice is no reason to fail a command, and an older gateway has no cards.
@@ -119,16 +120,9 @@ pub(crate) async fn warn_of_addresses(election: &Election, out: &Output) {
 }
 
 fn lines(findings: &AddressFindings) -> String {
-    let shown = |value: &str| if value.is_empty() { "nothing".to_owned() } else { format!("`{}`", value.replace('\n', ", ")) };
-    let fact = |FactCorrection { fact, old, new }: &FactCorrection| format!("{fact} {} → {}", shown(old), shown(new));
     let mut text = String::new();
     for voter in &findings.first {
-        let who = format!("{} {}", voter.label, voter.name);
-        let facts: Vec<_> = voter.facts.iter().map(fact).collect();
-        text += &format!("\n  {}", sanitize(who.trim_end()));
-        if !facts.is_empty() {
-            text += &format!(": {}", sanitize(&facts.join("; ")));
-        }
+        text += &format!("\n  {}", describe_changes(&voter.label, &voter.name, &voter.facts));
     }
     let rest = findings.count.saturating_sub(findings.first.len() as u64);
     if rest > 0 {

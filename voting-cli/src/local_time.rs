@@ -18,6 +18,11 @@ pub(crate) fn format_relative(moment: Timestamp) -> String {
     }
 }
 
+/// Like [`format_relative`], for a time of the API. One that cannot be read is shown as it is.
+pub(crate) fn format_reported(text: &str) -> String {
+    text.parse().map_or_else(|_| text.to_owned(), format_relative)
+}
+
 /// Formats a time for the catalogue's messages, which put it after "on".
 pub(crate) fn format_in_full(moment: Timestamp) -> String {
     let Some(local) = in_zone(moment, &Local) else { return moment.to_string() };

@@ -1,7 +1,7 @@
 //! Finds a member by their link, and words their attendance and proxies.
 
 use voting_client::api::full::{MeetingMember, Standing};
-use voting_client::api::{ProxyWarning, distinguished};
+use voting_client::api::{FactCorrection, ProxyWarning, distinguished};
 use voting_client::{Link, Voter};
 
 use crate::client::Client;
@@ -46,7 +46,21 @@ pub(crate) fn describe_standing(standing: &Standing, has_attendance: bool) -> St
     fields(&rows)
 }
 
+/// Names a member in a list: their number or address, and their name if they have one.
+pub(crate) fn who(label: &str, name: &str) -> String {
+    format!("{label} {name}").trim_end().to_owned()
+}
+
+/// Names a member with what has changed about them, in one line.
+pub(crate) fn describe_changes<'a>(label: &str, name: &str, changes: impl IntoIterator<Item = &'a FactCorrection>) -> String {
+    let shown = |value: &str| if value.is_empty() { "nothing".to_owned() } else { format!("`{}`", value.replace('\n', ", ")) };
+    let describe = |FactCorrection { fact, old, new }: &FactCorrection| format!("{fact} {} → {}", shown(old), shown(new));
+    let changes: Vec<_> = changes.into_iter().map(describe).collect();
+    let member = who(label, name);
+    if changes.is_empty() { member } else { format!("{member}: {}", changes.join("; ")) }
+}
+
 /// Names the holder of a member's proxy, if there is one.
 pub(crate) fn holder_of(member: &MeetingMember) -> String {
-    member.holder.as_ref().map_or_else(String::new, |holder| format!("{} {}", holder.label, holder.name).trim_end().to_owned())
+    member.holder.as_ref().map_or_else(String::new, |holder| who(&holder.label, &holder.name))
 }

@@ -8,14 +8,14 @@ use serde::Serialize;
 use voting_client::Client;
 use voting_client::api::{ElectionPartner, ExposingSum, GuardAlarm, GuardLosses, GuardStanding, GuardWait, ParsedElection};
 use voting_client::office::Election;
+use voting_core::ElectionId;
 use voting_core::election::Phase;
-use voting_core::{ElectionId, Timestamp};
 use voting_gateway::{Remedy, Stop, Stopped};
 use voting_gateway_statements::objections::Objections;
 use voting_wording::Language;
 
 use crate::election::is_meeting;
-use crate::local_time::{format_in_full, format_relative};
+use crate::local_time::{format_in_full, format_reported};
 use crate::output::{Output, join_with_and, pluralize};
 use crate::session::now;
 
@@ -157,8 +157,9 @@ pub(crate) fn describe_alarm(alarm: &GuardAlarm, titles: &Titles) -> String {
         |id: &String| titles.get(id).map_or_else(|| format!(" in the vote {id}"), |title| format!(" in the vote `{title}`"));
     let vote = alarm.vote.as_ref().map(named).unwrap_or_default();
     let losses = alarm.losses.as_ref().map(|losses| format!(" {}", describe_losses(losses))).unwrap_or_default();
-    let accepted = alarm.accepted_at.as_deref().map(|at| format!(" The partner's administrator accepted this at {}.", time(at)));
-    let mut sentences = vec![format!("ALARM{vote} at {}: {}{losses}", time(&alarm.at), alarm.detail)];
+    let accepted =
+        alarm.accepted_at.as_deref().map(|at| format!(" The partner's administrator accepted this at {}.", format_reported(at)));
+    let mut sentences = vec![format!("ALARM{vote} at {}: {}{losses}", format_reported(&alarm.at), alarm.detail)];
     sentences.extend(alarm.sums.iter().map(describe_sum));
     sentences.extend(alarm.strike_reasons.iter().map(|reason| format!("Reason for striking: “{reason}”.")));
     sentences.join(" ") + &accepted.unwrap_or_default()
@@ -168,7 +169,7 @@ pub(crate) fn describe_alarm(alarm: &GuardAlarm, titles: &Titles) -> String {
 pub(crate) fn presence(is_present: bool, last_seen_at: Option<&str>) -> String {
     match last_seen_at {
         _ if is_present => "connected".to_owned(),
-        Some(at) => format!("not connected (last seen at {})", time(at)),
+        Some(at) => format!("not connected (last seen at {})", format_reported(at)),
         None => "not connected".to_owned(),
     }
 }
@@ -260,11 +261,6 @@ pub(crate) async fn warn_of_shown_result(handle: &Election, out: &Output) {
     }
 }
 
-/// Formats a time of the API for use after "at".
-pub(crate) fn time(text: &str) -> String {
-    text.parse::<Timestamp>().map_or_else(|_| text.to_owned(), format_relative)
-}
-
 const fn describe_wait(wait: GuardWait) -> &'static str {
     match wait {
         GuardWait::Copy => "its continuous copy to work",
@@ -286,7 +282,7 @@ fn describe_losses(losses: &GuardLosses) -> String {
     if lost.is_empty() {
         return "No entries were lost.".to_owned();
     }
-    format!("This is what was lost, starting at {}: {}.", time(&losses.since), join_with_and(lost.as_slice()))
+    format!("This is what was lost, starting at {}: {}.", format_reported(&losses.since), join_with_and(lost.as_slice()))
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use voting_core::epoch::Genesis;
 use voting_core::epoch::change::Epochs;
 
 use crate::exit::{CliError, Result};
-use crate::state;
+use crate::files;
 
 /// Options that select the trusted network for offline verification.
 #[derive(Debug, clap::Args)]
@@ -69,7 +69,7 @@ fn nothing_pinned(url: &str) -> CliError {
 
 /// Reads and verifies a saved response of `GET /network/epochs`.
 fn read_epochs(path: &Path, genesis: &Genesis, partition: PartitionId) -> Result<Epochs> {
-    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+    let bytes = files::read(path)?;
     let wrong = |reason: String| {
         let what = format!("{} proves no authorities: {reason}", path.display());
         CliError::usage(what, format!("give the JSON that GET /network/epochs?chain={partition} of a gateway serves"))
@@ -81,7 +81,7 @@ fn read_epochs(path: &Path, genesis: &Genesis, partition: PartitionId) -> Result
 
 /// Reads a genesis file.
 fn read_file(path: &Path) -> Result<Genesis> {
-    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+    let bytes = files::read(path)?;
     decode_genesis(&bytes).map_err(|reason| {
         CliError::usage(
             format!("{} is no genesis: {reason}", path.display()),

@@ -8,8 +8,8 @@ use voting_client::api::{OrganisationAppearance, OrganisationProfile};
 
 use crate::context::Context;
 use crate::exit::Result;
+use crate::files;
 use crate::output::fields;
-use crate::state;
 
 /// Show or set the organisation's name, logo, colour and contact.
 #[derive(Debug, clap::Args)]
@@ -88,8 +88,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 async fn set(changes: SetArgs, client: &Client) -> Result<()> {
     // Read first, so that a mistyped path changes nothing.
-    let read = |path: &PathBuf| std::fs::read(path).map_err(|error| state::io_error("read", path, &error));
-    let logo = changes.logo.as_ref().map(read).transpose()?;
+    let logo = changes.logo.as_deref().map(files::read).transpose()?;
     let old = client.organisation().await?.profile;
     let profile = OrganisationProfile {
         name: changes.name.unwrap_or(old.name),

@@ -245,7 +245,7 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
     let held = HeldBallots::read(server)?;
     let mut proved = match args.which.as_deref().map(Path::new).filter(|which| which.is_file()) {
         Some(path) => {
-            let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+            let bytes = files::read(path)?;
             if LogProof::has_header(&bytes) {
                 let wrong = |error| invalid_proof(error, &path.display());
                 let proof = parse_proof(&bytes).map_err(wrong)?;

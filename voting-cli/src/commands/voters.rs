@@ -35,7 +35,7 @@ use crate::exit::{CliError, Result};
 use crate::lists::{describe_ignored, print_findings, read_file};
 use crate::naming::managed;
 use crate::output::{fields, pluralize};
-use crate::{journey, state};
+use crate::{files, journey};
 
 /// The code of the finding that names the columns that are not read.
 const COLUMNS_IGNORED: &str = "columns_ignored";
@@ -164,7 +164,7 @@ async fn freeze(args: &FreezeArgs, context: &Context) -> Result<()> {
 
 async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
     let (election, file) = args.flag.election_and_path(&args.election, args.file.as_deref());
-    let bytes = std::fs::read(&file).map_err(|error| state::io_error("read", &file, &error))?;
+    let bytes = files::read(&file)?;
     let list: PublicList = serde_json::from_slice(&bytes).map_err(|error| {
         let what = format!("{} is not a list of credentials: {error}", file.display());
         CliError::usage(what, "give the public.json that `voting voters credentials` wrote")

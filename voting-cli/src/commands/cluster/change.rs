@@ -12,6 +12,7 @@ use voting_core::{Height, PartitionId};
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::keys::key_file_error;
 use crate::output::{fields, table};
 use crate::state;
@@ -126,7 +127,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let current = epochs.last();
     let explain = |error| explain(&error, current);
     let read = |path: &Path| {
-        let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+        let bytes = files::read(path)?;
         let wrong =
             |error| CliError::usage(format!("{}: {error}", path.display()), "write it again with `voting cluster change new`");
         Proposal::from_json(&bytes, &genesis, &epochs).map_err(wrong)

@@ -16,7 +16,7 @@ use crate::context::Context;
 use crate::documents::Saved;
 use crate::exit::{CliError, Exit, Result};
 use crate::files;
-use crate::local_time::{format_relative, parse_time};
+use crate::local_time::{format_relative, format_reported, parse_time};
 use crate::meeting::resolve_meeting;
 use crate::naming::readable;
 use crate::output::fields;
@@ -147,11 +147,12 @@ fn papers_of(notice: &MeetingNotice, folder: &Path) -> Result<Vec<Saved>> {
 }
 
 fn describe(notice: &MeetingNotice, quorum: Option<String>) -> String {
-    let local = |time: &str| time.parse::<Timestamp>().map_or_else(|_| time.to_owned(), format_relative);
     let mut rows = vec![("meeting", notice.title.clone())];
-    rows.extend(notice.starts_at.as_deref().map(|time| (if notice.adjourned { "adjourned to" } else { "when" }, local(time))));
+    rows.extend(
+        notice.starts_at.as_deref().map(|time| (if notice.adjourned { "adjourned to" } else { "when" }, format_reported(time))),
+    );
     rows.extend(notice.place.as_deref().map(|place| ("where", in_one_line(place))));
-    rows.extend(notice.changed_at.as_deref().map(|time| ("changed", local(time))));
+    rows.extend(notice.changed_at.as_deref().map(|time| ("changed", format_reported(time))));
     rows.extend(notice.proxies.map(|rules| ("proxies", describe_proxies(rules.into()))));
     rows.extend(quorum.map(|rule| ("quorum", rule)));
     rows.extend(describe_rules(notice.rules));

@@ -10,6 +10,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::link_advice;
 use crate::local_time::format_field;
+use crate::member::who;
 use crate::naming::managed;
 use crate::output::{fields, sanitize};
 
@@ -160,10 +161,6 @@ pub(super) async fn enrol(args: EnrolArgs, context: &Context) -> Result<()> {
         crate::requests::warn_of_risks(number, &request.risks, &context.out);
     }
     Ok(())
-}
-
-fn who(label: &str, name: &str) -> String {
-    format!("{label} {name}").trim_end().to_owned()
 }
 
 pub(super) fn describe_member(member: &MemberRecord) -> String {

@@ -11,7 +11,8 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::lists::{ListArgs, describe_ignored, print_findings, quoted, read_file};
-use crate::output::{Output, fields, pluralize, sanitize};
+use crate::member::describe_changes;
+use crate::output::{Output, fields, pluralize};
 
 /// Maximum number of problems to print, and of people for each kind of change.
 const LISTED_MAX: usize = 20;
@@ -146,9 +147,5 @@ fn describe(changes: &MemberChanges) -> String {
 }
 
 fn line(member: &ChangedMember) -> String {
-    let quote = |value: &str| if value.is_empty() { "nothing".to_owned() } else { format!("`{}`", value.replace('\n', ", ")) };
-    let fact = |FactCorrection { fact, old, new }: &FactCorrection| format!("{fact} {} → {}", quote(old), quote(new));
-    let facts: Vec<_> = member.facts.iter().chain(&member.groups).map(fact).collect();
-    let who = format!("{} {}", member.label, member.name);
-    format!("  {}{}{}\n", sanitize(who.trim_end()), if facts.is_empty() { "" } else { ": " }, sanitize(&facts.join("; ")))
+    format!("  {}\n", describe_changes(&member.label, &member.name, member.facts.iter().chain(&member.groups)))
 }

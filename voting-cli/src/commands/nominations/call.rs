@@ -11,10 +11,10 @@ use super::show;
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::local_time::parse_time;
 use crate::meeting::find_vote;
 use crate::naming::{find_question, resolve};
-use crate::state;
 
 /// Call for nominations, or change the call (organisers).
 ///
@@ -154,7 +154,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     let nominations = client.nominations(id);
     let mut call: NominationCall = match &args.file {
         Some(path) => {
-            let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+            let bytes = files::read(path)?;
             let next = "`voting nominations show --output json` has its form under `call`";
             serde_json::from_slice(&bytes)
                 .map_err(|error| CliError::usage(format!("{} is no call: {error}", path.display()), next))?

@@ -13,6 +13,7 @@ use super::{One, Which};
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::output::{pluralize, sanitize};
 use crate::state;
 
@@ -199,8 +200,7 @@ async fn find_member(nominations: &Nominations, typed: &str) -> Result<String> {
 
 pub(super) async fn edit(args: EditArgs, context: &Context) -> Result<()> {
     let (nominations, number) = (args.one.which.open(context).await?, args.one.number);
-    let read = |path: &Path| std::fs::read(path).map_err(|error| state::io_error("read", path, &error));
-    let (picture, mut words) = (args.photo.as_deref().map(read).transpose()?, NominationWords::default());
+    let (picture, mut words) = (args.photo.as_deref().map(files::read).transpose()?, NominationWords::default());
     (words.name, words.text) = (args.name, args.text.read()?);
     let list = nominations.show().await?;
     let before = list.nominations.iter().find(|nomination| nomination.number == number);

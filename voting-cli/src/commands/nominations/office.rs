@@ -12,6 +12,7 @@ use super::{One, Which};
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::output::{pluralize, table};
 use crate::state;
 
@@ -178,7 +179,7 @@ pub(super) async fn check(args: &CheckArgs, context: &Context) -> Result<()> {
     let no_record = |reason: String| {
         CliError::usage(format!("{} is no record: {reason}", args.file.display()), "save one with `voting nominations record`")
     };
-    let bytes = std::fs::read(&args.file).map_err(|error| state::io_error("read", &args.file, &error))?;
+    let bytes = files::read(&args.file)?;
     let record: NominationRecord = serde_json::from_slice(&bytes).map_err(|error| no_record(error.to_string()))?;
     let hash = record.hash().map_err(|error| no_record(error.to_string()))?;
     let is_right = match args.hash {

@@ -14,8 +14,8 @@ use self::which::PairingArg;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::local_time::format_reported;
 use crate::output::Output;
-use crate::partner::time;
 
 /// Have another organisation's server guard your elections, or guard theirs
 ///
@@ -159,7 +159,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 async fn invite(partners: &Partners, out: &Output) -> Result<()> {
     let invitation = partners.invite().await?;
     out.result(&invitation, || invitation.link.clone())?;
-    out.note(format!("the link works once, until {}, and is shown only now", time(&invitation.expires_at)));
+    out.note(format!("the link works once, until {}, and is shown only now", format_reported(&invitation.expires_at)));
     out.next(&[
         "send it to the other organisation's administrator, who runs this on their server: voting partner accept 'LINK'".to_owned(),
         "compare the six words with them, and confirm on this server: voting partner confirm".to_owned(),

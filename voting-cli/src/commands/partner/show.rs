@@ -5,8 +5,9 @@ use voting_client::partner::Partners;
 use voting_gateway::{Remedy, Stop};
 
 use crate::exit::Result;
+use crate::local_time::format_reported;
 use crate::output::{Output, fields};
-use crate::partner::{Titles, describe_standing, presence, time};
+use crate::partner::{Titles, describe_standing, presence};
 
 pub(super) const NO_COPY: &str = "this server's continuous copy is not working, and until it does, the server makes no key and decrypts \
 nothing for others. `voting doctor` checks it, and `voting backup --help` says how to set one up";
@@ -79,7 +80,9 @@ fn describe_list(list: &PairingList, titles: &Titles) -> String {
         };
         parts.push(text.to_owned());
     }
-    parts.extend(list.invitation_expires_at.as_deref().map(|at| format!("An invitation can be accepted until {}.\n", time(at))));
+    parts.extend(
+        list.invitation_expires_at.as_deref().map(|at| format!("An invitation can be accepted until {}.\n", format_reported(at))),
+    );
     parts.join("\n")
 }
 
@@ -139,9 +142,14 @@ fn describe_election(partner: &str, election: &PairedElection, titles: &Titles) 
     let mut lines = vec![format!("\n  {title} ({id}) is {phase}"), page.clone()];
     lines.extend(describe_standing(partner, standing, titles));
     lines.extend(
-        standing.key_destroyed_at.as_deref().map(|at| format!("The partner destroyed its half of the key at {}.", time(at))),
+        standing
+            .key_destroyed_at
+            .as_deref()
+            .map(|at| format!("The partner destroyed its half of the key at {}.", format_reported(at))),
     );
-    lines.extend(standing.erased_at.as_deref().map(|at| format!("The partner erased its personal data at {}.", time(at))));
+    lines.extend(
+        standing.erased_at.as_deref().map(|at| format!("The partner erased its personal data at {}.", format_reported(at))),
+    );
     lines.join("\n    ") + "\n"
 }
 

@@ -3,12 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use voting_gateway::api::full::ListReview;
-use voting_gateway::api::{FactCorrection, ImportProgress, VoterCorrection};
+use voting_gateway::api::{ImportProgress, VoterCorrection};
 
 use super::{COLUMNS_IGNORED, follow_up, print_added, print_notes, read_file};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::lists::{ListArgs, describe_finding, describe_ignored};
+use crate::member::describe_changes;
 use crate::naming::managed;
 use crate::output::{fields, pluralize, sanitize, table};
 
@@ -125,11 +126,7 @@ fn describe(ListReview { preview, reading, ignored, .. }: &ListReview) -> String
 
 /// Returns a paragraph on the details that a list replaces on the roll, for the first of `all` voters.
 pub(super) fn describe_corrections(corrections: &[VoterCorrection], all: u64) -> String {
-    let fact = |fact: &FactCorrection| format!("{} {} → {}", fact.fact, quote(&fact.old), quote(&fact.new));
-    let lines = corrections.iter().take(LISTED_MAX).map(|voter| {
-        let facts: Vec<String> = voter.facts.iter().map(fact).collect();
-        format!("{}: {}", format!("{} {}", voter.label, voter.name).trim_end(), facts.join("; "))
-    });
+    let lines = corrections.iter().take(LISTED_MAX).map(|voter| describe_changes(&voter.label, &voter.name, &voter.facts));
     paragraph("corrected", lines, all)
 }
 
@@ -142,8 +139,4 @@ fn paragraph(title: &str, lines: impl Iterator<Item = String>, all: u64) -> Stri
     let rest = all.saturating_sub(lines.len() as u64);
     lines.extend((rest > 0).then(|| format!("and {rest} more")));
     format!("\n{title}\n  {}\n", lines.join("\n  "))
-}
-
-fn quote(value: &str) -> String {
-    if value.is_empty() { "nothing".to_owned() } else { format!("`{}`", sanitize(value)) }
 }
