@@ -38,6 +38,7 @@ test('members nominate, second and vote with the link in the call', async ({ bro
   const office = await officeAt(demo.url);
   const contests = [{ title: 'Chair', method: 'plurality', options: [{ name: 'Zoë Okafor' }], nominated: true }];
   const id = await office.draft('Officers', { secrecy: 'open', candidates: undefined, contests }, ROLL);
+  await office.api('POST', `/elections/${id}/voters`, 'name,member number,postal address\nDora Post,17,1 High Street');
   const desk = await openWindow(browser, demo.url, { viewport: { width: 1280, height: 800 } });
   const phone = await openWindow(browser, demo.url, PHONE);
   const [organiser, member] = [desk.page, phone.page];
@@ -52,6 +53,13 @@ test('members nominate, second and vote with the link in the call', async ({ bro
   await press(organiser, 'Email the call');
   await answer(organiser, 'Send');
   const [ann, ben, cyd] = await Promise.all(ROLL.map((one) => mailedLink(office, one)));
+
+  await follow(organiser, 'Print 1 letter');
+  await expect(organiser).toHaveURL(`/app/admin/${id}/nominations/letters`);
+  const { letters } = await office.api('GET', `/elections/${id}/nominations/letters`);
+  await expect(organiser.getByRole('article', { name: 'Letter to Dora Post' })).toContainText(letters[0].code);
+  await check(organiser, 'The call as letters');
+  await follow(organiser, 'Back to the nominations');
 
   await member.goto(ann);
   await check(member, 'Nominations are open until');

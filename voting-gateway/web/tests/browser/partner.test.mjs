@@ -79,6 +79,12 @@ test('guards an election with a partner, whose pages check it and take an object
   const asked = new Set();
   page.on('request', (request) => asked.add(new URL(request.url()).origin));
 
+  // An invitation to become a partner is meant to be pasted, but somebody may open it.
+  await voter.page.goto('/app/partner#secret');
+  await button(voter.page, 'Copy the link').waitFor();
+  await expect(voter.page).toHaveURL('/app/partner');
+  await auditLayout(voter.page, 'an opened invitation');
+
   const id = await openInEditor(office.page);
   const guarded = `/app/guarded/${id}`;
   await page.goto(await mailedPath(partnerUrl, 'scrutineer@example.com', `${guarded}/list`));
