@@ -122,7 +122,8 @@ async fn a_verdict_reaches_phones_and_minutes_without_figures_and_the_meeting_ca
     assert_eq!(hall.hold(&vote, &["For", "Against", "Against", "For"]).await, "tallied");
     assert_eq!(hall.discloses(&vote).await["weights"], json!([0]));
 
-    let (phone, meeting) = (hall.gateway.client(), hall.meeting.id());
+    let phone = hall.gateway.client();
+    let meeting = hall.meeting.id();
     let seen = phone.meeting(meeting).await.unwrap();
     let (woken, announced) = tokio::join!(phone.meeting_after(&seen, MeetingChanges::Votes), vote.announce_verdict());
     assert!(woken.unwrap().height > seen.height);

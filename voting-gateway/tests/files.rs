@@ -157,7 +157,8 @@ async fn a_file_that_is_not_what_it_claims_is_refused_with_advice() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_comes_back_whole_and_never_as_a_page() {
     let (gateway, admin) = Gateway::with_admin().await;
-    let (client, file) = (gateway.client().with_token(&admin), pdf(2_500_000));
+    let client = gateway.client().with_token(&admin);
+    let file = pdf(2_500_000);
     let stored = client.upload_file(FileKind::Pdf, file.clone()).await.unwrap();
     assert_eq!((&stored.sha256, stored.bytes), (&hash_of(&file), 2_500_000));
     assert!(download(&gateway, &stored.sha256).await.unwrap() == file);

@@ -23,7 +23,8 @@ async fn draft(office: &Office) -> Meeting {
 async fn the_door_finds_a_member_hands_out_their_code_and_asks_to_add_another() {
     let gateway = Gateway::start().await;
     let (olga, admin) = (someone(&gateway, "olga", Role::Organiser).await, gateway.login("admin").await);
-    let (meeting, second) = (draft(&gateway.office(&olga)).await, gateway.office(&admin));
+    let meeting = draft(&gateway.office(&olga)).await;
+    let second = gateway.office(&admin);
     let (id, roll) = (meeting.id(), meeting.roll());
     second.members().import(&MemberImport::new(MEMBERS.to_owned())).await.unwrap();
     roll.register_keys(&[("offline".to_owned(), key_of(7).public())], |_| {}).await.unwrap();

@@ -157,7 +157,8 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
 
 /// Returns the first voters of an open election or meeting, in the order of their addresses.
 async fn voters_of(gateway: &Gateway, roll: &Election, count: usize) -> Vec<Voter> {
-    let (phones, mut links) = (gateway.client(), roll.invitations().await.unwrap());
+    let phones = gateway.client();
+    let mut links = roll.invitations().await.unwrap();
     links.sort_by(|one, other| one.label.cmp(&other.label));
     try_join_all(links.iter().take(count).map(|link| phones.with_link(link))).await.unwrap()
 }

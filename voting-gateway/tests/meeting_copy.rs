@@ -138,9 +138,11 @@ async fn a_copy_has_what_was_announced_and_survives_an_erasure_without_widening_
     ];
     assert_eq!((after.members, notes(&after)), (0, expected.to_vec()));
 
-    let (earlier, earlier_state) = (club.get(meeting).await, club.gateway.election(&id));
+    let earlier = club.get(meeting).await;
+    let earlier_state = club.gateway.election(&id);
     for next in [&before, &after] {
-        let (copy, state) = (next.meeting.id().to_string(), club.gateway.election(next.meeting.id()));
+        let copy = next.meeting.id().to_string();
+        let state = club.gateway.election(next.meeting.id());
         let shown = club.get(format!("/meetings/{copy}")).await;
         assert_eq!((&shown["title"], &shown["phase"]), (&json!("Next year"), &json!("draft")));
         assert!(shown["starts_at"].as_str().unwrap().starts_with("2040-05-01T18:00"), "{shown}");
@@ -203,7 +205,8 @@ async fn a_repetition_finishes_the_copy_that_a_crash_interrupted_and_undoes_no_e
         (CopyNoteKind::TrusteeAwaited, None, Some("Theo")),
     ];
     assert_eq!((next.members, notes(&next)), (3, expected.to_vec()));
-    let (copy, dues) = (next.meeting.id().to_string(), club.gateway.election(next.meeting.id()).votes()[0]);
+    let copy = next.meeting.id().to_string();
+    let dues = club.gateway.election(next.meeting.id()).votes()[0];
     assert_eq!(club.agenda(&copy).await, ["Report", "Dues"]);
     assert_eq!(club.get(format!("/elections/{dues}")).await["contests"][0]["attachments"], json!([papers[0]]));
     assert_eq!(club.get("/meetings".to_owned()).await["meetings"].as_array().unwrap().len(), 2);

@@ -29,7 +29,8 @@ pub(crate) async fn erase(gateway: &Gateway, admin: &str, id: &str) {
 
 /// Whether the lasting secret and Alice's address give a pseudonym that the ledger has.
 fn is_linked_by_lasting_secret(gateway: &Gateway, id: &str) -> bool {
-    let (election, secret) = (gateway.election(id), gateway.state.backend().pseudonym_secret);
+    let election = gateway.election(id);
+    let secret = gateway.state.backend().pseudonym_secret;
     assert_eq!(election.certified(), 1);
     let guess = Digest::of_parts("voting/pseudonym/v1", &[&secret, &election.id().0, b"alice@example.com"]);
     election.voter(&Pseudonym(guess.0)).is_some()

@@ -66,7 +66,8 @@ impl Hall {
 
     async fn announce(&mut self) {
         self.meeting.announce_full().await.unwrap();
-        let (mut links, phones) = (self.meeting.roll().invitations().await.unwrap(), self.gateway.client());
+        let mut links = self.meeting.roll().invitations().await.unwrap();
+        let phones = self.gateway.client();
         links.sort_by(|one, other| one.label.cmp(&other.label));
         self.members = try_join_all(links.iter().map(|link| phones.with_link(link))).await.unwrap();
     }
@@ -111,7 +112,8 @@ impl Hall {
 
     /// Makes a change, and returns the meeting as a phone gets it that has been waiting.
     async fn waking(&self, change: impl Future<Output = voting_client::Result<impl Sized>>) -> Shown {
-        let (seen, phone) = (self.shown().await, self.gateway.client());
+        let seen = self.shown().await;
+        let phone = self.gateway.client();
         let waiting =
             tokio::time::timeout(std::time::Duration::from_secs(20), phone.meeting_after_full(&seen, MeetingChanges::Votes));
         let (woken, changed) = tokio::join!(waiting, change);

@@ -192,7 +192,8 @@ impl Board {
 
     /// Does what a trustee can do now.
     async fn step(&self, id: &str, name: &str) {
-        let (key, election) = (key(name), self.gateway.election(id));
+        let key = key(name);
+        let election = self.gateway.election(id);
         let chain = self.gateway.network.identity().genesis.chain_id(PartitionId::MAIN);
         for step in election.steps_of(&key, &mut HashRng::new(name.as_bytes()), &mut |_, _| {}).unwrap() {
             let entry = Entry::trustee(TrusteeAct { chain, election: election.id(), step, trustee: key.public() }, &key);

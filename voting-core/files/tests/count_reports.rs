@@ -87,7 +87,8 @@ fn a_report_names_only_those_whom_the_lot_chose_between() {
     // After Dan's exclusion, Ada, Bob and Cyd have four votes each. Cyd had more than the other two before.
     let ballots = "5 1\n3 1 0\n3 2 0\n4 3 0\n1 4 1 0\n1 4 2 0\n7 5 0\n0\nAda\nBob\nCyd\nDan\nEve\n";
     let text = |rules| source(ballots).count(&rules).unwrap().text();
-    let (tied, irv) = ("Stage 2: Ada, Bob and Cyd were tied. ", CountMethodId::InstantRunoff);
+    let tied = "Stage 2: Ada, Bob and Cyd were tied. ";
+    let irv = CountMethodId::InstantRunoff;
     let narrowed = text(Rules::of(irv));
     let picked = |name| {
         format!("{tied}Earlier stages narrowed the tie to Ada and Bob. The tie was decided by lot, and {name} left the count.")

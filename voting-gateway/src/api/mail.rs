@@ -444,7 +444,10 @@ fn show(mailing: Mailing, voters: u64, unreached: u64, pause: Option<&Pause>) ->
         by: mailing.by,
         created_at: mailing.created_at.to_string(),
         hours_before_end: mailing.hours_before_end,
-        trouble: pause.filter(|_| state == "going").map(Pause::to_string).or(mailing.trouble),
+        trouble: match pause {
+            Some(pause) if state == "going" => Some(pause.to_string()),
+            _ => mailing.trouble,
+        },
     };
     model.build()
 }

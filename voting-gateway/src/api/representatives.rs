@@ -127,7 +127,7 @@ impl RepresentativesApi {
         let chair = self.0.rolls.chair(meeting).await?;
         let model = Fields::<ProxyChair> {
             takes_proxies: chair.is_some(),
-            holder: chair.as_ref().filter(|_| is_named).map(Participant::listed),
+            holder: if is_named { chair.as_ref().map(Participant::listed) } else { None },
         };
         Ok(Json(model.build()))
     }

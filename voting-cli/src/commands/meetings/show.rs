@@ -83,7 +83,9 @@ pub(super) fn describe(meeting: &Meeting, scale: Scale) -> String {
     rows.extend(meeting.proxies.map(|rules| ("proxies", describe_proxies(rules.into()))));
     // Before that, the ledger knows neither the roll nor the quorum that follows from it.
     let is_announced = meeting.phase().is_ok_and(|phase| phase >= Phase::Scheduled);
-    rows.extend(first_call(Language::ENGLISH, meeting.quorum_rule).filter(|_| !is_announced).map(|rule| ("quorum", rule)));
+    if !is_announced && let Some(rule) = first_call(Language::ENGLISH, meeting.quorum_rule) {
+        rows.push(("quorum", rule));
+    }
     rows.extend(describe_rules(meeting.rules.unwrap_or_default()));
     if is_announced {
         rows.extend([("roll", describe_members(meeting.roll, scale)), ("present", describe_members(meeting.present, scale))]);

@@ -40,7 +40,10 @@ pub(super) struct Page<'a> {
 
 impl Page<'_> {
     pub(super) fn html(&self, blocks: &[Block<'_>]) -> String {
-        let (language, heading, colour, ink) = (self.language.as_str(), escape_html(self.heading), self.colour(), self.ink());
+        let language = self.language.as_str();
+        let heading = escape_html(self.heading);
+        let colour = self.colour();
+        let ink = self.ink();
         let sender = match self.sender {
             "" => String::new(),
             name => row(&format!("font-size:17px;line-height:24px;font-weight:bold;color:{ink}"), &escape_html(name)),
@@ -117,7 +120,9 @@ impl Page<'_> {
 
     /// The link has the padding, so that all of the button can be pressed. Outlook pads the cell instead.
     fn button(&self, link: &str, label: &str) -> String {
-        let (ink, link, label) = (self.ink(), escape_html(link), escape_html(label));
+        let ink = self.ink();
+        let link = escape_html(link);
+        let label = escape_html(label);
         format!(
             r#"<{TABLE}><tr><td align="center" bgcolor="{ink}" style="border-radius:6px;mso-padding-alt:14px 28px">
 <a href="{link}" style="display:inline-block;padding:14px 28px;mso-padding-alt:0;{FONT};font-size:18px;line-height:24px;font-weight:bold;color:#ffffff;text-decoration:none">{label}</a>

@@ -33,7 +33,8 @@ mod tests {
 
     #[test]
     fn each_state_is_examined_once() {
-        let (memo, state) = (Memo::default(), |name: &str| Digest::of_parts("test", &[name.as_bytes()]));
+        let memo = Memo::default();
+        let state = |name: &str| Digest::of_parts("test", &[name.as_bytes()]);
         assert_eq!(memo.get(state("one"), || 1), 1);
         assert_eq!(memo.get(state("other"), || 2), 2);
         assert_eq!(memo.get(state("one"), || panic!("it was examined before")), 1);

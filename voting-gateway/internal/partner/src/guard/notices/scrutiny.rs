@@ -130,7 +130,7 @@ impl<'a> Desk<'a> {
             changed: changes.changed,
             removed: changes.removed,
             unchanged: changes.unchanged,
-            approved_at: self.state.approved_at.filter(|_| !self.state.is_waiting).map(|at| at.to_string()),
+            approved_at: if self.state.is_waiting { None } else { self.state.approved_at.map(|at| at.to_string()) },
             notices: self.record.notices.clone(),
             without_address: offered.without_address(),
             roll_size: 0,
