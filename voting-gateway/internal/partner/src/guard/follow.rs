@@ -192,7 +192,6 @@ impl Following {
             }
             record.is_erasure_due |= is_erased;
             record.units = if units.is_known() { units } else { record.units };
-            Ok(())
         };
         self.guard.storage.change(self.id, describe).await?;
         // Late additions may take a roll beyond the size for which a key is made.
@@ -269,7 +268,6 @@ impl Following {
             let forget = |record: &mut Guarded| {
                 let fresh = Guarded::new(record.id, &record.home, record.created_at, record.known_restore);
                 *record = Guarded { key: record.key, sealed_key: record.sealed_key.take(), ..fresh };
-                Ok(())
             };
             self.guard.storage.change(self.id, forget).await?;
             self.guard.storage.delete_data(self.id, "").await?;
@@ -284,12 +282,9 @@ impl Following {
 
     /// Notes that home has heard the last word. Returns false if the record has changed since it was `reported`.
     async fn settle(&self, reported: &Guarded) -> Result<bool, Problem> {
-        let settle = |record: &mut Guarded| {
-            record.is_settled = record.standing() == reported.standing();
-            Ok(())
-        };
         self.guard.to_report.lock().remove(&(reported.home.clone(), self.id));
-        let record = self.guard.storage.change(self.id, settle).await?;
+        let record =
+            self.guard.storage.change(self.id, |record| record.is_settled = record.standing() == reported.standing()).await?;
         // A rival history is of no more use.
         if record.is_settled && self.history.as_ref().map(|history| history.number) != record.branch.as_ref().map(|own| own.number)
         {
@@ -299,11 +294,7 @@ impl Following {
     }
 
     async fn raise(&self, alarm: Alarm) -> Result<(), Problem> {
-        let raise = |record: &mut Guarded| {
-            record.alarms.raise(&alarm);
-            Ok(())
-        };
-        self.guard.storage.change(self.id, raise).await.map(drop)
+        self.guard.storage.change(self.id, |record| record.alarms.raise(&alarm)).await.map(drop)
     }
 
     fn note_trouble(&self, home: &HomeRecord, record: &Guarded) {

@@ -102,7 +102,6 @@ impl Following {
             record.roll_size = election.roll_size();
             record.has_had_votes |= !replayed.deeds.is_empty() || replayed.all().any(|one| one.closed_height().is_some());
             record.is_announced |= election.was_announced();
-            Ok(())
         };
         let record = self.guard.storage.change(self.id, advance).await?;
         if let Some(followed) = self.guard.followed.lock().get_mut(&self.id) {
@@ -150,11 +149,7 @@ impl Following {
         if taken == record.roll {
             return Ok(record);
         }
-        let note = |record: &mut Guarded| {
-            record.roll.clone_from(&taken);
-            Ok(())
-        };
-        let after = storage.change(self.id, note).await?;
+        let after = storage.change(self.id, |record| record.roll.clone_from(&taken)).await?;
         if let Some(stored) = taken.stored.filter(|_| taken.stored != record.roll.stored) {
             storage.delete_data_except(self.id, roll::NAME_PREFIX, &[roll::name_of(stored)]).await?;
         }
@@ -170,11 +165,7 @@ impl Following {
         if warning == record.warning {
             return Ok(());
         }
-        let note = |record: &mut Guarded| {
-            record.warning.clone_from(&warning);
-            Ok(())
-        };
-        self.guard.storage.change(self.id, note).await.map(drop)
+        self.guard.storage.change(self.id, |record| record.warning.clone_from(&warning)).await.map(drop)
     }
 
     /// Returns the alarms that follow from the state and this server's own circumstances.
@@ -224,11 +215,7 @@ impl Following {
             let note = statement.sign(&home.own(), self.guard.clock.now(), &key).map_err(Problem::internal)?;
             signed.push((one.id(), Statement { of: one.digest(), note }));
         }
-        let add = |record: &mut Guarded| {
-            record.statements.extend(signed.iter().cloned());
-            Ok(())
-        };
-        self.guard.storage.change(self.id, add).await.map(drop)
+        self.guard.storage.change(self.id, |record| record.statements.extend(signed.iter().cloned())).await.map(drop)
     }
 
     /// Stores what the examination has found. The key is destroyed as soon as nothing is left to decrypt.
@@ -248,7 +235,6 @@ impl Following {
             if record.is_over {
                 record.destroy_key(now);
             }
-            Ok(())
         };
         let after = self.guard.storage.change(self.id, conclude).await?;
         if let Some(alarm) = after.alarms.stopping().filter(|alarm| before.alarms.stopping() != Some(alarm)) {

@@ -181,18 +181,14 @@ impl Guard {
     /// Lets an election go on despite one of its alarms. The alarm stays public.
     pub async fn accept_alarm(&self, id: ElectionId, alarm: &str) -> Result<GuardStanding, Problem> {
         let now = self.clock.now();
-        self.storage.change(id, |record| record.alarms.accept(alarm, now)).await?;
+        self.storage.try_change(id, |record| record.alarms.accept(alarm, now)).await?;
         info!(election = %id, alarm, "an administrator has accepted an alarm");
         self.report_again(id).await
     }
 
     /// Has home told of a change to an election's record, even if the election is over.
     async fn report_again(&self, id: ElectionId) -> Result<GuardStanding, Problem> {
-        let unsettle = |record: &mut record::Guarded| {
-            record.is_settled = false;
-            Ok(())
-        };
-        let record = self.storage.change(id, unsettle).await?;
+        let record = self.storage.change(id, |record| record.is_settled = false).await?;
         // The task may be about to end, so the link is told as well.
         self.to_report.lock().insert((record.home.clone(), id));
         match self.followed.lock().get(&id) {

@@ -21,7 +21,6 @@ impl Guard {
             record.destroy_key(now);
             record.roll = RollRecord { stored: None, version: None, ..record.roll.clone() };
             record.is_over = true;
-            Ok(())
         };
         self.storage.change(id, forget).await?;
         self.storage.delete_data(id, roll::NAME_PREFIX).await?;
@@ -31,7 +30,6 @@ impl Guard {
         let mark = |record: &mut Guarded| {
             record.erased_at.get_or_insert(now);
             record.is_purged = true;
-            Ok(())
         };
         self.storage.change(id, mark).await
     }
@@ -69,11 +67,7 @@ impl Guard {
             self.storage.0.purge().await?;
         }
         for record in unpurged {
-            let mark = |record: &mut Guarded| {
-                record.is_purged = true;
-                Ok(())
-            };
-            self.storage.change(record.id, mark).await?;
+            self.storage.change(record.id, |record| record.is_purged = true).await?;
         }
         Ok(())
     }

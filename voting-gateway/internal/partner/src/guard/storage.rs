@@ -92,7 +92,16 @@ impl Storage {
     }
 
     /// After a conflict, `change` runs again. Returns the record as it is stored.
-    pub(crate) async fn change(
+    pub(crate) async fn change(&self, id: ElectionId, mut change: impl FnMut(&mut Guarded) + Send) -> Result<Guarded, Problem> {
+        let apply = move |record: &mut Guarded| {
+            change(record);
+            Ok(())
+        };
+        self.try_change(id, apply).await
+    }
+
+    /// Like [`Self::change`], for a change that may be refused.
+    pub(crate) async fn try_change(
         &self,
         id: ElectionId,
         change: impl FnMut(&mut Guarded) -> Result<(), Problem> + Send,

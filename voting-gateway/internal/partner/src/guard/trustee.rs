@@ -81,7 +81,6 @@ impl Following {
         let promised = promise_of(election).ok_or_else(|| Problem::internal("a closed election has no sums"))?;
         let promise = |record: &mut Guarded| {
             record.decrypted.entry(election.id()).or_insert_with(|| promised.clone());
-            Ok(())
         };
         self.guard.storage.change(self.id, promise).await?;
         self.has_promised(election).await

@@ -173,7 +173,6 @@ impl<'a> Desk<'a> {
         let note = |record: &mut Guarded| {
             (record.objections, record.awaits_scrutineer, record.is_settled) = (objections, awaits_scrutineer, false);
             record.notices.clone_from(&notices);
-            Ok(())
         };
         self.guard.storage.change(self.record.id, note).await?;
         self.guard.report_again(self.record.id).await.map(drop)
