@@ -10,7 +10,7 @@ use voting_client::{Error, Notice};
 use voting_core::ElectionId;
 
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{Output, sanitize};
+use crate::output::Output;
 use crate::{program_token, state};
 
 /// Asks the user to confirm the client's session.
@@ -43,7 +43,7 @@ impl Client {
     /// Warns if an election or a vote cannot have today's counting rules. A program token may run what it may not read.
     pub(crate) async fn warn_of_counting_rules(&self, id: ElectionId, out: &Output) {
         if let Ok(Some(warning)) = self.inner.counting_warning(id).await {
-            out.warn(sanitize(&warning.message));
+            out.warn(&warning.message);
         }
     }
 

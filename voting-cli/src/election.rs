@@ -5,8 +5,6 @@ use voting_client::api::{CannotVoteReason, ParsedElection, PartnerName};
 use voting_core::count::bylaws::{BallotKind, Bylaws};
 use voting_core::election::{BallotForm, Contest, ElectionDefinition, SecrecyLevel};
 
-use crate::output::sanitize;
-
 /// The warning for the organiser of an announced election or meeting that is in no backup of its network.
 pub(crate) const NO_BACKUP: &str = "no backup has its keys and roll yet. If Redis lost its data now, nobody could vote, and secret \
 ballots could not be counted. Ask whoever runs the network to check the backups with `voting doctor --config FILE`";
@@ -26,7 +24,7 @@ pub(crate) fn describe_secrecy(definition: &ElectionDefinition) -> String {
     }
     let secrecy = &definition.secrecy;
     let Some(trustees) = secrecy.trustees() else { return "open".to_owned() };
-    let names: Vec<_> = trustees.trustees.iter().map(|trustee| sanitize(&trustee.name)).collect();
+    let names: Vec<_> = trustees.trustees.iter().map(|trustee| trustee.name.as_str()).collect();
     let (threshold, count, names) = (trustees.threshold, names.len(), names.join(", "));
     let weakness = if secrecy.has_weak_threshold() { format!("; but {WEAK_THRESHOLD}") } else { String::new() };
     match secrecy.level() {

@@ -5,7 +5,6 @@ use voting_gateway::api::Remainder;
 use voting_gateway::api::full::ErasureStatus;
 
 use crate::local_time::format_reported;
-use crate::output::sanitize;
 
 /// Returns a line about an election's erasure or hold, or nothing. An older gateway has neither.
 pub(crate) async fn note(election: &Election) -> String {
@@ -15,7 +14,7 @@ pub(crate) async fn note(election: &Election) -> String {
 
 /// Says that the partner has yet to erase its part of an erased election.
 pub(crate) fn describe_partner(status: &ErasureStatus) -> Option<String> {
-    let name = sanitize(status.awaited_partner.as_ref()?);
+    let name = status.awaited_partner.as_ref()?;
     Some(format!(
         "The partner, {name}, has not yet confirmed that it has erased its data. It does so by itself when it is connected, \
          once any time that the members have to object is over."
@@ -26,7 +25,7 @@ pub(crate) fn describe_partner(status: &ErasureStatus) -> Option<String> {
 pub(crate) fn describe(status: &ErasureStatus) -> Option<String> {
     match (&status.erased_at, &status.hold, &status.due_at) {
         (Some(at), ..) => Some(format!("Personal data erased: {}", format_reported(at))),
-        (_, Some(hold), _) => Some(format!("Personal data put on hold by {}: {}", sanitize(&hold.by), sanitize(&hold.reason))),
+        (_, Some(hold), _) => Some(format!("Personal data put on hold by {}: {}", hold.by, hold.reason)),
         (.., Some(at)) => Some(format!("Personal data to be erased: {}", format_reported(at))),
         _ => None,
     }
@@ -49,15 +48,11 @@ pub(crate) fn list(remains: &[Remainder], former_copies: &[String], buckets: &[S
         }
     };
     let name = |place: &String| {
-        format!(
-            "  - An old copy of the server may still be in {}. It never expires: have the operator delete it.\n",
-            sanitize(place)
-        )
+        format!("  - An old copy of the server may still be in {place}. It never expires: have the operator delete it.\n")
     };
     let versions = |bucket: &String| {
         format!(
-            "  - The provider of {} may keep old versions of deleted files. Have the operator check that a lifecycle rule removes them.\n",
-            sanitize(bucket)
+            "  - The provider of {bucket} may keep old versions of deleted files. Have the operator check that a lifecycle rule removes them.\n"
         )
     };
     let places = former_copies.iter().map(name).chain(buckets.iter().map(versions));

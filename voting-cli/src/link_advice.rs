@@ -5,7 +5,7 @@ use voting_gateway::api::{AddressCheck, AddressFindings, CardEventKind, CardLink
 
 use crate::lists::quoted;
 use crate::member::describe_changes;
-use crate::output::{Output, pluralize, sanitize};
+use crate::output::{Output, pluralize};
 
 /// Returns a voter's entry. Advice is no reason to fail a command, and an older gateway has no cards.
 pub(crate) async fn entry(election: &Election, label: &str) -> Option<CardVoter> {
@@ -31,7 +31,7 @@ pub(crate) async fn after_correction(election: &Election, before: Option<&CardVo
         ));
         warn_of_use(election, &now, out);
     } else if has_moved && may_be_out {
-        let place = now.link_also_at.as_ref().map(|address| format!(", and still works at {}", sanitize(address)));
+        let place = now.link_also_at.as_ref().map(|address| format!(", and still works at {address}"));
         out.note(format!(
             "their link has not changed{}; if somebody else may have it, replace it: {} --new-link",
             place.unwrap_or_default(),

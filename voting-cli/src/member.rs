@@ -7,11 +7,11 @@ use voting_client::{Link, Voter};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::{fields, sanitize};
+use crate::output::fields;
 
 /// Prints the warnings about proxies under which nobody may vote.
 pub(crate) fn warn_of_proxies(warnings: &[ProxyWarning], context: &Context) {
-    warnings.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
+    warnings.iter().for_each(|warning| context.out.warn(&warning.message));
 }
 
 /// Returns the member whose link this is, or `None` if it is no link.

@@ -4,7 +4,7 @@ use voting_client::api::ChangeRisk;
 use voting_client::office::Election;
 use voting_core::ElectionId;
 
-use crate::output::{Output, sanitize};
+use crate::output::Output;
 
 /// The state of a request that nobody has answered.
 const ASKED: &str = "asked";
@@ -37,6 +37,6 @@ pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) {
 /// Warns of what agreeing to a request would do to the result, or to the secrecy of ballots.
 pub(crate) fn warn_of_risks(number: u32, risks: &[ChangeRisk], out: &Output) {
     for risk in risks {
-        out.warn(format!("request {number}: {}", sanitize(&risk.message)));
+        out.warn(format!("request {number}: {}", risk.message));
     }
 }

@@ -13,7 +13,7 @@ use crate::decision::Wording;
 use crate::decisions::describe_strikes;
 use crate::disclosure::revealed;
 use crate::exit::Result;
-use crate::output::{sanitize, table, table_of};
+use crate::output::{table, table_of};
 use crate::proceedings::{describe_decision, describe_outcome, describe_ties_of};
 use crate::question::{indented, rule_sentences};
 use crate::{mistakes, restores, units};
@@ -152,7 +152,7 @@ fn result_text(
             None if decided.is_empty() => text.push_str(&counted),
             summary => {
                 if summary != outcome.map(|outcome| outcome.summary_in("en")) {
-                    text.extend(summary.map(|summary| sanitize(summary) + "\n"));
+                    text.extend(summary.map(|summary| format!("{summary}\n")));
                 }
                 let heading = if decided.is_empty() { "In this round" } else { "Before the casting vote" };
                 text.push_str(&format!("{decided}{heading}, the count was:\n{}", indented(counted.lines().map(str::to_owned))));
@@ -161,7 +161,7 @@ fn result_text(
         text.push('\n');
     }
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
-        text.push_str(&format!("{} was left out of the count at {at}: {}\n", sanitize(name), sanitize(reason)));
+        text.push_str(&format!("{name} was left out of the count at {at}: {reason}\n"));
     }
     text.extend(result.replaced_elsewhere.map(|voters| describe_replaced_elsewhere(voters) + "\n"));
     let is_unpublished = result.phase() == Ok(Phase::Tallied);
@@ -275,7 +275,7 @@ fn describe_counts(contest: &ContestResult, account: &ResultAccount) -> String {
     let count = |number: usize, left_out: &[u16], rounds: &[RoundModel]| {
         let who = match left_out {
             [] => "with every candidate".to_owned(),
-            some => format!("without {}", sanitize(&names(contest, some).join(", "))),
+            some => format!("without {}", names(contest, some).join(", ")),
         };
         let heading = if all > 1 { format!("Count {number} of {all}, {who}\n") } else { String::new() };
         format!("\n{heading}{}\n", rounds_table(contest, rounds, account.scale()))

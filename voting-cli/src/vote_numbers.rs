@@ -5,7 +5,6 @@ use voting_client::api::full::{Meeting, MeetingVote};
 use voting_core::Timestamp;
 
 use crate::agenda::{has_own_agenda, numbered_items};
-use crate::output::sanitize;
 
 /// Returns the places of the votes that were called, in the order of the minutes. `calls` has each vote's call, if it had one.
 pub(crate) fn order_of_minutes<T: Ord>(calls: impl Iterator<Item = Option<T>>) -> Vec<usize> {
@@ -18,16 +17,13 @@ pub(crate) fn order_of_minutes<T: Ord>(calls: impl Iterator<Item = Option<T>>) -
 pub(crate) fn ambiguity(meeting: &Meeting, typed: &str) -> Option<String> {
     let place = typed.parse::<usize>().ok()?.checked_sub(1)?;
     let vote = meeting.votes.get(place)?;
-    let here = sanitize(&vote.title);
+    let here = &vote.title;
     if let Some(there) = in_minutes(meeting).get(place).filter(|there| there.id != vote.id) {
-        return Some(format!(
-            "vote {typed} is `{here}` in `voting meetings show`, but `{}` in the minutes",
-            sanitize(&there.title)
-        ));
+        return Some(format!("vote {typed} is `{here}` in `voting meetings show`, but `{}` in the minutes", there.title));
     }
     let item = *numbered_items(meeting).get(place)?;
     (has_own_agenda(meeting) && !item.votes.contains(&vote.id))
-        .then(|| format!("vote {typed} is `{here}`, but item {typed} of the agenda is `{}`", sanitize(&item.title)))
+        .then(|| format!("vote {typed} is `{here}`, but item {typed} of the agenda is `{}`", item.title))
 }
 
 /// Lists the numbers of the minutes, unless they are the same as the commands'.
@@ -36,7 +32,7 @@ pub(crate) fn describe_minutes(meeting: &Meeting) -> String {
     if called.iter().zip(&meeting.votes).all(|(there, here)| there.id == here.id) {
         return String::new();
     }
-    let lines: String = (1u32..).zip(called).map(|(number, vote)| format!("  {number}. {}\n", sanitize(&vote.title))).collect();
+    let lines: String = (1u32..).zip(called).map(|(number, vote)| format!("  {number}. {}\n", vote.title)).collect();
     format!("Commands take the numbers above. The minutes have the votes in the order in which they were called:\n{lines}")
 }
 

@@ -16,7 +16,7 @@ use voting_import::{Comparison, Import, ImportError, PaperBallots, PaperError, P
 use crate::ballots::{self, Columns};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{Output, fields, pluralize, sanitize, table};
+use crate::output::{Output, fields, pluralize, table};
 use crate::rules::{MarkArgs, PaperArgs, SealingArgs, SettingArgs, methods, only_statutes};
 
 /// Import a file of ballots as an election, and compare the result (organisers).
@@ -172,7 +172,7 @@ fn show(progress: Progress<'_>, ballots: &PaperBallots, bar: &mut ProgressBar, o
         Progress::Created(id) => out.note(format!("election {id} has {options} options, {count} ballots are to be cast")),
         Progress::Resumed(id) => out.note(format!("resuming election {id}")),
         Progress::Step(id, step) => out.note(format!("{step} {id}")),
-        Progress::CountingWarning(message) => out.warn(sanitize(message)),
+        Progress::CountingWarning(message) => out.warn(message),
         Progress::Retrying(error) => out.detail(error.to_string()),
         Progress::Registering => *bar = out.progress(count, "registering keys {bar:40} {pos} of {len}"),
         Progress::Casting { recorded } => {

@@ -95,14 +95,14 @@ fn describe(status: &MailStatus) -> String {
     let mut rows = match &status.pause {
         Some(pause) => vec![
             ("sending", format!("paused: {}", pause.trouble.describe())),
-            ("reason", sanitize(&pause.reason)),
+            ("reason", pause.reason.clone()),
             ("next try", pause.until.clone()),
         ],
         None if status.can_send => vec![("sending", "not paused".to_owned())],
         None => vec![("sending", "no mail server is set up".to_owned())],
     };
     rows.extend(status.quota.iter().map(|MailQuota { per_day, used }| ("last 24 hours", format!("{used} of {per_day} mails"))));
-    rows.extend(status.mailbox_error.iter().map(|error| ("bounces", sanitize(error))));
+    rows.extend(status.mailbox_error.iter().map(|error| ("bounces", error.clone())));
     fields(&rows)
 }
 

@@ -17,7 +17,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::managed;
-use crate::output::{pluralize, sanitize};
+use crate::output::pluralize;
 
 /// Add paper ballots to an election: mark their voters, settle the marks, and enter the tellers' figures.
 #[derive(Debug, clap::Args)]
@@ -141,7 +141,7 @@ async fn warn_of_unopened(election: &Election, status: &PaperStatus, context: &C
     let contests = election.show().await?.election.contests;
     for ballots in &status.unopened {
         let title = contests.get(usize::from(ballots.contest)).map_or("?", |contest| contest.title.as_str());
-        context.out.warn(format!("{}: {ballots}", sanitize(title)));
+        context.out.warn(format!("{title}: {ballots}"));
     }
     if status.precedence == PaperRule::PaperWins {
         context

@@ -13,7 +13,7 @@ use crate::election::NO_BACKUP;
 use crate::exit::{CliError, Result};
 use crate::link_advice::warn_of_addresses;
 use crate::lists::read_file;
-use crate::output::{pluralize, sanitize};
+use crate::output::pluralize;
 use crate::{partner, voting_links};
 
 /// Start a secret vote on one question, and print or email the voters' links (organisers).
@@ -54,7 +54,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let preview = office.preview_poll(&voters, args.answers.len()).await?;
     let notes = preview.all_notes();
     for note in &notes {
-        context.out.warn(sanitize(note));
+        context.out.warn(note);
     }
     let who = pluralize(preview.voters, "voter", "voters");
     let mails = if args.invite { format!(", and email {} of them", preview.by_mail) } else { String::new() };
@@ -64,10 +64,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     poll.invite = Some(args.invite);
     let started = office.start_poll(&poll).await?;
     let id = started.election_id.parse::<ElectionId>().map_err(|error| CliError::failure(error, "see `voting elections list`"))?;
-    context.out.note(format!("{} ({id}) is open, with {who}", sanitize(&poll.question)));
+    context.out.note(format!("{} ({id}) is open, with {who}", poll.question));
     // The rest can only be known of an election that exists.
     for note in started.notes.iter().filter(|note| !notes.contains(note)) {
-        context.out.warn(sanitize(note));
+        context.out.warn(note);
     }
     if started.lacks_backup {
         context.out.warn(NO_BACKUP);

@@ -11,7 +11,7 @@ use crate::exit::Result;
 use crate::lists::{ListArgs, print_findings, read_file};
 use crate::naming::managed;
 use crate::office::Office;
-use crate::output::{pluralize, sanitize, table};
+use crate::output::{pluralize, table};
 use crate::requests::note_who_can_agree;
 
 /// Show what may be outdated after a failover or a restore, and repair it (organisers).
@@ -104,7 +104,7 @@ fn describe_outdated(list: &OutdatedList) -> String {
     if list.outdated.is_empty() {
         return "Nothing is known to be outdated.".to_owned();
     }
-    let paragraphs = list.outdated.iter().map(|data| format!("{}\n{}", sanitize(&data.detail), sanitize(&data.remedy)));
+    let paragraphs = list.outdated.iter().map(|data| format!("{}\n{}", data.detail, data.remedy));
     paragraphs.collect::<Vec<_>>().join("\n\n")
 }
 
@@ -143,14 +143,15 @@ async fn roll(args: RollArgs, context: &Context) -> Result<()> {
 fn describe_request(request: &RepairRequest, id: ElectionId) -> String {
     let mut lines = Vec::new();
     if let Some(number) = request.number {
-        lines.push(format!("Request {number}, by {}: {}", sanitize(&request.asked_by), sanitize(&request.reason)));
+        lines.push(format!("Request {number}, by {}: {}", request.asked_by, request.reason));
     }
     if request.voters.is_empty() {
         lines.push("Nobody is added, removed or changed.".to_owned());
     } else {
-        let rows = request.voters.iter().map(|voter| {
-            [sanitize(&voter.label), sanitize(&voter.name), sanitize(&voter.action), sanitize(&voter.details.join("; "))]
-        });
+        let rows = request
+            .voters
+            .iter()
+            .map(|voter| [voter.label.clone(), voter.name.clone(), voter.action.clone(), voter.details.join("; ")]);
         lines.push(table(["voter", "name", "repair", "details"], rows));
     }
     if request.new_links > 0 {

@@ -10,7 +10,7 @@ use crate::context::Context;
 use crate::erasure;
 use crate::exit::Result;
 use crate::naming::managed;
-use crate::output::{pluralize, sanitize};
+use crate::output::pluralize;
 
 /// What the erasure of a meeting takes out of its minutes.
 const SECRETARYS_TEXT: &str =
@@ -79,7 +79,7 @@ pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) 
     let is_meeting = client.meeting_full(election.id()).await.is_ok();
     if args.consent.needs_prompt(out) {
         let also = if is_meeting { format!("\nSo will {SECRETARYS_TEXT}.\n") } else { " ".to_owned() };
-        let title = sanitize(&election.show().await?.election.full.title);
+        let title = election.show().await?.election.full.title;
         let question =
             format!("The roll and the mail records of `{title}` will be gone for good.{also}The result stays.\nErase them?");
         args.consent.confirm(out, &question, "nothing was erased")?;

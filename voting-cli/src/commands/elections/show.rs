@@ -15,7 +15,7 @@ use crate::election::{describe_secrecy, is_meeting, vote_options};
 use crate::exit::{CliError, Result};
 use crate::mistakes;
 use crate::naming::readable;
-use crate::output::{Output, fields, pluralize, sanitize};
+use crate::output::{Output, fields, pluralize};
 use crate::partner::{self, WithPartner};
 use crate::question::{self, describe_paper, describe_proxies, has_files, indented};
 use crate::restores;
@@ -158,15 +158,10 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
     let mut text = fields(&rows);
     let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| format_time(moment, out));
     for RollExtensionModel { voters, reason, at: added, .. } in &election.full.roll_extensions {
-        text.push_str(&format!(
-            "{} added at {}: {}\n",
-            pluralize(*voters, "voter was", "voters were"),
-            time(added),
-            sanitize(reason)
-        ));
+        text.push_str(&format!("{} added at {}: {reason}\n", pluralize(*voters, "voter was", "voters were"), time(added)));
     }
     for repair in &election.full.roll_repairs {
-        text.push_str(&format!("The roll was repaired at {}: {}\n", time(&repair.repaired_at), sanitize(&repair.reason)));
+        text.push_str(&format!("The roll was repaired at {}: {}\n", time(&repair.repaired_at), repair.reason));
     }
     if election.full.roll_outdated == Some(true) {
         text.push_str("The server has lost recent changes to the roll. Some voters may be unable to vote until it is repaired.\n");
@@ -177,7 +172,7 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
     text.extend(awaited_step(election).map(|step| format!("the count is waiting for an organiser; {step}\n")));
     let from_lists = election.full.contests.iter().flat_map(|contest| &contest.withdrawn_people);
     for WithdrawalModel { name, reason, at: since, .. } in election.full.withdrawals.iter().chain(from_lists) {
-        text.push_str(&format!("{} was left out of the count at {}: {}\n", sanitize(name), time(since), sanitize(reason)));
+        text.push_str(&format!("{name} was left out of the count at {}: {reason}\n", time(since)));
     }
     let awaited =
         election.full.sealing.iter().flat_map(|sealing| &sealing.trustees).filter(|trustee| trustee.awaited == Some(true));

@@ -21,7 +21,6 @@ use crate::exit::Result;
 use crate::journey;
 use crate::local_time::format_relative;
 use crate::naming::managed;
-use crate::output::sanitize;
 use crate::partner;
 use crate::requests::warn_of_unanswered;
 
@@ -224,12 +223,12 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         Err(error) => return Err(journey::explain(error, &handle, earliest).await),
     };
     if announces_proxies {
-        handle.proxies_full().await?.warnings.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
+        handle.proxies_full().await?.warnings.iter().for_each(|warning| context.out.warn(&warning.message));
     }
     let report = Report { election: &election, awaits: election.full.awaits, struck: election.full.struck.as_ref() };
     context.out.result(&report, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
     if let Some(reason) = election.full.cancel_reason.as_ref().filter(|_| may_reveal) {
-        context.out.note(sanitize(reason));
+        context.out.note(reason);
     }
     if closes && election.phase == Phase::Cancelled {
         context

@@ -13,7 +13,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::mistakes::{corrected, corrected_person};
 use crate::naming::{find_listed_option, managed};
-use crate::output::{sanitize, table};
+use crate::output::table;
 use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 
 /// The option to withdraw, or the request to answer.
@@ -44,7 +44,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     let election = managed(client, &args.which.election).await?;
     if let Some(number) = args.decline {
         let request = election.decline_withdrawal(number).await?;
-        return context.out.result(&request, || format!("{} still stands.\n", sanitize(&request.name)));
+        return context.out.result(&request, || format!("{} still stands.\n", request.name));
     }
     if let Some(number) = args.agree {
         let requests = election.withdrawals_full().await?;
@@ -58,15 +58,15 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
                 let effect = if is_option { "Votes for them will not be counted." } else { "Their list keeps its votes." };
                 let question = format!(
                     "{} would be left out of the count: {}\n{effect} This cannot be undone.\nLeave them out at {}?",
-                    sanitize(&request.name),
-                    sanitize(&request.reason),
+                    request.name,
+                    request.reason,
                     client.address()
                 );
                 args.consent.confirm(&context.out, &question, "the election stays as it is")?;
             }
         }
         let request = election.agree_to_withdrawal(number).await?;
-        return context.out.result(&request, || format!("{} is left out of the count.\n", sanitize(&request.name)));
+        return context.out.result(&request, || format!("{} is left out of the count.\n", request.name));
     }
     let Some((name, reason)) = args.option.as_ref().zip(args.reason.as_ref()) else {
         let requests = election.withdrawals_full().await?;
@@ -93,8 +93,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     context.out.result(&request, || {
         format!(
             "Asked to leave {} out of the count.\nThis takes effect when another organiser agrees: voting elections withdraw {id} --agree {}\n",
-            sanitize(&request.name),
-            request.number
+            request.name, request.number
         )
     })?;
     warn_of_risks(request.number, &request.risks, &context.out);
@@ -134,10 +133,15 @@ fn describe(requests: &[WithdrawalRequest], is_too_late: bool) -> String {
         return "Nobody has asked to leave anybody out of the count.\n".to_owned();
     }
     let rows = requests.iter().map(|request| {
-        let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
-        let question = (u32::from(request.contest) + 1).to_string();
-        let (name, reason, asked) = (sanitize(&request.name), sanitize(&request.reason), sanitize(&request.asked_by));
-        [request.number.to_string(), question, name, reason, asked, describe_state(&request.state, is_too_late), by]
+        [
+            request.number.to_string(),
+            (u32::from(request.contest) + 1).to_string(),
+            request.name.clone(),
+            request.reason.clone(),
+            request.asked_by.clone(),
+            describe_state(&request.state, is_too_late),
+            request.answered_by.clone().unwrap_or_default(),
+        ]
     });
     table(["number", "question", "left out", "reason", "asked by", "state", "answered by"], rows) + "\n"
 }

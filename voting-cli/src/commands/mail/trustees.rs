@@ -6,7 +6,7 @@ use crate::client::Client;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::naming::managed;
-use crate::output::{fields, sanitize};
+use crate::output::fields;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Args {
@@ -72,5 +72,5 @@ fn describe_trustee(trustee: &MailedTrustee) -> String {
         ("next mail", trustee.next_at.as_deref()),
         ("link", Some(trustee.link.as_str())),
     ];
-    fields(&rows.into_iter().filter_map(|(label, value)| Some((label, sanitize(value?)))).collect::<Vec<_>>())
+    fields(&rows.into_iter().filter_map(|(label, value)| Some((label, value?.to_owned()))).collect::<Vec<_>>())
 }

@@ -5,7 +5,7 @@ use voting_client::api::{AgendaItem, AgendaKind, AgendaStatus, RoundStatus};
 
 use crate::agenda::{describe_status, item_of, numbered_items};
 use crate::meeting::{describe_kind, describe_stage};
-use crate::output::{pluralize, sanitize, table};
+use crate::output::{pluralize, table};
 use crate::proceedings::{describe_amendment, describe_numbered_decision, describe_tie, quote};
 use crate::question::indented;
 
@@ -16,7 +16,7 @@ pub(super) fn describe_outcomes(meeting: &Meeting) -> String {
         for outcome in item.outcomes.iter().filter(|outcome| outcome.has_history || item.status == AgendaStatus::Done) {
             let title = if item.outcomes.len() > 1 { format!("{}, {}", item.title, outcome.title) } else { outcome.title.clone() };
             let amended = if item.final_wording.is_some() { ", as amended" } else { "" };
-            lines.push(sanitize(&format!("{title}{amended}: {}", outcome.summary_in("en"))));
+            lines.push(format!("{title}{amended}: {}", outcome.summary_in("en")));
         }
     }
     if lines.is_empty() { String::new() } else { format!("\nOutcomes\n{}", indented(lines)) }

@@ -5,7 +5,7 @@ use voting_client::office::Members;
 use crate::consent::Consent;
 use crate::erasure;
 use crate::exit::Result;
-use crate::output::{Output, sanitize};
+use crate::output::Output;
 
 /// Print what the server stores about one member, as JSON (administrators).
 ///
@@ -41,11 +41,11 @@ pub(super) async fn export(args: ExportArgs, members: &Members, out: &Output) ->
 }
 
 pub(super) async fn erase(args: EraseArgs, members: &Members, out: &Output) -> Result<()> {
-    let member = sanitize(&args.member);
+    let member = &args.member;
     args.consent.confirm(out, &format!("Erase {member} from the member list? This cannot be undone."), "nothing was erased")?;
-    let erased = members.erase_full(args.member).await?;
+    let erased = members.erase_full(member).await?;
     out.result(&erased, || {
-        let roll = |title: &String| format!("  - They are on the roll of `{}` until that election is erased.\n", sanitize(title));
+        let roll = |title: &String| format!("  - They are on the roll of `{title}` until that election is erased.\n");
         let rolls: String = erased.still_on.iter().map(roll).collect();
         format!(
             "Erased {member} from the member list.\nWhat remains:\n{rolls}{}",

@@ -117,7 +117,7 @@ async fn from_file(election: &Election, contest: u16, path: &Path, context: &Con
         return Err(CliError::usage(what, "save it as CSV or BLT, with nothing but this question's ballots"));
     }
     let read = election.read_ballot_file(contest, &bytes).await?;
-    read.notes.iter().for_each(|note| context.out.warn(sanitize(note)));
+    read.notes.iter().for_each(|note| context.out.warn(note));
     Ok(read.figures)
 }
 
@@ -197,11 +197,11 @@ fn describe(contest: &Contest, count: Option<&PaperCount>, figures: &FiguresMode
         }
     };
     let options = contest.options.iter().zip(figures.votes.iter().flatten());
-    let votes = options.map(|(option, votes)| (sanitize(&option.name), scale.format(*votes)));
+    let votes = options.map(|(option, votes)| (option.name.clone(), scale.format(*votes)));
     let kinds = [("valid", scale.format(figures.valid)), ("blank", scale.format(figures.blank)), ("invalid", invalid)];
     let rows: Vec<_> = votes.chain(kinds.map(|(kind, number)| (format!("{kind} {unit}"), number))).collect();
     let rows: Vec<_> = rows.iter().map(|(label, number)| (label.as_str(), number.clone())).collect();
-    format!("{}\n{}", sanitize(&contest.title), fields(&rows))
+    format!("{}\n{}", contest.title, fields(&rows))
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use voting_gateway::api::{PaperCount, PaperCountState, PaperFilter, PaperRule, P
 
 use crate::context::Context;
 use crate::exit::Result;
-use crate::output::{fields, sanitize, table};
+use crate::output::{fields, table};
 use crate::units::count_votes;
 
 /// Show the marks, the envelopes to set aside, and which figures are missing (organisers).
@@ -102,8 +102,8 @@ fn count_table(counts: &[PaperCount], contests: &[Contest], terms: &Terms, scale
         let scale = scale.in_contest(terms, count.contest.into());
         let is_weighted = count.weight != count.ballots.saturating_mul(scale.one());
         let ballots = if is_weighted { format!(" ({})", count_votes(count.weight, scale)) } else { String::new() };
-        let (number, tellers) = ((u32::from(count.contest) + 1).to_string(), sanitize(&count.tellers.join(", ")));
-        [number, sanitize(&contest.title), format!("{}{ballots}", count.ballots), state.to_owned(), tellers]
+        let (number, tellers) = ((u32::from(count.contest) + 1).to_string(), count.tellers.join(", "));
+        [number, contest.title.clone(), format!("{}{ballots}", count.ballots), state.to_owned(), tellers]
     });
     table(["no", "question", "paper ballots", "figures", "tellers"], rows) + "\n"
 }
@@ -117,7 +117,7 @@ pub(super) fn voter_table(voters: &[PaperVoter]) -> String {
             (false, true) => "online",
             (false, false) => "not yet",
         };
-        [sanitize(&voter.label), sanitize(&voter.name), voted.to_owned()]
+        [voter.label.clone(), voter.name.clone(), voted.to_owned()]
     });
     table(["voter", "name", "voted"], rows) + "\n"
 }

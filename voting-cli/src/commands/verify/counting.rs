@@ -9,8 +9,6 @@ use voting_core::state::ElectionState;
 use voting_gateway_statements::counted::Counted;
 use voting_wording::Language;
 
-use crate::output::sanitize;
-
 /// What decides how the ballots of an election or a vote are counted, beyond its definition.
 #[derive(Serialize)]
 pub(super) struct CountingPart {
@@ -68,7 +66,7 @@ impl ListWithdrawal {
 
     pub(super) fn describe(&self) -> String {
         let question = u32::from(self.contest) + 1;
-        sanitize(&format!("{} was withdrawn from their list in question {question} at {}: {}", self.name, self.at, self.reason))
+        format!("{} was withdrawn from their list in question {question} at {}: {}", self.name, self.at, self.reason)
     }
 }
 
@@ -88,7 +86,7 @@ pub(super) fn describe_edition(election: &ElectionState) -> String {
 pub(super) fn describe_other_results<'a>(parts: impl Iterator<Item = &'a CountingPart>) -> String {
     let mut list = String::new();
     for other in parts.flat_map(|part| &part.other_results) {
-        list.push_str(&format!("- {}: {}\n", sanitize(&other.title), other.message));
+        list.push_str(&format!("- {}: {}\n", other.title, other.message));
     }
     if list.is_empty() {
         return list;

@@ -11,7 +11,6 @@ use voting_core::{BallotHash, ElectionId};
 use voting_gateway::ballot_fate;
 
 use crate::exit::{CliError, Result};
-use crate::output::sanitize;
 use crate::result::describe_replaced_elsewhere;
 use crate::state;
 
@@ -58,7 +57,7 @@ impl Fates {
     pub(super) fn describe(&self) -> String {
         let mut text = String::new();
         for ReplacedElsewhere { title, voters, .. } in &self.replaced_elsewhere {
-            text.push_str(&format!("\n{}\n{}\n", sanitize(title), describe_replaced_elsewhere(*voters)));
+            text.push_str(&format!("\n{title}\n{}\n", describe_replaced_elsewhere(*voters)));
         }
         text
     }

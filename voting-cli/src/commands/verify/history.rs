@@ -6,17 +6,17 @@ use voting_core::state::{Breach, ElectionState, RecordedBreach, RollExtension, W
 
 use super::counting::ListWithdrawal;
 use crate::decisions::{describe_purpose, describe_strikes};
-use crate::output::{pluralize, sanitize};
+use crate::output::pluralize;
 
 /// Formats the late and the struck voters, the withdrawals, the decisions of ties and the restores, each as a paragraph.
 pub(super) fn describe_history(election: &ElectionState) -> String {
     let extensions = election.roll_extensions().iter().map(|RollExtension { voters, reason, timestamp, .. }| {
         let voters = pluralize(*voters, "voter was", "voters were");
-        format!("{voters} added after the election was announced, at {timestamp}: {}", sanitize(reason))
+        format!("{voters} added after the election was announced, at {timestamp}: {reason}")
     });
     let withdrawals = election.withdrawals().iter().map(|Withdrawal { contest, option, reason, timestamp, .. }| {
         let name = election.definition().option_name(*contest, *option).unwrap_or("?");
-        format!("{} was left out of the count at {timestamp}: {}", sanitize(name), sanitize(reason))
+        format!("{name} was left out of the count at {timestamp}: {reason}")
     });
     let from_lists: Vec<String> = ListWithdrawal::all(election).iter().map(ListWithdrawal::describe).collect();
     let restores = election.restores().iter().map(ToString::to_string);
@@ -34,13 +34,13 @@ fn decisions(election: &ElectionState) -> Vec<String> {
         let at = usize::from(tie.contest);
         let contest = election.rules().contests.get(at);
         let seats_go_to_lists = contest.is_some_and(|contest| election.terms().bylaws(at).apportions(contest));
-        sanitize(&format!(
+        format!(
             "In `{}`, a tie between {among} was decided at {} by a person, who picked {picked} {}: {}",
             tie.title,
             tie.at,
             describe_purpose(tie.purpose, seats_go_to_lists),
             tie.by
-        ))
+        )
     };
     DecidedTie::all(election).into_iter().map(paragraph).collect()
 }
@@ -51,7 +51,7 @@ pub(super) fn describe_breaches(breaches: &[RecordedBreach], scale: Scale) -> St
         return String::new();
     }
     let entries = pluralize(breaches.len() as u64, "entry", "entries");
-    let list: String = breaches.iter().map(|breach| format!("- {}\n", sanitize(&in_votes(breach, scale)))).collect();
+    let list: String = breaches.iter().map(|breach| format!("- {}\n", in_votes(breach, scale))).collect();
     format!("\nWARNING: the ledger has {entries} that this version would refuse. A certified result stands all the same.\n{list}")
 }
 

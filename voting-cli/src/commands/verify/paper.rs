@@ -5,7 +5,7 @@ use voting_client::api::UnopenedBallots;
 use voting_core::election::Precedence;
 use voting_core::state::{ElectionState, PaperContest, StrandedPaper};
 
-use crate::output::{pluralize, sanitize};
+use crate::output::pluralize;
 
 /// What rests on the word of the office and its tellers.
 #[derive(Serialize)]
@@ -82,14 +82,14 @@ impl<'a> PaperPart<'a> {
             ),
         }];
         if !self.tellers.is_empty() {
-            lines.push(format!("Tellers: {}", sanitize(&self.tellers.join(", "))));
+            lines.push(format!("Tellers: {}", self.tellers.join(", ")));
         }
         if self.ballots > 0 && !self.complete {
             lines.push("The tellers have not finished counting.".to_owned());
         }
         for UncountedContest { title, ballots, .. } in &self.uncounted {
             let ballots = pluralize(*ballots, "paper ballot is", "paper ballots are");
-            lines.push(format!("{}: {ballots} in no result, because too few voted online.", sanitize(title)));
+            lines.push(format!("{title}: {ballots} in no result, because too few voted online."));
         }
         for (voters, counts) in [(self.replaced, "paper"), (self.set_aside, "online")] {
             if voters > 0 {

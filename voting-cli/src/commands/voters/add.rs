@@ -11,7 +11,7 @@ use crate::exit::{CliError, Exit, Result};
 use crate::lists::{ListArgs, describe_finding, describe_ignored};
 use crate::member::describe_changes;
 use crate::naming::managed;
-use crate::output::{fields, pluralize, sanitize, table};
+use crate::output::{fields, pluralize, table};
 
 /// Maximum number of problems, and of corrections, to print.
 const LISTED_MAX: usize = 20;
@@ -99,9 +99,9 @@ fn describe(ListReview { preview, reading, ignored, .. }: &ListReview) -> String
     let mut text = String::new();
     if !preview.columns.is_empty() {
         let rows = (1..).zip(&preview.columns).map(|(number, column)| {
-            let heading = if column.heading.is_empty() { number.to_string() } else { sanitize(&column.heading) };
+            let heading = if column.heading.is_empty() { number.to_string() } else { column.heading.clone() };
             let taken_for = if column.field == "-" { "not read".to_owned() } else { column.field.clone() };
-            [heading, taken_for, sanitize(&column.samples.join(" · "))]
+            [heading, taken_for, column.samples.join(" · ")]
         });
         text = table(["column", "taken for", "for example"], rows) + "\n\n";
     }
@@ -119,8 +119,7 @@ fn describe(ListReview { preview, reading, ignored, .. }: &ListReview) -> String
     // An older gateway sends notes, but no findings.
     text += &paragraph("notes", preview.notes.iter().skip(reading.findings.len()).map(|note| note.message.clone()), 0);
     text += &describe_corrections(&preview.corrections, preview.corrected);
-    let problems =
-        preview.errors.iter().take(LISTED_MAX).map(|problem| format!("line {}: {}", problem.line, sanitize(&problem.message)));
+    let problems = preview.errors.iter().take(LISTED_MAX).map(|problem| format!("line {}: {}", problem.line, problem.message));
     text + &paragraph("invalid", problems, preview.problems) + &describe_ignored(ignored.as_ref())
 }
 

@@ -7,7 +7,7 @@ use super::follow_up;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::naming::managed;
-use crate::output::{fields, pluralize, sanitize};
+use crate::output::{fields, pluralize};
 
 /// Maximum number of conflicts to print.
 const LISTED_MAX: usize = 20;
@@ -86,6 +86,6 @@ fn describe(filled: &RollFilled, is_preview: bool) -> String {
     rows.extend([(corrected, filled.corrected), (removed, filled.removed)].into_iter().filter(|(_, count)| *count > 0));
     rows.push((total, filled.total));
     let rows: Vec<_> = rows.into_iter().map(|(name, count)| (name, pluralize(count, "voter", "voters"))).collect();
-    let errors = filled.errors.iter().take(LISTED_MAX).map(|error| format!("  {}\n", sanitize(&error.message)));
+    let errors = filled.errors.iter().take(LISTED_MAX).map(|error| format!("  {}\n", error.message));
     fields(&rows) + &errors.collect::<String>()
 }

@@ -13,7 +13,7 @@ use crate::context::Context;
 use crate::exit::Result;
 use crate::lists::{ListArgs, describe_ignored};
 use crate::naming::managed;
-use crate::output::{join_with_and, pluralize, sanitize, table};
+use crate::output::{join_with_and, pluralize, table};
 use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 
 /// Add forgotten voters after the election was announced.
@@ -120,7 +120,7 @@ fn names_with_groups(request: &LateRequest, is_weighted: bool) -> String {
         let name = name(voter, is_weighted);
         all.push(match request.groups.iter().find(|own| own.label == voter.label) {
             Some(own) if own.groups.is_empty() => format!("{name} (in no group)"),
-            Some(own) => format!("{name} (in {})", sanitize(&join_with_and(&own.groups))),
+            Some(own) => format!("{name} (in {})", join_with_and(&own.groups)),
             None => name,
         });
     }
@@ -132,9 +132,9 @@ fn names(voters: &[VoterItem], is_weighted: bool) -> String {
 }
 
 fn name(voter: &VoterItem, is_weighted: bool) -> String {
-    let name = sanitize(if voter.name.is_empty() { &voter.label } else { &voter.name });
+    let name = if voter.name.is_empty() { &voter.label } else { &voter.name };
     if !is_weighted && voter.weight == 1 {
-        return name;
+        return name.clone();
     }
     let scale = voter.decimals.and_then(Scale::new).unwrap_or_default();
     format!("{name} with a weight of {}", scale.format(voter.weight))
@@ -145,14 +145,13 @@ fn describe(requests: &[LateRequest], is_too_late: bool, is_weighted: bool) -> S
         return "Nobody has asked to add voters.\n".to_owned();
     }
     let rows = requests.iter().map(|request| {
-        let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
         [
             request.number.to_string(),
             names_with_groups(request, is_weighted),
-            sanitize(&request.reason),
-            sanitize(&request.asked_by),
+            request.reason.clone(),
+            request.asked_by.clone(),
             describe_state(&request.state, is_too_late),
-            by,
+            request.answered_by.clone().unwrap_or_default(),
         ]
     });
     table(["number", "voters", "reason", "asked by", "state", "answered by"], rows) + "\n"

@@ -11,7 +11,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::lists::{ListArgs, describe_finding, describe_ignored, read_file};
 use crate::naming::managed;
-use crate::output::{fields, pluralize, sanitize};
+use crate::output::{fields, pluralize};
 
 /// Maximum number of unknown labels to print.
 const LISTED_MAX: usize = 20;
@@ -56,7 +56,7 @@ pub(super) async fn run(args: RemoveArgs, context: &Context) -> Result<()> {
         context.out.warn(describe_finding(finding, &ListReading::default()));
     }
     if done.absent > 0 {
-        let named = sanitize(&done.absent_labels.iter().take(LISTED_MAX).cloned().collect::<Vec<_>>().join(", "));
+        let named = done.absent_labels.iter().take(LISTED_MAX).cloned().collect::<Vec<_>>().join(", ");
         let more = if done.absent > LISTED_MAX as u64 { ", …" } else { "" };
         context.out.warn(format!("{} not on the roll: {named}{more}", pluralize(done.absent, "was", "were")));
     }

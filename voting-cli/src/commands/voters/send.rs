@@ -18,7 +18,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::files;
 use crate::naming::resolve;
-use crate::output::{Output, fields, pluralize, sanitize, table};
+use crate::output::{Output, fields, pluralize, table};
 use crate::server::invalid_config;
 use crate::signals::stop_requested;
 
@@ -150,10 +150,9 @@ async fn send(mailing: &mut Mailing<'_>, context: &Context) -> Result<()> {
             wait.as_secs()
         )),
         MailingEvent::Held { trouble, reason, wait } => context.out.warn(format!(
-            "paused for {}, because {}: {}; Ctrl-C stops this, and the same command resumes it",
+            "paused for {}, because {}: {reason}; Ctrl-C stops this, and the same command resumes it",
             pluralize(wait.as_secs().div_ceil(60), "minute", "minutes"),
-            trouble.describe(),
-            sanitize(reason)
+            trouble.describe()
         )),
         _ => {}
     };

@@ -12,7 +12,7 @@ use crate::decisions::{awaited_step, describe_too_few};
 use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::managed;
-use crate::output::{Output, pluralize, sanitize, table};
+use crate::output::{Output, pluralize, table};
 use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
 
 /// Strike voters from the roll, and take their ballots out of the count (organisers).
@@ -92,7 +92,7 @@ async fn agree(election: &Election, number: u32, consent: Consent, context: &Con
             let question = format!(
                 "{} would be struck from the roll: {}\nNo ballot of theirs will be counted. This cannot be undone.\nStrike them?",
                 names(&request.voters),
-                sanitize(&request.reason)
+                request.reason
             );
             consent.confirm(out, &question, "the roll stays as it is")?;
         }
@@ -131,8 +131,8 @@ fn warn(request: &StrikeRequest, out: &Output) {
 
 fn names(voters: &[StrikeRequestVoter]) -> String {
     let name = |voter: &StrikeRequestVoter| match voter.name.as_str() {
-        "" => sanitize(&voter.label),
-        name => sanitize(&format!("{name} ({})", voter.label)),
+        "" => voter.label.clone(),
+        name => format!("{name} ({})", voter.label),
     };
     voters.iter().map(name).collect::<Vec<_>>().join(", ")
 }
@@ -142,9 +142,14 @@ fn describe(requests: &[StrikeRequest], is_too_late: bool) -> String {
         return "Nobody has asked to strike a voter.\n".to_owned();
     }
     let rows = requests.iter().map(|request| {
-        let (reason, asked) = (sanitize(&request.reason), sanitize(&request.asked_by));
-        let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
-        [request.number.to_string(), names(&request.voters), reason, asked, describe_state(&request.state, is_too_late), by]
+        [
+            request.number.to_string(),
+            names(&request.voters),
+            request.reason.clone(),
+            request.asked_by.clone(),
+            describe_state(&request.state, is_too_late),
+            request.answered_by.clone().unwrap_or_default(),
+        ]
     });
     table(["number", "voters", "reason", "asked by", "state", "answered by"], rows) + "\n"
 }
