@@ -21,11 +21,11 @@ refusal-topic-taken-up = „{ $title }“ wurde schon aufgerufen und bleibt desh
 refusal-item-twice = Ein Punkt ist doppelt aufgeführt.
 refusal-item-dealt-with = „{ $title }“ ist erledigt. Fügen Sie einen neuen Punkt hinzu, um noch einmal darüber zu sprechen.
 refusal-too-many-documents = Ein Punkt kann höchstens { $most } Dokumente haben. Fassen Sie einige zusammen.
-refusal-time-passed = Dieser Zeitpunkt ({ $time }) ist vorbei. Geben Sie einen in der Zukunft an.
+refusal-time-passed = Dieser Zeitpunkt ist vorbei. Geben Sie einen in der Zukunft an.
 refusal-no-early-ballots = Die Versammlung hat diesen Punkt schon behandelt, deshalb kann niemand vorab abstimmen. Rufen Sie ihn auf.
 refusal-needs-weights = Die Regeln von „{ $title }“ verlangen eine Zählung nach Stimmgewichten. Ändern Sie die Regeln, oder legen Sie eine andere Abstimmung an.
 refusal-not-alone = Mit Dafür oder Dagegen lässt sich nur über jemanden abstimmen, der allein für einen Sitz kandidiert.
-refusal-not-alone-or-rules = Mit Dafür oder Dagegen lässt sich nur über jemanden abstimmen, der allein für einen Sitz kandidiert. Es geht auch nicht, wenn die Regeln Quoten haben, nur ein Amt erlauben oder schon ein Nein vorsehen.
+refusal-not-alone-or-rules = Mit Dafür oder Dagegen lässt sich nur über jemanden abstimmen, der allein für einen Sitz kandidiert. Außerdem dürfen die Regeln weder Quoten noch eine Beschränkung auf ein Amt noch eigene Nein-Stimmen vorsehen.
 refusal-proxy-no-member = Hier dürfen nur Mitglieder bevollmächtigt werden.
 
 refusal-retract-after-run-off = Für die Sitze, die dieser Stichentscheid offen ließ, wurde schon eine Stichwahl aufgerufen. Er lässt sich deshalb nicht mehr zurücknehmen.
@@ -107,7 +107,7 @@ refusal-paper-votes = „{ $name }“ hat { $votes }, aber die gültigen Stimmze
 refusal-paper-sum = Die Stimmen ergeben zusammen { $sum }, die gültigen Stimmzettel aber mindestens { $least } und höchstens { $most }.
 
 refusal-awaits-nominations = „{ $title }“ wartet auf Vorschläge. Schließen Sie zuerst das Vorschlagsverfahren, oder füllen Sie den Stimmzettel selbst.
-refusal-before-deadline = Die Mitglieder haben Zeit bis { $time }. Warten Sie, oder schließen Sie das Vorschlagsverfahren vorzeitig.
+refusal-before-deadline = Die Frist für die Mitglieder läuft noch. Warten Sie, oder schließen Sie das Vorschlagsverfahren vorzeitig.
 refusal-close-nominations = Schließen Sie zuerst das Vorschlagsverfahren.
 refusal-announce-while-nominating = Das Vorschlagsverfahren läuft noch. Schließen Sie es, und kündigen Sie dann die Wahl an.
 refusal-post-keeps-title = Die Mitglieder machen Vorschläge für „{ $title }“. Der Titel muss deshalb bleiben, bis das Vorschlagsverfahren geschlossen ist.
@@ -136,7 +136,7 @@ refusal-other-reserved-seats = Bei diesem Amt ist kein Sitz für „{ $tag }“ 
 refusal-one-value-of-label = Eine Person kann unter „{ $label }“ nur einen Wert haben.
 
 refusal-call-for-nothing = Geben Sie an, für welche Fragen Kandidierende gesucht werden, oder lassen Sie Anträge zu.
-refusal-deadline-passed = Diese Frist ({ $time }) ist schon abgelaufen.
+refusal-deadline-passed = Diese Frist ist schon abgelaufen.
 refusal-support-before-deadline = Die Frist für die Unterstützung endet vor der Frist für Vorschläge.
 refusal-word-limit = Die Höchstzahl der Wörter muss zwischen 1 und { $most } liegen.
 refusal-number-or-share = Geben Sie für die Unterstützung entweder eine Zahl oder einen Anteil an.
@@ -194,3 +194,55 @@ refusal-run-off-overtaken = Diese Frage wurde inzwischen neu gestellt. Machen Si
 refusal-run-off-later-round = Bei „{ $title }“ ist ein Sitz offen geblieben. Machen Sie bei diesem Wahlgang weiter.
 refusal-run-off-same-title = Eine frühere Frage heißt ebenfalls „{ $title }“, deshalb gibt es zu dieser keine Stichwahl. Fügen Sie eine neue Abstimmung hinzu.
 refusal-run-off-needs-team = Eine neue Stichwahl übernimmt das Verzeichnis der abgebrochenen. Deshalb muss sie jemand anlegen, der jene leitet.
+
+## The editor
+
+refusal-number-range = Die Zahl muss zwischen 1 und { $most } liegen.
+refusal-two-spellings = „{ $one }“ in „{ $earlier }“ und „{ $other }“ in „{ $later }“ würden als zwei Personen zählen und könnten beide Ämter gewinnen. Ist es dieselbe Person, schreiben Sie den Namen gleich, und vergeben Sie das Merkmal „person“ gleich oder gar nicht. Sind es zwei, geben Sie ihnen verschiedene Werte für „person“.
+refusal-office-after-motion = „{ $office }“ ist ein Antrag. Die Beschränkung auf ein Amt kann deshalb nicht verhindern, dass { $name } auch „{ $title }“ gewinnt. Lassen Sie über { $name } stattdessen mit einem Ja/Nein-Stimmzettel abstimmen, oder ändern Sie den Titel des Antrags, falls er niemanden wählt.
+refusal-office-after-unopposed = { $name } wurde ohne Gegenkandidatur für „{ $office }“ gewählt, und „{ $title }“ erlaubt nur ein Amt. Entfernen Sie { $name } aus dieser Frage.
+refusal-edit-loses-vacancy = Das Ergebnis braucht den Satz über die unbesetzten Sitze bei „{ $title }“. Behalten Sie ihn als eigenen Absatz, oder geben Sie der Frage alle { $seats } Sitze.
+refusal-decimal-weights = Die Stimmgewichte im Verzeichnis haben Nachkommastellen. Deshalb kann „{ $title }“ weder eine feste Stimmenzahl noch eine Wurzel verlangen. Verlangen Sie einen Anteil, oder zählen Sie nach Köpfen.
+refusal-group-lost = Der Server weiß nicht mehr, wer zur Gruppe „{ $name }“ gehört. Wählen Sie ihre Mitglieder noch einmal aus.
+refusal-key-of-server = Diesen Schlüssel verwahrt der Server. Erstellen Sie einen eigenen.
+refusal-partner-min-ballots = Ein Partner entschlüsselt erst ab { $least } Stimmzetteln.
+refusal-partner-name = So darf nur der Partner dieses Servers heißen. Er teilt den Schlüssel allein mit dem Server, und zum Entschlüsseln braucht es beide. Wählen Sie entweder den Partner oder andere Treuhänder.
+
+## Errors whose English is in the code
+
+reason-text-empty = Der Text darf nicht leer sein.
+reason-text-too-long = Der Text ist zu lang.
+reason-text-untrimmed = Der Text beginnt oder endet mit einem Leerzeichen.
+reason-text-characters = Der Text enthält ein unsichtbares oder ungewöhnlich kodiertes Zeichen, wie es beim Kopieren vorkommt. Tippen Sie ihn neu ein.
+reason-method = Die Einstellungen dieser Frage passen nicht zu ihrem Auszählverfahren.
+reason-unreachable = Mit diesem Stimmzettel können nicht alle Gewählten diese Mehrheit erreichen. Wählen Sie eine andere Mehrheit oder einen anderen Stimmzettel.
+reason-unsealable = Diese Frage lässt sich so nicht verschlüsseln. Vereinfachen Sie den Stimmzettel, oder lassen Sie offen abstimmen.
+reason-ballot-too-large = Der Stimmzettel ist insgesamt zu groß. Kürzen Sie ihn, oder verteilen Sie die Fragen auf zwei Wahlen.
+reason-sides = „{ $first }“ würde für den Antrag zählen und „{ $second }“ dagegen. Nennen Sie zuerst die Zustimmung und dann die Ablehnung. Enthaltungen sind immer möglich.
+reason-times = Das Ende muss nach dem Beginn liegen.
+reason-end-passed = Das Ende liegt in der Vergangenheit.
+reason-same-trustee = Zwei Treuhänder heißen „{ $name }“.
+reason-no-table = Diese Datei ist keine Tabelle. Speichern Sie die Liste als Arbeitsmappe (.xlsx, .ods) oder als CSV.
+reason-table-encoding = Die Zeichenkodierung der Datei ist unbekannt. Speichern Sie sie als CSV in UTF-8 oder als Arbeitsmappe.
+reason-table-open-quote = Ein Anführungszeichen in Zeile { $line } wird nicht geschlossen.
+reason-table-protected = Die Arbeitsmappe ist mit einem Passwort geschützt. Speichern Sie sie ohne Passwort.
+reason-table-too-large = Die Tabelle ist zu groß. Kopieren Sie die Zeilen und Spalten, die Sie brauchen, in eine neue Arbeitsmappe.
+reason-table-damaged = Die Arbeitsmappe lässt sich nicht lesen. Öffnen Sie sie, und speichern Sie sie noch einmal.
+
+## Codes for which the pages have no text. Each replaces the `detail`, so a code whose `detail` names a culprit does not belong here.
+
+reason-second_person_needed = Dem muss eine zweite Person zustimmen, die diese Wahl leitet.
+reason-already_answered = Jemand anderes hat diese Anfrage schon beantwortet.
+reason-too_many_late_requests = Für diese Wahl gibt es schon zu viele solcher Anfragen.
+reason-too_many_helpers = So viele Helfende kann eine Wahl nicht haben.
+reason-no_run_off = Diese Abstimmung lässt sich nicht, oder nicht mehr, wiederholen oder mit einer Stichwahl fortsetzen.
+reason-figures_held = Die Zahlen dieser Abstimmung werden zurückgehalten, und ein weiterer Wahlgang würde sie verraten.
+reason-close_passed = Die Abstimmung ist schon beendet und lässt sich nicht mehr verlängern.
+reason-close_not_later = Das neue Ende muss nach dem bisherigen liegen.
+reason-audience_full = In einer der stimmberechtigten Gruppen ist kein Platz mehr für diese Personen.
+reason-paper_unsettled = Wer auf Papier abgestimmt hat, steht noch nicht endgültig fest.
+reason-too_many_votes = Weitere Abstimmungen sind in dieser Versammlung nicht möglich.
+reason-no_proxies = Vollmachten sind hier nicht zugelassen.
+reason-step_sequence = Die Anwesenheit oder die Vollmacht dieses Mitglieds hat sich inzwischen geändert.
+reason-no_change = Das ist schon so eingetragen.
+reason-not_called = Die Abstimmung muss zuerst aufgerufen werden.

@@ -2,6 +2,7 @@
 ###
 ### The English is also the `detail` of the API, which the command line prints after "error:". So it begins in lower case, has no full
 ### stop, and puts names in backticks. Other languages appear only on pages: write whole sentences, with your own quotation marks.
+### Leave `$time` out of them, because it is in UTC.
 
 ## Amendments
 
@@ -34,7 +35,7 @@ refusal-time-passed = { $time } has passed; give a time in the future
 refusal-no-early-ballots = the meeting has dealt with this item, so it takes no early ballots: call it
 refusal-needs-weights = the rules of `{ $title }` need its votes counted by weight: change them, or set up another vote
 refusal-not-alone = only a candidate who stands alone for one seat can be put as For or Against
-refusal-not-alone-or-rules = only a candidate who stands alone for one seat can be put as For or Against, and not if the rules have limits, allow only one office, or let voters say no already
+refusal-not-alone-or-rules = only a candidate who stands alone for one seat can be put as For or Against, and only under rules that set no limits, allow several offices and do not already let voters say no
 refusal-proxy-no-member = only members may hold proxies here
 
 ## Decisions without a ballot
@@ -227,3 +228,16 @@ refusal-run-off-overtaken = this question has been put again since: go on from i
 refusal-run-off-later-round = `{ $title }` has left a seat open: go on from that round
 refusal-run-off-same-title = an earlier question is also called `{ $title }`, so this one has no run-off: add a new vote
 refusal-run-off-needs-team = a new run-off takes the roll of the cancelled one, so somebody who runs that one must set it up
+
+## The editor
+
+refusal-number-range = the number must be between 1 and { $most }
+refusal-two-spellings = `{ $one }` in `{ $earlier }` and `{ $other }` in `{ $later }` would count as two people, and could win both offices: if they are one person, give them the same name and the same label `person`, or none; if they are two, give each a different label `person`
+refusal-office-after-motion = `{ $office }` is a motion, so `one_office` cannot keep { $name } from winning `{ $title }` as well: put { $name } on a ballot of yes and no instead (`ballot = "yes-no"`), or reword the motion's title if it elects nobody
+refusal-office-after-unopposed = { $name } was elected unopposed for `{ $office }`, and `{ $title }` allows only one office: take { $name } off that question
+refusal-edit-loses-vacancy = the result needs the sentence about the vacant seats of `{ $title }`, so keep it as a paragraph of its own, or give the question all its { $seats } seats
+refusal-decimal-weights = the weights on the roll have decimals, so `{ $title }` cannot ask for a fixed number of votes or for a root: ask for a share, or count heads
+refusal-group-lost = the server no longer knows who is in the group `{ $name }`: choose its members again
+refusal-key-of-server = the server holds this key: make one of your own
+refusal-partner-min-ballots = a partner decrypts no fewer than { $least } ballots
+refusal-partner-name = only this server's partner can have such a name. It shares the key with the server and nobody else, and both are needed to decrypt: choose either the partner or other trustees

@@ -480,7 +480,7 @@ fn refusal_model(problem: &Problem) -> AnnouncementRefusal {
         code: problem.code().to_owned(),
         detail: problem.detail().to_owned(),
         field: problem.field_path().map(str::to_owned),
-        translations: problem.translations().cloned(),
+        translations: Some(problem.sentences()),
     };
     refusal.build()
 }
@@ -808,7 +808,8 @@ impl ElectionsApi {
             definition.check_under(&terms)?;
         }
         if definition.timing == Timing::Fixed && definition.closes_at <= self.0.clock.now() {
-            return Err(Problem::invalid_at("end_date", format!("end_date {} has passed", definition.closes_at)));
+            let detail = format!("end_date {} has passed", definition.closes_at);
+            return Err(Problem::invalid_at("end_date", detail).translated("reason-end-passed", &[]));
         }
         Ok(Charter { definition, terms })
     }

@@ -10,7 +10,7 @@ use voting_api::full::RulesToRead;
 use voting_api::{ElectionRules, RulesReading, RulesToSave, SavedRules, SavedRulesList};
 use voting_core::election::Phase;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_elections::elections::namesakes::doubtful_spelling;
+use voting_gateway_elections::elections::namesakes::check_spellings;
 use voting_gateway_elections::rulebook::rules_of;
 
 use super::rules_reading;
@@ -61,7 +61,7 @@ impl RulesApi {
         let mut rules = worded.await.map_err(Problem::internal)?;
         rules.counting_warning = counting_warning;
         if election.phase() <= Phase::Ready {
-            rules.problem = doubtful_spelling(&election.charter());
+            rules.problem = check_spellings(&election.charter()).err().map(|problem| problem.detail().to_owned());
         }
         Ok(Json(rules))
     }

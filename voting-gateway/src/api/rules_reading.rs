@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use voting_api::codes::Code;
 use voting_api::full::{Fields, NewContest, RulesToRead};
-use voting_api::{RulesDocument, RulesReading, awaits_nominations, is_kept_place};
+use voting_api::{RulesDocument, RulesProblem, RulesReading, awaits_nominations, is_kept_place};
 use voting_core::count::Edition;
 use voting_core::count::bylaws::{Bylaws, Flaw};
 use voting_core::election::{Contest, CountMethodId};
@@ -15,7 +15,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::rulebook::{in_words, unpublished_labels, unreadable};
 use voting_gateway_rolls::roll::AudienceBuilder;
 
-use super::own_rules::{Venue, decided_by, fill_in, fitted};
+use super::own_rules::{Venue, decided_by, fill_in, fitted, flawed};
 use super::questions::{requested_contest, requested_question};
 
 /// Reads a request. It may have a workbook, so call this off the runtime's threads.
@@ -45,7 +45,7 @@ pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
     let mut contest = requested_contest(0, new)?;
     contest.thresholds = question.complete(contest.thresholds);
     let flaw = bylaws.as_ref().map_or_else(|flaw| Some(flaw.clone()), |bylaws| flaw_in(bylaws, &contest));
-    reading.problem = flaw.filter(|_| !contest.options.is_empty()).map(Into::into);
+    reading.problem = flaw.filter(|_| !contest.options.is_empty()).map(stated);
     let language = request.language.as_deref();
     let names: Vec<String> = contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect();
     let given = if names.is_empty() { None } else { file.bylaws_for(&names).ok() };
@@ -93,6 +93,13 @@ fn add_table(file: &mut RulesFile, table: &str, reading: &mut RulesReading) -> R
 /// Nominees have no labels yet, so contradictions have to wait for them.
 fn flaw_in(bylaws: &Bylaws, contest: &Contest) -> Option<Flaw> {
     if awaits_nominations(contest) { bylaws.check_applicable(contest).err() } else { bylaws.check(contest).err() }
+}
+
+/// States a flaw in the words in which creating the election would refuse it.
+fn stated(flaw: Flaw) -> RulesProblem {
+    let mut problem = RulesProblem::from(flaw.clone());
+    problem.translations = Some(flawed(0, flaw).sentences());
+    problem
 }
 
 /// Returns rules that fit no question, so that they can still be read back.

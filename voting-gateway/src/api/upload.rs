@@ -75,7 +75,7 @@ pub(super) async fn read_list(
         }
     };
     let options = ParseOptions::new(columns, choices, Some(state.clock.now()))?;
-    Ok((blocking(move || roll::parse(&bytes, &options)).await?.map_err(unreadable)?, window))
+    Ok((blocking(move || roll::parse(&bytes, &options)).await?.map_err(|error| unreadable(&error))?, window))
 }
 
 /// Describes a list for a preview. The columns with the headings `groups` are read too.
@@ -117,13 +117,28 @@ fn charset(headers: &HeaderMap) -> Option<String> {
     Some(charset.trim().trim_matches('"').to_owned())
 }
 
-fn unreadable(error: TableError) -> Problem {
+fn unreadable(error: &TableError) -> Problem {
+    let refused = |code: Code, id: &str| Problem::new(code, error.to_string()).translated(id, &[]);
     match error {
-        TableError::NotText | TableError::Encoding { .. } | TableError::UnknownEncoding(_) => {
-            Problem::new(Code::InvalidText, error.to_string())
-        }
+        TableError::NotText => refused(Code::InvalidText, "reason-no-table"),
+        TableError::Encoding { .. } | TableError::UnknownEncoding(_) => refused(Code::InvalidText, "reason-table-encoding"),
         TableError::OpenQuote { line } => Problem::new(Code::InvalidVoters, "1 line is invalid; nothing was added")
-            .with_lines(vec![LineError { line, message: error.to_string() }]),
-        error => Problem::new(Code::UnreadableFile, error.to_string()),
+            .with_lines(vec![LineError { line: *line, message: error.to_string() }])
+            .translated("reason-table-open-quote", &[("line", &line.to_string())]),
+        TableError::OtherFile(_) => refused(Code::UnreadableFile, "reason-no-table"),
+        TableError::Protected => refused(Code::UnreadableFile, "reason-table-protected"),
+        TableError::Unpacked | TableError::Cells => refused(Code::UnreadableFile, "reason-table-too-large"),
+        _ => refused(Code::UnreadableFile, "reason-table-damaged"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unreadable_list_is_refused_in_german_too() {
+        let problem = unreadable(&TableError::OpenQuote { line: 7 });
+        assert_eq!(problem.sentences()["de"], "Ein Anführungszeichen in Zeile 7 wird nicht geschlossen.");
     }
 }

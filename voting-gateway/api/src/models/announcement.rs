@@ -30,7 +30,7 @@ complete! {
         /// The part of the draft that is at fault, such as `contests[0].title`. Omitted if the error names none.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub field: Option<String>,
-        /// The explanation in other languages, such as `de`. Omitted if it has not been translated.
+        /// The explanation in whole sentences, by language: `en`, and others such as `de` if it has been translated.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub translations: Option<BTreeMap<String, String>>,
     }

@@ -1,5 +1,7 @@
 //! An organisation's own rules: reading them back in sentences, and saving them.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use voting_core::count::bylaws::{Bylaws, Flaw};
 
@@ -131,11 +133,15 @@ pub struct RulesProblem {
     pub field: String,
     /// The reason, in English.
     pub reason: String,
+    /// The reason as a whole sentence, by language, such as `en`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    pub translations: Option<BTreeMap<String, String>>,
 }
 
 impl From<Flaw> for RulesProblem {
     fn from(flaw: Flaw) -> Self {
-        Self { field: flaw.field, reason: flaw.reason }
+        Self { field: flaw.field, reason: flaw.reason, translations: None }
     }
 }
 

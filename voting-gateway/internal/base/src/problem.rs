@@ -38,6 +38,8 @@ struct Details {
     body: ProblemBody,
     /// The part of the request that is at fault.
     field: Option<Field>,
+    /// The explanation without the path of the field, if the `detail` has that.
+    reason: Option<String>,
     /// The election that the request has created, although it failed.
     election: Option<ElectionId>,
     /// The explanation in each language into which it has been translated.
@@ -146,6 +148,7 @@ impl Problem {
     /// Replaces the explanation, and drops the translations of the old one.
     pub fn reworded(mut self, detail: String) -> Self {
         self.0.body.detail = detail;
+        self.0.reason = None;
         self.0.translations.clear();
         self
     }
@@ -173,11 +176,6 @@ impl Problem {
         &self.0.body.detail
     }
 
-    /// Returns the explanation by language, if it has been translated.
-    pub fn translations(&self) -> Option<&BTreeMap<String, String>> {
-        Some(&self.0.translations).filter(|translations| !translations.is_empty())
-    }
-
     /// Whether this problem has `code`.
     pub fn is(&self, code: Code) -> bool {
         self.code() == code.as_str()
@@ -201,7 +199,9 @@ impl Problem {
             request_id: REQUEST_ID.try_with(Clone::clone).ok(),
             ..ProblemBody::default()
         };
-        Self(Box::new(Details { body, field: None, election: None, translations: BTreeMap::new(), retry_after_seconds: 1 }))
+        let details =
+            Details { body, field: None, reason: None, election: None, translations: BTreeMap::new(), retry_after_seconds: 1 };
+        Self(Box::new(details)).translated(&format!("reason-{code}"), &[])
     }
 }
 

@@ -111,6 +111,8 @@ mod tests {
         messages.retain(|id, _| *id != "language-translated-by" && !id.starts_with("format-zone-"));
         // The reports of `voting count` are in English only.
         messages.retain(|id, _| !id.starts_with("report-"));
+        // These translate English that is not in the catalogue. `tests/usage.rs` checks them.
+        messages.retain(|id, _| !id.starts_with("reason-"));
         messages
     }
 
@@ -125,7 +127,15 @@ mod tests {
                 "locales/{tag} is not named like de or pt-BR"
             );
             for (id, variables) in &own {
-                assert_eq!(Some(variables), english.get(id), "the variables of {id} in locales/{tag}, and in English");
+                let mut expected = english.get(id).cloned();
+                // A refusal's time is in UTC, for programs. Only the page knows the reader's zone.
+                if let Some(expected) = &mut expected
+                    && *tag != "en"
+                    && id.starts_with("refusal-")
+                {
+                    expected.remove("time");
+                }
+                assert_eq!(Some(variables), expected.as_ref(), "the variables of {id} in locales/{tag}, and in English");
                 assert!(catalogue.format(id, Values::Template(&[])).is_some(), "{id} in locales/{tag} refers to something unknown");
             }
             // Only organisers read the refusals, and their pages are complete only in English and German.

@@ -131,6 +131,28 @@ fn every_refusal_is_used_by_a_source_that_names_its_values() {
     assert!(unused.is_empty(), "no source asks for {unused:?}");
 }
 
+/// A reason that German lacks would appear in English, and nothing else would fail.
+#[test]
+fn every_reason_translates_a_code_or_is_asked_for_with_its_values() {
+    let german = read("locales/de/refusals.ftl".into());
+    let mut unused: Vec<_> = german.lines().filter_map(|line| Some(line.strip_prefix("reason-")?.split_once(" =")?.0)).collect();
+    assert!(unused.len() > 20, "the search is blind");
+    let codes = read(Path::new(GATEWAY).join("api/src/codes.rs"));
+    unused.retain(|code| !codes.contains(&format!(" = \"{code}\", ")));
+    for (path, source) in products() {
+        for name in source.split("\"reason-").skip(1).filter_map(|rest| rest.split('"').next()).filter(|name| *name != "{code}") {
+            let id = format!("reason-{name}");
+            assert!(Language::GERMAN.has(&id), "{path} asks for {id}, which locales/de lacks");
+            let text = Language::GERMAN.template(&id, &[]);
+            for value in text.split('{').skip(1).filter_map(|rest| rest.split('}').next()) {
+                assert!(source.contains(&format!("(\"{value}\", ")), "{path} gives {id} no ${value}");
+            }
+            unused.retain(|other| *other != name);
+        }
+    }
+    assert!(unused.is_empty(), "no source asks for the reasons {unused:?}");
+}
+
 #[test]
 fn no_source_takes_an_explanation_apart() {
     let texts = ["detail", "detail()", "reason", "message()", "error.to_string()"];

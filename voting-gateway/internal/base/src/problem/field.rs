@@ -31,9 +31,8 @@ impl Field {
 impl Problem {
     /// Returns the problem for a field of an election, given by its path in the request.
     pub fn invalid_field(field: impl Into<String>, reason: impl Display) -> Self {
-        let field = field.into();
-        let detail = format!("{field}: {reason}");
-        Self::invalid_at(field, detail)
+        let field: String = field.into();
+        Self::about_field(Code::InvalidDefinition, &field, reason)
     }
 
     /// Like [`Self::invalid_field`], for a request that is not an election.
@@ -43,6 +42,7 @@ impl Problem {
 
     /// Names the field that is at fault, also at the start of the `detail`.
     pub fn about(mut self, field: &str) -> Self {
+        self.0.reason = Some(self.detail().to_owned());
         self.0.body.detail = format!("{field}: {}", self.detail());
         self.at(field.to_owned(), None)
     }
@@ -54,11 +54,11 @@ impl Problem {
 
     /// Returns the problem for a definition with these contests. With them, it can name the field that does not suit a method.
     pub fn invalid_definition(error: &DefinitionError, contests: &[Contest]) -> Self {
-        let problem = Self::new(Code::InvalidDefinition, error.to_string());
-        match locate(error, contests) {
-            Some((path, limit)) => problem.at(path, limit),
-            None => problem,
-        }
+        let Some((path, limit)) = locate(error, contests) else { return Self::new(Code::InvalidDefinition, error.to_string()) };
+        let mut problem = explained(error, limit);
+        problem.0.reason = Some(problem.detail().to_owned());
+        problem.0.body.detail = error.to_string();
+        problem.at(path, limit)
     }
 
     /// Returns the path of the field that is at fault, if the problem names one.
@@ -75,6 +75,38 @@ impl Problem {
 impl From<DefinitionError> for Problem {
     fn from(error: DefinitionError) -> Self {
         Self::invalid_definition(&error, &[])
+    }
+}
+
+/// Says what is wrong, but not where. `limit` is the most that is allowed there.
+fn explained(error: &DefinitionError, limit: Option<usize>) -> Problem {
+    use DefinitionError as E;
+    let invalid = |reason: String| Problem::new(Code::InvalidDefinition, reason);
+    match error {
+        E::Text { reason, .. } => {
+            let id = match reason {
+                TextError::Empty => "reason-text-empty",
+                TextError::TooLong { .. } => "reason-text-too-long",
+                TextError::Untrimmed => "reason-text-untrimmed",
+                _ => "reason-text-characters",
+            };
+            invalid(format!("this text {reason}")).translated(id, &[])
+        }
+        E::Contests { .. } | E::Options { .. } | E::Limits { .. } | E::Seats { .. } => {
+            let most = limit.unwrap_or_default().to_string();
+            Problem::worded(Code::InvalidDefinition, "refusal-number-range", &[("most", &most)])
+        }
+        E::DuplicateOption { name, .. } => Problem::worded(Code::InvalidDefinition, "refusal-named-twice", &[("name", name)]),
+        E::Method { method, reason, .. } => invalid(format!("{method} {reason}")).translated("reason-method", &[]),
+        E::Settings { reason, .. } => invalid(reason.to_string()).translated("reason-method", &[]),
+        E::Unreachable { reason, .. } => invalid((*reason).to_owned()).translated("reason-unreachable", &[]),
+        E::Unsealable { reason, .. } => invalid(reason.to_string()).translated("reason-unsealable", &[]),
+        E::Question { reason, .. } => invalid((*reason).to_owned()),
+        E::Bylaws { flaw, .. } => invalid(flaw.to_string()),
+        E::Times { .. } => invalid(error.to_string()).translated("reason-times", &[]),
+        E::SameTrustee { name } => invalid(error.to_string()).translated("reason-same-trustee", &[("name", name)]),
+        E::SealedBallot(_) | E::TooLong { .. } => invalid(error.to_string()).translated("reason-ballot-too-large", &[]),
+        _ => invalid(error.to_string()),
     }
 }
 
@@ -122,4 +154,27 @@ pub fn describe_fields(schema: &mut Value) {
     let translations = "The reason and the advice in whole sentences, by language, such as `de`; with many refusals that organisers get. Show `detail` for a language that is missing.";
     schema["properties"]["translations"] =
         json!({"type": "object", "additionalProperties": {"type": "string"}, "description": translations});
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::count::bylaws::Flaw;
+
+    use super::*;
+
+    #[test]
+    fn a_page_gets_sentences_without_the_path_and_the_detail_keeps_it() {
+        let error = DefinitionError::Seats { contest: 1, seats: 9, most: 3 };
+        let problem = Problem::from(error.clone());
+        assert_eq!(problem.detail(), error.to_string());
+        assert_eq!(problem.sentences()["en"], "The number must be between 1 and 3.");
+        assert_eq!(problem.sentences()["de"], "Die Zahl muss zwischen 1 und 3 liegen.");
+
+        let untrimmed = Problem::from(DefinitionError::Text { field: "title".to_owned(), reason: TextError::Untrimmed });
+        assert_eq!(untrimmed.sentences()["de"], "Der Text beginnt oder endet mit einem Leerzeichen.");
+
+        let flaw = Flaw::new("limits[0]", "no candidate has the label `employer`");
+        let flawed = Problem::from(DefinitionError::Bylaws { contest: 0, flaw });
+        assert_eq!(flawed.sentences()["en"], "No candidate has the label “employer”.");
+    }
 }

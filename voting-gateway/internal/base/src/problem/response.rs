@@ -31,7 +31,10 @@ impl Problem {
 
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
-        let Details { mut body, field, election, translations, retry_after_seconds } = *self.0;
+        // The editor shows these beside its fields, where a text for a terminal would be out of place.
+        let is_for_editor = self.is(Code::InvalidDefinition) || self.is(Code::InvalidRules);
+        let translations = if is_for_editor { self.sentences() } else { self.0.translations.clone() };
+        let Details { mut body, field, election, retry_after_seconds, .. } = *self.0;
         // A problem that arose on a blocking thread could not know its request.
         body.request_id = body.request_id.or_else(|| super::REQUEST_ID.try_with(Clone::clone).ok());
         let mut json = body.to_json().unwrap_or_default();
@@ -131,5 +134,6 @@ mod tests {
         let text = kept.reworded("give it a title".to_owned()).into_response().into_body().into_string().await.unwrap();
         let body: serde_json::Value = serde_json::from_str(&text).unwrap();
         assert_eq!((body["field"].as_str(), body["detail"].as_str()), (Some("title"), Some("give it a title")));
+        assert_eq!(body["translations"], serde_json::json!({"en": "Give it a title."}));
     }
 }

@@ -2,6 +2,10 @@
 //!
 //! The English message is the `detail`. The response has the other languages as `translations`, and a page picks its own. So the
 //! server need not know who asks, and a page loads no texts for it.
+//!
+//! A `reason-` message has no English, because an error of the core or the table of codes has that already.
+
+use std::collections::BTreeMap;
 
 use voting_api::codes::Code;
 use voting_wording::Language;
@@ -22,11 +26,49 @@ impl Problem {
         })
     }
 
+    /// Adds the message `id` in the languages that have it. The `detail` stays as it is.
+    pub fn translated(mut self, id: &str, values: &[(&str, &str)]) -> Self {
+        for words in Language::all() {
+            if words.has(id) {
+                self.0.translations.insert(words.tag().to_owned(), words.say(id, values));
+            }
+        }
+        self
+    }
+
+    /// Returns the explanation in whole sentences, in English and in each language into which it has been translated.
+    pub fn sentences(&self) -> BTreeMap<String, String> {
+        let reason = self.0.reason.as_deref().unwrap_or(self.detail());
+        let mut sentences = self.0.translations.clone();
+        sentences.entry(Language::ENGLISH.tag().to_owned()).or_insert_with(|| sentence(reason));
+        sentences
+    }
+
     fn said(code: Code, id: &str, say: impl Fn(Language) -> String) -> Self {
         let others = Language::all().filter(|words| *words != Language::ENGLISH && words.has(id));
         let translations = others.map(|words| (words.tag().to_owned(), say(words))).collect();
         Self::new(code, say(Language::ENGLISH)).with_translations(translations)
     }
+}
+
+/// Gives a reason that is written for a terminal its capital, quotation marks and full stop.
+fn sentence(reason: &str) -> String {
+    let mut sentence = String::new();
+    let mut is_quoted = false;
+    for letter in reason.chars() {
+        if letter == '`' {
+            is_quoted = !is_quoted;
+            sentence.push(if is_quoted { '“' } else { '”' });
+        } else if sentence.is_empty() {
+            sentence.extend(letter.to_uppercase());
+        } else {
+            sentence.push(letter);
+        }
+    }
+    if !sentence.ends_with(['.', '?']) {
+        sentence.push('.');
+    }
+    sentence
 }
 
 #[cfg(test)]
@@ -41,5 +83,15 @@ mod tests {
         assert_eq!(problem.0.translations["de"], "Zur Wahl stehen Ada und Bob. Geben Sie an, wer gewählt ist.");
         assert!(problem.0.translations.values().all(|text| !text.contains("choose from")));
         assert!(problem.reworded("say who is elected".to_owned()).0.translations.is_empty());
+    }
+
+    #[test]
+    fn a_code_has_a_general_translation_until_a_message_says_more() {
+        let general = Problem::from(Code::NoRunOff).sentences();
+        assert_eq!(
+            general["de"],
+            "Diese Abstimmung lässt sich nicht, oder nicht mehr, wiederholen oder mit einer Stichwahl fortsetzen."
+        );
+        assert_ne!(Problem::worded(Code::NoRunOff, "refusal-run-off-overtaken", &[]).sentences()["de"], general["de"]);
     }
 }

@@ -16,7 +16,8 @@ pub fn check_sides(charter: &Charter) -> Result<(), Problem> {
             if let [first, second] = options.as_slice()
                 && let Some(reason) = misleading_sides(&first.name, &second.name)
             {
-                return Err(Problem::invalid_field(format!("contests[{at}].options"), reason));
+                let problem = Problem::invalid_field(format!("contests[{at}].options"), reason);
+                return Err(problem.translated("reason-sides", &[("first", &first.name), ("second", &second.name)]));
             }
         }
     }

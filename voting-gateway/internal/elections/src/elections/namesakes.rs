@@ -43,13 +43,8 @@ impl Candidate<'_> {
 
 /// Refuses a ballot on which the count would take two spellings of a name for two people.
 pub fn check_spellings(charter: &Charter) -> Result<(), Problem> {
-    doubtful_spelling(charter).map_or(Ok(()), |detail| Err(Problem::new(Code::InvalidDefinition, detail)))
-}
-
-/// Names the first two candidates who might be one person, with both remedies.
-pub fn doubtful_spelling(charter: &Charter) -> Option<String> {
     if !charter.terms.all_bylaws().iter().any(|bylaws| bylaws.one_office) {
-        return None;
+        return Ok(());
     }
     let rules = charter.rules();
     let questions: Vec<_> =
@@ -57,17 +52,12 @@ pub fn doubtful_spelling(charter: &Charter) -> Option<String> {
     for (at, (later, again)) in questions.iter().enumerate().filter(|(at, _)| charter.terms.bylaws(*at).one_office) {
         for (earlier, first) in questions.iter().take(at) {
             if let Some((one, other)) = doubtful_pair(first, again) {
-                let detail = format!(
-                    "`{one}` in `{}` and `{other}` in `{}` would count as two people, and could win both offices: if they are one \
-                     person, give them the same name and the same label `person`, or none; if they are two, give each a different \
-                     label `person`",
-                    earlier.title, later.title
-                );
-                return Some(detail);
+                let values = [("one", one), ("other", other), ("earlier", earlier.title.as_str()), ("later", later.title.as_str())];
+                return Err(Problem::worded(Code::InvalidDefinition, "refusal-two-spellings", &values));
             }
         }
     }
-    None
+    Ok(())
 }
 
 /// Refuses a correction after which the ballot would show one person where the count has two, or the reverse.

@@ -83,8 +83,9 @@ impl Elections {
         let Some(trustees) = definition.secrecy.trustees() else { return Ok(()) };
         let Some((partner, _)) = PartnerName::of(definition) else { return check_names(trustees) };
         if trustees.min_ballots < Trustees::DEFAULT_MIN_BALLOTS {
-            let reason = format!("a partner decrypts no fewer than {} ballots", Trustees::DEFAULT_MIN_BALLOTS);
-            return Err(Problem::invalid_field("sealing.min_ballots", reason));
+            let least = Trustees::DEFAULT_MIN_BALLOTS.to_string();
+            let problem = Problem::worded(Code::InvalidDefinition, "refusal-partner-min-ballots", &[("least", &least)]);
+            return Err(problem.about("sealing.min_ballots"));
         }
         // A draft can still be edited after its pairing has ended.
         if before.and_then(|before| PartnerName::of(before.definition())).is_none_or(|(earlier, _)| earlier != partner) {
@@ -266,9 +267,7 @@ pub(super) fn set_partner(definition: &mut ElectionDefinition, partner: &Partner
 
 fn check_names(trustees: &Trustees) -> Result<(), Problem> {
     let Some(at) = trustees.trustees.iter().position(|trustee| looks_like_partner(&trustee.name)) else { return Ok(()) };
-    let reason = "only this server's partner can have such a name. It shares the key with the server and nobody else, and both are \
-                  needed to decrypt: choose either the partner or other trustees";
-    Err(Problem::invalid_field(format!("sealing.trustees[{at}].name"), reason))
+    Err(Problem::worded(Code::InvalidDefinition, "refusal-partner-name", &[]).about(&format!("sealing.trustees[{at}].name")))
 }
 
 /// Whether a reader would take this for a partner's name.

@@ -141,7 +141,7 @@ impl Elections {
     /// Replaces a trustee's placeholder with their key. Submitting the same key again succeeds.
     pub async fn set_trustee_key(&self, id: &str, code: &str, key: PublicKey) -> Result<(), Problem> {
         if self.custody.key(&key).await?.is_some() {
-            return Err(Problem::new(Code::InvalidDefinition, "the server holds this key: make one of your own"));
+            return Err(Problem::worded(Code::InvalidDefinition, "refusal-key-of-server", &[]));
         }
         for attempt in 1.. {
             let election = self.ledgers.election(id, true)?;

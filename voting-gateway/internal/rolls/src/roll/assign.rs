@@ -455,12 +455,7 @@ pub(super) fn bit(index: usize) -> u32 {
 }
 
 fn all_known(election: &ElectionState, stored: Vec<Option<Audience>>) -> Result<Vec<Audience>, Problem> {
-    let lost = |name: &String| {
-        Problem::new(
-            Code::InvalidDefinition,
-            format!("the server no longer knows who is in the group `{name}`: choose its members again"),
-        )
-    };
+    let lost = |name: &String| Problem::worded(Code::InvalidDefinition, "refusal-group-lost", &[("name", name)]);
     stored.into_iter().zip(election.terms().audiences()).map(|(audience, name)| audience.ok_or_else(|| lost(name))).collect()
 }
 

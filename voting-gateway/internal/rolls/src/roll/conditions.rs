@@ -70,12 +70,9 @@ impl Rolls {
         if let Some((contest, condition)) = first_in_plain_votes(charter)
             && stored_scale(store, owner.id()).await?.is_some_and(|scale| scale != Scale::WHOLE)
         {
-            let reason = format!(
-                "the weights on the roll have decimals, so `{}` cannot ask for a fixed number of votes or for a root: ask for a \
-                 share, or count heads",
-                title(charter, contest)
-            );
-            return Err(Problem::invalid_field(format!("contests[{contest}].rules.conditions[{condition}].needs"), reason));
+            let values = [("title", title(charter, contest))];
+            let problem = Problem::worded(Code::InvalidDefinition, "refusal-decimal-weights", &values);
+            return Err(problem.about(&format!("contests[{contest}].rules.conditions[{condition}].needs")));
         }
         let least = charter.definition.secrecy.trustees().map_or(0, |trustees| trustees.min_ballots);
         if least <= 1 || !charter.terms.further_sums().any(|sum| sum.has_votes && sum.audience.is_some()) {

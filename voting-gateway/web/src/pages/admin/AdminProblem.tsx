@@ -6,8 +6,8 @@ import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import type { Step } from './checklist';
+import { Translated } from './Differences';
 import { placeOf, stepOf } from './refusal';
-import { plainReason } from './rules/reason';
 
 interface AdminProblemProps {
   error: unknown;
@@ -30,9 +30,8 @@ export function AdminProblem({ error, onRetry, onFix, current }: AdminProblemPro
   return (
     <Notice tone="danger" title={t('common.failed')} urgent>
       {key && <p>{problem.field === undefined || ['invalid_proceeding', 'invalid_nomination', 'no_partner'].includes(problem.code) ? t(key) : <FieldFault field={problem.field} limit={problem.limit} />}</p>}
-      {reason !== undefined && <p>{reason}</p>}
       {/* Only the gateway knows why it refused a definition, a nomination, a strike, a correction or a step of a meeting, which authorities are outdated, what the partner said, and how to get enough people. */}
-      {reason === undefined && ['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed', 'too_few_people'].includes(problem.code) && <p lang="en">{problem.field?.includes('.rules') ? plainReason(problem.detail ?? '') : problem.detail}</p>}
+      {(reason !== undefined || ['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed', 'too_few_people'].includes(problem.code)) && <p><Translated message={problem.detail} translations={problem.translations} /></p>}
       {problem.requestId && <p className="small muted">{t('common.requestId', { id: problem.requestId })}</p>}
       {onFix && step && (step !== current || problem.field !== undefined) && (
         <Button onClick={() => onFix(step, problem.field)}>

@@ -8,7 +8,8 @@ export type Difference = Schemas['VoteDifference'];
 /** A sentence of the server's in the reader's language, or else in English. */
 export function Translated({ message, translations }: { message: string; translations?: Record<string, string> }): ReactNode {
   const locale = useLocale();
-  return inLanguage(translations, locale) ?? <span lang="en">{message}</span>;
+  const { en: english = message, ...others } = translations ?? {};
+  return inLanguage(others, locale) ?? <span lang="en">{english}</span>;
 }
 
 /** Lists how a new vote differs from the one that it is made from. */

@@ -3,7 +3,6 @@ import { inLanguage } from '../../i18n/inLanguage';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import type { Issue, IssueCode, Step } from './checklist';
-import { plainReason } from './rules/reason';
 
 /** The refusals whose text needs nothing from the gateway. Only the gateway knows the names and figures of the others. */
 const WORDED = [
@@ -27,7 +26,7 @@ export function useIssueText(): (issue: Issue) => string {
     if (code === 'partner_away') return t('check.partnerAway');
     const worded = WORDED.find((one) => one === code);
     if (worded) return t(`problems.${worded}`);
-    return inLanguage(translations, locale) ?? t('check.issues.refused', { value: plainReason(detail).replace(/\.$/, '') });
+    return inLanguage(translations, locale) ?? t('check.issues.refused', { value: detail });
   };
   return ({ code, value = '', item = '', question, noun = 'option', refusal }) => {
     const word = (form: 'many' | 'label' | 'inline'): string => t(`questions.nouns.${noun}.${form}`, { number: item });

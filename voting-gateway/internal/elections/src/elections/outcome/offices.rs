@@ -105,19 +105,12 @@ pub fn check_offices_are_traceable(charter: &Charter) -> Result<(), Problem> {
             let name = &candidate.name;
             let mut motions = contests.iter().take(at).filter(|earlier| earlier.thresholds.is_motion());
             if let Some(motion) = motions.find(|motion| candidate.is_named_in(&motion.title)) {
-                let detail = format!(
-                    "`{}` is a motion, so `one_office` cannot keep {name} from winning `{title}` as well: put {name} on a ballot \
-                     of yes and no instead (`ballot = \"yes-no\"`), or reword the motion's title if it elects nobody",
-                    motion.title
-                );
-                return Err(Problem::new(Code::InvalidDefinition, detail));
+                let values: [(&str, &str); 3] = [("name", name), ("office", &motion.title), ("title", title)];
+                return Err(Problem::worded(Code::InvalidDefinition, "refusal-office-after-motion", &values));
             }
             if let Some(post) = unvoted.iter().find(|post| post.elects(name)) {
-                let detail = format!(
-                    "{name} was elected unopposed for `{}`, and `{title}` allows only one office: take {name} off that question",
-                    post.title
-                );
-                return Err(Problem::new(Code::InvalidDefinition, detail));
+                let values: [(&str, &str); 3] = [("name", name), ("office", &post.title), ("title", title)];
+                return Err(Problem::worded(Code::InvalidDefinition, "refusal-office-after-unopposed", &values));
             }
         }
     }

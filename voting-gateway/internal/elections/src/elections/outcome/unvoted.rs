@@ -119,12 +119,10 @@ pub fn check_vacancies_are_kept(draft: &ElectionState, new: &Charter) -> Result<
         for (at, contest) in new.definition.contests.iter().enumerate() {
             let is_same_post = contest.title == old.title || (at == usize::from(old_at) && contest.options == old.options);
             if is_same_post && contest.seats < called && seats_in(&new.terms.question(at).text).is_none() {
-                let reason = format!(
-                    "the result needs the sentence about the vacant seats of `{}`, so keep it as a paragraph of its own, or give \
-                     the question all its {called} seats",
-                    contest.title
-                );
-                return Err(Problem::invalid_field(format!("contests[{at}].text"), reason));
+                let seats = called.to_string();
+                let values = [("title", contest.title.as_str()), ("seats", seats.as_str())];
+                let problem = Problem::worded(Code::InvalidDefinition, "refusal-edit-loses-vacancy", &values);
+                return Err(problem.about(&format!("contests[{at}].text")));
             }
         }
     }

@@ -5,6 +5,7 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { AdminProblem } from '../AdminProblem';
+import { Translated } from '../Differences';
 import { TextArea } from '../fields';
 import { NO_LIST, type VoterList } from '../voterList';
 import { isEmpty } from './choices';
@@ -94,12 +95,14 @@ export function ListEntry<T extends { reading: Reading }>(props: ListEntryProps<
 /** Shows the gateway's explanation of an unreadable file. */
 function Unreadable({ error, onRetry }: { error: unknown; onRetry: () => void }): ReactElement {
   const t = useTranslations('admin.voters');
-  const { code, detail, lines } = problemFrom(error);
+  const { code, detail, lines, translations } = problemFrom(error);
   if (!['unreadable_file', 'invalid_text', 'invalid_voters'].includes(code))
     return <AdminProblem error={error} onRetry={onRetry} />;
   return (
     <Notice tone="danger" title={t('unreadable')} urgent>
-      <p lang="en">{lines[0]?.message ?? detail}</p>
+      <p>
+        <Translated message={lines[0]?.message ?? detail} translations={translations} />
+      </p>
     </Notice>
   );
 }

@@ -409,7 +409,8 @@ it('asks once for quick changes, and never shows a late answer', async () => {
 
 it('keeps its rules if a file cannot be read, and takes over edited text', async () => {
   await open({ rules: { substitutes: 1 } });
-  vi.mocked(readRules).mockRejectedValueOnce(new Problem({ code: 'invalid_rules', status: 422, detail: 'line 1: no such key' }));
+  const refusal = { code: 'invalid_rules', status: 422, detail: 'line 1: no such key', translations: { en: 'Line 1: no such key' } };
+  vi.mocked(readRules).mockRejectedValueOnce(new Problem(refusal));
   await pick('Load a rules file', 'sets = 3');
   await screen.findByText('Line 1: no such key');
   await sends({ substitutes: 1 });
@@ -526,7 +527,7 @@ it('keeps a label in sight that is not that of the reserved seat', async () => {
 it('shows a contradiction, and opens the rule that a link leads to', async () => {
   vi.mocked(readRules).mockImplementation(async (request) => ({
     ...answer(request),
-    problem: { field: 'limits[0]', reason: '`limits[0].label`: nobody has the label `employer`' },
+    problem: { field: 'limits[0]', reason: 'nobody has the label `employer`', translations: { en: 'Nobody has the label “employer”' } },
   }));
   await show({ rules: CAP }, 'de');
   expect((await screen.findByText('Nobody has the label “employer”')).lang).toBe('en');

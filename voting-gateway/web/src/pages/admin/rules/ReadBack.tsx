@@ -4,11 +4,11 @@ import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { Notice } from '../../../ui/Notice';
 import { ProblemNotice } from '../../../ui/problems';
+import { Translated } from '../Differences';
 import { hasRules } from '../draft';
 import type { QuestionDraft } from '../model';
 import { Objection } from '../Objection';
 import { fileOf } from './file';
-import { plainReason } from './reason';
 import { slipsOf } from './slips';
 import { contestFor, type LiveReading, useReading } from './useReading';
 import { useSlipText } from './useSlipText';
@@ -19,12 +19,14 @@ const REFUSALS = [400, 422];
 export const useReadingOf = (question: QuestionDraft, isNeeded = true): LiveReading =>
   useReading({ document: fileOf(question), contest: contestFor(question) }, isNeeded);
 
-function Flaw({ reason }: { reason: string }): ReactNode {
+function Flaw({ reason, translations }: { reason: string; translations?: Record<string, string> }): ReactNode {
   const t = useTranslations('ownRules');
   return (
     <Notice tone="warning" title={t('flaw')}>
       <Objection />
-      <p lang="en">{plainReason(reason)}</p>
+      <p>
+        <Translated message={reason} translations={translations} />
+      </p>
     </Notice>
   );
 }
@@ -33,7 +35,7 @@ function Flaw({ reason }: { reason: string }): ReactNode {
 export function RulesProblem({ error, onRetry }: { error: unknown; onRetry?: () => void }): ReactNode {
   const problem = problemFrom(error);
   return REFUSALS.includes(problem.status) && problem.detail ? (
-    <Flaw reason={problem.detail} />
+    <Flaw reason={problem.detail} translations={problem.translations} />
   ) : (
     <ProblemNotice error={problem} onRetry={onRetry} />
   );
@@ -54,7 +56,7 @@ export function Sentences({ reading, isCurrent, error, retry, only }: SentencesP
         hasTroubles && <RulesProblem error={error} onRetry={retry} />
       ) : reading ? (
         <>
-          {hasTroubles && reading.problem && <Flaw reason={reading.problem.reason} />}
+          {hasTroubles && reading.problem && <Flaw {...reading.problem} />}
           {hasSentences &&
             [...new Set(reading.sentences)].map((sentence) => (
               <p key={sentence} className="check-words">
