@@ -1,12 +1,10 @@
-/** Marks voters by the code on their letter: typed, from a scanner that acts as a keyboard, or through the camera. */
-import { type FormEvent, useRef, useState } from 'react';
+/** Marks voters by the code on their letter. */
+import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
-import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
-import { Camera, CameraButton } from './Camera';
-import { takeCode } from './codeField';
 import { PaperProblem } from './PaperProblem';
+import { ScanForm } from './ScanForm';
 import { mark, nameOf, type PaperVoter, useRefresh } from './service';
 
 /** How many successful scans stay in view. */
@@ -27,10 +25,8 @@ const needsAttention = ({ outcome }: Scan): boolean =>
 export function Scanner({ id }: { id: string }) {
   const t = useTranslations('paper.scan');
   const refresh = useRefresh(id);
-  const input = useRef<HTMLInputElement>(null);
   const count = useRef(0);
   const [scans, setScans] = useState<Scan[]>([]);
-  const [isFilming, setIsFilming] = useState(false);
 
   const send = async (code: string): Promise<void> => {
     const number = ++count.current;
@@ -47,39 +43,18 @@ export function Scanner({ id }: { id: string }) {
     );
     await refresh();
   };
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    const code = takeCode(input.current);
-    if (code !== '') void send(code);
-  };
   return (
     <section className="stack" aria-labelledby="scan">
       <h2 id="scan" className="h3">
         {t('title')}
       </h2>
-      <form className="stack" onSubmit={submit}>
-        <Field
-          label={t('code')}
-          hint={t('hint')}
-          inputRef={input}
-          mono
-          autoComplete="off"
-          autoCapitalize="characters"
-          spellCheck={false}
-        />
-        <div className="row">
-          <Button type="submit" variant="primary">
-            {t('mark')}
+      <ScanForm label={t('code')} hint={t('hint')} action={t('mark')} onCode={(code) => void send(code)}>
+        {scans.length > SHOWN_LEN && (
+          <Button variant="quiet" onClick={() => setScans(scans.filter(({ outcome }) => outcome === undefined))}>
+            {t('clear')}
           </Button>
-          <CameraButton isOn={isFilming} onChange={setIsFilming} />
-          {scans.length > SHOWN_LEN && (
-            <Button variant="quiet" onClick={() => setScans(scans.filter(({ outcome }) => outcome === undefined))}>
-              {t('clear')}
-            </Button>
-          )}
-        </div>
-      </form>
-      {isFilming && <Camera onCode={(code) => void send(code)} />}
+        )}
+      </ScanForm>
       <div className="stack-tight" role="log" aria-label={t('log')}>
         {scans.map((scan) => (
           <div

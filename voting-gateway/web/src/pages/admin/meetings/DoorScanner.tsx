@@ -1,15 +1,12 @@
-/** Checks members in or out by their code: typed, from a scanner that acts as a keyboard, or through the camera. */
+/** Checks members in or out by their code. */
 import { useQueryClient } from '@tanstack/react-query';
-import { type FormEvent, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '../../../ui/Button';
-import { Field } from '../../../ui/Field';
 import { Notice } from '../../../ui/Notice';
 import type { MeetingMember } from '../../meeting/api';
 import { ProxyWarnings } from '../../meeting/ProxyWarnings';
-import { Camera, CameraButton } from '../../paper/Camera';
-import { takeCode } from '../../paper/codeField';
 import { PaperProblem } from '../../paper/PaperProblem';
+import { ScanForm } from '../../paper/ScanForm';
 import { useFacts } from './door/useFacts';
 import { nameOf } from './names';
 import { type Direction, passDoor } from './service';
@@ -29,11 +26,9 @@ export function DoorScanner({ id }: { id: string }) {
   const t = useTranslations('chair.door');
   const camera = useTranslations('paper.scan');
   const queries = useQueryClient();
-  const input = useRef<HTMLInputElement>(null);
   const count = useRef(0);
   const [direction, setDirection] = useState<Direction>('check-in');
   const [scans, setScans] = useState<Scan[]>([]);
-  const [isFilming, setIsFilming] = useState(false);
 
   const send = async (code: string): Promise<void> => {
     const number = ++count.current;
@@ -45,42 +40,29 @@ export function DoorScanner({ id }: { id: string }) {
     setScans((all) => all.map((scan) => (scan.number === number ? { number, outcome } : scan)));
     await queries.invalidateQueries({ queryKey: ['voters', id] });
   };
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    const code = takeCode(input.current);
-    if (code !== '') void send(code);
-  };
+  const directions = (
+    <div className="row row-checks" role="radiogroup" aria-label={t('direction')}>
+      {(['check-in', 'check-out'] as const).map((way) => (
+        <label key={way} className="check">
+          <input type="radio" name="direction" checked={way === direction} onChange={() => setDirection(way)} />
+          {t(`directions.${way}`)}
+        </label>
+      ))}
+    </div>
+  );
   return (
     <section className="stack" aria-labelledby="by-code">
       <h2 id="by-code" className="h3">
         {t('byCode')}
       </h2>
-      <form className="stack" onSubmit={submit}>
-        <div className="row row-checks" role="radiogroup" aria-label={t('direction')}>
-          {(['check-in', 'check-out'] as const).map((way) => (
-            <label key={way} className="check">
-              <input type="radio" name="direction" checked={way === direction} onChange={() => setDirection(way)} />
-              {t(`directions.${way}`)}
-            </label>
-          ))}
-        </div>
-        <Field
-          label={t('code')}
-          hint={t('codeHint')}
-          inputRef={input}
-          mono
-          autoComplete="off"
-          autoCapitalize="characters"
-          spellCheck={false}
-        />
-        <div className="row">
-          <Button type="submit" variant="primary">
-            {t(direction)}
-          </Button>
-          <CameraButton isOn={isFilming} onChange={setIsFilming} />
-        </div>
-      </form>
-      {isFilming && <Camera forgetMs={FORGET_MS} onCode={(code) => void send(code)} />}
+      <ScanForm
+        label={t('code')}
+        hint={t('codeHint')}
+        action={t(direction)}
+        settings={directions}
+        forgetMs={FORGET_MS}
+        onCode={(code) => void send(code)}
+      />
       <div className="stack-tight" role="log" aria-label={camera('log')}>
         {scans.map(({ number, outcome }) => (
           <ScanOutcome key={number} outcome={outcome} />
