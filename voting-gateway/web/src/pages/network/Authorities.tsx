@@ -1,44 +1,28 @@
 import { useTranslations } from 'use-intl';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { Digest, HealthChip } from './parts';
+import { CardTable, Digest, HealthChip } from './parts';
 import type { Authority } from './types';
 import { formatAgo, formatMegabytes, formatMs, formatSigned, JUST_NOW_MS } from './units';
 
 const COLUMNS = ['height', 'lag', 'clock', 'heard', 'cpu', 'memory', 'write', 'waiting'] as const;
 type Column = (typeof COLUMNS)[number];
 
-/** A table that becomes cards on narrow screens. Explicit roles keep it a table for screen readers. */
 export function Authorities({ authorities, leader }: { authorities: readonly Authority[]; leader: string | undefined }) {
   const t = useTranslations('network.table');
   return (
     <section className="stack" aria-labelledby="authorities">
       <h2 id="authorities">{t('title')}</h2>
-      <table className="table net-table" role="table">
-        <caption className="visually-hidden">{t('caption')}</caption>
-        <thead role="rowgroup">
-          <tr role="row">
-            {(['name', 'health'] as const).map((column) => (
-              <th key={column} role="columnheader" scope="col">
-                {t(column)}
-              </th>
-            ))}
-            {COLUMNS.map((column) => (
-              <th key={column} role="columnheader" scope="col" className="number">
-                {t(column)}
-              </th>
-            ))}
-            <th role="columnheader" scope="col">
-              {t('head')}
-            </th>
-          </tr>
-        </thead>
-        <tbody role="rowgroup">
-          {authorities.map((authority) => (
-            <Row key={authority.name} authority={authority} leads={authority.name === leader} />
-          ))}
-        </tbody>
-      </table>
+      <CardTable
+        caption={t('caption')}
+        texts={[t('name'), t('health')]}
+        figures={COLUMNS.map((column) => t(column))}
+        digest={t('head')}
+      >
+        {authorities.map((authority) => (
+          <Row key={authority.name} authority={authority} leads={authority.name === leader} />
+        ))}
+      </CardTable>
       <p className="small muted">{t('legend')}</p>
     </section>
   );

@@ -3,7 +3,7 @@ import { useTranslations } from 'use-intl';
 import { responseBody, publicApi } from '../../api/http';
 import { formatClock, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { Digest, HealthChip } from './parts';
+import { CardTable, Digest, HealthChip } from './parts';
 import type { Chain } from './types';
 
 /** No live channel carries these figures. */
@@ -13,7 +13,7 @@ const SINGLE_POLL_MS = 60_000;
 
 const COLUMNS = ['height', 'epoch', 'alive', 'quorum', 'elections', 'running', 'waiting'] as const;
 
-/** The table of chains, if there are several. It has the layout of the table of authorities. */
+/** The table of chains, if there are several. */
 export function Chains() {
   const t = useTranslations('network.chains');
   const locale = useRegion();
@@ -28,31 +28,16 @@ export function Chains() {
     <section className="stack" aria-labelledby="chains">
       <h2 id="chains">{t('title')}</h2>
       {isError && <p className="net-age is-old">{t('old', { time: formatClock(dataUpdatedAt, locale) })}</p>}
-      <table className="table net-table" role="table">
-        <caption className="visually-hidden">{t('caption')}</caption>
-        <thead role="rowgroup">
-          <tr role="row">
-            {(['name', 'state'] as const).map((column) => (
-              <th key={column} role="columnheader" scope="col">
-                {t(column)}
-              </th>
-            ))}
-            {COLUMNS.map((column) => (
-              <th key={column} role="columnheader" scope="col" className="number">
-                {t(column)}
-              </th>
-            ))}
-            <th role="columnheader" scope="col">
-              {t('id')}
-            </th>
-          </tr>
-        </thead>
-        <tbody role="rowgroup">
-          {chains.map((chain) => (
-            <Row key={chain.number} chain={chain} />
-          ))}
-        </tbody>
-      </table>
+      <CardTable
+        caption={t('caption')}
+        texts={[t('name'), t('state')]}
+        figures={COLUMNS.map((column) => t(column))}
+        digest={t('id')}
+      >
+        {chains.map((chain) => (
+          <Row key={chain.number} chain={chain} />
+        ))}
+      </CardTable>
       <p className="small muted">{t('legend')}</p>
     </section>
   );

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
-import { HealthChip } from './parts';
+import { CardTable, HealthChip } from './parts';
 import { segmentsOf, SLOTS } from './slots';
 import type { Health, Redis, Shard } from './types';
 
@@ -55,48 +55,31 @@ function Servers({ shards }: { shards: readonly Shard[] }) {
   const rangesOf = ({ slots }: Shard): string =>
     slots.map(([first = 0, last = first]) => t('range', { first: number(first), last: number(last) })).join(', ') || t('noSlots');
   return (
-    <table className="table net-table" role="table">
-      <caption className="visually-hidden">{t('caption')}</caption>
-      <thead role="rowgroup">
-        <tr role="row">
-          {(['server', 'shard', 'role', 'health'] as const).map((column) => (
-            <th key={column} role="columnheader" scope="col">
-              {t(column)}
+    <CardTable caption={t('caption')} texts={[t('server'), t('shard'), t('role'), t('health')]} figures={[t('slots'), t('behind')]}>
+      {shards.flatMap((shard, place) =>
+        shard.servers.map(({ address, role, health, behind_bytes: behind }) => (
+          <tr key={address} role="row" className={health === 'online' ? undefined : `is-${HEALTHS[health] ?? 'unknown'}`}>
+            <th role="rowheader" scope="row" className="mono">
+              {address}
             </th>
-          ))}
-          {(['slots', 'behind'] as const).map((column) => (
-            <th key={column} role="columnheader" scope="col" className="number">
-              {t(column)}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody role="rowgroup">
-        {shards.flatMap((shard, place) =>
-          shard.servers.map(({ address, role, health, behind_bytes: behind }) => (
-            <tr key={address} role="row" className={health === 'online' ? undefined : `is-${HEALTHS[health] ?? 'unknown'}`}>
-              <th role="rowheader" scope="row" className="mono">
-                {address}
-              </th>
-              <td role="cell" data-label={t('shard')}>
-                {place + 1}
-              </td>
-              <td role="cell" data-label={t('role')}>
-                {word(role)}
-              </td>
-              <td role="cell">
-                <HealthChip health={HEALTHS[health] ?? 'unknown'} label={word(health)} />
-              </td>
-              <td role="cell" className="number" data-label={t('slots')}>
-                {role === 'master' ? rangesOf(shard) : '–'}
-              </td>
-              <td role="cell" className="number" data-label={t('behind')}>
-                {number(behind)}
-              </td>
-            </tr>
-          )),
-        )}
-      </tbody>
-    </table>
+            <td role="cell" data-label={t('shard')}>
+              {place + 1}
+            </td>
+            <td role="cell" data-label={t('role')}>
+              {word(role)}
+            </td>
+            <td role="cell">
+              <HealthChip health={HEALTHS[health] ?? 'unknown'} label={word(health)} />
+            </td>
+            <td role="cell" className="number" data-label={t('slots')}>
+              {role === 'master' ? rangesOf(shard) : '–'}
+            </td>
+            <td role="cell" className="number" data-label={t('behind')}>
+              {number(behind)}
+            </td>
+          </tr>
+        )),
+      )}
+    </CardTable>
   );
 }

@@ -1,4 +1,5 @@
 /** Small components shared within the dashboard. */
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { formatClock } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
@@ -35,5 +36,36 @@ export function Digest({ hash }: { hash: string }) {
     <span className="mono" title={hash}>
       {hash.slice(0, 8)}
     </span>
+  );
+}
+
+interface CardTableProps {
+  caption: string;
+  /** The headings of the first columns, of the columns of figures, and of a last one with a digest. */
+  texts: string[];
+  figures: string[];
+  digest?: string;
+  children: ReactNode;
+}
+
+/** A table that becomes cards on narrow screens. Explicit roles keep it a table for screen readers. */
+export function CardTable({ caption, texts, figures, digest, children }: CardTableProps) {
+  const heading = (text: string, className?: string) => (
+    <th key={text} role="columnheader" scope="col" className={className}>
+      {text}
+    </th>
+  );
+  return (
+    <table className="table net-table" role="table">
+      <caption className="visually-hidden">{caption}</caption>
+      <thead role="rowgroup">
+        <tr role="row">
+          {texts.map((text) => heading(text))}
+          {figures.map((text) => heading(text, 'number'))}
+          {digest && heading(digest)}
+        </tr>
+      </thead>
+      <tbody role="rowgroup">{children}</tbody>
+    </table>
   );
 }
