@@ -28,6 +28,7 @@ import {
   isShown,
   openBallot,
   openElection,
+  openLink,
   options,
   press,
   reset,
@@ -220,8 +221,7 @@ it('does not let an earlier receipt pass for that of a change that never arrived
 
 it('does not tell a voter that they have voted when somebody with their link was quicker', async () => {
   const link = await votingLink(await openElection('Taken'));
-  const { pathname, hash } = new URL(link);
-  await visit(pathname + hash);
+  await openLink(link);
   await tick('Ada');
   await review();
   await eventually(() => expect(all('main button[aria-disabled]')).toEqual([]));
@@ -414,8 +414,7 @@ it('shows no success on an election’s page for a receipt that proves nothing',
 it('numbers a ballot after one that another tab has cast, and tells of the first one’s fate', async () => {
   const id = await openElection('Two tabs', { revote: 'last-counts' });
   const link = await votingLink(id);
-  const { pathname, hash } = new URL(link);
-  await visit(pathname + hash);
+  await openLink(link);
   await tick('Ada');
   await review();
   await cast();

@@ -14,6 +14,7 @@ import {
   fill,
   find,
   gone,
+  invite,
   press,
   realFetch,
   sees,
@@ -52,15 +53,7 @@ const postAs =
 
 async function secondOrganiser(): Promise<Session> {
   const person = { email: 'second-at-the-door@example.org', password: 'correct horse battery staple' };
-  await api('POST', '/people', { email: person.email, name: 'Sam Second', roles: ['admin'] });
-  const token = await eventually(async () => {
-    const { mails } = await api<{ mails: { id: string; to: string }[] }>('GET', '/outbox');
-    const mail = mails.find(({ to }) => to === person.email);
-    expect(mail).toBeDefined();
-    const { text } = await api<{ text: string }>('GET', `/outbox/${mail?.id}`);
-    return /password#(\S+)/.exec(text)?.[1];
-  });
-  await api('POST', '/auth/password', { token, password: person.password }, null);
+  await invite(person, 'Sam Second', 'admin');
   return api('POST', '/auth/login', person, null);
 }
 

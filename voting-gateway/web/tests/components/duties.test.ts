@@ -2,21 +2,9 @@
 import { expect, it } from 'vitest';
 import type { Schemas, Session } from 'voting-sdk/api/types';
 import { session } from '../../src/session';
-import { allByRole, api, choose, eventually, field, fill, find, follow, press, sees, signIn, signOut, toggle, visit } from './kit';
+import { allByRole, api, choose, field, fill, find, follow, invite, press, sees, signIn, signOut, toggle, visit } from './kit';
 
 const HELPER = { email: 'dora-on-duty@example.org', password: 'correct horse battery staple' };
-
-async function inviteHelper(): Promise<void> {
-  await api('POST', '/people', { email: HELPER.email, name: 'Dora Door', roles: ['organiser'] });
-  const token = await eventually(async () => {
-    const { mails } = await api<{ mails: { id: string; to: string }[] }>('GET', '/outbox');
-    const mail = mails.find(({ to }) => to === HELPER.email);
-    expect(mail).toBeDefined();
-    const { text } = await api<{ text: string }>('GET', `/outbox/${mail?.id}`);
-    return /password#(\S+)/.exec(text)?.[1];
-  });
-  await api('POST', '/auth/password', { token, password: HELPER.password }, null);
-}
 
 async function signInHelper(): Promise<void> {
   signOut();
@@ -24,7 +12,7 @@ async function signInHelper(): Promise<void> {
 }
 
 it('offers the door first, and gives each duty a page with only its own work', async () => {
-  await inviteHelper();
+  await invite(HELPER, 'Dora Door', 'organiser');
   const rules = { title: 'With duties', members_only: true, proxies: { most_held: 1 } };
   const { id } = await api<Schemas['Meeting']>('POST', '/meetings', rules);
   await api('POST', `/elections/${id}/voters`, 'Number,Name\n1,Una Pell\n2,Ivo Marsh\n3,Kim Lund\n');

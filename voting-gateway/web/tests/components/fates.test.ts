@@ -5,20 +5,19 @@ import { lastReceipts } from '../../src/services/receipts';
 import {
   alter,
   api,
-  cast,
   closeElection,
   finalResult,
   find,
   intercept,
   openElection,
-  review,
+  openLink,
   sees,
   shownText,
   signIn,
   signOut,
   stored,
-  user,
   visit,
+  voteFor,
   voting,
   votingLink,
 } from './kit';
@@ -26,16 +25,9 @@ import {
 const receiptsIn = (id: string) => lastReceipts(null, (election) => election === id);
 const looksLikeSuccess = (): boolean => document.querySelector('.mark-success') !== null;
 
-async function follow(link: string): Promise<void> {
-  const { pathname, hash } = new URL(link);
-  await visit(pathname + hash);
-}
-
 async function voteForAda(link: string): Promise<void> {
-  await follow(link);
-  await user.click(await find('radio', 'Ada'));
-  await review();
-  await cast();
+  await openLink(link);
+  await voteFor('Ada');
 }
 
 it('keeps the receipt of a ballot that another device has replaced, and says so on every page', async () => {
@@ -72,7 +64,7 @@ it('does not pass off a ballot from elsewhere as one from this browser', async (
   const id = await openElection('Voted for me', { revote: 'last-counts' });
   const link = await votingLink(id);
   voting(['vote', link, '--choice', '2']);
-  await follow(link);
+  await openLink(link);
   await visit(`/app/elections/${id}/receipt`);
   await sees('This browser has no record of casting this ballot.');
   expect(shownText()).not.toContain('You have voted');

@@ -31,6 +31,7 @@ import {
   stored,
   user,
   visit,
+  voteFor,
   votingLink,
 } from './kit';
 
@@ -152,9 +153,7 @@ describe('a replacement', () => {
     const id = await openElection('Held again', {}, ANN);
     const link = await votingLink(id);
     await openLink(link);
-    await user.click(await find('radio', 'Ada'));
-    await review();
-    await cast();
+    await voteFor('Ada');
     const next = await replace(id);
     await visit(`/app/elections/${id}/receipt`);
     await heading('This election was cancelled');

@@ -6,18 +6,17 @@ import {
   allByRole,
   alter,
   api,
-  cast,
   emailOf,
   find,
   openBallot,
   openElection,
   press,
-  review,
   sees,
   shownText,
   signIn,
   user,
   visit,
+  voteFor,
 } from './kit';
 
 it('warns the office of a proxy whose holder has appointed somebody too', async () => {
@@ -36,9 +35,7 @@ async function voteAndChangeDevice(title: string, revote: string): Promise<strin
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('alice'), holder: emailOf('carol') });
   await openBallot('alice', id);
-  await user.click(await find('radio', 'Ada'));
-  await review();
-  await cast();
+  await voteFor('Ada');
   const { voterKey } = wallet;
   const other = vi.spyOn(wallet, 'voterKey').mockImplementation((account, election) => voterKey(`${account} elsewhere`, election));
   onTestFinished(() => other.mockRestore());
@@ -75,9 +72,7 @@ it('lets a holder go on with the same device after their link was replaced', asy
   const id = await openElection('First counts, with a new link', { proxies: { most_held: 1 } });
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });
   await openBallot('alice', id);
-  await user.click(await find('radio', 'Ada'));
-  await review();
-  await cast();
+  await voteFor('Ada');
   await api('POST', `/elections/${id}/voters/${emailOf('alice')}/link`, {});
   await visit(`/app/elections/${id}`);
   await user.click(await find('radio', 'Ada'));

@@ -5,7 +5,6 @@ import { queries } from '../../src/app/queries';
 import { setLocale } from '../../src/preferences';
 import {
   allByText,
-  cast,
   emailOf,
   eventually,
   fill,
@@ -14,21 +13,14 @@ import {
   openBallot,
   openElection,
   press,
-  review,
   sees,
   settled,
   signIn,
   signOut,
-  user,
   visit,
+  voteFor,
   votingLink,
 } from './kit';
-
-async function voteForAda(): Promise<void> {
-  await user.click(await find('radio', 'Ada'));
-  await review();
-  await cast();
-}
 
 /** Collects the matching elements that appear from now on, however briefly. */
 function watch(selector: string): Set<Element> {
@@ -44,7 +36,7 @@ function watch(selector: string): Set<Element> {
 it('keeps a reloaded receipt on the page when the gateway names its ballot', async () => {
   const id = await openElection('Steady');
   await openBallot('alice', id);
-  await voteForAda();
+  await voteFor('Ada');
   // This ends the live connection, as a reload does.
   await signIn('alice');
   const stubs = watch('.stub');
@@ -66,7 +58,7 @@ it('says on the ballot that the voter has voted, and leads to the receipt on ano
   await visit(pathname + hash);
   await find('radio', 'Ada');
   expect(allByText('already voted')).toEqual([]);
-  await voteForAda();
+  await voteFor('Ada');
 
   signOut();
   localStorage.clear();

@@ -3,29 +3,26 @@ import { expect, it } from 'vitest';
 import {
   api,
   arrivesAt,
-  cast,
   emailOf,
   find,
   heading,
   openBallot,
   openElection,
   press,
-  review,
   sees,
   settled,
   shownText,
   signIn,
   user,
   visit,
+  voteFor,
 } from './kit';
 
 const NOTHING_LEFT = 'There is nothing more to do.';
 
 async function voteAsAlice(id: string): Promise<void> {
   await openBallot('alice', id);
-  await user.click(await find('radio', 'Ada'));
-  await review();
-  await cast();
+  await voteFor('Ada');
 }
 
 it('tells a voter on their receipt that the election was cancelled', async () => {

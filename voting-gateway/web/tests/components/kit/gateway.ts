@@ -41,6 +41,19 @@ export async function sessionOf(person: Person): Promise<Session> {
   return session;
 }
 
+/** Invites somebody, and sets their password with the link in the mail. All tests share the outbox, so each needs its own address. */
+export async function invite({ email, password }: { email: string; password: string }, name: string, role: string): Promise<void> {
+  await api('POST', '/people', { email, name, roles: [role] });
+  const token = await eventually(async () => {
+    const { mails } = await api<{ mails: { id: string; to: string }[] }>('GET', '/outbox');
+    const mail = mails.find(({ to }) => to === email);
+    expect(mail).toBeDefined();
+    const { text } = await api<{ text: string }>('GET', `/outbox/${mail?.id}`);
+    return /password#(\S+)/.exec(text)?.[1];
+  });
+  await api('POST', '/auth/password', { token, password }, null);
+}
+
 export const stored = (id: string): Promise<Election> => api('GET', `/elections/${id}`);
 
 export const options = (...names: string[]) => names.map((name) => ({ name }));

@@ -45,6 +45,12 @@ export async function openBallot(person: Person, id: string): Promise<void> {
   await visit(`/app/elections/${id}/vote`);
 }
 
+/** Opens a whole address, such as a voting link. */
+export function openLink(link: string, query = ''): Promise<void> {
+  const { pathname, hash } = new URL(link);
+  return visit(pathname + query + hash);
+}
+
 /** Continues from the last question, and returns the text of the review. */
 export async function review(): Promise<string> {
   await press('Continue');
@@ -59,4 +65,11 @@ export async function cast(): Promise<void> {
   await arrivesAt(/\/receipt$/);
   await heading('You have voted');
   await sees('This browser has checked the proof');
+}
+
+/** Makes a choice on the open ballot, and casts it. */
+export async function voteFor(name: string): Promise<void> {
+  await user.click(await find('radio', name));
+  await review();
+  await cast();
 }
