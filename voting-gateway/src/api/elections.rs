@@ -280,15 +280,14 @@ impl ElectionsApi {
         if outcome.is_ok() {
             outcome = Box::pin(self.0.elections.check_ready(&election)).await;
         }
-        let mut check = Fields::<AnnouncementCheck> { refusal: None, earlier_labels: Vec::new() }.build();
-        match outcome {
-            Ok(()) => {}
+        let refusal = match outcome {
+            Ok(()) => None,
             // These say nothing about the draft.
             Err(problem) if problem.is(Code::Internal) || problem.is(Code::StoreUnavailable) => return Err(problem),
-            Err(problem) => check.refusal = Some(refusal_model(&problem)),
-        }
-        check.earlier_labels = self.0.elections.earlier_labels(&election).await?;
-        Ok(Json(check))
+            Err(problem) => Some(refusal_model(&problem)),
+        };
+        let earlier_labels = self.0.elections.earlier_labels(&election).await?;
+        Ok(Json(Fields::<AnnouncementCheck> { refusal, earlier_labels }.build()))
     }
 
     /// Publish an election

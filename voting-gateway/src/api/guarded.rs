@@ -41,7 +41,6 @@ impl GuardedApi {
     async fn get(&self, headers: &HeaderMap, sender: Sender, id: Path<String>) -> Result<Json<GuardedElection>, Problem> {
         let public = self.public(headers, &sender, &id).await?;
         let mut shown = self.0.guard.describe(&public).await?;
-        shown.items = public.items().await?;
         for (count, warning) in shown.counts.iter_mut().zip(public.warnings().await?) {
             count.warning = warning;
         }

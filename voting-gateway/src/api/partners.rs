@@ -35,22 +35,17 @@ impl PartnersApi {
     #[oai(path = "/partners", method = "get", operation_id = "listPairings")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<PairingList>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
-        let mut list = Fields::<PairingList> {
-            pairings: Vec::new(),
-            invitation_expires_at: None,
-            can_pair: false,
-            has_copy: false,
-            can_mail: false,
-        }
-        .build();
-        list.pairings = self.0.home.list().await?;
-        list.pairings.extend(self.0.guard.list().await?);
-        list.pairings.sort_by(|one, other| one.created_at.cmp(&other.created_at));
-        list.invitation_expires_at = self.0.home.invitation_expires_at().await?;
-        list.can_pair = self.0.check_can_pair().is_ok();
-        list.has_copy = self.0.guard.has_copy();
-        list.can_mail = self.0.guard.can_mail().await;
-        Ok(Json(list))
+        let mut pairings = self.0.home.list().await?;
+        pairings.extend(self.0.guard.list().await?);
+        pairings.sort_by(|one, other| one.created_at.cmp(&other.created_at));
+        let list = Fields::<PairingList> {
+            pairings,
+            invitation_expires_at: self.0.home.invitation_expires_at().await?,
+            can_pair: self.0.check_can_pair().is_ok(),
+            has_copy: self.0.guard.has_copy(),
+            can_mail: self.0.guard.can_mail().await,
+        };
+        Ok(Json(list.build()))
     }
 
     /// Invite a partner

@@ -170,19 +170,14 @@ impl PollsApi {
     async fn outlook(&self, electorate: &Electorate, answers: usize) -> Result<PollPreview, Problem> {
         let mut preview = Fields::<PollPreview> {
             voters: electorate.size(),
-            by_mail: 0,
-            is_too_small: false,
+            by_mail: if self.0.mail.can_send().await? { electorate.with_address() } else { 0 },
+            is_too_small: electorate.size() < MIN_SECRET_VOTERS,
             weights_may_reveal: false,
-            needs_trustees: false,
-            notes: Vec::new(),
+            needs_trustees: self.has_trustees(),
+            notes: electorate.notes.clone(),
             table: None,
         }
         .build();
-        if self.0.mail.can_send().await? {
-            preview.by_mail = electorate.with_address();
-        }
-        preview.is_too_small = electorate.size() < MIN_SECRET_VOTERS;
-        preview.needs_trustees = self.has_trustees();
         if preview.is_too_small && !preview.needs_trustees && self.has_partner().await? {
             let detail = format!(
                 "this server's partner guards every quick vote, and counts no fewer than {MIN_SECRET_VOTERS} ballots: add voters, \
@@ -190,7 +185,6 @@ impl PollsApi {
             );
             return Err(Problem::new(Code::RollBelowMinBallots, detail));
         }
-        preview.notes.clone_from(&electorate.notes);
         if electorate.is_weighted() {
             preview.notes.push("the voters have weights, and their votes count accordingly".to_owned());
             preview.weights_may_reveal = self.weights_may_reveal(electorate, answers).await?;
@@ -312,27 +306,24 @@ impl PollsApi {
         caller: &Caller,
         id: ElectionId,
         mails: bool,
-        notes: Vec<String>,
+        mut notes: Vec<String>,
     ) -> Result<StartedPoll, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id.to_string()).await?;
         if election.phase() == Phase::Scheduled {
             Box::pin(self.0.elections.open(&election)).await?;
         }
-        let mut started =
-            Fields::<StartedPoll> { election_id: id.to_string(), voters: 0, mailing: None, notes: Vec::new(), lacks_backup: false }
-                .build();
-        started.voters = self.0.rolls.len(id).await?;
-        started.notes = notes;
+        let voters = self.0.rolls.len(id).await?;
         for contest in &election.rules().contests {
-            started.notes.extend(Bylaws::none().cautions(contest).iter().map(ToString::to_string));
+            notes.extend(Bylaws::none().cautions(contest).iter().map(ToString::to_string));
         }
         // In doubt it warns, because voting is open whatever the store says.
-        started.lacks_backup = lacks_backup(&self.0, &election).await.unwrap_or(true);
+        let lacks_backup = lacks_backup(&self.0, &election).await.unwrap_or(true);
+        let mut mailing = None;
         if mails {
-            started.mailing = Some(self.invite(caller, id).await?);
-            note_about(&format!("{id}: {} voters, invited by mail", started.voters));
+            mailing = Some(self.invite(caller, id).await?);
+            note_about(&format!("{id}: {voters} voters, invited by mail"));
         }
-        Ok(started)
+        Ok(Fields::<StartedPoll> { election_id: id.to_string(), voters, mailing, notes, lacks_backup }.build())
     }
 
     /// Deletes the draft of a failed attempt. An election that was published after all stays, for a repetition to open.

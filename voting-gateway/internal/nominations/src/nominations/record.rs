@@ -14,12 +14,11 @@ use voting_gateway_base::store::to_json;
 use super::book::{Book, Closing, Nomination, Signed, Support};
 
 fn entry(salt: Digest, erased: Option<Digest>, text: String) -> NominationEntry {
-    let mut entry = Fields::<NominationEntry> { salt: None, text: None, erased: None }.build();
-    match erased {
-        Some(hash) => entry.erased = Some(hash.to_string()),
-        None => (entry.salt, entry.text) = (Some(salt.to_string()), Some(text)),
-    }
-    entry
+    let entry = match erased {
+        Some(hash) => Fields::<NominationEntry> { salt: None, text: None, erased: Some(hash.to_string()) },
+        None => Fields::<NominationEntry> { salt: Some(salt.to_string()), text: Some(text), erased: None },
+    };
+    entry.build()
 }
 
 fn json(value: &impl Serialize) -> String {
@@ -52,19 +51,13 @@ fn erased(entry: &NominationEntry) -> Result<Signed, Problem> {
 
 impl Book {
     pub(super) fn record(&self, closing: &Closing) -> NominationRecord {
-        let mut record = Fields::<NominationRecord> {
-            election: self.election.to_string(),
-            salt: self.call.salts[0].to_string(),
-            entries: Vec::new(),
-        }
-        .build();
-        record.entries.push(self.call_entry(closing));
+        let mut entries = vec![self.call_entry(closing)];
         for nomination in &self.nominations {
-            record.entries.push(nomination_entry(nomination, Some(closing)));
-            record.entries.extend(nomination.proposer.iter().map(|proposer| proposer_entry(nomination.number, proposer)));
-            record.entries.extend(nomination.supports.iter().map(|support| support_entry(nomination.number, support)));
+            entries.push(nomination_entry(nomination, Some(closing)));
+            entries.extend(nomination.proposer.iter().map(|proposer| proposer_entry(nomination.number, proposer)));
+            entries.extend(nomination.supports.iter().map(|support| support_entry(nomination.number, support)));
         }
-        record
+        Fields::<NominationRecord> { election: self.election.to_string(), salt: self.call.salts[0].to_string(), entries }.build()
     }
 
     fn call_entry(&self, closing: &Closing) -> NominationEntry {

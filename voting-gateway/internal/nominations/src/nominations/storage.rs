@@ -101,17 +101,11 @@ pub async fn of_member(store: &dyn Store, election: &ElectionState, label: &str)
     let Some((book, _)) = read(store, election.id()).await? else { return Ok(Vec::new()) };
     let mut parts = Vec::new();
     for nomination in &book.nominations {
-        let mut part = Fields::<MemberNomination> {
-            entries: book.entries_about(nomination, label),
-            election: String::new(),
-            title: String::new(),
-            name: String::new(),
-        }
-        .build();
-        if !part.entries.is_empty() {
-            (part.election, part.title) = (election.id().to_string(), election.definition().title.clone());
-            part.name.clone_from(&nomination.name);
-            parts.push(part);
+        let entries = book.entries_about(nomination, label);
+        if !entries.is_empty() {
+            let title = election.definition().title.clone();
+            let name = nomination.name.clone();
+            parts.push(Fields::<MemberNomination> { entries, election: election.id().to_string(), title, name }.build());
         }
     }
     Ok(parts)

@@ -12,7 +12,10 @@ use super::support::Tally;
 /// Fills in all that the book alone says. `call.posts` and `posts` stay empty.
 pub(super) fn list(book: &Book, actor: &Actor, now: Timestamp) -> NominationList {
     let (call, tally) = (&book.call, Tally::of(book));
-    let mut list = Fields::<NominationList> {
+    let shown = book.nominations.iter().filter(|known| tally.shows(actor, known));
+    let outsider = actor.outsider.and_then(|number| book.find(number)).map(|own| own.name.clone());
+    let own_name = actor.member.as_ref().map(|member| member.name.clone()).or(outsider);
+    let list = Fields::<NominationList> {
         election: book.election.to_string(),
         managed: actor.is_office,
         stage: book.stage(now),
@@ -20,33 +23,22 @@ pub(super) fn list(book: &Book, actor: &Actor, now: Timestamp) -> NominationList
         extended: call.is_extended(),
         for_candidates: call.posts.first().map(|post| needs(book, actor, Some(post.number), now)),
         for_motions: call.takes_motions.then(|| needs(book, actor, None, now)),
+        nominations: shown.map(|known| nomination(&tally, known, actor, now)).collect(),
+        me: own_name.map(|name| Fields::<Nominator> { name, member: actor.member.is_some() }.build()),
+        closed_at: call.closing.as_ref().map(|closing| closing.at.to_string()),
+        record_hash: call.closing.as_ref().map(|closing| closing.hash.to_string()),
+        // The service fills these in.
         title: String::new(),
         organiser: String::new(),
         meeting: false,
         announced: false,
         opens_at: None,
         posts: Vec::new(),
-        nominations: Vec::new(),
-        me: None,
         mailed_at: None,
         mailing: None,
-        closed_at: None,
-        record_hash: None,
         nothing_to_vote_on: None,
-    }
-    .build();
-    let shown = book.nominations.iter().filter(|known| tally.shows(actor, known));
-    list.nominations = shown.map(|known| nomination(&tally, known, actor, now)).collect();
-    let outsider = actor.outsider.and_then(|number| book.find(number)).map(|own| own.name.clone());
-    list.me = actor
-        .member
-        .as_ref()
-        .map(|member| member.name.clone())
-        .or(outsider)
-        .map(|name| Fields::<Nominator> { name, member: actor.member.is_some() }.build());
-    list.closed_at = call.closing.as_ref().map(|closing| closing.at.to_string());
-    list.record_hash = call.closing.as_ref().map(|closing| closing.hash.to_string());
-    list
+    };
+    list.build()
 }
 
 fn call_model(book: &Book) -> NominationCall {
@@ -121,15 +113,17 @@ pub(super) fn nomination(tally: &Tally<'_>, known: &Nomination, actor: &Actor, n
 
 fn own_part(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp) -> OwnPart {
     let book = tally.book;
+    let proposer = actor.is_proposer(known);
+    let nominee = actor.is_nominee(known);
     let mut mine = Fields::<OwnPart> {
-        proposer: actor.is_proposer(known),
-        nominee: actor.is_nominee(known),
+        proposer,
+        nominee,
         supports: actor.supports(known),
         may_support: false,
         obstacle: None,
-        may_accept: false,
-        may_edit: false,
-        may_withdraw: false,
+        may_accept: nominee && !known.has_consent() && book.check_may_answer(actor, known, true, now).is_ok(),
+        may_edit: (nominee || proposer) && book.check_may_edit(actor, known, now).is_ok(),
+        may_withdraw: proposer && !known.is_withdrawn && book.check_may_withdraw(actor, known).is_ok(),
     }
     .build();
     if let Some(member) = actor.member.as_ref().filter(|_| book.call.needed_for(known.post) > 0) {
@@ -138,9 +132,6 @@ fn own_part(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp
         let could_give = known.is_alive() && mine.obstacle.is_none();
         mine.may_support = (mine.supports || could_give) && book.check_may_support(actor, known, now).is_ok();
     }
-    mine.may_accept = mine.nominee && !known.has_consent() && book.check_may_answer(actor, known, true, now).is_ok();
-    mine.may_edit = (mine.nominee || mine.proposer) && book.check_may_edit(actor, known, now).is_ok();
-    mine.may_withdraw = mine.proposer && !known.is_withdrawn && book.check_may_withdraw(actor, known).is_ok();
     mine
 }
 

@@ -64,20 +64,18 @@ impl Helpdesk {
         member: Option<Known>,
         found: Vec<(Arc<ElectionState>, Option<Voter>)>,
     ) -> Result<MemberCard, Problem> {
-        let mut card =
-            Fields::<MemberCard> { label: String::new(), name: String::new(), member: None, elections: Vec::new() }.build();
         let on_a_roll = found.iter().find_map(|(_, voter)| voter.as_ref()).map(|voter| (voter.label.clone(), voter.name.clone()));
         let listed = member.as_ref().map(|member| (member.record.label.clone(), member.record.name.clone()));
         let nobody = || Problem::new(Code::UnknownMember, "neither the member list nor a current roll has this number or address");
-        (card.label, card.name) = listed.or(on_a_roll).ok_or_else(nobody)?;
+        let (label, name) = listed.or(on_a_roll).ok_or_else(nobody)?;
+        let mut elections = Vec::new();
         for (election, voter) in found {
             // Somebody who is in no member list cannot be added to a roll from it.
             if voter.is_some() || member.is_some() {
-                card.elections.push(self.part(&election, member.as_ref(), voter).await?);
+                elections.push(self.part(&election, member.as_ref(), voter).await?);
             }
         }
-        card.member = member.map(|member| member.record);
-        Ok(card)
+        Ok(Fields::<MemberCard> { label, name, member: member.map(|member| member.record), elections }.build())
     }
 
     /// Returns the part of a card that is about one election.
@@ -108,23 +106,23 @@ impl Helpdesk {
         let id = election.id();
         let phase = election.phase();
         let mut entry = Fields::<CardVoter> {
-            label: String::new(),
-            name: String::new(),
-            email: None,
-            postal: None,
-            language: None,
-            undeliverable: None,
+            label: voter.label.clone(),
+            name: voter.name.clone(),
+            email: voter.mail_address().map(display_address),
+            postal: voter.postal.clone(),
+            language: voter.language.clone(),
+            undeliverable: voter.undeliverable.clone(),
             outdated: Vec::new(),
-            link: Default::default(),
+            link: self.way_to(election, &voter).await?,
             link_also_at: None,
             link_use: None,
             has_key: false,
             has_voted: None,
             is_present: None,
             has_no_question: false,
-            is_letter_out: false,
+            is_letter_out: self.rolls.is_letter_out(id, &voter).await?,
             audit_id: None,
-            history: Vec::new(),
+            history: self.events(id, &voter).await?,
         }
         .build();
         if let Some(secret) = self.rolls.keyring().load(id).await? {
@@ -140,20 +138,14 @@ impl Helpdesk {
             entry.has_no_question = !election.is_meeting() && standing.status == VotingStatus::NoQuestion;
             entry.audit_id = Some(self.rolls.audit_id(id, &voter.label).await?);
         }
-        entry.link = self.way_to(election, &voter).await?;
         if !matches!(entry.link, CardLink::Over | CardLink::Struck | CardLink::OwnKey) {
             entry.link_also_at = self.link_also_at(id, &voter).await?;
         }
-        entry.is_letter_out = self.rolls.is_letter_out(id, &voter).await?;
-        entry.history = self.events(id, &voter).await?;
         if let Some(member) = member {
             entry.outdated = outdated(&voter, &member.record);
             // A roll from another file may know more than the list does.
             entry.outdated.retain(|fact| !fact.new.is_empty());
         }
-        entry.email = voter.mail_address().map(display_address);
-        (entry.label, entry.name, entry.postal) = (voter.label, voter.name, voter.postal);
-        (entry.language, entry.undeliverable) = (voter.language, voter.undeliverable);
         Ok(entry)
     }
 
@@ -174,15 +166,10 @@ impl Helpdesk {
     }
 
     pub(super) async fn missing(&self, election: &ElectionState, member: &Known) -> Result<CardMissing, Problem> {
-        let mut missing = Fields::<CardMissing> {
-            needs_approval: check_extendable(election).is_ok(),
-            can_be_added: false,
-            request: None,
-            asked_by: None,
-        }
-        .build();
-        missing.can_be_added = missing.needs_approval || check_changeable(election).is_ok();
-        if missing.needs_approval {
+        let needs_approval = check_extendable(election).is_ok();
+        let can_be_added = needs_approval || check_changeable(election).is_ok();
+        let mut missing = Fields::<CardMissing> { needs_approval, can_be_added, request: None, asked_by: None }.build();
+        if needs_approval {
             let requests = self.rolls.late_requests(election.id()).await?;
             let waiting = requests.into_iter().find(|request| {
                 request.answer.as_ref().is_none_or(|answer| answer.agrees && !answer.is_done)

@@ -24,21 +24,16 @@ impl Helpdesk {
             edit.remember(address);
         }
         let Saved { before, after } = self.members.put(edit).await?;
-        let mut saved = Fields::<MemberSaved> {
-            is_new: before.is_none(),
-            has_changed: before.as_ref().is_none_or(|before| before.record.version != after.record.version),
-            member: Default::default(),
-            outdated_rolls: Vec::new(),
-        }
-        .build();
+        let is_new = before.is_none();
+        let has_changed = before.as_ref().is_none_or(|before| before.record.version != after.record.version);
+        let mut outdated_rolls = Vec::new();
         let has_moved = |before: &Known| before.record.email != after.record.email || before.record.postal != after.record.postal;
         if let Some(before) = before.filter(has_moved) {
             for election in self.current(runs) {
-                saved.outdated_rolls.extend(self.outdated_roll(&election, &before, &after).await?);
+                outdated_rolls.extend(self.outdated_roll(&election, &before, &after).await?);
             }
         }
-        saved.member = after.record;
-        Ok(saved)
+        Ok(Fields::<MemberSaved> { is_new, has_changed, member: after.record, outdated_rolls }.build())
     }
 
     async fn outdated_roll(
@@ -50,16 +45,13 @@ impl Helpdesk {
         let Some(voter) = self.on_roll(election, before).await? else { return Ok(None) };
         // An address that already differed was chosen for this election.
         let chosen = outdated(&voter, &before.record);
-        let mut roll = Fields::<OutdatedRoll> {
-            facts: outdated(&voter, &after.record),
-            election: String::new(),
-            title: String::new(),
-            label: String::new(),
+        let mut facts = outdated(&voter, &after.record);
+        facts.retain(|fact| chosen.iter().all(|other| other.fact != fact.fact));
+        if facts.is_empty() {
+            return Ok(None);
         }
-        .build();
-        roll.facts.retain(|fact| chosen.iter().all(|other| other.fact != fact.fact));
-        (roll.election, roll.title, roll.label) = (election.id().to_string(), election.definition().title.clone(), voter.label);
-        Ok(Some(roll).filter(|roll| !roll.facts.is_empty()))
+        let title = election.definition().title.clone();
+        Ok(Some(Fields::<OutdatedRoll> { facts, election: election.id().to_string(), title, label: voter.label }.build()))
     }
 
     /// Refuses a label by which a current roll still knows another member. Their cards would lead to one and the same code.

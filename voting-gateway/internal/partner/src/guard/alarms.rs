@@ -26,20 +26,7 @@ impl Alarm {
     /// Creates an alarm that lasts. Two with the same kind and `subject` are the same.
     pub(super) fn new(kind: GuardAlarmKind, subject: &[u8], now: Timestamp) -> Self {
         let id = Digest::of_parts("voting/partner-alarm/v1", &[format!("{kind:?} ").as_bytes(), subject]).to_string();
-        let mut shown = Fields::<GuardAlarm> {
-            id: id.chars().take(ID_DIGITS).collect(),
-            kind,
-            at: now.to_string(),
-            detail: explanation(kind).to_owned(),
-            vote: None,
-            losses: None,
-            sums: Vec::new(),
-            strike_reasons: Vec::new(),
-            can_accept: false,
-            accepted_at: None,
-        }
-        .build();
-        shown.can_accept = matches!(
+        let can_accept = matches!(
             kind,
             GuardAlarmKind::Restored
                 | GuardAlarmKind::RolledBack
@@ -48,7 +35,19 @@ impl Alarm {
                 | GuardAlarmKind::ExposingSum
                 | GuardAlarmKind::PartnerRestored
         );
-        Self { shown, is_passing: false }
+        let shown = Fields::<GuardAlarm> {
+            id: id.chars().take(ID_DIGITS).collect(),
+            kind,
+            at: now.to_string(),
+            detail: explanation(kind).to_owned(),
+            vote: None,
+            losses: None,
+            sums: Vec::new(),
+            strike_reasons: Vec::new(),
+            can_accept,
+            accepted_at: None,
+        };
+        Self { shown: shown.build(), is_passing: false }
     }
 
     pub(super) const fn passing(mut self, is_passing: bool) -> Self {

@@ -188,16 +188,16 @@ impl Guard {
             role: PairingRole::Home,
             state: state_of(&home),
             created_at: home.created_at.to_string(),
-            id: String::new(),
-            name: String::new(),
-            url: String::new(),
-            words: Vec::new(),
+            id: home.id.clone(),
+            name: home.name,
+            url: home.url,
+            words: home.words,
+            shares_addresses: home.shares_addresses,
+            scrutineer: home.scrutineer,
+            objection_days: Some(home.objection_days),
             is_present: false,
             last_seen_at: None,
             problem: None,
-            shares_addresses: false,
-            scrutineer: None,
-            objection_days: None,
         }
         .build();
         if home.ended_at.is_none() {
@@ -206,9 +206,6 @@ impl Guard {
             let no_copy = "The continuous copy of this server is not working, so it makes no new key and helps with no count.";
             shown.problem = contact.problem.or_else(|| (!self.has_copy()).then(|| no_copy.to_owned()));
         }
-        shown.objection_days = Some(home.objection_days);
-        (shown.shares_addresses, shown.scrutineer) = (home.shares_addresses, home.scrutineer);
-        (shown.id, shown.name, shown.url, shown.words) = (home.id, home.name, home.url, home.words);
         Ok(shown)
     }
 }

@@ -90,7 +90,7 @@ impl PublicElection {
     }
 
     /// Works out what stands on each item of a meeting, in the same way as home does.
-    pub async fn items(&self) -> Result<Vec<GuardedItem>, Problem> {
+    async fn items(&self) -> Result<Vec<GuardedItem>, Problem> {
         let replayed = Arc::clone(&self.replayed);
         // Finding a tie may count a vote again.
         tokio::task::spawn_blocking(move || item_models(&replayed)).await.map_err(Problem::internal)
@@ -120,19 +120,17 @@ impl PublicElection {
         let unknown = || Problem::new(Code::UnknownBallot, "this server has not seen such a ballot in this election");
         let (election, (hash, position)) = found.ok_or_else(unknown)?;
         let recorded_at = self.replayed.times.get(&position.height).ok_or_else(|| Problem::internal("a ballot has no block"))?;
-        let mut ballot = Fields::<GuardedBallot> {
+        let fate =
+            agenda::ballot_fate(&self.replayed.state, &election, position, &self.replayed.origins).map_err(Problem::internal)?;
+        let ballot = Fields::<GuardedBallot> {
             code: hash.code(),
             election: election.id().to_string(),
             title: election.definition().title.clone(),
             recorded_at: recorded_at.to_string(),
-            counts: false,
-            fate: None,
-        }
-        .build();
-        let fate = agenda::ballot_fate(&self.replayed.state, &election, position, &self.replayed.origins);
-        ballot.fate = Some(fate.map_err(Problem::internal)?);
-        ballot.counts = ballot.fate == Some(BallotFate::Counts);
-        Ok(ballot)
+            counts: fate == BallotFate::Counts,
+            fate: Some(fate),
+        };
+        Ok(ballot.build())
     }
 
     /// Counts the voters of one of its [counts](Self::counts) who had a ballot replaced by one from another key.
@@ -167,7 +165,9 @@ impl Guard {
     pub async fn describe(&self, public: &PublicElection) -> Result<GuardedElection, Problem> {
         let (record, election) = (&public.record, &public.replayed.election);
         let home = self.storage.home(&record.home).await?;
-        let mut shown = Fields::<GuardedElection> {
+        let telling = self.telling(record).await?;
+        let items = public.items().await?;
+        let shown = Fields::<GuardedElection> {
             id: record.id.to_string(),
             title: election.definition().title.clone(),
             phase: election.phase().to_string(),
@@ -188,12 +188,10 @@ impl Guard {
             has_bundle: public.check_bundle().is_ok(),
             statement: record.statements.get(&record.id).map(|statement| statement.note.clone()),
             erase_by: record.erase_by().to_string(),
-            telling: None,
-            items: Vec::new(),
-        }
-        .build();
-        shown.telling = self.telling(record).await?;
-        Ok(shown)
+            telling,
+            items,
+        };
+        Ok(shown.build())
     }
 
     /// Streams the bundle, unless it is held back.

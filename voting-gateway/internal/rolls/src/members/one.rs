@@ -70,15 +70,13 @@ impl MemberList {
             postal: voter.postal,
             language: voter.language,
             groups: self.groups.named(&member.groups),
-            former_labels: Vec::new(),
-            edited_at: None,
+            former_labels: member.formerly.clone(),
+            edited_at: member.edited_at.map(|at| at.to_string()),
             version: String::new(),
         }
         .build();
         record.groups.retain(|group| !group.value.is_empty());
         record.version = version_of(&record);
-        record.former_labels.clone_from(&member.formerly);
-        record.edited_at = member.edited_at.map(|at| at.to_string());
         record
     }
 

@@ -49,51 +49,38 @@ impl Guard {
     /// Shows a member what is recorded in their name. It changes nothing, because mail programs open links unasked.
     pub async fn notice(&self, id: ElectionId, code: &str) -> Result<MemberNotice, Problem> {
         let (desk, pseudonym, member) = Desk::of_member(self, id, code).await?;
-        let mut notice = Fields::<MemberNotice> {
-            title: desk.record.title.clone(),
-            home_name: desk.home.name.clone(),
-            name: member.name,
-            is_meeting: false,
-            is_closed: false,
-            ballots: 0,
-            proxy_ballots: 0,
-            key_changes: 0,
-            proxies: 0,
-            proxy_holder: None,
-            paper_marks: 0,
-            struck: None,
-            votes: Vec::new(),
-            has_objected: false,
-            objections_until: None,
-            is_too_late: None,
-            scrutineer: String::new(),
-            scrutineer_email: None,
-            page: String::new(),
-        }
-        .build();
-        notice.has_objected = desk.has_objected(&pseudonym).await?;
-        notice.scrutineer = desk.home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()).unwrap_or_default();
-        notice.scrutineer_email = desk.home.scrutineer.as_ref().filter(|_| notice.has_objected).map(|one| one.email.clone());
-        notice.objections_until = desk.state.objections_until.map(|until| until.to_string());
-        notice.is_too_late = desk.is_too_late().then_some(true);
-        notice.page = desk.record.page(&desk.home);
+        let has_objected = desk.has_objected(&pseudonym).await?;
+        let objections_until = desk.state.objections_until;
+        let is_too_late = desk.is_too_late();
         let approved = desk.approved().await?;
         let record = desk.record.clone();
+        let home = desk.home.clone();
         // A replay may take long.
         drop(desk);
         let replayed = self.replayed(&record).await?;
         let done = replayed.deeds.of(&pseudonym);
-        notice.is_meeting = replayed.election.is_meeting();
-        notice.is_closed = Stage::of(&replayed).has_ended();
-        notice.ballots = done.count(Deed::Ballot);
-        notice.proxy_ballots = done.count(Deed::ProxyBallot);
-        notice.key_changes = done.count(Deed::KeyChange);
-        notice.proxies = done.count(Deed::Proxy);
-        notice.paper_marks = done.paper_marks();
-        notice.struck = (done.count(Deed::Strike) > 0).then_some(true);
-        notice.proxy_holder = approved.name_of(done.holder);
-        notice.votes = votes_of(&replayed, pseudonym, |vote| vote.definition().title.clone());
-        Ok(notice)
+        let notice = Fields::<MemberNotice> {
+            title: record.title.clone(),
+            home_name: home.name.clone(),
+            name: member.name,
+            is_meeting: replayed.election.is_meeting(),
+            is_closed: Stage::of(&replayed).has_ended(),
+            ballots: done.count(Deed::Ballot),
+            proxy_ballots: done.count(Deed::ProxyBallot),
+            key_changes: done.count(Deed::KeyChange),
+            proxies: done.count(Deed::Proxy),
+            proxy_holder: approved.name_of(done.holder),
+            paper_marks: done.paper_marks(),
+            struck: (done.count(Deed::Strike) > 0).then_some(true),
+            votes: votes_of(&replayed, pseudonym, |vote| vote.definition().title.clone()),
+            has_objected,
+            objections_until: objections_until.map(|until| until.to_string()),
+            is_too_late: is_too_late.then_some(true),
+            scrutineer: home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()).unwrap_or_default(),
+            scrutineer_email: if has_objected { home.scrutineer.as_ref().map(|scrutineer| scrutineer.email.clone()) } else { None },
+            page: record.page(&home),
+        };
+        Ok(notice.build())
     }
 
     /// Records or withdraws a member's objection. They have at most one.
@@ -183,12 +170,10 @@ impl<'a> Desk<'a> {
 pub(super) fn votes_of(replayed: &Replayed, member: Pseudonym, title: impl Fn(&ElectionState) -> String) -> Vec<NoticeVote> {
     let mut votes = Vec::new();
     for vote in &replayed.votes {
-        let mut shown =
-            Fields::<NoticeVote> { ballots: replayed.deeds.ballots_in(vote, member), title: String::new(), is_cancelled: false }
-                .build();
-        if shown.ballots > 0 {
-            (shown.title, shown.is_cancelled) = (title(vote), vote.phase() == Phase::Cancelled);
-            votes.push(shown);
+        let ballots = replayed.deeds.ballots_in(vote, member);
+        if ballots > 0 {
+            let is_cancelled = vote.phase() == Phase::Cancelled;
+            votes.push(Fields::<NoticeVote> { ballots, title: title(vote), is_cancelled }.build());
         }
     }
     votes
