@@ -111,6 +111,13 @@ impl Access {
         self.require_any(headers, &[role]).await
     }
 
+    /// Requires an administrator who has confirmed their session.
+    pub(crate) async fn require_confirmed_admin(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
+        let caller = self.require(headers, Role::Admin).await?;
+        caller.check_confirmed()?;
+        Ok(caller)
+    }
+
     /// Authenticates a request, and requires one of `roles`.
     pub(crate) async fn require_any(&self, headers: &HeaderMap, roles: &[Role]) -> Result<Caller, Problem> {
         with_any_role(self.signed_in(headers).await?, roles)

@@ -18,6 +18,6 @@ mod short_links;
 pub(crate) mod viewer;
 
 pub(crate) use authenticate::bearer_token;
-pub(crate) use permissions::NewHelpers;
+pub(crate) use permissions::{NewHelpers, as_meeting};
 pub(crate) use service::{Access, pseudonym_in};
 pub(crate) use voting_gateway_rolls::teams;

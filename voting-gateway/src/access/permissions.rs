@@ -203,6 +203,23 @@ impl Access {
         Ok((caller, election))
     }
 
+    /// Like [`Self::require_manager`], and refuses an election that is no meeting.
+    pub(crate) async fn require_meeting_manager(
+        &self,
+        headers: &HeaderMap,
+        id: &str,
+    ) -> Result<(Caller, Arc<ElectionState>), Problem> {
+        let (caller, election) = self.require_manager(headers, id).await?;
+        Ok((caller, as_meeting(election)?))
+    }
+
+    /// Authenticates a request that needs no session, and returns the election if its sender may see it.
+    pub(crate) async fn reader(&self, headers: &HeaderMap, id: &str) -> Result<(Option<Caller>, Arc<ElectionState>), Problem> {
+        let caller = self.caller(headers).await?;
+        let election = self.election_for(caller.as_ref(), id).await?;
+        Ok((caller, election))
+    }
+
     /// Returns an election if the caller may see it. Only those who run a draft see it, unless it is on an announced agenda.
     pub(crate) async fn election_for(&self, caller: Option<&Caller>, id: &str) -> Result<Arc<ElectionState>, Problem> {
         let election = self.ledgers.election(id, true)?;
@@ -217,6 +234,11 @@ impl Access {
             None => Err(unknown_election(id)),
         }
     }
+}
+
+/// Refuses an election that is no meeting.
+pub(crate) fn as_meeting(election: Arc<ElectionState>) -> Result<Arc<ElectionState>, Problem> {
+    if election.is_meeting() { Ok(election) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
 }
 
 /// The elections that somebody runs.

@@ -22,7 +22,6 @@ use voting_gateway_rolls::roll::audience::listed;
 use voting_gateway_rolls::roll::{Audience, AudienceBuilder};
 
 use super::elections::ElectionsApi;
-use super::meetings::as_meeting;
 use super::models::{Cancel, NewAudience, OpenVote, RepeatVote, SecrecyRule, SecrecyWarning, VoteNames, VoteTime};
 use super::own_rules::{Venue, check_not_dropped, groups_of, requested_file};
 use super::run_off::next_title;
@@ -50,7 +49,7 @@ impl AgendaApi {
     /// draft, a new one is added to it.
     #[oai(path = "/meetings/:id/votes", method = "post", operation_id = "createVote")]
     async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewVote>) -> Result<CreateResponse, Problem> {
-        let (caller, meeting) = self.chair(headers, &id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let new = body.0;
         let (when, chain) = (new.when.unwrap_or_default(), PartitionId::of_election(meeting.id()));
         if when != VoteTime::Later {
@@ -85,7 +84,7 @@ impl AgendaApi {
         vote: Path<String>,
         body: Json<NewVote>,
     ) -> Result<Json<MeetingVote>, Problem> {
-        let (_, meeting) = self.chair(headers, &id).await?;
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let (before, new) = (self.vote_of(&meeting, &vote)?, body.0);
         check_on_agenda(&before)?;
         if new.when.is_some_and(|when| when != VoteTime::Later) {
@@ -170,7 +169,7 @@ impl AgendaApi {
         /// Whether a new motion is counted by head.
         by_head: Query<Option<bool>>,
     ) -> Result<Json<SecrecyWarning>, Problem> {
-        let (_, meeting) = self.chair(headers, &id).await?;
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let vote = vote.as_deref().map(|vote| self.vote_of(&meeting, vote)).transpose()?;
         let planned = match vote.as_deref() {
             Some(vote) => Planned::Vote(vote),
@@ -257,7 +256,7 @@ impl AgendaApi {
     /// For those who run the meeting, once a vote by name is published. Paper ballots are not listed.
     #[oai(path = "/meetings/:id/votes/:vote/names", method = "get", operation_id = "listVoteNames")]
     async fn names(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<VoteNames>, Problem> {
-        let (caller, meeting) = self.chair(headers, &id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let named = self.0.meetings.names(&meeting, &*self.vote_of(&meeting, &vote)?).await?;
         let members: Vec<_> = named.into_iter().filter_map(|member| member.into_online_ballot()).collect();
         if members.len() > MAX_UNCONFIRMED_VOTERS {
@@ -268,11 +267,6 @@ impl AgendaApi {
 }
 
 impl AgendaApi {
-    async fn chair(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
-        let (caller, meeting) = self.0.access.require_manager(headers, id).await?;
-        Ok((caller, as_meeting(meeting)?))
-    }
-
     /// Returns a meeting and one of its votes, if the caller may now act on them.
     async fn chaired(
         &self,
@@ -280,7 +274,7 @@ impl AgendaApi {
         id: &str,
         vote: &str,
     ) -> Result<(Arc<ElectionState>, Arc<ElectionState>), Problem> {
-        let (caller, meeting) = self.chair(headers, id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, id).await?;
         check_confirmed(&caller, &meeting)?;
         let vote = self.vote_of(&meeting, vote)?;
         Ok((meeting, vote))

@@ -93,7 +93,7 @@ impl AttendanceApi {
         times: Query<Option<bool>>,
     ) -> Result<MembersResponse, Problem> {
         let search = q.as_deref().filter(|search| !search.trim().is_empty());
-        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let is_sheet = format.0 == Some(MembersFormat::Csv);
         if is_sheet && !self.0.access.runs(&caller, meeting.id()).await? {
             return Err(outside_duty(HelperDuty::Door));
@@ -117,7 +117,7 @@ impl AttendanceApi {
         /// `false` leaves out all steps and their times, as in the list of members. Default: `true`.
         times: Query<Option<bool>>,
     ) -> Result<SheetResponse, Problem> {
-        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let list = self.attendance_list(&caller, &meeting, None, times.0).await?;
         Ok(SheetResponse::Made(SheetContent::Csv(self.as_sheet(&meeting, list).await?)))
     }
@@ -133,7 +133,7 @@ impl AttendanceApi {
         id: Path<String>,
         body: Json<DoorRequest>,
     ) -> Result<Json<MeetingMember>, Problem> {
-        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let mut person = self.0.door.pass(&meeting, body.0, AttendanceChange::Arrive).await?;
         self.hide_times_from_door(&caller, &meeting, slice::from_mut(&mut person)).await?;
         Ok(Json(person))
@@ -150,7 +150,7 @@ impl AttendanceApi {
         id: Path<String>,
         body: Json<DoorRequest>,
     ) -> Result<Json<MeetingMember>, Problem> {
-        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let mut person = self.0.door.pass(&meeting, body.0, AttendanceChange::Leave).await?;
         self.hide_times_from_door(&caller, &meeting, slice::from_mut(&mut person)).await?;
         Ok(Json(person))
@@ -260,11 +260,6 @@ impl AttendanceApi {
 }
 
 impl AttendanceApi {
-    async fn managed_meeting(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
-        let (caller, meeting) = self.0.access.require_manager(headers, id).await?;
-        if meeting.is_meeting() { Ok((caller, meeting)) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
-    }
-
     /// The times of a member's steps lead to their pseudonym, and so to their votes by name. Working the door needs none.
     async fn hide_times_from_door(
         &self,

@@ -15,7 +15,6 @@ use voting_gateway_elections::elections::few_people::is_group_at_risk;
 use voting_gateway_ledger::ledger::members::roll_id;
 use voting_gateway_rolls::roll::{CountedAudience, min_audience};
 
-use super::meetings::as_meeting;
 use super::models::{AudienceSize, ContestAudience, DeclaredAudiences, EntitlementModel, MeetingAudience, MeetingAudiences};
 use super::voters::parse_key;
 use crate::state::GatewayState;
@@ -69,7 +68,8 @@ impl AudiencesApi {
     /// For those who run the meeting. These are the audiences that its votes can be limited to, with their sizes on the roll.
     #[oai(path = "/meetings/:id/audiences", method = "get", operation_id = "listMeetingAudiences")]
     async fn of_meeting(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<MeetingAudiences>, Problem> {
-        self.show(&*as_meeting(self.0.access.require_manager(headers, &id).await?.1)?).await
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
+        self.show(&meeting).await
     }
 
     /// Declare a meeting's audiences
@@ -83,7 +83,8 @@ impl AudiencesApi {
         id: Path<String>,
         body: Json<DeclaredAudiences>,
     ) -> Result<Json<MeetingAudiences>, Problem> {
-        let (meetings, meeting) = (&self.0.meetings, as_meeting(self.0.access.require_manager(headers, &id).await?.1)?);
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
+        let meetings = &self.0.meetings;
         meetings.set_audiences(&meeting, &meetings.declaring(&meeting, &body.audiences).await?).await?;
         self.show(&*meetings.current(meeting.id())?).await
     }

@@ -7,7 +7,7 @@ use poem_openapi::{ApiResponse, OpenApi, ResponseContent};
 use voting_api::codes::Code;
 use voting_gateway_base::problem::Problem;
 
-use super::meetings::as_meeting;
+use crate::access::as_meeting;
 use crate::mail::CalendarEntry;
 use crate::state::GatewayState;
 

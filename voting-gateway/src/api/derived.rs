@@ -16,7 +16,6 @@ use voting_gateway_elections::elections::vacancies::Post;
 
 use super::agenda::AgendaApi;
 use super::elections::refuse_in_meetings;
-use super::meetings::as_meeting;
 use super::models::{RepeatVote, RunOffKeep};
 use super::run_off::{amendment_title, next_title};
 use crate::idempotency::Key;
@@ -120,7 +119,7 @@ impl DerivedApi {
         /// For `repeat`, the index of the contest that needs a run-off.
         contest: Query<Option<u16>>,
     ) -> Result<Json<VoteDifferences>, Problem> {
-        let meeting = as_meeting(self.0.access.require_manager(headers, &id).await?.1)?;
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let vote = AgendaApi(self.0.clone()).vote_of(&meeting, &vote)?;
         let language = self.0.mail.current().await?.language();
         let meetings = &self.0.meetings;

@@ -171,8 +171,7 @@ impl ElectionsApi {
     /// Get an election
     #[oai(path = "/elections/:id", method = "get", operation_id = "getElection")]
     async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (caller, election) = self.0.access.reader(headers, &id).await?;
         self.show(election.id(), caller.as_ref()).await
     }
 
@@ -188,8 +187,7 @@ impl ElectionsApi {
         /// Also returns the genesis and the handovers, which verifying the proof takes.
         trust_root: Query<Option<bool>>,
     ) -> Result<Json<ElectionProofModel>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (_, election) = self.0.access.reader(headers, &id).await?;
         let proof = self.0.ledgers.election_proof(election.id()).await?;
         let mut genesis = None;
         let mut handovers = None;
@@ -246,8 +244,7 @@ impl ElectionsApi {
     /// List an election's candidates
     #[oai(path = "/elections/:id/candidates", method = "get", operation_id = "listCandidates")]
     async fn candidates(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Vec<Candidate>>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (_, election) = self.0.access.reader(headers, &id).await?;
         refuse_meeting(&election)?;
         let contests = election.definition().contests.iter().enumerate();
         let candidates = contests.flat_map(|(contest, questions)| {

@@ -25,8 +25,7 @@ impl ErasureApi {
     /// Those who run the election also see its hold, when the retention period ends, and what was erased.
     #[oai(path = "/elections/:id/erasure", method = "get", operation_id = "getErasure")]
     async fn status(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ErasureStatus>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (caller, election) = self.0.access.reader(headers, &id).await?;
         match caller {
             Some(caller) if self.0.access.runs(&caller, election.id()).await? => {
                 let mut status = self.0.erasures.status(&election).await?;
@@ -92,7 +91,7 @@ impl ErasureApi {
     /// For administrators. It also applies to elections that have already finished, but erases none in the first 24 hours.
     #[oai(path = "/retention", method = "put", operation_id = "setRetention")]
     async fn set_retention(&self, headers: &HeaderMap, body: Json<Retention>) -> Result<Json<Retention>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         note_about(&body.days.map_or_else(|| "off".to_owned(), |days| format!("{days} days")));
         self.0.erasures.set_retention(body.days).await?;
         Ok(body)
@@ -104,7 +103,7 @@ impl ErasureApi {
     /// in nominations.
     #[oai(path = "/members/export", method = "post", operation_id = "exportMember")]
     async fn export(&self, headers: &HeaderMap, body: Json<MemberLookup>) -> Result<Json<MemberExport>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let Dossier { member, listings, nominations } = self.0.erasures.dossier(&body.member).await?;
         let exported_at = self.0.clock.now().to_string();
         let mut rolls = Vec::new();
@@ -126,7 +125,7 @@ impl ErasureApi {
     /// For administrators. Rolls keep their copies until their elections are erased.
     #[oai(path = "/members/erase", method = "post", operation_id = "eraseMember")]
     async fn erase_member(&self, headers: &HeaderMap, body: Json<MemberLookup>) -> Result<Json<MemberErased>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let mut erased = self.0.erasures.erase_member(&body.member).await?;
         (erased.former_copies, erased.buckets) = self.0.erasures.places(None).await?;
         Ok(Json(erased))

@@ -67,7 +67,7 @@ impl FirstRunApi {
 impl FirstRunApi {
     /// Whoever chooses the place and has the recovery key has the whole server, so the caller must have confirmed who they are.
     async fn change_copy(&self, headers: &HeaderMap, setup: Option<NewCopySetup>) -> Result<Json<CopySetupState>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let control = Arc::clone(self.0.copy_control.get().ok_or(Code::CopySetupFixed)?);
         let state = control.change(setup).await?;
         if let Some(place) = &state.place {

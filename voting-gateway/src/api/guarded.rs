@@ -124,7 +124,7 @@ impl GuardedApi {
         id: Path<String>,
         alarm: Path<String>,
     ) -> Result<Json<GuardStanding>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let known = id.parse::<ElectionId>().map_err(|_| unknown_election(&id))?;
         self.0.guard.accept_alarm(known, &alarm).await.map(Json)
     }

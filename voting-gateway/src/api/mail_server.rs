@@ -4,7 +4,6 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
-use voting_gateway_accounts::auth::caller::Caller;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_mailings::mail::Pause;
 
@@ -54,7 +53,8 @@ impl MailServerApi {
     /// `oauth`, once the mailbox's owner has given consent.
     #[oai(path = "/mail/setup", method = "put", operation_id = "setMailSetup")]
     async fn save(&self, headers: &HeaderMap, body: Json<NewMailSetup>) -> Result<Json<MailSetupState>, Problem> {
-        self.confirmed_administrator(headers).await?;
+        // Whoever chooses the mail server can read every link.
+        self.0.access.require_confirmed_admin(headers).await?;
         let NewMailSetup { settings, secret } = body.0;
         self.0.mail.save_setup(settings, secret).await?;
         self.0.mail.setup().await.map(Json)
@@ -65,7 +65,7 @@ impl MailServerApi {
     /// For administrators. Deletes the settings and their secrets. Queued mail waits for the next set-up.
     #[oai(path = "/mail/setup", method = "delete", operation_id = "removeMailSetup")]
     async fn remove(&self, headers: &HeaderMap) -> Result<Json<MailSetupState>, Problem> {
-        self.confirmed_administrator(headers).await?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.mail.remove_setup().await?;
         self.0.mail.setup().await.map(Json)
     }
@@ -75,7 +75,7 @@ impl MailServerApi {
     /// For administrators. Open `url` in a browser. The provider returns to the set-up's `redirect_uri`.
     #[oai(path = "/mail/setup/consent", method = "post", operation_id = "askMailConsent")]
     async fn ask(&self, headers: &HeaderMap) -> Result<Json<MailConsentRequest>, Problem> {
-        let caller = self.confirmed_administrator(headers).await?;
+        let caller = self.0.access.require_confirmed_admin(headers).await?;
         Ok(Json(MailConsentRequest { url: self.0.mail.ask_for_consent(&caller.account.email).await? }))
     }
 
@@ -101,13 +101,6 @@ impl MailServerApi {
 }
 
 impl MailServerApi {
-    /// Whoever chooses the mail server can read every link.
-    async fn confirmed_administrator(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
-        let caller = self.0.access.require(headers, Role::Admin).await?;
-        caller.check_confirmed()?;
-        Ok(caller)
-    }
-
     async fn show_status(&self) -> Result<Json<MailStatus>, Problem> {
         let mail = &self.0.mail;
         let pause = |Pause { trouble, reason, until }| MailPause { trouble, reason, until: until.to_string() };

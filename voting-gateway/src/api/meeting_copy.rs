@@ -9,8 +9,8 @@ use voting_gateway_base::audit::note_about;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_meetings::meetings::OfficeSettings;
 
-use super::meetings::as_meeting;
 use super::models::{CopiedMeeting, MeetingCopy};
+use crate::access::as_meeting;
 use crate::idempotency::Key;
 use crate::state::GatewayState;
 

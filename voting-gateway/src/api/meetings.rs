@@ -1,7 +1,6 @@
 //! Routes that set up, run and follow meetings.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::stream;
@@ -13,7 +12,6 @@ use poem_openapi::payload::{Json, Payload};
 use poem_openapi::registry::{MetaSchemaRef, Registry};
 use poem_openapi::types::{ToJSON as _, Type as _};
 use poem_openapi::{ApiResponse, OpenApi};
-use voting_api::codes::Code;
 use voting_api::full::{Fields, Meeting, MeetingList, NewElection, NewMeeting};
 use voting_core::election::Charter;
 use voting_core::ids::ElectionId;
@@ -31,6 +29,7 @@ use super::models::{SecrecyRule, TimingRule};
 use super::own_rules::Venue;
 use super::paging::{Paging, chronological};
 use super::sealing::name_partner;
+use crate::access::as_meeting;
 use crate::accounts::Role;
 use crate::backup::announced::await_backup;
 use crate::idempotency::Key;
@@ -164,7 +163,7 @@ impl MeetingsApi {
     /// For those who run the meeting, until it is announced. Its roll and its agenda stay.
     #[oai(path = "/meetings/:id", method = "put", operation_id = "replaceMeeting")]
     async fn replace(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMeeting>) -> Result<MeetingResponse, Problem> {
-        let meeting = as_meeting(self.0.access.require_manager(headers, &id).await?.1)?;
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let mut body = body.0;
         name_partner(&self.0, body.partner, &mut body.secrecy, &mut body.trustees).await?;
         let charter = self.charter(meeting.id(), &body, Some(&meeting))?;
@@ -288,11 +287,6 @@ impl MeetingsApi {
         charter.check()?;
         Ok(charter)
     }
-}
-
-/// Refuses an election that is no meeting.
-pub(super) fn as_meeting(election: Arc<ElectionState>) -> Result<Arc<ElectionState>, Problem> {
-    if election.is_meeting() { Ok(election) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
 }
 
 /// The JSON of a [`Meeting`].

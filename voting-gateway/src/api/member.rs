@@ -11,7 +11,6 @@ use voting_gateway_rolls::roll::check_changeable;
 
 use super::members::{READERS, unquoted};
 use super::models::{CardElection, CardEvent, MemberCard, MemberDetails, MemberRecord, MemberSaved, RollAddition};
-use crate::accounts::Role;
 use crate::state::GatewayState;
 
 pub(crate) struct MemberApi(pub(super) GatewayState);
@@ -53,8 +52,7 @@ impl MemberApi {
         if_match: Header<Option<String>>,
         body: Json<MemberDetails>,
     ) -> Result<Json<MemberSaved>, Problem> {
-        let caller = self.0.access.require(headers, Role::Admin).await?;
-        caller.check_confirmed()?;
+        let caller = self.0.access.require_confirmed_admin(headers).await?;
         let edit = MemberEdit::new(&label, body.0, if_match.0.as_deref().map(unquoted))?;
         let managed = self.0.access.run_by(Some(&caller)).await?;
         let saved = self.0.helpdesk.save(edit, &|election| managed.has(election)).await?;
@@ -80,7 +78,7 @@ impl MemberApi {
         #[oai(name = "If-Match")]
         if_match: Header<Option<String>>,
     ) -> Result<MemberRemoved, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let member = self.0.members.get(&label).await?;
         self.0.members.remove(&member.label, if_match.0.as_deref().map(unquoted)).await?;
         Ok(MemberRemoved::NoContent)

@@ -80,7 +80,7 @@ impl MembersApi {
         body: VoterList,
     ) -> Result<Json<MemberReview>, Problem> {
         // It names those who would leave, so it can export the list.
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let (file, window) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
         Ok(Json(self.0.members.review(file, chosen(group_by.0), window).await?))
     }
@@ -109,7 +109,7 @@ impl MembersApi {
         group_by: Query<Vec<String>>,
         body: VoterList,
     ) -> Result<Json<MemberChanges>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let (file, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
         let changes = self.0.members.import(file, chosen(group_by.0), if_match.0.as_deref().map(unquoted)).await?;
         let MemberChanges { total, joined, changed, left, .. } = &changes;
@@ -122,7 +122,7 @@ impl MembersApi {
     /// For administrators. Elections keep their rolls.
     #[oai(path = "/members", method = "delete", operation_id = "deleteMembers")]
     async fn delete(&self, headers: &HeaderMap) -> Result<MembersDeleted, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.members.delete().await?;
         Ok(MembersDeleted::NoContent)
     }

@@ -15,7 +15,6 @@ use voting_gateway_base::limits::MAX_UNCONFIRMED_VOTERS;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_meetings::meetings::NamedVote;
 
-use super::meetings::as_meeting;
 use super::models::MinutesText;
 use super::results::ResultsApi;
 use crate::access::viewer::Viewer;
@@ -138,8 +137,7 @@ impl MinutesApi {
     /// For those who run the meeting. This is what the secretary adds to its minutes. It is empty until somebody writes it.
     #[oai(path = "/meetings/:id/minutes-text", method = "get", operation_id = "getMinutesText")]
     async fn text(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<MinutesText>, Problem> {
-        let (_, meeting) = self.0.access.require_manager(headers, &id).await?;
-        let meeting = as_meeting(meeting)?;
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         self.0.minutes_texts.get(meeting.id()).await.map(Json)
     }
 
@@ -156,8 +154,8 @@ impl MinutesApi {
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
         body: Json<MinutesText>,
     ) -> Result<Json<MinutesText>, Problem> {
-        let (_, meeting) = self.0.access.require_manager(headers, &id).await?;
-        let (meeting, given) = (as_meeting(meeting)?, body.0);
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
+        let given = body.0;
         let in_body = (!given.version.is_empty()).then_some(given.version.as_str());
         let expected = if_match.0.as_deref().map(|version| version.trim().trim_matches('"')).or(in_body);
         self.0.minutes_texts.replace(&meeting, &given, expected).await.map(Json)
@@ -171,8 +169,7 @@ impl MinutesApi {
             let election = ResultsApi(self.0.clone()).visible(wishes.headers, id, Viewer::sees_results).await?;
             return Ok((election.id(), self.write(&election, BTreeMap::new(), MinutesText::default(), wishes).await?));
         }
-        let caller = self.0.access.caller(wishes.headers).await?;
-        let meeting = self.0.access.election_for(caller.as_ref(), id).await?;
+        let (caller, meeting) = self.0.access.reader(wishes.headers, id).await?;
         let runs_it = match &caller {
             Some(caller) => self.0.access.runs(caller, meeting.id()).await?,
             None => false,
@@ -190,8 +187,7 @@ impl MinutesApi {
 
     /// Returns the id of a meeting, and its minutes with each roll call.
     async fn with_names(&self, id: &str, wishes: Wishes<'_>) -> Result<(ElectionId, Vec<u8>), Problem> {
-        let (caller, meeting) = self.0.access.require_manager(wishes.headers, id).await?;
-        let meeting = as_meeting(meeting)?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(wishes.headers, id).await?;
         let mut names = BTreeMap::new();
         for vote in self.0.ledgers.votes_of(&meeting) {
             if vote.definition().secrecy == Secrecy::Open && vote.phase() == Phase::Published {

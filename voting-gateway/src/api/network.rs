@@ -19,7 +19,6 @@ use super::models::{
     AuthorityModel, ChainList, Change, DemoAccount, EpochModel, Epochs, NetworkStatus, NewSealing, NewTrustee, RestoreList,
     RestoreModel,
 };
-use crate::accounts::Role;
 use crate::demo::ACCOUNTS;
 use crate::state::GatewayState;
 
@@ -118,7 +117,7 @@ impl NetworkApi {
     /// authorities have taken over on all chains, or the new chain exists.
     #[oai(path = "/network/epochs", method = "post", operation_id = "changeAuthorities")]
     async fn change(&self, headers: &HeaderMap, body: Json<Change>) -> Result<ChangeResponse, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.ledgers.change_authorities(&body.change).await?;
         Ok(ChangeResponse::Changed(self.epochs(Query(None)).await?))
     }

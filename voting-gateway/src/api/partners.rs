@@ -10,7 +10,6 @@ use voting_api::{
     ElectionPartner, NewPairing, Pairing, PairingChange, PairingList, PartnerConfirmation, PartnerInvitation, PartnerName,
     PartnerOffer,
 };
-use voting_gateway_accounts::auth::caller::Caller;
 use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::BallotName;
@@ -55,7 +54,7 @@ impl PartnersApi {
     /// have one, and responds with `cannot_pair`.
     #[oai(path = "/partners/invitations", method = "post", operation_id = "invitePartner")]
     async fn invite(&self, headers: &HeaderMap) -> Result<Json<PartnerInvitation>, Problem> {
-        self.administrator(headers).await?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.check_can_pair()?;
         self.0.home.invite().await.map(Json)
     }
@@ -67,7 +66,8 @@ impl PartnersApi {
     /// one is away. A private address or plain HTTP needs the server's setting `private_partners`.
     #[oai(path = "/partners", method = "post", operation_id = "acceptPartnerLink")]
     async fn accept(&self, headers: &HeaderMap, body: Json<NewPairing>) -> Result<Json<Pairing>, Problem> {
-        let administrator = Some(self.administrator(headers).await?.account.email).filter(|email| !email.is_empty());
+        let administrator =
+            Some(self.0.access.require_confirmed_admin(headers).await?.account.email).filter(|email| !email.is_empty());
         self.0.check_can_pair()?;
         let pairing = Box::pin(self.0.guard.accept_link(&body.0.link, administrator)).await?;
         audit::note_about(&pairing.id);
@@ -80,7 +80,7 @@ impl PartnersApi {
     /// differ, end the pairing instead. It is active once both have confirmed it.
     #[oai(path = "/partners/:id/confirm", method = "post", operation_id = "confirmPairing")]
     async fn confirm(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Pairing>, Problem> {
-        self.administrator(headers).await?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.check_can_pair()?;
         on_either_side(self.0.home.confirm(&id), self.0.guard.confirm(&id)).await.map(Json)
     }
@@ -91,7 +91,7 @@ impl PartnersApi {
     /// they are over, and the pairing is `ending` for that long.
     #[oai(path = "/partners/:id/end", method = "post", operation_id = "endPairing")]
     async fn end(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Pairing>, Problem> {
-        self.administrator(headers).await?;
+        self.0.access.require_confirmed_admin(headers).await?;
         on_either_side(self.0.home.end(&id), self.0.guard.end(&id)).await.map(Json)
     }
 
@@ -101,7 +101,7 @@ impl PartnersApi {
     /// addresses, and the partner has named a scrutineer. A field that belongs to the other server gets `invalid_pairing`.
     #[oai(path = "/partners/:id", method = "put", operation_id = "changePairing")]
     async fn change(&self, headers: &HeaderMap, id: Path<String>, body: Json<PairingChange>) -> Result<Json<Pairing>, Problem> {
-        self.administrator(headers).await?;
+        self.0.access.require_confirmed_admin(headers).await?;
         on_either_side(self.0.home.change(&id, &body.0), self.0.guard.change(&id, &body.0)).await.map(Json)
     }
 
@@ -111,7 +111,7 @@ impl PartnersApi {
     /// pages about them.
     #[oai(path = "/partners/:id", method = "delete", operation_id = "removePairing")]
     async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<PairingRemoved, Problem> {
-        self.administrator(headers).await?;
+        self.0.access.require_confirmed_admin(headers).await?;
         on_either_side(self.0.home.remove(&id), self.0.guard.remove(&id)).await?;
         Ok(PairingRemoved::NoContent)
     }
@@ -132,8 +132,7 @@ impl PartnersApi {
     /// `no_partner`. This is only this server's word: the partner's own is on its `page`.
     #[oai(path = "/elections/:id/partner", method = "get", operation_id = "getElectionPartner")]
     async fn of_election(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ElectionPartner>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (_, election) = self.0.access.reader(headers, &id).await?;
         self.0.partners.of_election(&election).await?.map(Json).ok_or_else(no_partner)
     }
 
@@ -149,8 +148,7 @@ impl PartnersApi {
         id: Path<String>,
         ballot: Path<String>,
     ) -> Result<Json<PartnerConfirmation>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (_, election) = self.0.access.reader(headers, &id).await?;
         let root = self.0.ledgers.meeting_of(&election);
         if PartnerName::of(root.definition()).is_none() {
             return Err(no_partner());
@@ -163,15 +161,6 @@ impl PartnersApi {
         let guarding = self.0.partners.guarding(root.id()).await?;
         let note = guarding.and_then(|mut guarding| guarding.statements.remove(&count)).ok_or(Code::NotConfirmedYet)?;
         self.0.boards.confirmation(count, hash, &note).await.map(Json)
-    }
-}
-
-impl PartnersApi {
-    /// Requires an administrator who has confirmed their session. No program token has a scope for this.
-    async fn administrator(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
-        let caller = self.0.access.require(headers, Role::Admin).await?;
-        caller.check_confirmed()?;
-        Ok(caller)
     }
 }
 

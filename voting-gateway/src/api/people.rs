@@ -77,8 +77,7 @@ impl PeopleApi {
     /// For administrators. Creates an account and a link for setting its password. The link is mailed if this service sends mail.
     #[oai(path = "/people", method = "post", operation_id = "addPerson")]
     async fn add(&self, headers: &HeaderMap, body: Json<NewPerson>) -> Result<InviteResponse, Problem> {
-        let caller = self.0.access.require(headers, Role::Admin).await?;
-        caller.check_confirmed()?;
+        let caller = self.0.access.require_confirmed_admin(headers).await?;
         let name = body.name.as_deref().map_or_else(|| body.email.trim().split('@').next().unwrap_or_default(), str::trim);
         let roles = role_set(&body.roles)?;
         let invited = self.0.people.invite(&body.email, name, roles).await.map_err(AccountError::into_problem)?;
@@ -92,8 +91,7 @@ impl PeopleApi {
     /// For administrators. The change applies to all sessions at once.
     #[oai(path = "/people/:id", method = "put", operation_id = "changePerson")]
     async fn change(&self, headers: &HeaderMap, id: Path<String>, body: Json<PersonChange>) -> Result<Json<Person>, Problem> {
-        let caller = self.0.access.require(headers, Role::Admin).await?;
-        caller.check_confirmed()?;
+        let caller = self.0.access.require_confirmed_admin(headers).await?;
         let account = self.find(&id).await?;
         let roles = body.roles.as_deref().map(role_set).transpose()?;
         let name = body.name.as_deref().map(str::trim);
@@ -106,8 +104,7 @@ impl PeopleApi {
     /// For administrators. Earlier links stop working. The current password stays valid until a new one is set.
     #[oai(path = "/people/:id/link", method = "post", operation_id = "sendSetupLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<SetupLink>, Problem> {
-        let caller = self.0.access.require(headers, Role::Admin).await?;
-        caller.check_confirmed()?;
+        let caller = self.0.access.require_confirmed_admin(headers).await?;
         let account = self.find(&id).await?;
         let mail = if account.has_password() { PersonMail::Reset } else { PersonMail::Invitation };
         self.issue_link(&caller, account, mail).await
@@ -119,7 +116,7 @@ impl PeopleApi {
     /// enough. Ends the account's sessions and program tokens, and tells its owner by mail.
     #[oai(path = "/people/:id/reset-factors", method = "post", operation_id = "resetFactors")]
     async fn reset_factors(&self, headers: &HeaderMap, device: Sender, id: Path<String>) -> Result<RemoveResponse, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.auth.reset_factors(&self.find(&id).await?.email, &device).await?;
         Ok(RemoveResponse::NoContent)
     }
@@ -129,8 +126,7 @@ impl PeopleApi {
     /// For administrators. Its sessions end at once. Its elections and its records in the audit log remain.
     #[oai(path = "/people/:id/remove", method = "post", operation_id = "removePerson")]
     async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<RemoveResponse, Problem> {
-        let caller = self.0.access.require(headers, Role::Admin).await?;
-        caller.check_confirmed()?;
+        let caller = self.0.access.require_confirmed_admin(headers).await?;
         let account = self.find(&id).await?;
         let account = updated_account(self.0.people.remove(&account.email, caller.account.is_office()).await?)?;
         self.0.auth.revoke_access(&account.email).await?;

@@ -1,7 +1,5 @@
 //! Routes for a meeting's notice and agenda, its amendments, its decisions without ballots, and adjournments.
 
-use std::sync::Arc;
-
 use poem::http::HeaderMap;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
@@ -10,18 +8,17 @@ use serde::Serialize;
 use tracing::warn;
 use voting_api::full::MeetingVote;
 use voting_core::ids::{ElectionId, ItemId};
-use voting_core::state::ElectionState;
-use voting_gateway_accounts::auth::caller::Caller;
 use voting_gateway_base::audit::note_about;
 use voting_gateway_base::problem::Problem;
 
 use super::agenda::check_confirmed;
-use super::meetings::{MeetingResponse, MeetingsApi, as_meeting};
+use super::meetings::{MeetingResponse, MeetingsApi};
 use super::models::{
     AgendaItem, AgendaOrder, AmendmentBallot, AmendmentModel, DecisionModel, MeetingNotice, NewAdjournment, NewAmendment,
     NewDecision, NewFloor, NewTopic, NoticeChange, Retraction,
 };
 use super::run_off::amendment_title;
+use crate::access::as_meeting;
 use crate::idempotency::Key;
 use crate::state::GatewayState;
 
@@ -74,7 +71,7 @@ impl ProceedingsApi {
         id: Path<String>,
         body: Json<NoticeChange>,
     ) -> Result<MeetingResponse, Problem> {
-        let (caller, meeting) = self.chair(headers, &id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         if meeting.was_announced() {
             check_confirmed(&caller, &meeting)?;
         }
@@ -167,7 +164,7 @@ impl ProceedingsApi {
         item: Path<String>,
         body: Json<AmendmentBallot>,
     ) -> Result<Json<MeetingVote>, Problem> {
-        let (_, meeting) = self.chair(headers, &id).await?;
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let language = self.0.mail.current().await?.language();
         let title = |motion: &str, number: usize| amendment_title(motion, number, language);
         let id = self.0.meetings.open_amendment_vote(&meeting, &item, body.0, title).await?;
@@ -235,15 +232,10 @@ impl ProceedingsApi {
 }
 
 impl ProceedingsApi {
-    async fn chair(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
-        let (caller, meeting) = self.0.access.require_manager(headers, id).await?;
-        Ok((caller, as_meeting(meeting)?))
-    }
-
     /// Returns the id of a meeting that the caller runs. It asks for no second factor: opening the meeting took one, and before that
     /// these routes only edit the agenda.
     async fn chaired(&self, headers: &HeaderMap, id: &str) -> Result<ElectionId, Problem> {
-        Ok(self.chair(headers, id).await?.1.id())
+        Ok(self.0.access.require_meeting_manager(headers, id).await?.1.id())
     }
 
     /// Like [`Self::chaired`], with the id for what the request adds to the meeting.
@@ -253,7 +245,7 @@ impl ProceedingsApi {
         id: &str,
         body: &(impl Serialize + Sync),
     ) -> Result<(ElectionId, ItemId), Problem> {
-        let (caller, meeting) = self.chair(headers, id).await?;
+        let (caller, meeting) = self.0.access.require_meeting_manager(headers, id).await?;
         Ok((meeting.id(), self.0.access.new_item_id(&caller, Key::of(headers)?.as_ref(), meeting.id(), body)?))
     }
 

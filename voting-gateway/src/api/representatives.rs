@@ -86,8 +86,7 @@ impl RepresentativesApi {
     /// For anyone who may see the meeting. Only those who run it or work its door are told who that is.
     #[oai(path = "/meetings/:id/chair", method = "get", operation_id = "getProxyChair")]
     async fn chair(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ProxyChair>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (caller, election) = self.0.access.reader(headers, &id).await?;
         let meeting = self.0.ledgers.meeting_of(&election);
         let runs_it = match &caller {
             Some(caller) => self.0.access.runs_or_is_on_duty(caller, &meeting).await?,

@@ -106,8 +106,7 @@ impl ResultsApi {
         limit: Query<Option<usize>>,
         wait_ms: Query<Option<u64>>,
     ) -> Result<Json<Events>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (_, election) = self.0.access.reader(headers, &id).await?;
         let after = after.as_deref().map(cursor::parse).transpose()?;
         let limit = page_len(limit.0);
         let until = tokio::time::Instant::now() + Duration::from_millis(wait_ms.unwrap_or(0)).min(MAX_EVENT_WAIT);

@@ -45,8 +45,7 @@ impl RulesApi {
         /// A language such as `de`. English stands in for one that the server lacks, and is the default.
         language: Query<Option<String>>,
     ) -> Result<Json<ElectionRules>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (caller, election) = self.0.access.reader(headers, &id).await?;
         let mut sees_figures = false;
         let mut counting_warning = None;
         if election.report().is_some() {

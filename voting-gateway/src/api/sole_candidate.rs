@@ -13,7 +13,6 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_meetings::meetings::check_on_agenda;
 
 use super::agenda::AgendaApi;
-use super::meetings::as_meeting;
 use super::models::ForAgainst;
 use crate::state::GatewayState;
 
@@ -34,7 +33,7 @@ impl SoleCandidateApi {
         vote: Path<String>,
         body: Json<ForAgainst>,
     ) -> Result<Json<MeetingVote>, Problem> {
-        let meeting = as_meeting(self.0.access.require_manager(headers, &id).await?.1)?;
+        let (_, meeting) = self.0.access.require_meeting_manager(headers, &id).await?;
         let agenda = AgendaApi(self.0.clone());
         let before = agenda.vote_of(&meeting, &vote)?;
         check_on_agenda(&before)?;

@@ -19,8 +19,7 @@ impl VisibilityApi {
     /// Only those who run the election or meeting get its pass. A vote has the setting and the pass of its meeting.
     #[oai(path = "/elections/:id/visibility", method = "get", operation_id = "getVisibility")]
     async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ElectionVisibility>, Problem> {
-        let caller = self.0.access.caller(headers).await?;
-        let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        let (caller, election) = self.0.access.reader(headers, &id).await?;
         let is_manager = match &caller {
             Some(caller) => self.0.access.runs(caller, election.id()).await?,
             None => false,

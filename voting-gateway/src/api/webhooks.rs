@@ -39,7 +39,7 @@ impl WebhooksApi {
     /// the new secret.
     #[oai(path = "/webhooks", method = "post", operation_id = "addWebhook")]
     async fn add(&self, headers: &HeaderMap, body: Json<NewWebhook>) -> Result<Json<AddedWebhook>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         let added = self.0.webhooks.add(&body.0).await?;
         audit::note_about(&added.webhook.id);
         Ok(Json(added))
@@ -50,7 +50,7 @@ impl WebhooksApi {
     /// For administrators. Its deliveries are deleted too, even those that still wait.
     #[oai(path = "/webhooks/:id", method = "delete", operation_id = "removeWebhook")]
     async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<WebhookRemoved, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.webhooks.remove(&id).await?;
         Ok(WebhookRemoved::NoContent)
     }
@@ -60,7 +60,7 @@ impl WebhooksApi {
     /// For administrators. For 24 hours, events are signed with the former secret too.
     #[oai(path = "/webhooks/:id/secret", method = "post", operation_id = "replaceWebhookSecret")]
     async fn replace_secret(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<AddedWebhook>, Problem> {
-        self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.access.require_confirmed_admin(headers).await?;
         self.0.webhooks.replace_secret(&id).await.map(Json)
     }
 
