@@ -7,6 +7,7 @@ use super::ElectionArg;
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::election::is_meeting;
 use crate::erasure;
 use crate::exit::Result;
 use crate::naming::managed;
@@ -76,16 +77,21 @@ pub(super) struct RetentionArgs {
 
 pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) -> Result<()> {
     let (out, election) = (&context.out, managed(client, &args.which.election).await?);
-    let is_meeting = client.meeting_full(election.id()).await.is_ok();
-    if args.consent.needs_prompt(out) {
+    let asks = args.consent.needs_prompt(out);
+    let before = match election.show().await {
+        Ok(shown) => Some(shown.election),
+        Err(error) if asks => return Err(error.into()),
+        // A token may erase an election without reading it.
+        Err(_) => None,
+    };
+    let is_meeting = before.as_ref().is_some_and(is_meeting);
+    if asks && let Some(before) = &before {
         let also = if is_meeting { format!("\nSo will {SECRETARYS_TEXT}.\n") } else { " ".to_owned() };
-        let title = election.show().await?.election.full.title;
+        let title = &before.full.title;
         let question =
             format!("The roll and the mail records of `{title}` will be gone for good.{also}The result stays.\nErase them?");
         args.consent.confirm(out, &question, "nothing was erased")?;
     }
-    // A token may erase an election without reading it.
-    let before = election.show().await.ok().map(|shown| shown.election);
     let erased = election.erase_full().await?;
     let is_cancelled = before.as_ref().is_some_and(|before| before.phase == Phase::Cancelled);
     let result = if is_cancelled { "" } else { "The result can still be verified." };

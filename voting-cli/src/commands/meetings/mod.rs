@@ -183,7 +183,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             client.warn_of_counting_rules(draft.id(), &context.out).await;
             groups::warn_of_proxy_risks(&draft, None, &context.out).await;
             crate::link_advice::warn_of_addresses(&draft.roll(), &context.out).await;
-            args.confirmed("Announce", "Its roll and its groups are fixed from then on.", context).await?.announce_now().await?
+            args.confirm(&draft, "Announce", "Its roll and its groups are fixed from then on.", context).await?;
+            draft.announce_now().await?
         }
         Command::Open(args) => sitting::open(&args, context).await?,
         Command::Adjourn(args) => sitting::adjourn(args, context).await?,
@@ -217,13 +218,12 @@ impl MeetingArg {
 }
 
 impl StepArgs {
-    /// Returns the handle of the meeting once the user has agreed to a step.
-    async fn confirmed(&self, verb: &str, warning: &str, context: &Context) -> Result<Meeting> {
-        let meeting = self.which.managed(&context.client()?).await?;
+    /// Asks the user to agree to a step.
+    async fn confirm(&self, meeting: &Meeting, verb: &str, warning: &str, context: &Context) -> Result<()> {
         if self.consent.needs_prompt(&context.out) {
             let question = format!("{verb} `{}`? {warning}", meeting.show_full().await?.title);
             self.consent.confirm(&context.out, &question, "the meeting stays as it is")?;
         }
-        Ok(meeting)
+        Ok(())
     }
 }

@@ -73,7 +73,7 @@ pub(super) async fn has_open_tie(meeting: &Meeting, vote: &full::MeetingVote) ->
 /// Prints a vote, its result once it has one, and the next step.
 pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::MeetingVote, context: &Context) -> Result<()> {
     let handle = meeting.vote(client.parse_id(&vote.id)?);
-    let (mut vote, units) = (vote.clone(), client.units(meeting.id()).await?);
+    let mut vote = vote.clone();
     if vote.secret && vote.phase()? == Phase::Draft {
         // Only a hint, which an older server cannot give.
         vote.warning = handle.warning_before_call().await.ok().filter(|warning| !warning.is_empty());
@@ -81,7 +81,9 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
     if matches!(vote.phase()?, Phase::Draft | Phase::Open) {
         client.warn_of_counting_rules(handle.id(), &context.out).await;
     }
-    let (vote, now) = (&vote, meeting.show_full().await?);
+    let vote = &vote;
+    let now = meeting.show_full().await?;
+    let units = now.units;
     let succession = Succession::of(&now, vote);
     if vote.phase()? == Phase::Cancelled {
         warn_of_earlier_result(&now, vote, &context.out);
@@ -165,8 +167,9 @@ fn warn_of_earlier_result(meeting: &full::Meeting, cancelled: &full::MeetingVote
 }
 
 /// Prints a vote whose outcome was announced without its figures.
-pub(super) async fn print_verdict(client: &Client, meeting: &Meeting, vote: &full::MeetingVote, context: &Context) -> Result<()> {
-    let (now, units) = (meeting.show_full().await?, client.units(client.parse_id(&vote.id)?).await?);
+pub(super) async fn print_verdict(meeting: &Meeting, vote: &full::MeetingVote, context: &Context) -> Result<()> {
+    let now = meeting.show_full().await?;
+    let units = now.units;
     let verdicts = describe_verdicts(vote.verdicts.as_deref().unwrap_or_default());
     let shown = Shown { vote, result: None, partner: None, succession: Succession::of(&now, vote) };
     context.out.result(&WithUnits { shown: &shown, units }, || format!("{}\n{verdicts}", describe(&now, vote, units.scale())))

@@ -57,7 +57,8 @@ pub(super) async fn close(args: &StepArgs, context: &Context) -> Result<Meeting>
             context.out.warn(format!("a vote has no result until its tie is decided: {command}"));
         }
     }
-    Ok(args.confirmed("Close", "No further vote can be held.", context).await?.close_full().await?)
+    args.confirm(&meeting, "Close", "No further vote can be held.", context).await?;
+    Ok(meeting.close_full().await?)
 }
 
 fn warn_of_lost_casting_votes(meeting: &Meeting, out: &Output) {

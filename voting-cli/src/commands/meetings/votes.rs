@@ -385,7 +385,7 @@ pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
 pub(super) async fn announce(args: &AnnounceArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, handle) = args.which.unambiguous(&client).await?;
-    print_verdict(&client, &meeting, &handle.announce_verdict().await?, context).await
+    print_verdict(&meeting, &handle.announce_verdict().await?, context).await
 }
 
 pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()> {
