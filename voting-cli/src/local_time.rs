@@ -30,6 +30,11 @@ pub(crate) fn format_in_full(moment: Timestamp) -> String {
     Language::ENGLISH.time(Time::new((local.year(), local.month(), local.day()), (local.hour(), local.minute()), &zone))
 }
 
+/// Like [`format_in_full`], for a time of the API.
+pub(crate) fn format_reported_in_full(text: &str) -> String {
+    text.parse().map_or_else(|_| text.to_owned(), format_in_full)
+}
+
 /// Formats a time for a table.
 pub(crate) fn format_compact(moment: Timestamp) -> String {
     in_zone(moment, &Local).map_or_else(|| moment.to_string(), |moment| moment.format("%Y-%m-%d %H:%M").to_string())

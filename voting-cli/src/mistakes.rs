@@ -4,15 +4,18 @@ use voting_client::api::full::Election;
 use voting_client::api::{CorrectionModel, ReplacedElection, WordingPlace};
 use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Contest, Terms};
+use voting_gateway_statements::corrections::correction;
+use voting_wording::Language;
 
-use crate::local_time::localize_times;
+use crate::local_time::format_reported_in_full;
 
 /// Describes them in one line each.
 pub(crate) fn describe(election: &Election) -> String {
     let successor =
         election.replaced_by.as_ref().map(|id| format!("The election {id} has replaced this one. Ballots count only there.\n"));
     let draft = election.replacement_draft.as_ref().map(|id| format!("The draft {id} is to replace this election.\n"));
-    let corrections = election.corrections.iter().filter(|made| made.carried_from.is_none()).map(correction);
+    let line = |made: &CorrectionModel| correction(made, &format_reported_in_full(&made.at), Language::ENGLISH) + "\n";
+    let corrections = election.corrections.iter().filter(|made| made.carried_from.is_none()).map(line);
     election.replaces.iter().map(replacement).chain(successor).chain(draft).chain(corrections).collect()
 }
 
@@ -34,22 +37,6 @@ pub(crate) fn corrected_person(corrections: &[CorrectionModel], question: usize,
     newest.map(|made| made.corrected.as_str())
 }
 
-/// Marks the people on closed lists who were corrected or have withdrawn. The rules are then only fit to be shown.
-pub(crate) fn marked_people(terms: Terms, election: &Election) -> Terms {
-    let mut all = terms.all_bylaws().to_vec();
-    for (at, (bylaws, contest)) in all.iter_mut().zip(&election.contests).enumerate() {
-        for (index, person) in bylaws.candidates.iter_mut().enumerate() {
-            if let Some(corrected) = corrected_person(&election.corrections, at, index).filter(|name| *name != person.name) {
-                person.name = format!("{corrected} (corrected from {})", person.name);
-            }
-            if contest.withdrawn_people.iter().any(|gone| usize::from(gone.option) == contest.options.len() + index) {
-                person.name.push_str(" (withdrawn)");
-            }
-        }
-    }
-    terms.with_bylaws(all)
-}
-
 /// Returns a question and its own rules with the corrected names, for finding the option that somebody has typed.
 pub(crate) fn corrected(at: usize, contest: &Contest, bylaws: &Bylaws, corrections: &[CorrectionModel]) -> (Contest, Bylaws) {
     let (mut contest, mut bylaws) = (contest.clone(), bylaws.clone());
@@ -62,10 +49,15 @@ pub(crate) fn corrected(at: usize, contest: &Contest, bylaws: &Bylaws, correctio
     (contest, bylaws)
 }
 
+/// Writes a corrected name together with the one that was announced.
+pub(crate) fn with_original(corrected: &str, original: &str) -> String {
+    Language::ENGLISH.say("result-correction-name", &[("new", corrected), ("old", original)])
+}
+
 /// Puts the newest correction before an option's name, as the minutes do.
 pub(crate) fn mark_name(name: &mut String, corrections: &[CorrectionModel], question: usize, option: usize) {
     if let Some(corrected) = corrected_name(corrections, question, option).filter(|corrected| *corrected != name.as_str()) {
-        *name = format!("{corrected} (corrected from {name})");
+        *name = with_original(corrected, name);
     }
 }
 
@@ -79,16 +71,23 @@ pub(crate) fn marked(mut questions: Vec<(usize, Contest)>, corrections: &[Correc
     questions
 }
 
-/// Marks the same names in the questions' own rules, which find their options by name. `contests` have the original names.
-pub(crate) fn marked_terms(terms: Terms, contests: &[Contest], corrections: &[CorrectionModel]) -> Terms {
+/// Marks the same names in the questions' own rules, which find their options by name. Also marks the people on closed lists who
+/// were corrected or have withdrawn.
+pub(crate) fn marked_terms(terms: Terms, election: &Election) -> Terms {
     let mut all = terms.all_bylaws().to_vec();
-    for (at, (bylaws, contest)) in all.iter_mut().zip(contests).enumerate() {
-        for (index, option) in
-            contest.options.iter().enumerate().filter(|(index, _)| corrected_name(corrections, at, *index).is_some())
-        {
-            let mut name = option.name.clone();
-            mark_name(&mut name, corrections, at, index);
-            bylaws.rename_option(&option.name, &name);
+    for (at, (bylaws, contest)) in all.iter_mut().zip(&election.contests).enumerate() {
+        for (index, option) in contest.options.iter().enumerate() {
+            if let Some(corrected) = corrected_name(&election.corrections, at, index).filter(|name| *name != option.name) {
+                bylaws.rename_option(&option.name, &with_original(corrected, &option.name));
+            }
+        }
+        for (index, person) in bylaws.candidates.iter_mut().enumerate() {
+            if let Some(corrected) = corrected_person(&election.corrections, at, index).filter(|name| *name != person.name) {
+                person.name = with_original(corrected, &person.name);
+            }
+            if contest.withdrawn_people.iter().any(|gone| usize::from(gone.option) == contest.options.len() + index) {
+                person.name.push_str(" (withdrawn)");
+            }
         }
     }
     terms.with_bylaws(all)
@@ -114,13 +113,4 @@ fn replacement(earlier: &ReplacedElection) -> String {
     let known = if earlier.result_may_be_known { " Somebody may have seen its running totals." } else { "" };
     let reason = earlier.reason.as_ref().map(|reason| format!(" Reason: {reason}")).unwrap_or_default();
     format!("This election replaces {which}.{void}{known}{reason}\n")
-}
-
-fn correction(made: &CorrectionModel) -> String {
-    let vote = made.vote.as_ref().map(|title| format!(" of `{title}`")).unwrap_or_default();
-    let during = if made.during_voting { " Voting had already begun." } else { "" };
-    let (place, (old, new)) = (place(made.place, made.question), made.excerpts());
-    let line =
-        format!("Correction to {place}{vote} at {}: `{old}` should read `{new}`.{during} {}", localize_times(&made.at), made.note);
-    format!("{}\n", line.trim_end())
 }

@@ -4,11 +4,10 @@ use voting_client::api::full::Meeting;
 use voting_client::api::{
     AgendaItem, AmendmentModel, AmendmentStatus, DecisionModel, OpenTie, QuestionOutcome, TextChange, TextRun,
 };
-use voting_core::Timestamp;
 use voting_gateway_statements::declared::{chairs_word, sentence};
 use voting_wording::Language;
 
-use crate::local_time::format_in_full;
+use crate::local_time::format_reported_in_full;
 use crate::output::join_with_and;
 
 /// Formats what stands on a question as a line.
@@ -21,7 +20,7 @@ pub(crate) fn describe_decision(decision: &DecisionModel) -> String {
     let language = Language::ENGLISH;
     let declared = format!("{} {}", sentence(language, decision), chairs_word(language, decision));
     let Some(at) = &decision.retracted_at else { return declared + "\n" };
-    let at = at.parse::<Timestamp>().map_or_else(|_| at.clone(), format_in_full);
+    let at = format_reported_in_full(at);
     let reason = decision.retracted_because.as_deref().unwrap_or_default();
     let retraction = language.say("minutes-decision-retracted", &[("at", &at), ("reason", reason)]);
     format!("{retraction}\n{}\n", language.labelled("minutes-decision-was", &declared))

@@ -53,7 +53,7 @@ fn with_corrections(mut result: ElectionResult, contests: &[Contest], correction
                 account.explanations.push(format!("{} was corrected to {}.", person.original, person.corrected));
             }
         }
-        account.mark_corrected_people(|person| format!("{} (corrected from {})", person.corrected, person.original));
+        account.mark_corrected_people(|person| mistakes::with_original(&person.corrected, &person.original));
         for (index, option) in (0..=u16::MAX).zip(rules.iter_mut().flat_map(|rules| &mut rules.options)) {
             mark(&mut option.name, account.contest, index);
         }

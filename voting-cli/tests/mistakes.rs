@@ -20,9 +20,9 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
     correct(&["--from", "Borad", "--to", "Board", "--all"]).exits(0);
     correct(&["--from", "Bbo", "--to", "Bob"]).exits(0);
     let shown = secretary.run(&["elections", "show", &old]).exits(0).stdout;
-    assert!(shown.contains("`Borad` should read `Board`") && shown.contains("Correction to a choice in question 1"), "{shown}");
+    assert!(shown.contains("“Borad” should read “Board”") && shown.contains("Correction to question 1"), "{shown}");
     let voted = secretary.run(&["vote", link, "--choice", "Bob"]).exits(0).stderr;
-    assert!(voted.contains("`Bbo` should read `Bob`. Voting had already begun."), "{voted}");
+    assert!(voted.contains("“Bbo” should read “Bob”. Voting had already begun,"), "{voted}");
     assert!(voted.contains(": Bob (corrected from Bbo)"), "{voted}");
     let template = secretary.run(&["elections", "draft", &old]).exits(0).stdout;
     assert!(template.contains("title = \"Board\"") && template.contains("[\"Ada\", \"Bob\"]"), "{template}");

@@ -30,7 +30,7 @@ fn meetings_take_the_verbs_of_elections_and_elections_those_of_meetings() {
     admin.line("meetings ask Spring --title Keeper --candidate Ada --candidate Bbo --candidate Cem --later").exits(0);
     admin.line("meetings open Spring").exits(0);
     admin.line("elections proxy Spring 5 --holder 1").exits(0).says("now holds the proxy");
-    admin.line("meetings correct Spring Keeper --from Bbo --to Bob").exits(0).says("should read `Bob`");
+    admin.line("meetings correct Spring Keeper --from Bbo --to Bob").exits(0).says("should read “Bob”");
     admin.line("meetings correct Spring --from Spring --to Springtime").exits(0).says("Correction to the title");
     admin.line("meetings check-in Spring 1 2 3").exits(0);
     admin.line("meetings open-vote Spring Keeper").exits(0);

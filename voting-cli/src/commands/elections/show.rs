@@ -186,8 +186,7 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
     if !election.full.description.is_empty() {
         text.push_str(&format!("\n{}\n", election.full.description));
     }
-    let terms = mistakes::marked_terms(terms, &election.contests, &election.full.corrections);
-    let terms = mistakes::marked_people(terms, &election.full);
+    let terms = mistakes::marked_terms(terms, &election.full);
     for (at, contest) in mistakes::marked(election.rules()?.into_iter().enumerate().collect(), &election.full.corrections) {
         let edition = question::edition_of(&election.full);
         text.push_str(&format!("\n{}", question::describe(at, &contest, &terms, edition, 0..contest.options.len())));

@@ -271,8 +271,7 @@ async fn cast(voter: &Voter, booth: Booth, args: &Args, out: &Output) -> Result<
         )?)?),
         false => None,
     };
-    let terms = mistakes::marked_terms(terms, &election.contests, &election.full.corrections);
-    let terms = mistakes::marked_people(terms, &election.full);
+    let terms = mistakes::marked_terms(terms, &election.full);
     let edition = question::edition_of(&election.full);
     let plan = match booth.plan(wanted).await {
         Err(Error::Vote(VoteError::NoChoice)) => {

@@ -6,6 +6,7 @@
 // Items are public for the project's other crates, so the rules for a public API do not apply.
 #![allow(missing_docs)]
 
+pub mod corrections;
 pub mod counted;
 pub mod declared;
 pub mod objections;
