@@ -95,7 +95,7 @@ impl PaperApi {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         self.0.elections.check_partner_can_count_rest(&election).await?;
         self.0.paper.settle(election.id(), body.marked).await?;
-        self.status(&caller, self.0.paper.election(election.id())?.as_ref()).await
+        self.status(&caller, self.0.ledgers.current(election.id())?.as_ref()).await
     }
 
     /// Enter a teller's figures
@@ -115,7 +115,7 @@ impl PaperApi {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let teller = self.teller(&caller, &election, paper_of(&election)?).ok_or(Code::NotATeller)?;
         self.0.paper.count(election.id(), contest.0, &teller, body.0).await?;
-        self.status(&caller, self.0.paper.election(election.id())?.as_ref()).await
+        self.status(&caller, self.0.ledgers.current(election.id())?.as_ref()).await
     }
 
     /// Read a file of ranked paper ballots

@@ -114,7 +114,7 @@ async fn open_election(home: &GatewayState, office: Office) -> Result<(), Proble
         Some(id) => id,
         None => office.create(draft()).await.map_err(Problem::internal)?.id(),
     };
-    let now = || home.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
+    let now = || home.ledgers.current(id);
     if now()?.phase() == Phase::Draft {
         home.rolls.seed(id, &voters()).await?;
     }

@@ -20,7 +20,7 @@ impl Mail {
     /// Mails those who were invited, once for each revision of the meeting's time and place. Call it after the change is on the
     /// ledger. Representatives who hold a proxy are mailed too. It does nothing if the server sends no mail.
     pub async fn tell_of_new_time_or_place(&self, meeting: ElectionId) -> Result<(), Problem> {
-        let current = self.ledgers.chains().election(meeting).ok_or_else(|| Problem::no_election(meeting))?;
+        let current = self.ledgers.current(meeting)?;
         let (revision, is_adjournment) = (agenda::venue(&current).revision, meeting::sitting(&current).is_adjourned);
         let is_ahead = current.phase() == Phase::Scheduled || is_adjournment;
         if revision == 0 || !is_ahead || !self.can_send().await? {

@@ -107,7 +107,7 @@ impl Nominations {
         }
         self.mail.stop_calls(id).await?;
         storage::erase(self.store.as_ref(), id).await?;
-        let election = self.current(id)?;
+        let election = self.ledgers.current(id)?;
         for ballot in self.ballots(&election, &book) {
             let released = book.release(&ballot.charter(), language);
             if released != ballot.charter() {

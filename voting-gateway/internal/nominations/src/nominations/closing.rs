@@ -59,7 +59,7 @@ impl Nominations {
             let slates = book.call.posts.iter().map(|post| book.slate(post, self.charter_of(&book, post).as_ref())).collect();
             let closing = book.closing(slates, is_early, self.clock.now())?;
             book.call.closing = Some(closing.clone());
-            let election = self.current(id)?;
+            let election = self.ledgers.current(id)?;
             let leaves_nothing = !election.is_meeting() && book.revise(&election.charter(), language, None).is_empty;
             book.call.closing = Some(Closing { leaves_nothing, ..closing });
             self.check_ledger_takes(&book, language, None)?;

@@ -141,7 +141,7 @@ impl Nominations {
     }
 
     pub async fn show(&self, id: ElectionId, visitor: &Visitor) -> Result<NominationList, Problem> {
-        let (election, (book, _)) = (self.current(id)?, self.book(id).await?);
+        let (election, (book, _)) = (self.ledgers.current(id)?, self.book(id).await?);
         let actor = self.actor(&book.call, visitor).await?;
         let mut list = view::list(&book, &actor, self.clock.now());
         (list.title, list.organiser) = (election.definition().title.clone(), election.definition().created_by.clone());
@@ -192,14 +192,10 @@ impl Nominations {
         ballot.filter(|ballot| ballot.phase() != Phase::Cancelled).map(|ballot| ballot.charter())
     }
 
-    pub(super) fn current(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
-    }
-
     /// Returns an election's book if it has one, and the condition for writing to it.
     pub(super) async fn find(&self, id: ElectionId) -> Result<Option<(Book, Condition)>, Problem> {
         let Some((book, unchanged)) = storage::read(self.store.as_ref(), id).await? else { return Ok(None) };
-        let is_over = is_over(&*self.current(id)?);
+        let is_over = is_over(&*self.ledgers.current(id)?);
         let departed = if is_over { HashSet::new() } else { self.departed(&book).await? };
         Ok(Some((Book { is_over, departed, ..book }, unchanged)))
     }

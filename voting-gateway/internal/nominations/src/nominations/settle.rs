@@ -52,7 +52,7 @@ impl Nominations {
     }
 
     fn steps(&self, book: &Book, language: Language, refreshed: Option<u32>) -> Result<Vec<Step>, Problem> {
-        let (election, mut steps) = (self.current(book.election)?, Vec::new());
+        let (election, mut steps) = (self.ledgers.current(book.election)?, Vec::new());
         if book.is_over {
             return Ok(steps);
         }
@@ -112,7 +112,7 @@ impl Nominations {
         if changed.is_admitted() {
             let charter = match changed.post.and_then(|number| before.call.post(number)) {
                 Some(post) => self.charter_of(before, post).ok_or_else(|| settled("this post is no longer on the agenda"))?,
-                None => self.current(before.election)?.charter(),
+                None => self.ledgers.current(before.election)?.charter(),
             };
             before.check_name_is_free(changed, &charter)?;
         }
@@ -143,7 +143,7 @@ impl Nominations {
             match step {
                 Step::Redefine(ballot, charter) => self.redefine(&ballot, *charter).await?,
                 Step::Add(charter) => {
-                    let meeting = self.current(id)?;
+                    let meeting = self.ledgers.current(id)?;
                     self.meetings.create_vote(&meeting, *charter, VoteTime::Later).await?;
                 }
                 Step::Delete(vote) => self.elections.delete_draft(&vote).await?,
@@ -159,7 +159,7 @@ impl Nominations {
     /// Replaces a draft or a vote, unless somebody has changed it since.
     pub(super) async fn redefine(&self, ballot: &ElectionState, charter: Charter) -> Result<(), Problem> {
         if let Some(meeting) = ballot.meeting_id() {
-            let meeting = self.current(meeting)?;
+            let meeting = self.ledgers.current(meeting)?;
             return self.meetings.revise_vote(&meeting, ballot, charter).await;
         }
         let known = self.rolls.audiences(ballot).await?;

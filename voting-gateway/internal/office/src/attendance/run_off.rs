@@ -19,7 +19,7 @@ use super::service::Door;
 impl Door {
     /// Grants the proxies of the earlier round, if this is an announced run-off. Those that it refuses are warned of from then on.
     pub async fn carry_proxies_over(&self, id: ElectionId) -> Result<(), Problem> {
-        let run_off = self.election(id)?;
+        let run_off = self.ledgers.current(id)?;
         let left_behind = self.left_behind(&run_off, None).await?;
         if left_behind.is_empty() {
             return Ok(());

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use voting_core::ids::{ElectionId, Pseudonym};
+use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::Elections;
@@ -33,11 +33,6 @@ impl Door {
             elections,
             mail,
         }
-    }
-
-    /// Returns the newest state of an election.
-    pub(super) fn election(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
     }
 
     pub(super) async fn company(&self, election: &ElectionState) -> Result<Company, Problem> {

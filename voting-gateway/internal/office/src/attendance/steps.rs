@@ -76,7 +76,7 @@ impl Door {
     /// It is allowed during a vote: nobody can make a holder cast a ballot, and the member is better off knowing at once.
     pub async fn decline(&self, id: ElectionId, holder: &Participant, number: u32) -> Result<(), Problem> {
         for _ in 0..MAX_DECLINE_ATTEMPTS {
-            let election = self.election(id)?;
+            let election = self.ledgers.current(id)?;
             let company = self.company(&election).await?;
             let member = election.attendance().grantor(number).ok_or(Code::NotTheHolder)?;
             let Some(proxy) = proxy_of(&election, &member).filter(|proxy| proxy.number == number) else { return Ok(()) };
@@ -115,7 +115,7 @@ impl Door {
             self.check_holder_is_done(election, &member, change)?;
             self.take(election, company, Step::Unsigned { member, change }, Some(person), holder).await?;
         }
-        let now = self.election(election.id())?;
+        let now = self.ledgers.current(election.id())?;
         let mut described = self.describe(&now, company, person).await?;
         described.warnings = self.warnings_for(&now, company, person).await?;
         Ok(described)

@@ -39,7 +39,7 @@ impl Door {
     }
 
     async fn queue_refusal(&self, company: &Company, member: &Pseudonym, holder: &Participant, number: u32) -> Result<(), Problem> {
-        let election = self.election(company.election())?;
+        let election = self.ledgers.current(company.election())?;
         let has_cast = self.ledgers.votes_of(&election).iter().chain([&election]).any(|vote| {
             let counted = vote.voter(member).and_then(|record| record.counted);
             vote.phase() == Phase::Open && counted.is_some_and(|ballot| vote.proxy_number(ballot.sequence) == number)

@@ -86,7 +86,7 @@ impl Paper {
 
     /// Makes the marks final, unless their number is not the `expected` one.
     pub async fn settle(&self, id: ElectionId, expected: Option<u64>) -> Result<(), Problem> {
-        if self.election(id)?.awaits_final_roll() {
+        if self.ledgers.current(id)?.awaits_final_roll() {
             return Err(Code::RollNotFinal.into());
         }
         let due = |paper: &PaperState| match expected {
@@ -95,7 +95,7 @@ impl Paper {
                     format!("the number of marked voters is now {}, not {expected}; check the marks again", paper.marked());
                 Err(Problem::new(Code::ChangedMeanwhile, detail))
             }
-            _ => match self.election(id)?.due_settlement() {
+            _ => match self.ledgers.current(id)?.due_settlement() {
                 Some(PaperStep::SettleAlone) => self.check_can_count_alone(id).map(|()| Some(PaperStep::SettleAlone)),
                 step => Ok(step),
             },
@@ -115,7 +115,7 @@ impl Paper {
     }
 
     fn outcome(&self, id: ElectionId, changed: u64, voters: Vec<Voter>) -> Result<PaperMarks, Problem> {
-        let election = self.election(id)?;
+        let election = self.ledgers.current(id)?;
         Ok(PaperMarks { marked: paper_of(&election)?.marked(), changed, voters: self.describe(&election, voters)? })
     }
 

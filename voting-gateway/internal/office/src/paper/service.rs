@@ -23,11 +23,6 @@ impl Paper {
         Self { secret, ledgers, rolls }
     }
 
-    /// Returns the newest state of an election.
-    pub fn election(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
-    }
-
     /// Takes the step that `due` finds in the election's newest state, and returns it. If somebody else is faster, it asks `due`
     /// again. So a request is safe to repeat, and to send from several desks at once.
     pub(super) async fn take(

@@ -95,7 +95,7 @@ impl Strikes {
     pub async fn answer(&self, id: ElectionId, account: &Account, number: u32, agrees: bool) -> Result<StrikeRequest, Problem> {
         self.ledgers.check_not_erased(id)?;
         let secret = self.rolls.secret(id).await?;
-        let check = |strike: &Strike| strike.check(self.current(id)?.as_ref(), &secret);
+        let check = |strike: &Strike| strike.check(self.ledgers.current(id)?.as_ref(), &secret);
         let reworded = |problem: Problem| {
             if problem.is(Code::SecondPersonNeeded) { Problem::new(Code::SecondPersonNeeded, SECOND_PERSON) } else { problem }
         };
@@ -108,7 +108,7 @@ impl Strikes {
                 self.proposals.settle(id, request, version).await?
             }
         };
-        self.describe(request, self.current(id)?.as_ref(), &secret, account).await
+        self.describe(request, self.ledgers.current(id)?.as_ref(), &secret, account).await
     }
 
     /// Strikes those of the voters whom an earlier attempt, or another request, has not.
@@ -205,10 +205,6 @@ impl Strikes {
     async fn can_be_finished(&self, election: &ElectionState, strike: &Strike) -> Result<bool, Problem> {
         let remaining = strike.remaining(election, &self.rolls.secret(election.id()).await?);
         Ok(remaining.is_empty() || !election.check_strike(&remaining, &strike.reason).is_err_and(|refusal| refusal.is_permanent()))
-    }
-
-    fn current(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
     }
 }
 

@@ -219,13 +219,13 @@ impl Rolls {
 
     /// Assigns every voter, and brings the sizes on the ledger up to date. It does nothing in an election without audiences.
     pub async fn assign_audiences(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        let election = self.current_election(id)?;
+        let election = self.ledgers.current(id)?;
         if election.terms().audiences().is_empty() {
             return Ok(election);
         }
         let _one_at_a_time = self.lock.lock().await;
         for _ in 0..MAX_ATTEMPTS {
-            let election = self.current_election(id)?;
+            let election = self.ledgers.current(id)?;
             let free = self.end_pending(id).await?;
             if self.assignment_step(&election, free, Strictness::Draft).await? {
                 return Ok(election);

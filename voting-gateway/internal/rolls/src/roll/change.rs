@@ -94,7 +94,7 @@ impl Rolls {
             // No publication follows that would catch up.
             Edit::Extend { .. } => drop(self.assign_audiences(id).await?),
             // Only a list that changes nothing gets this far once voting has ended.
-            _ if self.current_election(id)?.phase() > Phase::Open => {}
+            _ if self.ledgers.current(id)?.phase() > Phase::Open => {}
             _ => self.try_assign_audiences(id).await,
         }
         Ok(edited)
@@ -105,7 +105,7 @@ impl Rolls {
         let store = self.store.as_ref();
         register(store, id).await?;
         for _ in 0..MAX_ATTEMPTS {
-            let election = self.current_election(id)?;
+            let election = self.ledgers.current(id)?;
             let free = self.end_pending(id).await?;
             // Voters whom the store has lost would be counted a second time.
             if matches!(edit, Edit::Extend { .. }) {
@@ -186,7 +186,7 @@ impl Rolls {
         let store = self.store.as_ref();
         let (mut began, mut last_step) = (None, Some(last_step));
         for _ in 0..MAX_ATTEMPTS {
-            let election = self.current_election(id)?;
+            let election = self.ledgers.current(id)?;
             if election.context() != expected_context {
                 return Err(changed(&election));
             }
@@ -212,7 +212,7 @@ impl Rolls {
             if let Some(step) = last_step.take_if(|_| is_weighed && to == Phase::Scheduled) {
                 step.await?;
                 // It may have taken the number of the next act.
-                if self.current_election(id)?.acts().len() > election.acts().len() {
+                if self.ledgers.current(id)?.acts().len() > election.acts().len() {
                     continue;
                 }
             }
@@ -222,7 +222,7 @@ impl Rolls {
                 ActOutcome::Refused(problem) => return Err(*problem),
                 ActOutcome::Undecided => return Err(Code::NoQuorum.into()),
             }
-            if self.current_election(id)?.phase() == Phase::Scheduled {
+            if self.ledgers.current(id)?.phase() == Phase::Scheduled {
                 pending::sweep(store, id).await?;
                 // The election is announced all the same: its roll has the scale, and an erasure tries again.
                 if let Err(problem) = self.record_decimals(id).await {
@@ -240,7 +240,7 @@ impl Rolls {
         check: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
     ) -> Result<Size, Problem> {
         let _one_at_a_time = self.lock.lock().await;
-        let election = self.current_election(id)?;
+        let election = self.ledgers.current(id)?;
         let free = self.end_pending(id).await?;
         let (size, is_weighed) = size_to_publish(self.store.as_ref(), &election).await?;
         check(&election, size)?;
@@ -287,7 +287,7 @@ impl Rolls {
                 // Another authority may still accept the act. Submit a no-op with the same number, so that one of the two
                 // becomes final.
                 ActOutcome::Refused(_) => {
-                    let election = self.current_election(id)?;
+                    let election = self.ledgers.current(id)?;
                     if let ActOutcome::Refused(problem) =
                         self.decide(id, &self.ledgers.next_act(&election, no_op_act(&election))).await?
                     {
@@ -299,10 +299,6 @@ impl Rolls {
             }
             pending::end(store, id, &slot).await?;
         }
-    }
-
-    pub(super) fn current_election(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
     }
 
     /// Submits an act and waits for its outcome. Its plan never changes, because the act goes with what was read from the store.

@@ -89,7 +89,7 @@ impl Rolls {
         if !self.seems_outdated(id) {
             return Ok(());
         }
-        let election = self.current_election(id)?;
+        let election = self.ledgers.current(id)?;
         if own_key(&election, &self.secret(id).await?.pseudonym(label)).is_some() {
             return Ok(());
         }

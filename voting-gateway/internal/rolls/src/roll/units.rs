@@ -16,7 +16,7 @@ use super::service::Rolls;
 impl Rolls {
     /// Returns what the weights of an election, a meeting or a vote stand for. A result stays readable while the store is down.
     pub async fn units(&self, election: &ElectionState) -> RollUnits {
-        let Ok(owner) = self.current_election(roll_id(election)) else { return RollUnits::UNKNOWN };
+        let Ok(owner) = self.ledgers.current(roll_id(election)) else { return RollUnits::UNKNOWN };
         match self.scale(&owner).await {
             Ok(Some(scale)) => scale.into(),
             _ if is_weighted(&owner) => RollUnits::UNKNOWN,

@@ -34,7 +34,7 @@ impl Rolls {
 
     /// Guards a key while marks are lost. It refuses those that [`Self::renew_lost_marks`] may yet mark, and no others.
     pub async fn check_unmarked_key(&self, id: ElectionId, key: &PublicKey) -> Result<(), Problem> {
-        let election = self.current_election(id)?;
+        let election = self.ledgers.current(id)?;
         let Some(owner) = signer_of(&election, key) else { return Ok(()) };
         if !is_key_in_use(&election, &owner) {
             return Ok(());
@@ -77,7 +77,7 @@ impl Rolls {
         if !self.has_lost_marks(id).await? || self.has_lost_links(id).await? || self.is_miscounted(id).await? {
             return Ok(());
         }
-        let election = self.current_election(id)?;
+        let election = self.ledgers.current(id)?;
         let secret = self.secret(id).await?;
         for label in self.with_replaced_links(&election).await? {
             let owner = secret.pseudonym(&label);

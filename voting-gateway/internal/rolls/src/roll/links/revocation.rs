@@ -59,7 +59,7 @@ impl Rolls {
     ///
     /// A key that was made offline came with no link, and stays.
     pub async fn revoke_key(&self, id: ElectionId, label: &str) -> Result<(), Problem> {
-        if !self.current_election(id)?.was_announced() {
+        if !self.ledgers.current(id)?.was_announced() {
             return Ok(());
         }
         // Another gateway may just have certified a key. If that cannot be known, the one that is known is revoked all the same.
@@ -71,7 +71,7 @@ impl Rolls {
     }
 
     async fn revoke_known_key(&self, id: ElectionId, label: &str) -> Result<(), Problem> {
-        let election = self.current_election(id)?;
+        let election = self.ledgers.current(id)?;
         let owner = self.secret(id).await?.pseudonym(label);
         let Some(key) = own_key(&election, &owner) else { return Ok(()) };
         let participant = self.participant(&election, label).await?;

@@ -66,7 +66,7 @@ impl Rolls {
         if parts.is_empty() && !self.is_miscounted(id).await? {
             return Err(nothing_to_repair());
         }
-        let election = self.current_election(id)?;
+        let election = self.ledgers.current(id)?;
         if check_changeable(&election).is_ok() {
             return self.repair_draft(&election, list, parts).await.map(Repairing::Done);
         }
@@ -181,7 +181,7 @@ impl Rolls {
             Some(after) if !has_lost_more => after,
             _ => return Err(refused("the roll has changed since this request was made; make a new one".to_owned())),
         };
-        self.check_against_ledger(self.current_election(id)?.as_ref(), &after).await?;
+        self.check_against_ledger(self.ledgers.current(id)?.as_ref(), &after).await?;
         Ok(Some(stored.changes_to(&after)))
     }
 
@@ -198,7 +198,7 @@ impl Rolls {
             return Ok(());
         }
         // The ledger takes no such act once nobody can be added.
-        if check_extendable(self.current_election(id)?.as_ref()).is_ok() {
+        if check_extendable(self.ledgers.current(id)?.as_ref()).is_ok() {
             self.ledgers.act(id, Act::ExtendRoll { voters: 0, weight: 0, reason: format!("{ACT_PREFIX}{reason}") }).await?;
         }
         let add = |notes: &mut Vec<RollRepair>| {
