@@ -30,6 +30,8 @@ use voting_gateway_base::store::{RecordKind, Stored, from_json, to_json, was_wri
 use voting_gateway_mail::template::{Kind, Language, Template};
 use voting_gateway_rolls::roll::Voter;
 
+use super::service::Mail;
+
 /// Maximum number of mailings per election.
 pub(crate) const MAX_MAILINGS: usize = 500;
 /// The tag of records that belong to no single election.
@@ -292,12 +294,6 @@ pub(super) fn sortable_time(at: Timestamp) -> String {
     format!("{:015}", at.as_millis())
 }
 
-/// Returns an election's mailings.
-pub async fn mailings(store: &dyn Store, election: ElectionId) -> Result<Vec<Mailing>, StoreError> {
-    let found = store.list(&tag(election), KeyClass::Account, MAILING_PREFIX, None, MAX_MAILINGS).await?;
-    found.iter().map(|(_, found)| from_json(&found.value)).collect()
-}
-
 /// Returns a mailing and its version.
 pub async fn find(store: &dyn Store, election: ElectionId, number: u32) -> Result<Option<(Mailing, u64)>, StoreError> {
     let found = store.get(&mailing_key(election, number)?).await?;
@@ -307,20 +303,6 @@ pub async fn find(store: &dyn Store, election: ElectionId, number: u32) -> Resul
 /// Returns one voter's delivery record.
 pub async fn delivery(store: &dyn Store, election: ElectionId, number: u32, label: &str) -> Result<Option<Delivery>, StoreError> {
     store.get(&delivery_key(election, number, label)?).await?.map(|found| from_json(&found.value)).transpose()
-}
-
-/// Returns a page of delivery records, each with its cursor.
-pub async fn page(
-    store: &dyn Store,
-    election: ElectionId,
-    number: u32,
-    after: Option<&str>,
-    limit: usize,
-) -> Result<Vec<(String, Delivery)>, StoreError> {
-    let (prefix, after) = (delivery_prefix(number), after.map(|after| format!("{}{after}", delivery_prefix(number))));
-    let found = store.list(&tag(election), KeyClass::Account, &prefix, after.as_deref(), limit).await?;
-    let hash = |key: &StoreKey| key.path().trim_start_matches(&prefix).to_owned();
-    found.iter().map(|(key, found)| Ok((hash(key), from_json(&found.value)?))).collect()
 }
 
 fn active_key(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
@@ -359,44 +341,74 @@ pub(super) async fn active(store: &dyn Store) -> Result<Vec<ActiveMailing>, Stor
     Ok(found.into_iter().filter_map(|(key, found)| read((key, found.version))).collect())
 }
 
-/// Puts a mailing on the queue, with the next number. For a change that has a mailing already, it returns that one.
-pub async fn create(store: &dyn Store, election: ElectionId, mut mailing: Mailing) -> Result<Option<Mailing>, StoreError> {
-    loop {
-        let known = mailings(store, election).await?;
-        let last = known.last().map_or(0, |last| last.number);
-        let covers_it = |other: &Mailing| other.change.zip(mailing.change).is_some_and(|(told, new)| told.revision >= new.revision);
-        if let Some(told) = known.into_iter().find(covers_it) {
-            return Ok(Some(told));
-        }
-        if last as usize >= MAX_MAILINGS {
-            return Ok(None);
-        }
-        mailing.number = last + 1;
-        mark_active(store, election, mailing.number).await?;
-        // A concurrent request may take this number.
-        if Stored::at(store, mailing_key(election, mailing.number)?).insert(&mailing).await? {
+impl Mail {
+    /// Returns an election's mailings, oldest first.
+    pub async fn mailings(&self, election: ElectionId) -> Result<Vec<Mailing>, StoreError> {
+        let found = self.store.list(&tag(election), KeyClass::Account, MAILING_PREFIX, None, MAX_MAILINGS).await?;
+        found.iter().map(|(_, found)| from_json(&found.value)).collect()
+    }
+
+    pub async fn mailing(&self, election: ElectionId, number: u32) -> Result<Option<Mailing>, StoreError> {
+        Ok(find(self.store.as_ref(), election, number).await?.map(|(mailing, _)| mailing))
+    }
+
+    /// Returns a page of delivery records, each with its cursor.
+    pub async fn deliveries(
+        &self,
+        election: ElectionId,
+        number: u32,
+        after: Option<&str>,
+        limit: usize,
+    ) -> Result<Vec<(String, Delivery)>, StoreError> {
+        let (prefix, after) = (delivery_prefix(number), after.map(|after| format!("{}{after}", delivery_prefix(number))));
+        let found = self.store.list(&tag(election), KeyClass::Account, &prefix, after.as_deref(), limit).await?;
+        let hash = |key: &StoreKey| key.path().trim_start_matches(&prefix).to_owned();
+        found.iter().map(|(key, found)| Ok((hash(key), from_json(&found.value)?))).collect()
+    }
+
+    /// Puts a mailing on the queue, with the next number. For a change that has a mailing already, it returns that one. Returns
+    /// `None` if the election has too many.
+    pub async fn start_mailing(&self, election: ElectionId, mut mailing: Mailing) -> Result<Option<Mailing>, StoreError> {
+        let store = self.store.as_ref();
+        loop {
+            let known = self.mailings(election).await?;
+            let last = known.last().map_or(0, |last| last.number);
+            let covers_it =
+                |other: &Mailing| other.change.zip(mailing.change).is_some_and(|(told, new)| told.revision >= new.revision);
+            if let Some(told) = known.into_iter().find(covers_it) {
+                return Ok(Some(told));
+            }
+            if last as usize >= MAX_MAILINGS {
+                return Ok(None);
+            }
+            mailing.number = last + 1;
             mark_active(store, election, mailing.number).await?;
-            return Ok(Some(mailing));
+            // A concurrent request may take this number.
+            if Stored::at(store, mailing_key(election, mailing.number)?).insert(&mailing).await? {
+                mark_active(store, election, mailing.number).await?;
+                return Ok(Some(mailing));
+            }
         }
     }
-}
 
-/// Updates a mailing. A sender that is working on it continues from the updated record.
-pub async fn change(
-    store: &dyn Store,
-    election: ElectionId,
-    number: u32,
-    change: impl Fn(&mut Mailing),
-) -> Result<Option<Mailing>, StoreError> {
-    loop {
-        let Some((mut mailing, version)) = find(store, election, number).await? else { return Ok(None) };
-        change(&mut mailing);
-        mark_active(store, election, number).await?;
-        let key = mailing_key(election, number)?;
-        // A mail may have gone out meanwhile.
-        if Stored::at(store, key).write_if(Condition::Version(version), &mailing).await? {
+    /// Updates a mailing and returns it, if it exists. A sender that is working on it continues from the updated record.
+    pub async fn change_mailing(
+        &self,
+        election: ElectionId,
+        number: u32,
+        change: impl Fn(&mut Mailing),
+    ) -> Result<Option<Mailing>, StoreError> {
+        let store = self.store.as_ref();
+        loop {
+            let Some((mut mailing, version)) = find(store, election, number).await? else { return Ok(None) };
+            change(&mut mailing);
             mark_active(store, election, number).await?;
-            return Ok(Some(mailing));
+            let key = mailing_key(election, number)?;
+            // A mail may have gone out meanwhile.
+            if Stored::at(store, key).write_if(Condition::Version(version), &mailing).await? {
+                mark_active(store, election, number).await?;
+                return Ok(Some(mailing));
+            }
         }
     }
 }

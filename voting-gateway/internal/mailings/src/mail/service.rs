@@ -1,4 +1,4 @@
-//! The service that queues mail, and keeps the mailings of all elections.
+//! The service that queues mail.
 
 use std::sync::Arc;
 
@@ -13,7 +13,6 @@ use voting_gateway_mail::template::{Figures, Language, NoticeStyle, NoticeText};
 use voting_gateway_rolls::organisation::Organisation;
 use voting_gateway_rolls::roll::Rolls;
 
-use super::queue::{self, Delivery, Mailing};
 use super::recent::Recent;
 use super::{Outbox, Post};
 
@@ -93,40 +92,5 @@ impl Mail {
 
     pub fn outbox(&self) -> Option<&Outbox> {
         self.configured.outbox.as_ref()
-    }
-
-    /// Returns an election's mailings, oldest first.
-    pub async fn mailings(&self, election: ElectionId) -> Result<Vec<Mailing>, StoreError> {
-        queue::mailings(self.store.as_ref(), election).await
-    }
-
-    pub async fn mailing(&self, election: ElectionId, number: u32) -> Result<Option<Mailing>, StoreError> {
-        Ok(queue::find(self.store.as_ref(), election, number).await?.map(|(mailing, _)| mailing))
-    }
-
-    /// Queues a mailing under the next number. Returns `None` if the election has too many.
-    pub async fn start_mailing(&self, election: ElectionId, mailing: Mailing) -> Result<Option<Mailing>, StoreError> {
-        queue::create(self.store.as_ref(), election, mailing).await
-    }
-
-    /// Updates a mailing and returns it, if it exists.
-    pub async fn change_mailing(
-        &self,
-        election: ElectionId,
-        number: u32,
-        change: impl Fn(&mut Mailing),
-    ) -> Result<Option<Mailing>, StoreError> {
-        queue::change(self.store.as_ref(), election, number, change).await
-    }
-
-    /// Returns a page of a mailing's delivery records, each with its cursor.
-    pub async fn deliveries(
-        &self,
-        election: ElectionId,
-        number: u32,
-        after: Option<&str>,
-        limit: usize,
-    ) -> Result<Vec<(String, Delivery)>, StoreError> {
-        queue::page(self.store.as_ref(), election, number, after, limit).await
     }
 }
