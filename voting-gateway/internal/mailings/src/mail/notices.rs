@@ -6,6 +6,7 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::sleep;
@@ -104,13 +105,25 @@ pub(super) fn notice_key(tag: &str, at: Timestamp, id: &str) -> Result<StoreKey,
     declared_key(tag, &format!("{NOTICE_PREFIX}{}:{id}", sortable_time(at)))
 }
 
-fn single(tag: &str, at: Timestamp, id: &str, single: &QueuedNotice) -> Result<Op, StoreError> {
-    Ok(Op::Put { key: notice_key(tag, at, id)?, value: to_json(single)?, condition: Condition::Any, expires_in: None })
+impl QueuedNotice {
+    const fn new(notice: Notice) -> Self {
+        Self { notice, tries: 0, claim: None }
+    }
+
+    /// Returns the write that puts it on a queue, where it is due at this time.
+    fn put(&self, tag: &str, at: Timestamp, id: &str) -> Result<Op, StoreError> {
+        Ok(Op::Put { key: notice_key(tag, at, id)?, value: to_json(self)?, condition: Condition::Any, expires_in: None })
+    }
+}
+
+/// Returns an id that no other mail has.
+pub(super) fn random_id() -> Result<String, Problem> {
+    Ok(HEXLOWER.encode(&random_bytes::<12>().map_err(Problem::internal)?))
 }
 
 /// Returns a mail about proxies as the queue holds it.
 pub(super) fn queued_proxy_mail(mail: ProxyMail) -> Result<Vec<u8>, StoreError> {
-    to_json(&QueuedNotice { notice: Notice::Proxy(mail), tries: 0, claim: None })
+    to_json(&QueuedNotice::new(Notice::Proxy(mail)))
 }
 
 /// Reads such a mail, unless a sender has begun with it.
@@ -123,12 +136,13 @@ pub(super) fn unclaimed_proxy_mail(queued: &[u8]) -> Result<Option<ProxyMail>, S
 
 /// Returns the write that puts a mail about a turn on the queue.
 pub(super) fn queued_turn(at: Timestamp, mail: TurnMail) -> Result<Op, StoreError> {
-    single(trustees::record::TAG, at, &mail.id(), &QueuedNotice { notice: Notice::Turn(mail), tries: 0, claim: None })
+    let id = mail.id();
+    QueuedNotice::new(Notice::Turn(mail)).put(trustees::record::TAG, at, &id)
 }
 
 /// Returns the write that puts a mail about a guarded election on the queue.
 pub(super) fn queued_guest_mail(at: Timestamp, id: &str, mail: GuestMail) -> Result<Op, StoreError> {
-    single(GUARD_TAG, at, id, &QueuedNotice { notice: Notice::Guest(mail), tries: 0, claim: None })
+    QueuedNotice::new(Notice::Guest(mail)).put(GUARD_TAG, at, id)
 }
 
 impl Mail {
@@ -149,9 +163,8 @@ impl Mail {
         for some in mails.chunks(BATCH_LEN) {
             let mut ops = Vec::new();
             for mail in some {
-                let id = data_encoding::HEXLOWER.encode(&random_bytes::<12>().map_err(Problem::internal)?);
-                let waiting = QueuedNotice { notice: Notice::Nomination(mail.clone()), tries: 0, claim: None };
-                ops.push(single(nominations::REWORDING_TAG, self.clock.now(), &id, &waiting)?);
+                let waiting = QueuedNotice::new(Notice::Nomination(mail.clone()));
+                ops.push(waiting.put(nominations::REWORDING_TAG, self.clock.now(), &random_id()?)?);
             }
             self.store.batch(ops).await?;
         }
@@ -165,12 +178,7 @@ impl Mail {
         }
         let queued = |label: &&str| {
             let notice = Notice::Strike(StrikeMail { election, label: (*label).to_owned() });
-            single(
-                strike_mail::TAG,
-                at,
-                &sha256_hex(&format!("{election} {label}")),
-                &QueuedNotice { notice, tries: 0, claim: None },
-            )
+            QueuedNotice::new(notice).put(strike_mail::TAG, at, &sha256_hex(&format!("{election} {label}")))
         };
         for some in labels.chunks(BATCH_LEN) {
             let ops = some.iter().map(queued).collect::<Result<_, _>>()?;
@@ -189,7 +197,6 @@ impl Mail {
         if lacks_address || !self.can_send().await? {
             return Ok(());
         }
-        let id = random_bytes::<12>().map_err(Problem::internal)?;
         let tag = match notice {
             // An erasure empties the other queues of its election.
             Notice::Alert(_) | Notice::KeyDeletion(_) => ALERT_TAG,
@@ -201,8 +208,7 @@ impl Mail {
             Notice::Strike(_) => strike_mail::TAG,
             Notice::Person { .. } | Notice::Recorded { .. } => GLOBAL_TAG,
         };
-        let waiting = QueuedNotice { notice, tries: 0, claim: None };
-        let op = single(tag, self.clock.now(), &data_encoding::HEXLOWER.encode(&id), &waiting)?;
+        let op = QueuedNotice::new(notice).put(tag, self.clock.now(), &random_id()?)?;
         Ok(self.store.batch(vec![op]).await?)
     }
 
@@ -309,8 +315,7 @@ impl Sender {
                 let certified: CertifiedVoter = from_json(&found.value)?;
                 let Some(ballot) = counted.filter(|ballot| certified.told != Some(ballot.hash)) else { continue };
                 let notice = Notice::Recorded { election: election.id(), label: certified.label.clone(), language };
-                let mail =
-                    single(&tag, self.mail.clock.now(), &ballot.hash.to_string(), &QueuedNotice { notice, tries: 0, claim: None })?;
+                let mail = QueuedNotice::new(notice).put(&tag, self.mail.clock.now(), &ballot.hash.to_string())?;
                 let condition = Condition::Version(found.version);
                 let told = if may_vote_again {
                     let value = to_json(&CertifiedVoter { told: Some(ballot.hash), ..certified })?;
@@ -362,7 +367,7 @@ impl Sender {
                     let mut ops = vec![Op::Delete { key, condition: Condition::Any }];
                     if tries < MAX_ATTEMPTS {
                         let delay = self.mail.post().retry_delay(1, tries).max(Duration::from_millis(1));
-                        ops.push(single(tag, now.saturating_add(delay), id, &QueuedNotice { tries, claim: None, ..waiting })?);
+                        ops.push(QueuedNotice { tries, claim: None, ..waiting }.put(tag, now.saturating_add(delay), id)?);
                     }
                     store.batch(ops).await?;
                     continue;
@@ -408,7 +413,7 @@ impl Sender {
                 Err(error) if Retry::of(&error) == Retry::WhenOpen => break, // this sender keeps the claim
                 Err(_) if waits => {
                     let delay = self.mail.post().retry_delay(1, tries).max(Duration::from_millis(1));
-                    ops.push(single(tag, now.saturating_add(delay), id, &QueuedNotice { tries, claim: None, ..waiting })?);
+                    ops.push(QueuedNotice { tries, claim: None, ..waiting }.put(tag, now.saturating_add(delay), id)?);
                 }
                 Err(error) => {
                     warn!(status = voting_gateway_mail::cause::codes_in(&error.to_string()), "a mail was refused");

@@ -6,7 +6,6 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
@@ -14,11 +13,11 @@ use voting_core::seams::{Condition, Op, StoreKey};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_base::secrets::{random_bytes, sha256_hex};
+use voting_gateway_base::secrets::sha256_hex;
 use voting_gateway_base::store::{RecordKind, from_json, to_json, was_written};
 use voting_gateway_rolls::roll::Participant;
 
-use super::notices::{notice_key, queued_proxy_mail, unclaimed_proxy_mail};
+use super::notices::{notice_key, queued_proxy_mail, random_id, unclaimed_proxy_mail};
 use super::proxy_mail::{ProxyMail, ProxyNews, Subject, TAG};
 use super::service::Mail;
 
@@ -45,10 +44,6 @@ impl Pace {
         let due = self.due.saturating_add(pause.unwrap_or_default().min(MAX_PAUSE)).max(now);
         Self { mails: self.mails.saturating_add(1), due, id }
     }
-}
-
-fn new_id() -> Result<String, Problem> {
-    Ok(HEXLOWER.encode(&random_bytes::<12>().map_err(Problem::internal)?))
 }
 
 fn put(key: StoreKey, value: Vec<u8>, condition: Condition) -> Op {
@@ -88,7 +83,7 @@ impl Mail {
             return Ok(());
         }
         let mail = ProxyMail { election, to: member.label(), about: Subject::Declined { holder: holder.label(), has_cast } };
-        let key = notice_key(TAG, self.clock.now(), &new_id()?)?;
+        let key = notice_key(TAG, self.clock.now(), &random_id()?)?;
         Ok(self.store.put(key, queued_proxy_mail(mail)?, Condition::Any, None).await?)
     }
 
@@ -104,7 +99,7 @@ impl Mail {
             }
             let told = RecordKind::ToldOfMove.key(&[&election, &revision, &sha256_hex(&to)])?;
             let mail = queued_proxy_mail(ProxyMail { election, to, about: Subject::Moved { revision } })?;
-            let place = notice_key(TAG, self.clock.now(), &new_id()?)?;
+            let place = notice_key(TAG, self.clock.now(), &random_id()?)?;
             let writes = vec![put(told, Vec::new(), Condition::Absent), put(place, mail, Condition::Any)];
             was_written(self.store.batch(writes).await)?; // they may have been told already
         }
@@ -136,7 +131,7 @@ impl Mail {
         let mut about = Subject::Held { granted: BTreeSet::new(), ended: BTreeSet::new() };
         about.add(members, news);
         let (mail, next) =
-            (queued_proxy_mail(ProxyMail { election, to: holder.label(), about })?, last.next(self.clock.now(), new_id()?));
+            (queued_proxy_mail(ProxyMail { election, to: holder.label(), about })?, last.next(self.clock.now(), random_id()?));
         Ok(vec![put(notice_key(TAG, next.due, &next.id)?, mail, Condition::Any), put(key, to_json(&next)?, condition)])
     }
 }

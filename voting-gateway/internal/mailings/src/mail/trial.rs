@@ -1,11 +1,10 @@
 //! An administrator's test of the mail account.
 
-use data_encoding::HEXLOWER;
 use voting_api::MailTrial;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_base::secrets::random_bytes;
 use voting_gateway_mail::template::{Draft, Values};
 
+use super::notices::random_id;
 use super::service::Mail;
 use super::{Letter, PostError, compose};
 
@@ -14,7 +13,7 @@ impl Mail {
     pub async fn try_out(&self, to: String) -> Result<MailTrial, Problem> {
         let post = self.current().await?;
         post.check_can_send()?;
-        let id = format!("t.{}", HEXLOWER.encode(&random_bytes::<12>().map_err(Problem::internal)?));
+        let id = format!("t.{}", random_id()?);
         let letter = compose::signed(self, Draft::new("mail-trial", post.language(), Values::new()), ("", &to)).await?;
         let letter = Letter { id, ..letter };
         #[cfg(feature = "smtp")]
