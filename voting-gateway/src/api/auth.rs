@@ -49,24 +49,12 @@ impl AuthApi {
     async fn link(&self, device: Sender, body: Json<AccessCodeModel>) -> Result<Json<Session>, Problem> {
         if let Some(proof) = KeyProof::parse(&body.code) {
             let entered = Box::pin(self.0.access.authenticate_key(&proof)).await;
-            let Caller { account, expires_at, .. } = self.0.access.conceal_refusal(Some(proof.election), entered).await?;
-            let access_token = body.0.code;
-            return Ok(Json(Session {
-                access_token,
-                expires_at: expires_at.to_string(),
-                refresh_token: None,
-                user: user(&account),
-            }));
+            let caller = self.0.access.conceal_refusal(Some(proof.election), entered).await?;
+            return Ok(stateless_session(&caller, body.0.code));
         }
         if let Some(code) = ShortCode::parse(&body.code) {
-            let (Caller { account, expires_at, .. }, access_token) =
-                self.0.access.enter_short(body.election_id.as_deref(), code, &device).await?;
-            return Ok(Json(Session {
-                access_token,
-                expires_at: expires_at.to_string(),
-                refresh_token: None,
-                user: user(&account),
-            }));
+            let (caller, access_token) = self.0.access.enter_short(body.election_id.as_deref(), code, &device).await?;
+            return Ok(stateless_session(&caller, access_token));
         }
         let code = body.code.parse::<AccessCode>().map_err(|error| Problem::new(Code::InvalidAccessCode, error.to_string()))?;
         self.0.access.check_not_deleted(body.election_id.as_deref(), code).await?;
@@ -75,9 +63,9 @@ impl AuthApi {
             None => None,
         };
         let entered = self.0.access.enter_code(election, code, &device).await;
-        let Caller { account, expires_at, .. } = self.0.access.conceal_refusal(election, entered).await?;
-        let access_token = account.only_election().map(|election| links::token(election, code)).unwrap_or_default();
-        Ok(Json(Session { access_token, expires_at: expires_at.to_string(), refresh_token: None, user: user(&account) }))
+        let caller = self.0.access.conceal_refusal(election, entered).await?;
+        let access_token = caller.account.only_election().map(|election| links::token(election, code)).unwrap_or_default();
+        Ok(stateless_session(&caller, access_token))
     }
 
     /// Set a password
@@ -136,4 +124,9 @@ impl AuthApi {
         let caller = self.0.access.signed_in(headers).await?;
         Ok(Json(user(&caller.full_account())))
     }
+}
+
+/// Describes a session that the server does not store, and so cannot refresh.
+fn stateless_session(caller: &Caller, access_token: String) -> Json<Session> {
+    Json(Session { access_token, expires_at: caller.expires_at.to_string(), refresh_token: None, user: user(&caller.account) })
 }
