@@ -12,7 +12,7 @@ use voting_core::board::{BoardTree, Checkpoint, SignedCheckpoint, TileId, tiles_
 
 use crate::support::network::Network;
 use crate::support::rollback::Snapshot;
-use crate::support::{Ended, Person, nobody, text};
+use crate::support::{self, Ended, Person, nobody, text};
 
 /// An open election on which the demo's voters vote.
 struct Board {
@@ -58,15 +58,6 @@ impl Board {
     }
 }
 
-fn files(dir: &Path) -> Vec<PathBuf> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(dir).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() { found.extend(files(&path)) } else { found.push(path) }
-    }
-    found
-}
-
 #[test]
 fn a_copy_grows_with_the_board_and_holds_without_a_server() {
     let board = Board::open();
@@ -100,7 +91,7 @@ fn a_copy_grows_with_the_board_and_holds_without_a_server() {
 
     // Every changed or missing file is reported.
     let mut tampered = 0;
-    for path in files(&dir) {
+    for path in support::tree(&dir).into_iter().filter(|path| path.is_file()) {
         let before = fs::read(&path).unwrap();
         let is_of_newest = tiles_of(3).any(|id| path.ends_with(id.to_string())) || path.ends_with("checkpoint");
         for at in [0, before.len() / 2, before.len() - 1] {

@@ -3,58 +3,27 @@
 use std::fs;
 use std::path::Path;
 
-use voting_cluster::clock::SystemClock;
 use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus};
-use voting_core::Timestamp;
 use voting_core::entry::{Act, Entry, OfficerAct};
-use voting_core::seams::Clock as _;
 use voting_gateway::testing::smtp::MailServer;
 
 use crate::credentials::Authority;
 use crate::support::network::Network;
 use crate::support::office::Office;
+use crate::support::rollback::Snapshot;
 use crate::support::{PATIENCE, Person};
 
 const ROLL: &str = "email\nalice@example.com\nbob@example.com\nlink@example.org\n";
 const LOST: &str = "was lost and does not count: the server was restored";
 
-/// A copy of a network's data folder.
-struct Copy {
-    folder: tempfile::TempDir,
-    made_at: Timestamp,
-}
-
-impl Copy {
-    fn of(network: Network) -> (Network, Self) {
-        let (data, stopped) = (network.data(), network.stopped());
-        let copy = Self { folder: tempfile::tempdir().unwrap(), made_at: SystemClock::new().now() };
-        copy_folder(&data, copy.folder.path());
-        (stopped.restart(), copy)
-    }
-
-    /// Puts the copy in place of the network's data. With `waited`, the ledger records that; otherwise it happens in silence.
-    fn put_back(&self, network: Network, waited: Option<bool>) -> Network {
-        let (data, stopped) = (network.data(), network.stopped());
-        fs::remove_dir_all(&data).unwrap();
-        copy_folder(self.folder.path(), &data);
+/// Puts the copy in place of the network's data. With `waited`, the ledger records that; otherwise it happens in silence.
+fn put_back(copy: &Snapshot, network: Network, waited: Option<bool>) -> Network {
+    copy.put_back(network, |data| {
         if let Some(waited) = waited {
-            let act = Act::Restore { copied_at: self.made_at, waited, until: None };
-            tokio::runtime::Runtime::new().unwrap().block_on(record(&data, act));
+            let act = Act::Restore { copied_at: copy.made_at, waited, until: None };
+            tokio::runtime::Runtime::new().unwrap().block_on(record(data, act));
         }
-        stopped.restart()
-    }
-}
-
-fn copy_folder(from: &Path, to: &Path) {
-    fs::create_dir_all(to).unwrap();
-    for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
-        let (kind, target) = (entry.file_type().unwrap(), to.join(entry.file_name()));
-        if kind.is_dir() {
-            copy_folder(&entry.path(), &target);
-        } else if kind.is_file() {
-            fs::copy(entry.path(), target).unwrap();
-        }
-    }
+    })
 }
 
 /// Appends an act to every unfinished election.
@@ -87,7 +56,7 @@ fn a_voter_is_told_of_a_lost_ballot_keeps_its_receipt_and_votes_again() {
     bob.run(&["vote", &ids[0], "--choice", "Ada"]).exits(0);
     alice.run(&["vote", &ids[1], "--choice", "Ada"]).exits(0);
 
-    let (network, copy) = Copy::of(network);
+    let (copy, network) = Snapshot::take(network);
     for (id, link) in ids.iter().zip(&links) {
         alice.run(&["vote", id, "--choice", "Bob"]).exits(0);
         by_link.run(&["vote", link, "--choice", "Bob"]).exits(0);
@@ -99,7 +68,7 @@ fn a_voter_is_told_of_a_lost_ballot_keeps_its_receipt_and_votes_again() {
     by_link.run(&["vote", &gone_link, "--choice", "Bob"]).exits(0);
     let receipts = |person: &Person| person.files(".receipt").into_iter().map(|file| fs::read(file).unwrap()).collect::<Vec<_>>();
     let evidence = receipts(&by_link);
-    let _network = copy.put_back(network, Some(false));
+    let _network = put_back(&copy, network, Some(false));
 
     bob.run(&["vote", &ids[0], "--choice", "Ada"]).exits(0).says("already recorded");
     bob.run(&["receipt", "verify", &ids[0]]).exits(0).says("the ballot is recorded");
@@ -142,11 +111,11 @@ fn a_missing_ballot_that_no_restore_explains_is_an_alarm() {
     let office = Office::of(&network);
     let id = office.election("Board", &["--open"], ROLL);
     let alice = network.person("alice@example.com", "alicepass");
-    let (mut network, copy) = Copy::of(network);
+    let (copy, mut network) = Snapshot::take(network);
     alice.run(&["vote", &id, "--choice", "Bob"]).exits(0);
     // Neither a silent rollback explains it, nor a restore that claims to have lost nothing.
     for waited in [None, Some(true)] {
-        network = copy.put_back(network, waited);
+        network = put_back(&copy, network, waited);
         let shown = alice.run(&["elections", "show", &id]).exits(0).stdout;
         assert_eq!(
             (shown.contains("restored"), shown.contains("No confirmed ballot should be missing")),
@@ -171,10 +140,10 @@ fn voters_with_their_own_keys_are_reminded_with_the_reason() {
         Person::at(&url).run(&["vote", &id, "--credential", &key, "--choice", "Ada"]).exits(0);
     };
     vote("0001");
-    let (network, copy) = Copy::of(network);
+    let (copy, network) = Snapshot::take(network);
     assert_eq!(authority.send(&id, &["--reminder"]).exits(0).json()["sent"], 1);
     vote("0002");
-    let _network = copy.put_back(network, Some(false));
+    let _network = put_back(&copy, network, Some(false));
     assert_eq!(authority.send(&id, &["--reminder"]).exits(0).json()["sent"], 1);
     let taken = server.taken();
     let [before, after] = taken.as_slice() else { panic!("{taken:?}") };
@@ -196,9 +165,9 @@ fn the_chair_and_a_member_are_told_of_a_loss_in_a_meeting() {
     chair.run(&["meetings", "check-in", &id, "alice@example.com", "bob@example.com", "link@example.org"]).exits(0);
     chair.run(&["meetings", "ask", &id, "--title", "Boat", "--motion"]).exits(0);
     let link = office.links(&id)["link@example.org"].clone();
-    let (network, copy) = Copy::of(network);
+    let (copy, network) = Snapshot::take(network);
     member.run(&["vote", &link, "--choice", "Against"]).exits(0);
-    let _network = copy.put_back(network, Some(false));
+    let _network = put_back(&copy, network, Some(false));
 
     chair.run(&["meetings", "show", &id]).exits(0).says("The server was restored").says("give members time to vote again");
     member.run(&["vote", &link]).exits(3).says(LOST);

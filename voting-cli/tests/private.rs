@@ -10,7 +10,7 @@ use voting_cluster::testing::{Deployment, Part};
 use crate::support::deployment::voting;
 use crate::support::running::Running;
 use crate::support::stored::unpack;
-use crate::support::{Person, nobody};
+use crate::support::{Person, nobody, tree};
 
 /// Returns a user whose `voting` runs with the umask 000.
 fn careless() -> Person {
@@ -22,12 +22,6 @@ fn careless() -> Person {
     assert!(write.args(["-c", r#"printf %s "$1" > "$0" && chmod 700 "$0""#]).arg(&script).arg(text).status().unwrap().success());
     person.program = script;
     person
-}
-
-/// Returns a folder and everything below it.
-fn tree(path: &Path) -> Vec<PathBuf> {
-    let below = fs::read_dir(path).into_iter().flatten().flat_map(|entry| tree(&entry.unwrap().path()));
-    below.chain([path.to_owned()]).collect()
 }
 
 /// Asserts that everything in a folder is private, and that names with these endings are among it.

@@ -60,6 +60,12 @@ pub(crate) fn text(path: &Path) -> &str {
     path.to_str().unwrap()
 }
 
+/// Returns a folder and everything below it.
+pub(crate) fn tree(path: &Path) -> Vec<PathBuf> {
+    let below = std::fs::read_dir(path).into_iter().flatten().flatten().flat_map(|entry| tree(&entry.path()));
+    below.chain([path.to_owned()]).collect()
+}
+
 /// A fault to inject into the next `PUT /votes/…`.
 #[derive(Debug, Clone)]
 pub(crate) enum Fault {
@@ -578,17 +584,8 @@ impl Person {
 
     /// Returns the files in the state directory whose names end with `ending`.
     pub(crate) fn files(&self, ending: &str) -> Vec<PathBuf> {
-        fn walk(dir: &Path, ending: &str, found: &mut Vec<PathBuf>) {
-            for entry in std::fs::read_dir(dir).into_iter().flatten().flatten() {
-                if entry.path().is_dir() {
-                    walk(&entry.path(), ending, found);
-                } else if entry.file_name().to_string_lossy().ends_with(ending) {
-                    found.push(entry.path());
-                }
-            }
-        }
-        let mut found = Vec::new();
-        walk(&self.state_dir(), ending, &mut found);
+        let mut found = tree(&self.state_dir());
+        found.retain(|path| path.is_file() && text(path).ends_with(ending));
         found.sort();
         found
     }

@@ -2,10 +2,12 @@
 
 use std::path::Path;
 
+use voting_cluster::clock::SystemClock;
 use voting_cluster::embedded::Identity;
 use voting_cluster::{Embedded, EmbeddedConfig};
-use voting_core::ElectionId;
 use voting_core::entry::{Act, Entry, OfficerAct};
+use voting_core::seams::Clock as _;
+use voting_core::{ElectionId, Timestamp};
 
 use super::PATIENCE;
 use super::club::copy_folder;
@@ -14,6 +16,7 @@ use super::network::Network;
 /// The data folder of a durable network at one moment.
 pub(crate) struct Snapshot {
     dir: tempfile::TempDir,
+    pub(crate) made_at: Timestamp,
 }
 
 impl Snapshot {
@@ -21,8 +24,9 @@ impl Snapshot {
     pub(crate) fn take(network: Network) -> (Self, Network) {
         let (data, dir) = (network.data(), tempfile::tempdir().unwrap());
         let stopped = network.stopped();
+        let made_at = SystemClock::new().now();
         copy_folder(&data, &dir.path().join("data"));
-        (Self { dir }, stopped.restart())
+        (Self { dir, made_at }, stopped.restart())
     }
 
     /// Puts the data back, and records a restore in `election` that may have lost ballots.
@@ -37,7 +41,8 @@ impl Snapshot {
         self.put_back(network, |_| ())
     }
 
-    fn put_back(&self, network: Network, then: impl FnOnce(&Path)) -> Network {
+    /// Puts the data back, and calls `then` with its folder before the network starts again.
+    pub(crate) fn put_back(&self, network: Network, then: impl FnOnce(&Path)) -> Network {
         let data = network.data();
         let stopped = network.stopped();
         std::fs::remove_dir_all(&data).unwrap();
