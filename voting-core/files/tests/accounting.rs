@@ -354,10 +354,11 @@ fn no_sheet_with_votes_is_passed_over() {
     let north = "list,candidate,votes\nRed,Ada,50\nBlue,Dan,45";
     let south = "list,candidate,votes\nRed,Bob,9\nBlue,Eve,70";
     assert!(read(PEOPLE, &[north, south], None).contains("2 sheets may have ballots"));
-    assert_eq!(read(PEOPLE, &[north, south], Some("2")), "Bob; Eve\n");
+    assert_eq!(read(PEOPLE, &[north, south], Some("Sheet2")), "Bob; Eve\n");
+    assert_eq!(read(PEOPLE, &[north, south], Some("2")), "Bob; Eve\nthe sheet `Sheet2` is read\n");
     assert_eq!(
         read(PEOPLE, &["Counted on Monday", north], None),
-        "Ada; Dan\nthe sheet `Sheet2` is read; no ballots were found on `Sheet1`\n"
+        "Ada; Dan\nthe sheet `Sheet2` is read; the others look like notes, and are left out: `Sheet1`\n"
     );
     assert!(read(SCORES, &["Ada,Bob\n5,1\n4,2\n3,1O", "Ada,Bob\n0,5\n1,4"], None).contains("2 sheets may have ballots"));
 }
@@ -378,9 +379,10 @@ fn no_refusal_hands_the_count_to_another_sheet() {
         "Voter,Who should chair?\nv1,2\nv2,3\nv3,2",
         "Ada > Bob > Cyd\nBob > Ada > Cyd\nCyd > Ada > Ada,late\nCyd > Bob",
         "Ranking\nAda > Bob > Cyd\nBob > Ada > Cyd\nCyd > > ?\nCyd > Bob",
-        "Ranking\nAda Bob Cyd\nBob Ada Cyd\nCyd Bob",
         "Election,Board\nAda,120\nBob,4O",
-        "Result\nAda: 120\nBob: 40",
+        "Result\nAda: 120 votes\nBob (40)",
+        "Who,Tally\nAda,|||||\nBob,III",
+        "Ranking\nAda Bob Cyd\nBob Ada\nCyd Bob",
     ] {
         assert!(read("", &[refused, last_year]).contains("2 sheets may have ballots"), "{refused}");
     }

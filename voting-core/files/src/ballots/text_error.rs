@@ -74,7 +74,7 @@ impl fmt::Display for BallotFileError {
 }
 
 impl From<ReadError> for BallotFileError {
-    fn from(ReadError { reason, format, line, what, advice, choices }: ReadError) -> Self {
+    fn from(ReadError { reason, format, line, what, advice, choices, .. }: ReadError) -> Self {
         Self { reason, format, line, what, next: advice.to_string(), choices }
     }
 }

@@ -33,10 +33,15 @@ pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meani
         ReadError::ambiguous(Setting::Sheet, what, Advice::ChooseSheet(names.to_vec())).with_choices(names)
     };
     if let Some(wanted) = &options.sheet {
-        let number = wanted.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-        let named = names.iter().position(|name| folded(name) == folded(wanted));
-        let at = named.or(number).filter(|at| *at < names.len());
-        let at = at.ok_or_else(|| ask(format!("no sheet is called `{wanted}`"), &names))?;
+        let at = match sheets_called(wanted, &names).as_slice() {
+            [] => return Err(ask(format!("no sheet is called `{wanted}`"), &names)),
+            [only] => *only,
+            _ => return Err(ask(format!("several sheets have a name like `{wanted}`"), &names)),
+        };
+        // Empty and hidden sheets have no number, so it may not be that of the tab.
+        if names[at] != *wanted {
+            notes.push(Note(format!("the sheet `{}` is read", names[at])));
+        }
         return Ok((tables.swap_remove(at), notes));
     }
     if tables.len() < 2 {
@@ -51,8 +56,20 @@ pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meani
     }
     let at = found.first().copied().unwrap_or(0);
     let name = names.remove(at);
-    notes.push(Note(format!("the sheet `{name}` is read; no ballots were found on {}", listed(&names))));
+    notes.push(Note(format!("the sheet `{name}` is read; the others look like notes, and are left out: {}", listed(&names))));
     Ok((tables.swap_remove(at), notes))
+}
+
+/// Returns the sheet with exactly this name, or else those with a similar one, or else that with this number.
+fn sheets_called(wanted: &str, names: &[String]) -> Vec<usize> {
+    if let Some(exact) = names.iter().position(|name| name == wanted) {
+        return vec![exact];
+    }
+    let similar: Vec<usize> = (0..names.len()).filter(|at| folded(&names[*at]) == folded(wanted)).collect();
+    match wanted.trim().parse::<usize>() {
+        Ok(number) if similar.is_empty() && (1..=names.len()).contains(&number) => vec![number - 1],
+        _ => similar,
+    }
 }
 
 /// Whether a sheet can be read, or is more than a few notes. No fault may hand the count to another sheet.
@@ -66,28 +83,35 @@ fn may_have_ballots(table: &Table, options: &ReadOptions, meanings: &Meanings) -
     outcome.is_ok() || !is_only_notes(table)
 }
 
-/// Whether a sheet could hold no count, however it was corrected. Totals and marks need numbers, and votes repeat names or ticks.
+/// Whether a sheet could hold no count, however it was corrected. Totals and marks need figures, and votes repeat names or ticks.
 fn is_only_notes(table: &Table) -> bool {
     if table.rows().len() > MAX_ROWS_OF_NOTES {
         return false;
     }
-    let mut numbers = 0;
-    let mut items = HashSet::new();
-    for cell in table.rows().flat_map(|row| row.cells()).filter(|cell| !cell.is_empty()) {
-        if cell.starts_with(|first: char| first.is_ascii_digit()) || cell.ends_with(|last: char| last.is_ascii_digit()) {
-            numbers += 1;
-        }
-        if numbers > 1 || matches!(Heading::of(cell), Heading::Rank { .. }) {
-            return false;
-        }
-        for item in cell.split(['\n', '|', ';', ',', '>', '<', '=', '/']) {
-            // Names with only spaces between them repeat in another order.
-            let mut words: Vec<String> = item.split_whitespace().map(str::to_lowercase).collect();
-            words.sort_unstable();
-            if !words.is_empty() && !items.insert(words) {
+    let mut figures = 0;
+    let mut words = HashSet::new();
+    for row in table.rows() {
+        for cell in row.cells().filter(|cell| !cell.is_empty()) {
+            if is_figure(cell) {
+                figures += 1;
+            }
+            if figures > 1 || matches!(Heading::of(cell), Heading::Rank { .. }) {
                 return false;
+            }
+            // A sentence may repeat its own words.
+            let own: HashSet<String> = cell.split(|c: char| !c.is_alphanumeric()).map(str::to_lowercase).collect();
+            for word in own {
+                if !word.is_empty() && !words.insert(word) {
+                    return false;
+                }
             }
         }
     }
     true
+}
+
+/// Whether a cell has a digit, or ends with ticks or tally marks.
+fn is_figure(cell: &str) -> bool {
+    let last_word = cell.split_whitespace().next_back().unwrap_or_default();
+    cell.contains(char::is_numeric) || last_word.chars().all(|c| !c.is_alphabetic() || "IilxX".contains(c))
 }
