@@ -882,6 +882,20 @@ async fn a_vacancy_counts_the_sitting_members_of_all_the_posts_elections() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_does_not_guess_the_name_of_its_seat() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
+    let mut contest = eve_or_fay();
+    contest["rules"] = json!({"named_seats": [{"name": "Rest of the long term", "seats": 1}]});
+    hold_with(&synod, &draft, contest, &[0]).await;
+    let (next, differences) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
+    assert_eq!(next["contests"][0]["rules"]["named_seats"], Value::Null);
+    assert!(differences.to_string().contains("cannot tell which of the named seats"), "{differences}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vacancy_says_whose_label_it_does_not_know() {
     let synod = Synod::start().await;
     let (path, first) = limited_board_without_ada(&synod).await;
@@ -918,7 +932,8 @@ async fn a_vacancy_is_filled_by_one_question_in_which_people_stand() {
     let motion = json!({"title": "Elect Eve", "motion": true, "rules": {}});
     let mut people = eve_or_fay();
     people["rules"] = json!({});
-    for questions in [json!([motion]), json!([people, motion])] {
+    let answers = json!({"title": "Elect Eve?", "method": "plurality", "options": options(&["Yes", "No"]), "rules": {}});
+    for questions in [json!([motion]), json!([answers]), json!([people, motion])] {
         synod.ok(Method::PUT, &path_of(&draft), open_ballots(&questions)).await;
         let (_, refusal) = synod.ask(Method::POST, &format!("{}/publish", path_of(&draft)), json!({})).await;
         assert!(refusal.to_string().contains("has one question"), "{refusal}");

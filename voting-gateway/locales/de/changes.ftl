@@ -124,6 +124,7 @@ result-change-own-rules = Eine Einzelheit ihrer Regeln ist anders.
 result-change-still-withdrawn = „{ $title }“: { $name } bleibt als zurückgezogen auf dem Stimmzettel, weil die Regeln sonst nicht aufgehen.
 result-change-sitting = Weiter im Amt: { $names }. Wer im Amt ist, darf nicht kandidieren. Der Server prüft das nicht; lehnen Sie eine solche Nominierung ab.
 result-change-sitting-unknown = Für { $name } kennt der Server die Angabe „{ $label }“ nicht; der Sitz wird bei dieser Grenze nicht mitgezählt. Falls er zählt, tragen Sie ihn in den Regeln nach.
+result-change-seat-names-unknown = Der Server kann nicht erkennen, welche der benannten Sitze frei sind; der Entwurf benennt daher keinen. Tragen Sie die Namen in den Regeln nach.
 result-change-from-first-election = Die Regeln und die Wahlberechtigten stammen aus der ersten Wahl für dieses Amt. Was Sie für eine Nachwahl geändert haben, wird nicht übernommen.
 result-change-by-election = Dies ist eine Nachwahl. Wer in diesem Amt noch einen Sitz hat, darf nicht kandidieren. Der Server prüft das nicht; prüfen Sie die Kandidaturen selbst.
 result-change-other-offices = Wer ein anderes Amt hat, wird nicht automatisch ausgeschlossen. Prüfen Sie das, bevor Sie eine Kandidatur zulassen.

@@ -136,6 +136,7 @@ result-change-own-rules = A detail of its rules has changed.
 result-change-still-withdrawn = “{ $title }”: { $name } stays on the ballot, marked as withdrawn, because its rules do not work otherwise.
 result-change-sitting = Still in office: { $names }. They must not stand. The server does not check this, so refuse their nomination.
 result-change-sitting-unknown = The server does not know “{ $label }” for { $name }, so their seat is not counted towards that limit. If it should be, add it in the rules.
+result-change-seat-names-unknown = The server cannot tell which of the named seats are open, so the draft names none. Add the right names in the rules.
 result-change-from-first-election = The rules and the voters come from this post’s first election. Whatever you changed for a later one is not carried over.
 result-change-by-election = This election fills a vacancy. Nobody who still holds a seat in this post may stand. The server does not check this, so check the candidates yourself.
 result-change-other-offices = Those who hold another office are not left out automatically. Check this before you admit a candidate.

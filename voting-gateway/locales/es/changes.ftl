@@ -124,6 +124,7 @@ result-change-own-rules = Ha cambiado un detalle de sus reglas.
 result-change-still-withdrawn = «{ $title }»: { $name } sigue en la papeleta, con su retirada indicada, porque de otro modo las reglas no funcionarían.
 result-change-sitting = Siguen en el cargo: { $names }. Quien está en el cargo no puede presentarse. El servidor no lo comprueba: rechace su candidatura.
 result-change-sitting-unknown = El servidor desconoce el dato «{ $label }» de { $name }, por lo que su puesto no cuenta para ese límite. Si debe contar, añádalo en las reglas.
+result-change-seat-names-unknown = El servidor no puede saber qué puestos con nombre están libres, por lo que el borrador no nombra ninguno. Añada los nombres en las reglas.
 result-change-from-first-election = Las reglas y los votantes proceden de la primera elección para este cargo. No se conserva lo que cambió para una elección posterior.
 result-change-by-election = Esta elección cubre una vacante. Quien aún ocupa un puesto en este cargo no puede presentarse. El servidor no lo comprueba: revise las candidaturas.
 result-change-other-offices = Quienes ocupan otro cargo no quedan excluidos automáticamente. Compruébelo antes de admitir una candidatura.

@@ -124,6 +124,7 @@ result-change-own-rules = Un détail de ses règles a changé.
 result-change-still-withdrawn = « { $title } » : { $name } reste sur le bulletin, avec la mention du retrait, car les règles ne s’appliqueraient pas sinon.
 result-change-sitting = Toujours en fonction : { $names }. Une personne en fonction ne peut pas se présenter. Le serveur ne le vérifie pas : refusez sa candidature.
 result-change-sitting-unknown = Le serveur ignore la mention « { $label } » de { $name }, dont le siège ne compte donc pas dans cette limite. S’il doit compter, ajoutez-le dans les règles.
+result-change-seat-names-unknown = Le serveur ne peut pas savoir quels sièges nommés sont libres : le brouillon n’en nomme donc aucun. Ajoutez les noms dans les règles.
 result-change-from-first-election = Les règles et les électeurs sont ceux de la première élection à cette fonction. Vos modifications pour une élection partielle ne sont pas reprises.
 result-change-by-election = Cette élection pourvoit un siège vacant. Une personne qui occupe encore un siège dans cette fonction ne peut pas se présenter. Le serveur ne le vérifie pas. Contrôlez vous-même les candidatures.
 result-change-other-offices = Les personnes qui occupent une autre fonction ne sont pas écartées automatiquement. Vérifiez-le avant d’admettre une candidature.

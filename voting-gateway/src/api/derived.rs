@@ -158,21 +158,25 @@ impl DerivedApi {
                 key = Some(Post::key_of(vote.id(), post));
             }
         }
-        let (_, first) = self.0.access.require_manager(headers, &first.id().to_string()).await?;
+        self.check_also_runs(headers, first.id()).await?;
         Ok((first, key))
     }
 
-    /// A post names the winners of its by-elections, whose results may be for members only.
     async fn check_runs_all(&self, headers: &HeaderMap, post: &Post) -> Result<(), Problem> {
-        for id in post.decided_by() {
-            let id = id.to_string();
-            if let Err(problem) = self.0.access.require_manager(headers, &id).await {
-                if problem.is(Code::UnknownElection) {
-                    return Err(Problem::worded(Code::Forbidden, "refusal-vacancy-other-team", &[("election", &id)]));
-                }
-                return Err(problem);
-            }
+        for id in self.0.elections.private_rounds(post) {
+            self.check_also_runs(headers, id).await?;
         }
         Ok(())
+    }
+
+    /// Checks access to an election that the request does not name, so a refusal has to.
+    async fn check_also_runs(&self, headers: &HeaderMap, id: ElectionId) -> Result<(), Problem> {
+        let id = id.to_string();
+        match self.0.access.require_manager(headers, &id).await {
+            Err(problem) if problem.is(Code::UnknownElection) => {
+                Err(Problem::worded(Code::Forbidden, "refusal-vacancy-other-team", &[("election", &id)]))
+            }
+            checked => checked.map(drop),
+        }
     }
 }

@@ -24,6 +24,8 @@ use super::service::Elections;
 pub struct Post {
     /// The election, or the meeting's vote, that first asked it.
     vote: Arc<ElectionState>,
+    /// Its index among that vote's questions.
+    number: u16,
     pub key: String,
     first: Filling,
     /// The oldest first.
@@ -80,11 +82,6 @@ impl Post {
         model.build()
     }
 
-    /// Returns the by-elections whose winners it names.
-    pub fn decided_by(&self) -> Vec<ElectionId> {
-        self.by_elections.iter().filter(|(_, filling)| !filling.winners.is_empty()).map(|(one, _)| one.current.id()).collect()
-    }
-
     /// Returns the id for its next by-election. Two organisers who ask at the same time get the same, and so only one draft.
     pub fn next_id(&self) -> Result<ElectionId, Problem> {
         self.next_id.ok_or_else(|| Problem::invalid_field("post", "this post has had too many elections"))
@@ -95,15 +92,18 @@ impl Post {
         let mut unwon = 0;
         let mut under_way = None;
         for filling in [&self.first].into_iter().chain(by_elections.iter().map(|(_, filling)| filling)) {
+            let is_seat_hidden = filling.called.has_named_seats() && filling.winners.iter().all(|holder| holder.seat.is_none());
             for holder in &filling.winners {
-                members.push(Member { name: distinct_name(&holder.name, &members), holder, elected_in: &filling.called });
+                let name = distinct_name(&holder.name, &members);
+                members.push(Member { name, holder, elected_in: &filling.called, is_seat_hidden });
             }
             under_way = under_way.or(filling.unfinished);
             unwon = filling.seats.saturating_sub(count(&filling.winners));
         }
         let seats = self.first.seats;
         // An organiser may have given a by-election more or fewer seats than were open.
-        let vacant = if under_way.is_some() { 0 } else { unwon.clamp(seats.saturating_sub(count(&members)), seats) };
+        let never_won = seats.saturating_sub(count(&members));
+        let vacant = if under_way.is_some() { 0 } else { unwon.max(never_won).min(seats) };
         let replaced = count(&members).saturating_add(vacant).saturating_sub(seats);
         Seating { members, vacant, replaced, under_way }
     }
@@ -173,9 +173,17 @@ impl Elections {
                 let filling = self.filling(&one.current).await?;
                 by_elections.push((one, filling));
             }
-            posts.push(Post { vote: Arc::clone(vote), key: Post::key_of(vote.id(), number), first, by_elections, next_id });
+            posts.push(Post { vote: Arc::clone(vote), number, key: Post::key_of(vote.id(), number), first, by_elections, next_id });
         }
         Ok(posts)
+    }
+
+    /// Returns a post's later rounds whose winners it names, although their results may be for members only.
+    pub fn private_rounds(&self, post: &Post) -> Vec<ElectionId> {
+        let run_offs = self.run_offs();
+        let mut rounds = run_offs.later_rounds(&post.vote, post.number);
+        rounds.retain(|round| round.phase() == Phase::Published && run_offs.may_be_members_only(round));
+        rounds.iter().map(|round| round.id()).collect()
     }
 
     /// Returns the seats for which a by-election was called, and who has won them so far. It is announced with only one question.

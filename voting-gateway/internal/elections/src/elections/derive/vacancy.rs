@@ -1,8 +1,10 @@
 //! Turns one post of a finished vote into an election for its open seats, under the rules as they bind now.
 
+use std::collections::BTreeSet;
+
 use voting_api::{NO_END, NO_START, VoteDifference, is_kept_place, takes_all};
 use voting_core::count::MajorityBase;
-use voting_core::count::bylaws::{Base, Bylaws, IfTooFew, Labelled, Limit, Measure};
+use voting_core::count::bylaws::{Base, Bylaws, IfTooFew, Labelled, Limit, Measure, NamedSeats};
 use voting_core::election::{Charter, Contest, Terms, Timing};
 use voting_core::state::ElectionState;
 use voting_gateway_rolls::current_charter::standing;
@@ -12,7 +14,6 @@ use super::posts::{CalledPost, as_called, without_candidates};
 use super::sheet::{Sheet, with_sheets};
 use super::words::{difference, in_every_language, listed};
 use crate::elections::outcome::{Candidate, seat_names};
-use crate::elections::own_rules::name_seats;
 use crate::elections::run_off::{after_round, choices_for};
 
 /// Somebody who has won a seat.
@@ -31,6 +32,8 @@ pub(crate) struct Member<'a> {
     pub(crate) name: String,
     pub(crate) holder: &'a Holder,
     pub(crate) elected_in: &'a CalledPost,
+    /// Whether the name of their seat is held back with a meeting's figures.
+    pub(crate) is_seat_hidden: bool,
 }
 
 impl Member<'_> {
@@ -69,6 +72,10 @@ impl CalledPost {
     /// Whether its seats go to lists. The next person on the list then fills a vacancy.
     pub(crate) const fn is_for_lists(&self) -> bool {
         self.sheet.bylaws.apportions(&self.sheet.contest)
+    }
+
+    pub(crate) const fn has_named_seats(&self) -> bool {
+        !self.sheet.bylaws.named_seats.is_empty()
     }
 
     /// Returns its candidates as the winners, for a post that needed no vote.
@@ -148,12 +155,26 @@ impl Vacancy<'_> {
         if bylaws.limits.is_empty() {
             bylaws.stv_limits = None;
         }
-        for seat in self.sitting.iter().filter_map(|member| member.holder.seat.as_ref()) {
-            if let Some(named) = bylaws.named_seats.iter_mut().find(|named| named.name == *seat && named.seats > 0) {
-                named.seats -= 1;
+        bylaws.named_seats = self.open_named_seats().unwrap_or_default();
+    }
+
+    /// Returns the named seats that no sitting member has, unless that cannot be told.
+    fn open_named_seats(&self) -> Option<Vec<NamedSeats>> {
+        let mut open = self.post.sheet.bylaws.named_seats.clone();
+        if open.is_empty() {
+            return Some(open);
+        }
+        for member in &self.sitting {
+            if member.is_seat_hidden {
+                return None;
+            }
+            if let Some(seat) = &member.holder.seat {
+                open.iter_mut().find(|named| named.name == *seat && named.seats > 0)?.seats -= 1;
             }
         }
-        name_seats(bylaws, 0, self.seats);
+        open.retain(|named| named.seats > 0);
+        let total = open.iter().map(|named| named.seats).fold(0, u16::saturating_add);
+        if total <= self.seats { Some(open) } else { None }
     }
 
     /// Returns a maximum that nobody can exceed. What is left of a minimum for each value looks like reserved seats, so without it a
@@ -176,9 +197,14 @@ impl Vacancy<'_> {
                 .push(in_every_language(|language| language.say("result-change-sitting", &[("names", &listed(&names, language))])));
         }
         for member in &self.sitting {
-            if let Some(limit) = self.post.sheet.bylaws.limits.iter().find(|limit| !member.is_known_to(limit)) {
-                notes.push(difference("result-change-sitting-unknown", &[("name", &member.name), ("label", &limit.label)]));
+            let unknown = self.post.sheet.bylaws.limits.iter().filter(|limit| !member.is_known_to(limit));
+            let labels: BTreeSet<&str> = unknown.map(|limit| limit.label.as_str()).collect();
+            for label in labels {
+                notes.push(difference("result-change-sitting-unknown", &[("name", &member.name), ("label", label)]));
             }
+        }
+        if self.open_named_seats().is_none() {
+            notes.push(difference("result-change-seat-names-unknown", &[]));
         }
         if self.follows_by_election {
             notes.push(difference("result-change-from-first-election", &[]));

@@ -15,6 +15,7 @@ use voting_gateway_ledger::keyring::ids::marked;
 
 use super::rounds::RunOffs;
 use crate::elections::disclosure::Memo;
+use crate::elections::outcome::Candidate;
 use crate::elections::outcome::unvoted::posts_without_vote;
 
 /// The post that each election fills. An id leads only forwards, so finding that takes a pass over the chain. It never changes.
@@ -82,22 +83,21 @@ impl RunOffs<'_> {
         if election.was_announced() {
             return Ok(());
         }
-        let Some((first, post)) = self.post_filled_by(election) else { return Ok(()) };
+        let Some((first_round, _)) = self.up_to(election.id(), 0).into_iter().next() else { return Ok(()) };
+        let Some((first, post)) = self.post_filled_by(&first_round) else { return Ok(()) };
         if !elects_people_to_one_post(election) {
             return Err(Problem::worded(Code::WrongPhase, "refusal-by-election-one-question", &[]));
         }
+        if first_round.id() != election.id() {
+            // A run-off's own checks keep it up to date.
+            return Ok(());
+        }
         let original = self.lineage.original(election.id());
         let set_up = self.ledgers.chains().election(original).and_then(|original| entered(&original, Phase::Draft));
-        // A meeting that is over holds no further round.
-        let mut others = if first.meeting_id().is_some() { Vec::new() } else { self.run_offs_after(first.id(), post) };
-        let (all, _) = self.by_elections(first.id(), post);
-        for other in all {
-            if other.id != original {
-                others.push(Arc::clone(&other.current));
-                others.extend(self.run_offs_after(other.current.id(), 0));
+        for other in self.later_rounds(&first, post) {
+            if self.lineage.original(other.id()) == original {
+                continue;
             }
-        }
-        for other in others {
             let published = entered(&other, Phase::Published);
             if published.is_none() || published > set_up {
                 let other = other.id().to_string();
@@ -105,6 +105,18 @@ impl RunOffs<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Returns all of a post's rounds after the first, drafts too, except those within a meeting.
+    pub(in crate::elections) fn later_rounds(&self, first: &ElectionState, post: u16) -> Vec<Arc<ElectionState>> {
+        let mut rounds = if first.meeting_id().is_some() { Vec::new() } else { self.run_offs_after(first.id(), post) };
+        let (by_elections, _) = self.by_elections(first.id(), post);
+        for ByElection { current, .. } in by_elections {
+            let run_offs = self.run_offs_after(current.id(), 0);
+            rounds.push(current);
+            rounds.extend(run_offs);
+        }
+        rounds
     }
 
     /// Returns the round of a by-election that has no published result yet.
@@ -129,10 +141,11 @@ impl RunOffs<'_> {
 fn elects_people_to_one_post(election: &ElectionState) -> bool {
     let [contest] = election.definition().contests.as_slice() else { return false };
     let terms = election.terms();
-    !terms.question(0).is_motion && !terms.bylaws(0).apportions(contest) && posts_without_vote(election).is_empty()
+    let has_people = !terms.question(0).is_motion && !Candidate::all_in(election, 0).is_empty();
+    has_people && !terms.bylaws(0).apportions(contest) && posts_without_vote(election).is_empty()
 }
 
 /// Returns where in its chain an election entered a phase. All elections for a post share a chain.
 fn entered(election: &ElectionState, phase: Phase) -> Option<Position> {
-    election.acts().iter().find(|act| act.phase == phase).map(|act| act.position)
+    election.entered(phase).map(|act| act.position)
 }

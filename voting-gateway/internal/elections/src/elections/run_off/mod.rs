@@ -204,7 +204,7 @@ impl Elections {
 /// Returns a period that starts now, and is as long as an earlier election was planned to be.
 pub(super) fn period_like(earlier: &ElectionState, now: Timestamp) -> (Timestamp, Timestamp) {
     let planned = earlier.definition();
-    let opened = earlier.acts().iter().find(|act| act.phase == Phase::Open).map_or(planned.opens_at, |act| act.timestamp);
+    let opened = earlier.entered(Phase::Open).map_or(planned.opens_at, |act| act.timestamp);
     period(now, planned.closes_at.since(opened))
 }
 

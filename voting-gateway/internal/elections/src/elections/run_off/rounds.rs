@@ -43,12 +43,9 @@ impl<'a> RunOffs<'a> {
     pub fn outcomes(&self, election: &ElectionState) -> Vec<QuestionOutcome> {
         let state = self.ledgers.chains().of(election.id()).replica.state();
         let setting = |round: &ElectionState| self.ledgers.privacy().final_setting(round);
-        // The record outlasts a draft that was made public again, so it counts only while the setting is unknown.
-        let may_be_members_only =
-            |round: &ElectionState| setting(round).unwrap_or_else(|| state.find_record(round.id(), &Record::MembersOnly).is_some());
         // Whoever may see this election might not be allowed to see such a round.
         let is_hidden =
-            |(round, _): &Round| round.id() != election.id() && may_be_members_only(round) && setting(election) != Some(true);
+            |(round, _): &Round| round.id() != election.id() && self.may_be_members_only(round) && setting(election) != Some(true);
         let mut outcomes = Vec::new();
         for contest in (0..=u16::MAX).take(election.definition().contests.len()) {
             let mut rounds = self.up_to(election.id(), contest);
@@ -62,6 +59,14 @@ impl<'a> RunOffs<'a> {
             }
         }
         outcomes
+    }
+
+    /// Whether only members, or those who run it, may be allowed to see a round's result.
+    pub(in crate::elections) fn may_be_members_only(&self, round: &ElectionState) -> bool {
+        let state = self.ledgers.chains().of(round.id()).replica.state();
+        // The record outlasts a draft that was made public again, so it counts only while the setting is unknown.
+        let setting = self.ledgers.privacy().final_setting(round);
+        setting.unwrap_or_else(|| state.find_record(round.id(), &Record::MembersOnly).is_some())
     }
 
     /// Returns the posts that left an election's ballot when its nominations closed.
