@@ -18,7 +18,7 @@ pub use self::plain::Procedure;
 use crate::bylaws::{Bylaws, Labelled, TieDecision, TieStep};
 use crate::chain::{Chain, TieLog};
 use crate::findings::{Findings, PassedOver, Reason, Who};
-use crate::pipeline::{Counted, Figures, OfficeHolder, Question, QuestionRules};
+use crate::pipeline::{Counted, Figures, OfficeHolder, Question};
 use crate::sorting::SortOptions as _;
 use crate::working::Working;
 use crate::{Amount, Contest, Lot, Outcome, Settings, Tie, TieBreak, TiePurpose, Verdict};
@@ -29,9 +29,9 @@ pub(crate) fn count(question: &Question<'_>) -> Counted {
         let (outcome, verdict) = plain::count(question);
         return Counted { outcome, verdict, findings: None, working: Working::default() };
     }
-    let Question { contest, settings, bylaws, figures, views, office_holders, decisions, lot, .. } = *question;
+    let Question { contest, settings, bylaws, is_by_head, figures, views, office_holders, decisions, lot, .. } = *question;
     let mut working = Working::default();
-    let first = FirstEdition { rules: question.rules(), contest, settings, bylaws, figures, views, office_holders, decisions, lot };
+    let first = FirstEdition { contest, settings, bylaws, is_by_head, figures, views, office_holders, decisions, lot };
     let (outcome, verdict, findings) = first.count(&mut working);
     Counted { outcome, verdict, findings: Some(findings), working }
 }
@@ -52,10 +52,10 @@ pub(crate) fn office_holders<'a>(contest: &'a Contest, counted: &'a Counted) -> 
 /// A [`Question`] that has bylaws.
 #[derive(Debug, Clone, Copy)]
 struct FirstEdition<'a> {
-    rules: QuestionRules<'a>,
     contest: &'a Contest,
     settings: &'a Settings,
     bylaws: &'a Bylaws,
+    is_by_head: bool,
     figures: &'a Figures,
     views: &'a [Figures],
     office_holders: &'a [OfficeHolder],

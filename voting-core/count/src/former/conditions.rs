@@ -16,7 +16,8 @@ struct Support {
 
 impl FirstEdition<'_> {
     pub(super) fn check_conditions(&self) -> Findings {
-        let conditions = self.rules.conditions().into_iter();
+        let conditions =
+            self.contest.thresholds.conditions(self.is_by_head).into_iter().chain(self.bylaws.conditions.iter().cloned());
         let conditions = conditions.map(|condition| ConditionResult { checks: self.check(&condition), condition }).collect();
         let mut findings = Findings { conditions, ..Findings::default() };
         if findings.missed_quorum().is_some() {
@@ -37,14 +38,15 @@ impl FirstEdition<'_> {
     }
 
     fn figures_for(&self, condition: &Condition) -> &Figures {
-        let known = self.rules.views();
-        let at = self.rules.view(condition).and_then(|view| known.iter().position(|other| other.is_like(&view)));
+        let known = self.bylaws.views(self.is_by_head);
+        let at = condition.view(self.is_by_head).and_then(|view| known.iter().position(|other| other.is_like(&view)));
         at.and_then(|at| self.views.get(at)).unwrap_or(self.figures)
     }
 
     fn check(&self, condition: &Condition) -> Vec<Checked> {
         let (figures, measure) = (self.figures_for(condition), condition.measure);
-        let crowd = if self.rules.counts_heads(condition) && !measure.needs_ballots() { figures.heads } else { figures.weight };
+        let crowd =
+            if condition.counts_heads(self.is_by_head) && !measure.needs_ballots() { figures.heads } else { figures.weight };
         let per_ballot = if measure == Measure::Votes { u128::from(self.contest.max_score.max(1)) } else { 1 };
         let judge = |who: Option<Who>, figure: u64, against: u64, cast: u128| {
             let most = |ballots: u64| u128::from(ballots) * per_ballot;
