@@ -1,9 +1,9 @@
 //! Routes for pairings, and for the partner of this server's own elections.
 
 use poem::http::HeaderMap;
-use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::codes::Code;
 use voting_api::full::Fields;
 use voting_api::{
@@ -14,11 +14,17 @@ use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::BallotName;
 
-use super::session::RemovedResponse;
 use crate::accounts::Role;
 use crate::state::GatewayState;
 
 pub(crate) struct PartnersApi(pub(super) GatewayState);
+
+#[derive(ApiResponse)]
+enum PairingRemoved {
+    /// Removed.
+    #[oai(status = 204)]
+    NoContent,
+}
 
 #[OpenApi]
 impl PartnersApi {
@@ -104,10 +110,10 @@ impl PartnersApi {
     /// For administrators. At the partner, this also deletes the histories of the elections that it has guarded, and its public
     /// pages about them.
     #[oai(path = "/partners/:id", method = "delete", operation_id = "removePairing")]
-    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<RemovedResponse, Problem> {
+    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<PairingRemoved, Problem> {
         self.0.access.require_confirmed_admin(headers).await?;
         on_either_side(self.0.home.remove(&id), self.0.guard.remove(&id)).await?;
-        Ok(RemovedResponse::NoContent)
+        Ok(PairingRemoved::NoContent)
     }
 
     /// Get the partner that would guard a new election

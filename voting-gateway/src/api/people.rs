@@ -17,7 +17,6 @@ use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 use super::paging::Paging;
 use super::sender::Sender;
-use super::session::RemovedResponse;
 use crate::accounts::{Account, AccountError, Role};
 use crate::mail::PersonMail;
 use crate::state::GatewayState;
@@ -30,6 +29,14 @@ enum InviteResponse {
     /// The account was created. It has no password yet.
     #[oai(status = 201)]
     Created(Json<SetupLink>),
+}
+
+/// An empty response.
+#[derive(ApiResponse)]
+enum RemoveResponse {
+    /// Removed.
+    #[oai(status = 204)]
+    NoContent,
 }
 
 fn person(account: Account) -> Person {
@@ -108,22 +115,22 @@ impl PeopleApi {
     /// For administrators, when someone has lost their factors and recovery codes. Check who asks: afterwards the password is
     /// enough. Ends the account's sessions and program tokens, and tells its owner by mail.
     #[oai(path = "/people/:id/reset-factors", method = "post", operation_id = "resetFactors")]
-    async fn reset_factors(&self, headers: &HeaderMap, device: Sender, id: Path<String>) -> Result<RemovedResponse, Problem> {
+    async fn reset_factors(&self, headers: &HeaderMap, device: Sender, id: Path<String>) -> Result<RemoveResponse, Problem> {
         self.0.access.require_confirmed_admin(headers).await?;
         self.0.auth.reset_factors(&self.find(&id).await?.email, &device).await?;
-        Ok(RemovedResponse::NoContent)
+        Ok(RemoveResponse::NoContent)
     }
 
     /// Remove an account
     ///
     /// For administrators. Its sessions end at once. Its elections and its records in the audit log remain.
     #[oai(path = "/people/:id/remove", method = "post", operation_id = "removePerson")]
-    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<RemovedResponse, Problem> {
+    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<RemoveResponse, Problem> {
         let caller = self.0.access.require_confirmed_admin(headers).await?;
         let account = self.find(&id).await?;
         let account = updated_account(self.0.people.remove(&account.email, caller.account.is_office()).await?)?;
         self.0.auth.revoke_access(&account.email).await?;
-        Ok(RemovedResponse::NoContent)
+        Ok(RemoveResponse::NoContent)
     }
 }
 

@@ -23,13 +23,6 @@ pub(super) enum EmptyResponse {
     NoContent,
 }
 
-#[derive(ApiResponse)]
-pub(super) enum RemovedResponse {
-    /// Removed.
-    #[oai(status = 204)]
-    NoContent,
-}
-
 /// The place where a client receives its refresh token.
 #[derive(Clone, Copy)]
 pub(super) enum Delivery<'a> {

@@ -1,19 +1,25 @@
 //! Routes for the endpoints of webhooks, and for their deliveries.
 
 use poem::http::HeaderMap;
-use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use poem_openapi::{ApiResponse, OpenApi};
 use voting_gateway_base::audit;
 use voting_gateway_base::limits::page_len;
 use voting_gateway_base::problem::Problem;
 
 use super::models::{AddedWebhook, NewWebhook, WebhookDeliveries, WebhookDelivery, WebhookList};
-use super::session::RemovedResponse;
 use crate::accounts::Role;
 use crate::state::GatewayState;
 
 pub(crate) struct WebhooksApi(pub(super) GatewayState);
+
+#[derive(ApiResponse)]
+enum WebhookRemoved {
+    /// Removed.
+    #[oai(status = 204)]
+    NoContent,
+}
 
 #[OpenApi]
 impl WebhooksApi {
@@ -43,10 +49,10 @@ impl WebhooksApi {
     ///
     /// For administrators. Its deliveries are deleted too, even those that still wait.
     #[oai(path = "/webhooks/:id", method = "delete", operation_id = "removeWebhook")]
-    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<RemovedResponse, Problem> {
+    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<WebhookRemoved, Problem> {
         self.0.access.require_confirmed_admin(headers).await?;
         self.0.webhooks.remove(&id).await?;
-        Ok(RemovedResponse::NoContent)
+        Ok(WebhookRemoved::NoContent)
     }
 
     /// Replace a webhook's secret
