@@ -265,6 +265,27 @@ pub async fn page(
     Ok(voters)
 }
 
+/// Reads a whole roll in batches, in the store's order.
+pub struct RollReader<'a> {
+    store: &'a dyn Store,
+    election: ElectionId,
+    after: Option<String>,
+}
+
+impl<'a> RollReader<'a> {
+    const fn new(store: &'a dyn Store, election: ElectionId) -> Self {
+        Self { store, election, after: None }
+    }
+
+    /// Returns the next voters, or `None` after the last.
+    pub async fn batch(&mut self) -> Result<Option<Vec<Voter>>, StoreError> {
+        let voters = page(self.store, self.election, self.after.as_deref(), READ_BATCH_LEN).await?;
+        let Some((last, _)) = voters.last() else { return Ok(None) };
+        self.after = Some(last.clone());
+        Ok(Some(voters.into_iter().map(|(_, voter)| voter).collect()))
+    }
+}
+
 /// Returns the voters whose label's hash begins with `hash`.
 async fn find_by_hash_prefix(store: &dyn Store, election: ElectionId, hash: &str) -> Result<Vec<Voter>, StoreError> {
     let Some(mut alike) = page_by_hash_prefix(store, election, hash) else { return Ok(Vec::new()) };

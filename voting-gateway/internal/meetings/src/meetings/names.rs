@@ -4,7 +4,6 @@ use voting_api::codes::Code;
 use voting_api::{MemberVote, NamedAnswer, NamedBallot};
 use voting_core::election::{Phase, Secrecy};
 use voting_core::state::ElectionState;
-use voting_gateway_base::limits::MAX_PAGE_LEN;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::roll::Voter;
 
@@ -43,12 +42,10 @@ impl Meetings {
             let vote = MemberVote::of(vote, &secret.pseudonym(&label))?;
             Some(NamedVote { label, name, vote })
         };
-        let (mut ballots, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let page = self.rolls.page(meeting.id(), after.as_deref(), MAX_PAGE_LEN).await?;
-            let Some((last, _)) = page.last() else { break };
-            after = Some(last.clone());
-            ballots.extend(page.into_iter().filter_map(|(_, voter)| named(voter)));
+        let mut ballots = Vec::new();
+        let mut reader = self.rolls.reader(meeting.id());
+        while let Some(voters) = reader.batch().await? {
+            ballots.extend(voters.into_iter().filter_map(&named));
         }
         ballots.sort_by(|one, other| one.label.cmp(&other.label));
         Ok(ballots)

@@ -8,7 +8,6 @@ use voting_api::{AddressCheck, AddressFinding, AddressFindings, FactCorrection};
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
-use voting_gateway_base::limits::MAX_PAGE_LEN;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_lists::columns::display_address;
 use voting_gateway_lists::search::plain_spelling;
@@ -48,12 +47,9 @@ impl Helpdesk {
         }
         let list_has_emails = members.iter().any(|member| member.email.is_some() || member.label.contains('@'));
         let members: HashMap<&str, &ListedVoter> = members.iter().map(|member| (member.label.as_str(), member)).collect();
-        let mut after = None::<String>;
-        loop {
-            let page = self.rolls.page(id, after.as_deref(), MAX_PAGE_LEN).await?;
-            let Some((last, _)) = page.last() else { return Ok(check) };
-            after = Some(last.clone());
-            for (_, voter) in page.iter().filter(|(_, voter)| voter.key.is_none()) {
+        let mut reader = self.rolls.reader(id);
+        while let Some(voters) = reader.batch().await? {
+            for voter in voters.iter().filter(|voter| voter.key.is_none()) {
                 if let Some(member) = members.get(voter.label.as_str()) {
                     let facts = listed_otherwise(voter, member, list_has_emails);
                     if !facts.is_empty() {
@@ -73,6 +69,7 @@ impl Helpdesk {
                 }
             }
         }
+        Ok(check)
     }
 
     /// Whether a link that admits a voter without an email address was handed out under another name, as to the seller of their flat.

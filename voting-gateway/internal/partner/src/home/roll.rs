@@ -19,8 +19,6 @@ use voting_gateway_rolls::roll;
 use super::Home;
 use crate::wire::{self, Contact, Follow, MAX_VOTERS, Roll};
 
-/// Voters who are read at a time.
-const PAGE_LEN: usize = 1_000;
 /// A complete roll is not read more often, even while bounces or corrections keep changing its records.
 const REREAD_AFTER: Duration = Duration::from_secs(2);
 /// Late voters who are still missing by then were lost in a crash. Those who were added can vote, so the count needs them.
@@ -136,12 +134,11 @@ impl Home {
     async fn read_voters(&self, pairing: &str, root: &ElectionState, has_contacts: bool) -> Result<Roll, Problem> {
         self.rolls.check_parts(root.id()).await?;
         let secret = self.rolls.secret(root.id()).await?;
-        let (mut voters, mut contacts, mut after) = (BTreeMap::new(), Vec::new(), None::<String>);
-        loop {
-            let page = self.rolls.page(root.id(), after.as_deref(), PAGE_LEN).await?;
-            let Some((cursor, _)) = page.last() else { return Ok(Roll { voters, contacts: has_contacts.then_some(contacts) }) };
-            after = Some(cursor.clone());
-            for (_, voter) in page {
+        let mut voters = BTreeMap::new();
+        let mut contacts = Vec::new();
+        let mut reader = self.rolls.reader(root.id());
+        while let Some(batch) = reader.batch().await? {
+            for voter in batch {
                 let pseudonym = secret.pseudonym(&voter.label);
                 // On a frozen roll, only those who are certified can vote.
                 if root.frozen_roll().is_some() && root.voter(&pseudonym).is_none() {
@@ -154,6 +151,7 @@ impl Home {
                 }
             }
         }
+        Ok(Roll { voters, contacts: has_contacts.then_some(contacts) })
     }
 
     /// It differs from one pairing to the next, so that two partners cannot match their lists by it.

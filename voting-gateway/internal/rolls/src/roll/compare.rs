@@ -13,7 +13,7 @@ use super::directory::Directory;
 use super::issue::{Issue, Kind};
 use super::progress::Progress;
 use super::scales::stored_scale;
-use super::{Change, List, ListedVoter, READ_BATCH_LEN, Voter, page, voter_key};
+use super::{Change, List, ListedVoter, READ_BATCH_LEN, RollReader, Voter, voter_key};
 
 /// Maximum number of corrections to report in detail.
 const MAX_REPORTED_CORRECTIONS: usize = 200;
@@ -136,13 +136,9 @@ pub(super) async fn rescale_weights(
     let divided = list.voters.iter().find(|voter| voter.weight.is_some_and(|weight| weight.decimals > 0));
     let (line, weight) = divided.map_or((1, Weight::whole(1)), |voter| (voter.line, voter.weight.unwrap_or(Weight::whole(1))));
     let listed: HashSet<&str> = list.voters.iter().map(|voter| voter.label.as_str()).collect();
-    let mut after = None::<String>;
-    loop {
-        let voters = page(store, election, after.as_deref(), READ_BATCH_LEN).await?;
-        let Some((last, _)) = voters.last() else { return Ok(()) };
-        after = Some(last.clone());
-        let others: Vec<_> =
-            voters.into_iter().map(|(_, voter)| voter).filter(|voter| !listed.contains(voter.label.as_str())).collect();
+    let mut reader = RollReader::new(store, election);
+    while let Some(voters) = reader.batch().await? {
+        let others: Vec<_> = voters.into_iter().filter(|voter| !listed.contains(voter.label.as_str())).collect();
         let found = try_join_all(others.iter().map(async |voter| store.get(&voter_key(election, &voter.label)?).await)).await?;
         for found in found.into_iter().flatten() {
             let stored: Voter = from_json(&found.value)?;
@@ -162,6 +158,7 @@ pub(super) async fn rescale_weights(
             return Ok(());
         }
     }
+    Ok(())
 }
 
 /// Returns the voter with their weight scaled to `decimals` decimals.

@@ -20,7 +20,7 @@ use voting_gateway_lists::columns::display_address;
 use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
 
 use super::contact::{ContactMethod, LetterMark};
-use super::{READ_BATCH_LEN, Voter, count_key, find, page};
+use super::{RollReader, Voter, count_key, find};
 
 /// How long a directory is cached.
 const CACHE_TTL: Duration = Duration::from_secs(60);
@@ -102,12 +102,10 @@ impl Directory {
     }
 
     async fn read(store: &dyn Store, election: ElectionId, stamp: Vec<Option<u64>>) -> Result<Self, StoreError> {
-        let (mut people, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let voters = page(store, election, after.as_deref(), READ_BATCH_LEN).await?;
-            let Some((last, _)) = voters.last() else { break };
-            after = Some(last.clone());
-            people.extend(voters.into_iter().map(|(_, voter)| Person::of(voter)));
+        let mut people = Vec::new();
+        let mut reader = RollReader::new(store, election);
+        while let Some(voters) = reader.batch().await? {
+            people.extend(voters.into_iter().map(Person::of));
             jobs::pulse();
         }
         people.sort_unstable();

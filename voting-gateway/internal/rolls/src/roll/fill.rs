@@ -12,7 +12,7 @@ use super::directory::Person;
 use super::plan::{Edit, Unlisted};
 use super::progress::Progress;
 use super::service::Rolls;
-use super::{Difference, List, ListedVoter, READ_BATCH_LEN, Voter};
+use super::{Difference, List, ListedVoter, Voter};
 
 impl Rolls {
     /// Copies voters onto a roll. Returns the changes, and the number of voters afterwards.
@@ -63,12 +63,10 @@ impl Rolls {
         let _one_at_a_time = self.lock.lock().await;
         self.end_pending(id).await?;
         self.check_parts(id).await?;
-        let (election, mut after) = (self.ledgers.chains().election(id), None::<String>);
-        loop {
-            let voters = self.page(id, after.as_deref(), READ_BATCH_LEN).await?;
-            let Some((last, _)) = voters.last() else { return Ok(()) };
-            after = Some(last.clone());
-            for (_, voter) in voters {
+        let election = self.ledgers.chains().election(id);
+        let mut reader = self.reader(id);
+        while let Some(voters) = reader.batch().await? {
+            for voter in voters {
                 match &election {
                     Some(election) if self.is_struck(election, &voter.label).await? => {}
                     _ => visit(voter),
@@ -76,6 +74,7 @@ impl Rolls {
             }
             jobs::pulse();
         }
+        Ok(())
     }
 }
 

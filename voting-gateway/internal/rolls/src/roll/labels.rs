@@ -4,7 +4,6 @@ use std::collections::HashMap;
 
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::StoreError;
-use voting_gateway_base::limits::MAX_PAGE_LEN;
 
 use super::label_index::Index;
 use super::{Rolls, Voter, stamp};
@@ -49,12 +48,10 @@ impl Rolls {
     async fn read_labels(&self, election: ElectionId) -> Result<Option<HashMap<Pseudonym, String>>, StoreError> {
         let Some(secret) = self.keyring().load(election).await? else { return Ok(None) };
         let mut labels = HashMap::new();
-        let mut after = None::<String>;
-        loop {
-            let page = self.page(election, after.as_deref(), MAX_PAGE_LEN).await?;
-            let Some((last, _)) = page.last() else { return Ok(Some(labels)) };
-            after = Some(last.clone());
-            labels.extend(page.into_iter().map(|(_, voter)| (secret.pseudonym(&voter.label), voter.label)));
+        let mut reader = self.reader(election);
+        while let Some(voters) = reader.batch().await? {
+            labels.extend(voters.into_iter().map(|voter| (secret.pseudonym(&voter.label), voter.label)));
         }
+        Ok(Some(labels))
     }
 }

@@ -13,8 +13,8 @@ use voting_core::seams::{Store, StoreError};
 use voting_core::state::ElectionState;
 use voting_gateway_lists::columns::folded;
 
+use super::RollReader;
 use super::directory::stamp;
-use super::{READ_BATCH_LEN, page};
 
 /// A corrected name is noticed after at most this long.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(5);
@@ -37,13 +37,12 @@ impl Names {
     }
 
     async fn read(store: &dyn Store, election: ElectionId) -> Result<Self, StoreError> {
-        let (hasher, mut hashes, mut after) = (RandomState::new(), Vec::new(), None::<String>);
-        loop {
-            let voters = page(store, election, after.as_deref(), READ_BATCH_LEN).await?;
-            let Some((last, _)) = voters.last() else { break };
-            after = Some(last.clone());
-            let named = voters.iter().filter(|(_, voter)| !voter.name.is_empty());
-            hashes.extend(named.map(|(_, voter)| hasher.hash_one(folded(&voter.name).as_str())));
+        let hasher = RandomState::new();
+        let mut hashes = Vec::new();
+        let mut reader = RollReader::new(store, election);
+        while let Some(voters) = reader.batch().await? {
+            let named = voters.iter().filter(|voter| !voter.name.is_empty());
+            hashes.extend(named.map(|voter| hasher.hash_one(folded(&voter.name).as_str())));
         }
         hashes.sort_unstable();
         Ok(Self { hasher, hashes })

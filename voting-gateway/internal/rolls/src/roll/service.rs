@@ -20,7 +20,7 @@ use super::progress::Imports;
 use super::scales::FixedScales;
 use super::voter::Voter;
 use super::weights::RollWeights;
-use super::{find, find_by_hash_prefix, len, page, write};
+use super::{RollReader, find, find_by_hash_prefix, len, page, write};
 use crate::proposals::Proposals;
 
 /// Who may vote in each election.
@@ -139,6 +139,10 @@ impl Rolls {
     /// Returns the number of voters on a roll.
     pub async fn len(&self, election: ElectionId) -> Result<u64, StoreError> {
         len(self.store.as_ref(), election).await
+    }
+
+    pub fn reader(&self, election: ElectionId) -> RollReader<'_> {
+        RollReader::new(self.store.as_ref(), election)
     }
 
     /// Returns a page of voters in the store's order, each with its cursor.

@@ -13,8 +13,8 @@ use voting_core::seams::{Store, StoreError};
 use voting_core::state::ElectionState;
 use voting_gateway_ledger::ledger::members::roll_id;
 
+use super::RollReader;
 use super::directory::stamp;
-use super::{READ_BATCH_LEN, page};
 use crate::weights::{Classes, Entitlements, Exposure, Part, Weights};
 
 /// Far more weighted, sealed elections than are ever prepared or open at one time.
@@ -126,17 +126,14 @@ fn is_fixed(election: &ElectionState) -> bool {
 }
 
 async fn read(store: &dyn Store, election: ElectionId) -> Result<Entitlements, StoreError> {
-    let (mut all, mut after) = (Entitlements::new(), None::<String>);
-    loop {
-        let mut voters = page(store, election, after.as_deref(), READ_BATCH_LEN).await?;
-        for (_, voter) in &voters {
+    let mut all = Entitlements::new();
+    let mut reader = RollReader::new(store, election);
+    while let Some(voters) = reader.batch().await? {
+        for voter in voters {
             *all.entry((voter.weight, voter.audiences)).or_default() += 1;
         }
-        match voters.pop() {
-            Some((last, _)) => after = Some(last),
-            None => return Ok(all),
-        }
     }
+    Ok(all)
 }
 
 /// Returns the reading of a roll, and reads that again if it has changed.
