@@ -215,7 +215,7 @@ impl NominationMail {
             }
             NominationReader::Member(label) => {
                 let Some(voter) = mail.rolls.voter(self.election, label).await? else { return Ok(None) };
-                let Some(address) = voter.mail_address().filter(|_| voter.undeliverable.is_none()) else { return Ok(None) };
+                let Some(address) = voter.working_address() else { return Ok(None) };
                 if mail.rolls.withholds_mail(self.election, label).await? {
                     return Ok(None);
                 }

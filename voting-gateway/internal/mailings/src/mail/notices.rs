@@ -449,8 +449,10 @@ impl Sender {
             Notice::Strike(strike) => strike.compose(&self.mail).await,
             Notice::Recorded { election, label, language } => {
                 let Some(voter) = self.mail.rolls.voter(*election, label).await? else { return Ok(None) };
-                let is_reached = voter.mail_address().is_some() && voter.undeliverable.is_none();
-                let Some(election) = self.mail.ledgers.chains().election(*election).filter(|_| is_reached) else { return Ok(None) };
+                if voter.working_address().is_none() {
+                    return Ok(None);
+                }
+                let Some(election) = self.mail.ledgers.chains().election(*election) else { return Ok(None) };
                 let Some(secret) = self.mail.rolls.keyring().load(election.id()).await? else { return Ok(None) };
                 if election.determinations().is_struck(&secret.pseudonym(label)) {
                     return Ok(None);

@@ -28,7 +28,7 @@ impl StrikeMail {
         let Some(secret) = mail.rolls.keyring().load(self.election).await? else { return Ok(None) };
         let Some(reason) = reason_for(&election, secret.pseudonym(&self.label)) else { return Ok(None) };
         let Some(voter) = mail.rolls.voter(self.election, &self.label).await? else { return Ok(None) };
-        let Some(address) = voter.mail_address().filter(|_| voter.undeliverable.is_none()) else { return Ok(None) };
+        let Some(address) = voter.working_address() else { return Ok(None) };
         let usual = mail.mail_settings(self.election).await?.language;
         let language = voter.language.as_deref().and_then(Language::of).unwrap_or(usual);
         let definition = election.charter().definition_in(language.as_str());

@@ -81,7 +81,7 @@ impl Strikes {
             if !election.determinations().is_struck(&secret.pseudonym(&voter.label)) {
                 self.rolls.check_entitled(election, &voter.label).await?;
                 let entitlement = self.rolls.entitlement(election, &voter).to_certified();
-                let by_mail = can_send && voter.mail_address().is_some() && voter.undeliverable.is_none();
+                let by_mail = can_send && voter.working_address().is_some();
                 voters.insert(voter.label.clone(), Named { label: voter.label, name: voter.name, entitlement, by_mail });
             }
         }

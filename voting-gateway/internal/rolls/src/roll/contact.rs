@@ -21,7 +21,7 @@ impl ContactMethod {
     pub(super) fn of(voter: &Voter) -> Self {
         if voter.key.is_some() {
             Self::OwnKey
-        } else if voter.undeliverable.is_none() && voter.mail_address().is_some() {
+        } else if voter.working_address().is_some() {
             Self::Mail
         } else {
             Self::Letter

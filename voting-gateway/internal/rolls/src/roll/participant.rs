@@ -71,7 +71,7 @@ impl Participant {
     /// Returns their email address, unless it is known to fail.
     pub fn working_address(&self) -> Option<&str> {
         match self {
-            Self::Member(voter) => voter.mail_address().filter(|_| voter.undeliverable.is_none()),
+            Self::Member(voter) => voter.working_address(),
             Self::Representative(representative) => representative.email.as_deref(),
         }
     }

@@ -57,6 +57,11 @@ impl Voter {
         let by_label = Some(self.label.as_str()).filter(|label| label.contains('@'));
         self.email.as_deref().or(by_label).filter(|address| !address.is_empty())
     }
+
+    /// Returns their email address, unless it is known to fail.
+    pub fn working_address(&self) -> Option<&str> {
+        if self.undeliverable.is_some() { None } else { self.mail_address() }
+    }
 }
 
 pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
