@@ -11,6 +11,8 @@ use voting_api::PASS_FRAGMENT;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
 
+use super::members::roll_id;
+
 /// Length of a pass: too long to guess.
 const PASS_BYTES: usize = 16;
 
@@ -34,7 +36,7 @@ impl Privacy {
     }
 
     fn setting(&self, election: &ElectionState) -> Option<Setting> {
-        self.settings.read().get(&owner(election)).copied()
+        self.settings.read().get(&roll_id(election)).copied()
     }
 
     /// Returns whether an election is for members only, if that is known and can no longer change.
@@ -45,7 +47,7 @@ impl Privacy {
     /// Remembers a setting, unless the final one is known.
     pub fn note(&self, election: &ElectionState, setting: Setting) {
         let mut settings = self.settings.write();
-        let known = settings.entry(owner(election)).or_insert(setting);
+        let known = settings.entry(roll_id(election)).or_insert(setting);
         if !known.is_final {
             *known = setting;
         }
@@ -58,7 +60,7 @@ impl Privacy {
 
     /// Returns the pass of an election, or of a vote's meeting.
     pub fn pass(&self, election: &ElectionState) -> String {
-        let digest = Digest::of_parts("voting/election-pass/v1", &[&self.secret, &owner(election).0]);
+        let digest = Digest::of_parts("voting/election-pass/v1", &[&self.secret, &roll_id(election).0]);
         HEXLOWER.encode(&digest.0[..PASS_BYTES])
     }
 
@@ -66,9 +68,4 @@ impl Privacy {
     pub fn viewing_path(&self, election: &ElectionState, path: &str) -> String {
         if self.needs_pass(election) { format!("{path}{PASS_FRAGMENT}{}", self.pass(election)) } else { path.to_owned() }
     }
-}
-
-/// Returns the election whose setting applies.
-fn owner(election: &ElectionState) -> ElectionId {
-    election.meeting_id().unwrap_or_else(|| election.id())
 }

@@ -14,7 +14,7 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::secrets::sha256_hex;
-use voting_gateway_base::store::{RecordKind, from_json, to_json, was_written};
+use voting_gateway_base::store::{RecordKind, Stored, to_json, was_written};
 use voting_gateway_rolls::roll::Participant;
 
 use super::notices::{notice_key, queued_proxy_mail, random_id, unclaimed_proxy_mail};
@@ -117,10 +117,8 @@ impl Mail {
         // Only the office can replace a link, and the new one must not wait.
         let recipient = sha256_hex(&format!("{}\n{}", holder.label(), holder.replaced_links()));
         let key = RecordKind::ProxyMailPace.key(&[&election, &recipient])?;
-        let (last, condition) = match self.store.get(&key).await? {
-            Some(found) => (from_json::<Pace>(&found.value)?, Condition::Version(found.version)),
-            None => (Pace::default(), Condition::Absent),
-        };
+        let (last, condition) = Stored::<Pace>::at(self.store.as_ref(), key.clone()).read().await?;
+        let last = last.unwrap_or_default();
         let last_key = notice_key(TAG, last.due, &last.id)?;
         if let Some(found) = self.store.get(&last_key).await?
             && let Some(mut waiting) = unclaimed_proxy_mail(&found.value)?

@@ -13,7 +13,7 @@ use voting_core::seams::store::MAX_VALUE_BYTES;
 use voting_core::seams::{Condition, Store, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_base::store::{RecordKind, Stored, from_json, to_json};
+use voting_gateway_base::store::{RecordKind, Stored, to_json};
 use voting_gateway_lists::columns::one_line;
 
 use super::selection::group_key;
@@ -223,10 +223,8 @@ impl<'a> AudienceBuilder<'a> {
 impl Record {
     /// Returns an election's record, and the condition for replacing it.
     pub(super) async fn read(store: &dyn Store, election: ElectionId) -> Result<(Self, Condition), StoreError> {
-        Ok(match store.get(&key(election)?).await? {
-            Some(found) => (from_json(&found.value)?, Condition::Version(found.version)),
-            None => (Self::default(), Condition::Absent),
-        })
+        let (record, unchanged) = Stored::<Self>::at(store, key(election)?).read().await?;
+        Ok((record.unwrap_or_default(), unchanged))
     }
 
     /// Stores the record. Returns false if another gateway has changed it since it was read.
