@@ -45,7 +45,7 @@ impl Meetings {
         let mut ballots = Vec::new();
         let mut reader = self.rolls.reader(meeting.id());
         while let Some(voters) = reader.batch().await? {
-            ballots.extend(voters.into_iter().filter_map(&named));
+            ballots.extend(voters.into_iter().filter_map(named));
         }
         ballots.sort_by(|one, other| one.label.cmp(&other.label));
         Ok(ballots)

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 
 use voting_api::{PaperFilter, PaperVersion, PaperVoter, PaperVoterPage};
 use voting_core::state::ElectionState;
-use voting_gateway_base::limits::MAX_PAGE_LEN;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::members::roll_id;
 use voting_gateway_rolls::roll::Voter;
@@ -36,12 +35,10 @@ impl Paper {
     /// Returns one version of the ballot paper for each combination of questions that voters have, the most common first.
     pub async fn versions(&self, election: &ElectionState) -> Result<Vec<PaperVersion>, Problem> {
         paper_of(election)?;
-        let (mut versions, mut after) = (BTreeMap::<Vec<u16>, PaperVersion>::new(), None::<String>);
-        loop {
-            let page = self.rolls.page(roll_id(election), after.as_deref(), MAX_PAGE_LEN).await?;
-            let Some((last, _)) = page.last() else { break };
-            after = Some(last.clone());
-            for (_, voter) in &page {
+        let mut versions = BTreeMap::<Vec<u16>, PaperVersion>::new();
+        let mut reader = self.rolls.reader(roll_id(election));
+        while let Some(voters) = reader.batch().await? {
+            for voter in &voters {
                 if self.rolls.is_struck(election, &voter.label).await? {
                     continue;
                 }
