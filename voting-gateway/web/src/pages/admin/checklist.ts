@@ -6,6 +6,7 @@ import { distinctPart } from 'voting-sdk/ballot/text';
 import { type Audience, isRestricted, isSameRule } from './audience';
 import { contestOf, optionsOf, placesOf } from './draft';
 import { contestField } from './fieldPath';
+import { isWhole } from './isWhole';
 import { asShown } from './kinds';
 import { fillsSeats, requiredOf } from './majority';
 import { MAX_SEATS, maxOptions, supportedRules } from './methods';
@@ -86,7 +87,6 @@ export interface Issue {
 type FieldIssue = Pick<Issue, 'code' | 'item' | 'value'> & { field: string };
 
 const bytes = (text: string): number => new TextEncoder().encode(text.trim()).length;
-const isWhole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most;
 
 /** Returns the texts of a question that are too long. */
 function textIssues(draft: QuestionDraft): FieldIssue[] {

@@ -3,6 +3,7 @@ import { DEFAULT_MIN_BALLOTS, MAX_TRUSTEES } from 'voting-sdk/api/limits';
 import { SERVER_TRUSTEE, safeThreshold } from 'voting-sdk/api/secrecy';
 import type { Network, Schemas, Trustee } from 'voting-sdk/api/types';
 import { distinctPart } from 'voting-sdk/ballot/text';
+import { isWhole } from './isWhole';
 import type { Draft, TrusteeDraft } from './model';
 
 /** The API's trustees. If `awaited` is set, `key` is a placeholder. */
@@ -51,8 +52,6 @@ export const thresholdOf = (draft: Draft): number => draft.threshold ?? safeThre
 export const minBallotsOf = (draft: Draft): number => (draft.secrecy === 'partner' ? null : draft.minBallots) ?? defaultMinBallots(draft.secrecy);
 
 export type TrusteeIssue = 'noTrustees' | 'serverAlone' | 'trusteeName' | 'trusteeKey' | 'sameTrustee' | 'longTrustee' | 'threshold';
-
-const isWhole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most;
 
 /** Returns the trustee issues that the API would refuse, or that would lower the level. */
 export function trusteeIssues(draft: Draft, isLong: (name: string) => boolean): { code: TrusteeIssue; value?: string | number }[] {

@@ -1,6 +1,7 @@
 /** Finds the slips that one control can hold, so that the page can name them at the field. The gateway still checks everything. */
 import { usesScores } from 'voting-sdk/ballot/form';
 import type { Bar, Limit } from 'voting-sdk/bylaws/types';
+import { isWhole } from '../isWhole';
 import { MAX_SEATS } from '../methods';
 import type { QuestionDraft } from '../model';
 import { readBar } from './bars';
@@ -11,8 +12,6 @@ export type Slip = 'figure' | 'aboveAll' | 'zero' | 'seats' | 'label' | 'noBound
 export const USUAL_POINTS = 5;
 /** The rules hold the total in 16 bits. */
 export const MAX_POINTS = 65_535;
-
-const isWhole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most;
 
 export function barSlip(bar: Bar | undefined): Slip | undefined {
   if (bar === undefined) return undefined;
