@@ -8,7 +8,6 @@ import type { Bylaws } from '../bylaws/types.js';
 import { NO_TERMS, type Terms } from '../sealing/charter.js';
 import { open, seal, verify, verifyBatch } from '../sealing/index.js';
 import type { Determination } from './determinations.js';
-import type { Entry } from './entries.js';
 import { verifyEverything } from './everything.js';
 import { reportDigest } from './report.js';
 import { definitionOf, loadCounter, pseudonymOf, World } from './testing.js';
@@ -43,27 +42,12 @@ class Club extends World {
     await this.append(this.certification([1, 2, 3], hasGroup ? YOUNG + 1n : 1n), this.certification([4, 5, 6]));
   }
 
-  vote(voter: number, ...selections: Selection[]): Entry {
-    if (this.replay.seal) return this.castEntry(voter, selections);
-    return this.ballotEntry(voter, {
-      election: this.definition.id,
-      context: this.replay.ballotContext,
-      voter: '',
-      sequence: 1,
-      selections,
-    });
-  }
-
   /** Voter n gives the n-th selection in every contest. */
   async closedWith(...selections: Selection[]): Promise<this> {
     await this.open();
     await this.append(...selections.map((one, at) => this.vote(at + 1, ...this.definition.contests.map(() => one))));
     await this.close();
     return this;
-  }
-
-  determine(determination: Determination): Promise<void> {
-    return this.act({ do: 'determine', determination });
   }
 
   async verified() {

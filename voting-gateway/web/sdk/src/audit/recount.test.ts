@@ -7,7 +7,6 @@ import type { Bylaws } from '../bylaws/types.js';
 import { NO_TERMS } from '../sealing/charter.js';
 import { writeBundle } from './bundle.js';
 import type { LoadCounter } from './counter.js';
-import type { Determination } from './determinations.js';
 import { verifyCopy, verifyEverything } from './everything.js';
 import { countSummary } from './outcomes.js';
 import { type ContestReport, reportDigest } from './report.js';
@@ -44,14 +43,9 @@ class Council extends World {
     await this.append(this.certification([1, 2, 3, 4, 5]));
   }
 
-  determine(determination: Determination): Promise<void> {
-    return this.act({ do: 'determine', determination });
-  }
-
   async openWith(selections: Selection[]): Promise<this> {
     await this.open();
-    const ballot = { election: this.definition.id, context: this.replay.ballotContext, voter: '', sequence: 1 };
-    await this.append(...selections.map((one, at) => this.ballotEntry(at + 1, { ...ballot, selections: [one] })));
+    await this.append(...selections.map((one, at) => this.vote(at + 1, one)));
     return this;
   }
 

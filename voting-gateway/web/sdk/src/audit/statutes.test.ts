@@ -6,7 +6,7 @@ import type { Selection } from '../ballot/ballot.js';
 import type { DefinedContest, Definition } from '../ballot/definition.js';
 import { PLAIN_QUESTION, type Precedence, type Question, type RequiredMajority } from '../ballot/statutes.js';
 import { NO_TERMS, SHORT_CEREMONY, type Terms } from '../sealing/charter.js';
-import type { Act, Entry, PaperFigures, PaperStep } from './entries.js';
+import type { Act, PaperFigures, PaperStep } from './entries.js';
 import { verifyEverything } from './everything.js';
 import { type ContestReport, reportDigest } from './report.js';
 import { countOf, definitionOf, loadCounter, pseudonymOf, World } from './testing.js';
@@ -44,17 +44,6 @@ class Club extends World {
     await this.act({ do: 'weigh roll', roll: { size: 7n, weight: 14n } });
     await this.act(sizes(4n, 8n));
     await this.append(this.certification([1, 2, 3], YOUNG + 2n), this.certification([4], 2n));
-  }
-
-  vote(voter: number, ...selections: Selection[]): Entry {
-    if (this.replay.seal) return this.castEntry(voter, selections);
-    return this.ballotEntry(voter, {
-      election: this.definition.id,
-      context: this.replay.ballotContext,
-      voter: '',
-      sequence: 1,
-      selections,
-    });
   }
 
   paper(step: PaperStep): Promise<void> {

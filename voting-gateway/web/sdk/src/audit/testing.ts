@@ -24,6 +24,7 @@ import { type FetchBytes, keyId } from './board.js';
 import { type Bundle, writeBundle } from './bundle.js';
 import type { Counter, LoadCounter } from './counter.js';
 import type { Edition } from './determinations.js';
+import type { Determination } from './determinations.js';
 import { chainOf, ElectionReplay } from './election.js';
 import { type Act, type Entry, entryCodec, signatureOf } from './entries.js';
 import { type AuditRequest, counted } from './everything.js';
@@ -190,6 +191,16 @@ export class World {
 
   castEntry(voter: number, choice: number | null | Selection[]): Entry {
     return this.ballotEntry(voter, this.prepared(voter, choice).cast());
+  }
+
+  /** A voter's ballot, sealed if the election is. */
+  vote(voter: number, ...selections: Selection[]): Entry {
+    if (this.replay.seal) return this.castEntry(voter, selections);
+    return this.ballotEntry(voter, { election: this.definition.id, context: this.replay.ballotContext, voter: '', sequence: 1, selections });
+  }
+
+  determine(determination: Determination): Promise<void> {
+    return this.act({ do: 'determine', determination });
   }
 
   /** Casts any content in a voter's name. */

@@ -1,10 +1,9 @@
 import { createElement, type ReactNode } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
 import type { Contest } from 'voting-sdk/api/types';
 import { catalogueOf, sectionOf } from '../../i18n/catalogues';
 import { useRuleName } from '../result/useRuleName';
+import { rendered } from '../ruled/testing';
 import { contestOf } from '../vote/testing';
 import { RuleLines } from './RuleLines';
 
@@ -12,12 +11,7 @@ const de = await catalogueOf('de');
 const en = await catalogueOf('en');
 const result = await sectionOf('result', 'en');
 
-function render(node: ReactNode, locale = 'en'): HTMLElement {
-  const box = document.createElement('div');
-  const messages = locale === 'en' ? { ...en, result } : de;
-  box.innerHTML = renderToStaticMarkup(createElement(IntlProvider, { locale, messages, timeZone: 'UTC' } as never, node));
-  return box;
-}
+const render = (node: ReactNode, locale = 'en'): HTMLElement => rendered(node, locale === 'en' ? { ...en, result } : de, locale);
 
 const linesOf = (contest: Contest, locale?: string): string[] =>
   [...render(createElement(RuleLines, { contest, withMethod: true }), locale).querySelectorAll('li')].map(({ textContent }) =>

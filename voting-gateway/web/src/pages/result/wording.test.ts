@@ -1,8 +1,7 @@
 import { createElement, type ReactNode } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
 import { sectionOf } from '../../i18n/catalogues';
+import { rendered } from '../ruled/testing';
 import type { Account } from './account';
 import { useSentence } from './Sentences';
 import { TiesView } from './TiesView';
@@ -11,13 +10,7 @@ import { Unopened } from './Unopened';
 
 const result = await sectionOf('result', 'en');
 
-function textOf(node: ReactNode): string {
-  const box = document.createElement('div');
-  box.innerHTML = renderToStaticMarkup(
-    createElement(IntlProvider, { locale: 'en', messages: { result }, timeZone: 'UTC' } as never, node),
-  );
-  return box.textContent;
-}
+const textOf = (node: ReactNode): string => rendered(node, { result }).textContent;
 
 const Sentence = ({ account }: { account: Account }): string => useSentence()(account);
 const ADA = { name: 'Ada', votes: 25, mark: 'won', seats: 1 } as const;

@@ -1,7 +1,6 @@
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { describe, expect, it } from 'vitest';
 import { catalogueOf, sectionOf } from '../../i18n/catalogues';
+import { rendered } from '../ruled/testing';
 import { Findings } from './Findings';
 
 const base = await catalogueOf('de');
@@ -20,11 +19,11 @@ it('says of a partner’s finished copy who has checked the roll, and translates
   const contests = [{ title: 'Beitrag', method: 'plurality', motion: {}, options: [{ name: 'For' }, { name: 'Against' }] }];
   const ledger = { phase: 'published', blocks: 1, voters: 3, ballots: 0, mixes: [], totals: [{ options: [2, 1] }] };
   const copy = { home: 'Chess Club', rollCheckedBy: 'Rowing Club' };
-  const html = renderToStaticMarkup(
-    <IntlProvider locale="de" messages={{ ...base, verify } as never} timeZone="UTC">
-      <Findings election={{ contests } as never} verified={{ ledger } as never} seconds={1} copy={copy as never} />
-    </IntlProvider>,
-  );
+  const html = rendered(
+    <Findings election={{ contests } as never} verified={{ ledger } as never} seconds={1} copy={copy as never} />,
+    { ...base, verify },
+    'de',
+  ).innerHTML;
   expect(html).toMatch(/Chess Club Schlüssel nur .* vergeben hat\. Rowing Club hat .* abgeglichen\..*Dafür.*Dagegen/);
 });
 
@@ -51,16 +50,11 @@ it('names the true method, the people elected from lists, the struck and a tie t
       { kind: 'tie', title: 'Beirat', among: ['Cem', 'Dan'], picked: ['Dan'], purpose: 'exclusion', by: 'Los im Saal' },
     ],
   };
-  const html = renderToStaticMarkup(
-    <IntlProvider locale="de" messages={{ ...base, verify } as never} timeZone="UTC">
-      <Findings
-        election={{ contests } as never}
-        verified={{ ledger } as never}
-        seconds={1}
-        copy={{ home: 'Chess Club' } as never}
-      />
-    </IntlProvider>,
-  );
+  const html = rendered(
+    <Findings election={{ contests } as never} verified={{ ledger } as never} seconds={1} copy={{ home: 'Chess Club' } as never} />,
+    { ...base, verify },
+    'de',
+  ).innerHTML;
   expect(html).toMatch(
     /2 Personen wurden .* gestrichen, und 1 Stimmzettel .*Ausgetreten.*Cem und Dan .*Los im Saal.*Ausgeschieden: Dan/,
   );
@@ -80,16 +74,15 @@ describe('a ranked election', () => {
       count: { edition: 1, report: 'ab12', isRecounted: true, questions, ...count },
       ...more,
     };
-    const html = renderToStaticMarkup(
-      <IntlProvider locale="en" messages={{ ...english, verify: verifyInEnglish } as never} timeZone="UTC">
-        <Findings
-          election={{ contests } as never}
-          verified={{ genesis: 'cd34', ledger } as never}
-          seconds={1}
-          copy={{ home: 'Chess Club' } as never}
-        />
-      </IntlProvider>,
-    );
+    const html = rendered(
+      <Findings
+        election={{ contests } as never}
+        verified={{ genesis: 'cd34', ledger } as never}
+        seconds={1}
+        copy={{ home: 'Chess Club' } as never}
+      />,
+      { ...english, verify: verifyInEnglish },
+    ).innerHTML;
     return html.replace(/(<[^>]*>)+/g, ' ');
   }
 

@@ -1,23 +1,20 @@
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
 import { sectionOf } from '../../i18n/catalogues';
+import { rendered } from '../ruled/testing';
 import { Incidents } from './History';
 
 const verify = await sectionOf('verify', 'en');
 
 it('shows a correction beside its original words, and the nominations’ hash', () => {
   const place = { kind: 'option', question: 0, option: 1 } as const;
-  const box = document.createElement('div');
-  box.innerHTML = renderToStaticMarkup(
-    <IntlProvider locale="en" messages={{ verify } as never} timeZone="UTC">
-      <Incidents
-        incidents={[
-          { kind: 'correction', place, original: 'Bbo', corrected: 'Bob', note: '', at: '2027-05-10T12:00:00.000Z' },
-          { kind: 'nominations', hash: 'ab12' },
-        ]}
-      />
-    </IntlProvider>,
+  const box = rendered(
+    <Incidents
+      incidents={[
+        { kind: 'correction', place, original: 'Bbo', corrected: 'Bob', note: '', at: '2027-05-10T12:00:00.000Z' },
+        { kind: 'nominations', hash: 'ab12' },
+      ]}
+    />,
+    { verify },
   );
   const texts = (selector: string) => [...box.querySelectorAll(selector)].map((element) => element.textContent);
   expect(texts('p')[0]).toMatch(/^Option 2 of question 1 was corrected\./);

@@ -1,12 +1,11 @@
 import type { ReactNode } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
 import { Scale } from 'voting-sdk/api/scale';
 import type { Minuted, MinutedDecision } from 'voting-sdk/audit/minuted';
 import type { VoteSummary } from 'voting-sdk/audit/votes';
 import { sectionOf } from '../../i18n/catalogues';
 import { castFor } from '../result/testing';
+import { rendered } from '../ruled/testing';
 import { CountFindings } from './CountFindings';
 import { ProceedingFindings } from './ProceedingFindings';
 import { StatedOutcomes } from './StatedOutcome';
@@ -14,15 +13,7 @@ import { VoteFacts } from './VoteFindings';
 
 const verify = await sectionOf('verify', 'en');
 
-function render(children: ReactNode): HTMLElement {
-  const box = document.createElement('div');
-  box.innerHTML = renderToStaticMarkup(
-    <IntlProvider locale="en" messages={{ verify } as never} timeZone="UTC">
-      {children}
-    </IntlProvider>,
-  );
-  return box;
-}
+const render = (node: ReactNode): HTMLElement => rendered(node, { verify });
 
 const linesOf = (box: Element): (string | null)[] =>
   [...box.querySelectorAll('h4, p, dd:not(:has(p))')].map((line) => line.textContent);

@@ -1,12 +1,9 @@
-import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import { configure, fireEvent, screen, waitFor, within } from '@testing-library/dom';
+import { fireEvent, screen, waitFor, within } from '@testing-library/dom';
 import { type ReactNode, useState } from 'react';
-import { createRoot } from 'react-dom/client';
-import { IntlProvider } from 'use-intl';
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { Problem } from 'voting-sdk/api/problem';
-import { catalogueOf, sectionOf } from '../../../i18n/catalogues';
 import type { Locale } from '../../../preferences';
+import { show as showPage } from '../../ruled/testing';
 import { asKind, newDraft, newOption, newQuestion, requestOf } from '../draft';
 import type { QuestionDraft } from '../model';
 import { QuestionsStep } from '../steps/QuestionsStep';
@@ -29,9 +26,6 @@ vi.mock('../../../services/members', () => ({
     queryFn: () => ({ columns: [{ name: 'Section', groups: [{ value: 'Under 25', members: 9 }] }] }),
   },
 }));
-
-// Only a hang should fail on a busy machine.
-configure({ asyncUtilTimeout: 20_000 });
 
 const CAP = { limits: [{ label: 'employer', at_most: 1 }] };
 
@@ -75,21 +69,12 @@ function Form({ first }: { first: QuestionDraft }): ReactNode {
 
 async function show(changes: Partial<QuestionDraft> = {}, locale: Locale = 'en', isInMeeting = false): Promise<void> {
   const options = ['Ada', 'Bob', 'Cyd'].map((name) => ({ ...newOption(), name }));
-  const messages = { ...(await catalogueOf(locale)), admin: await sectionOf('admin', locale) };
-  const box = document.body.appendChild(document.createElement('div'));
-  const root = createRoot(box);
-  onTestFinished(() => {
-    root.unmount();
-    box.remove();
-  });
-  root.render(
-    <IntlProvider locale={locale} messages={messages} timeZone="UTC">
-      <QueryClientProvider client={new QueryClient({ defaultOptions: { queries: { retry: false } } })}>
-        <InMeeting value={isInMeeting}>
-          <Form first={{ ...asKind(newQuestion(), 'seats', []), options, ...changes }} />
-        </InMeeting>
-      </QueryClientProvider>
-    </IntlProvider>,
+  await showPage(
+    <InMeeting value={isInMeeting}>
+      <Form first={{ ...asKind(newQuestion(), 'seats', []), options, ...changes }} />
+    </InMeeting>,
+    ['admin'],
+    locale,
   );
   await screen.findByText(locale === 'en' ? 'Add a rule' : 'Regel hinzufügen');
 }
@@ -409,7 +394,12 @@ it('asks once for quick changes, and never shows a late answer', async () => {
 
 it('keeps its rules if a file cannot be read, and takes over edited text', async () => {
   await open({ rules: { substitutes: 1 } });
-  const refusal = { code: 'invalid_rules', status: 422, detail: 'line 1: no such key', translations: { en: 'Line 1: no such key' } };
+  const refusal = {
+    code: 'invalid_rules',
+    status: 422,
+    detail: 'line 1: no such key',
+    translations: { en: 'Line 1: no such key' },
+  };
   vi.mocked(readRules).mockRejectedValueOnce(new Problem(refusal));
   await pick('Load a rules file', 'sets = 3');
   await screen.findByText('Line 1: no such key');
@@ -527,7 +517,11 @@ it('keeps a label in sight that is not that of the reserved seat', async () => {
 it('shows a contradiction, and opens the rule that a link leads to', async () => {
   vi.mocked(readRules).mockImplementation(async (request) => ({
     ...answer(request),
-    problem: { field: 'limits[0]', reason: 'nobody has the label `employer`', translations: { en: 'Nobody has the label “employer”' } },
+    problem: {
+      field: 'limits[0]',
+      reason: 'nobody has the label `employer`',
+      translations: { en: 'Nobody has the label “employer”' },
+    },
   }));
   await show({ rules: CAP }, 'de');
   expect((await screen.findByText('Nobody has the label “employer”')).lang).toBe('en');

@@ -1,20 +1,15 @@
 import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { IntlProvider } from 'use-intl';
 import { expect, it } from 'vitest';
 import { sectionOf } from '../../../i18n/catalogues';
+import { rendered } from '../../ruled/testing';
 import { ThresholdAdvice } from './ThresholdAdvice';
 
 const admin = await sectionOf('admin', 'en');
 
 const trustees = ['Ann', 'Ben', 'Cem', 'Dan'].map((name) => ({ name }));
 
-function advice(threshold: number): string {
-  const settings = { locale: 'en', messages: { admin }, timeZone: 'UTC' };
-  return renderToStaticMarkup(
-    createElement(IntlProvider, settings as never, createElement(ThresholdAdvice, { threshold, trustees })),
-  );
-}
+const advice = (threshold: number): string =>
+  rendered(createElement(ThresholdAdvice, { threshold, trustees }), { admin }).innerHTML;
 
 it('names the safe threshold, and says when one trustee can decrypt alone', () => {
   expect(advice(1)).toContain('can decrypt alone');
