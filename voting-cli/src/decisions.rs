@@ -1,21 +1,19 @@
 //! Words for what people decide between the opening and the count: strikes, the final roll and ties.
 
 use voting_client::api::{AwaitedDecision, ParsedElection, PickedFor, StruckModel, TooFewLeft};
+use voting_wording::Language;
 
-use crate::output::{Output, pluralize, sanitize};
+use crate::output::{Output, pluralize};
 
 /// Formats each strike as a sentence. `time` formats its time.
 pub(crate) fn describe_strikes(struck: &StruckModel, time: impl Fn(&str) -> String) -> Vec<String> {
-    let sentences = struck.strikes.iter().map(|strike| {
-        let (voters, ballots) =
-            (pluralize(strike.voters, "voter was", "voters were"), pluralize(strike.ballots, "ballot", "ballots"));
-        format!(
-            "{voters} struck from the roll at {}, which took {ballots} out of the count: {}",
-            time(&strike.at),
-            sanitize(&strike.reason)
-        )
-    });
-    sentences.collect()
+    let mut sentences = Vec::new();
+    for strike in &struck.strikes {
+        let numbers = [("voters", strike.voters), ("ballots", strike.ballots)];
+        let sentence = Language::ENGLISH.counted("result-strike", &numbers, &[("reason", &strike.reason)]);
+        sentences.push(format!("At {}, {sentence}", time(&strike.at)));
+    }
+    sentences
 }
 
 /// Says how many have been struck in all.

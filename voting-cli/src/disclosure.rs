@@ -7,26 +7,28 @@ use voting_gateway_statements::counted::announced;
 use voting_wording::Language;
 
 use crate::decision::describe_misleading_sides;
-use crate::output::pluralize;
 
 /// Returns a sentence for each way in which a meeting's vote may show how members voted.
 pub(crate) fn warnings(warning: &SecrecyWarning) -> Vec<String> {
-    let consequence = match warning.uncountable {
-        Some(true) => {
-            "the result would show how they voted. The partner counts such a vote only if its administrator accepts an alarm: \
-             wait for more, or vote by name"
+    let language = Language::ENGLISH;
+    let mut sentences = Vec::new();
+    if let Some(people) = warning.few {
+        let mut sentence = language.counted("result-may-reveal-few", &[("count", people)], &[]);
+        if warning.uncountable == Some(true) {
+            sentence.push_str(
+                " The partner counts such a vote only if its administrator accepts an alarm: wait for more, or vote by name.",
+            );
         }
-        _ => "the result would show how they voted",
-    };
-    let few = warning.few.map(|people| format!("only {} can vote, so {consequence}", pluralize(people, "person", "people")));
-    let weights = warning.weights.then(|| {
-        "weights and proxies are public, and the totals may add up in only one way, which would show how members voted".to_owned()
-    });
-    let repeat = warning.differs_by.map(|people| {
-        let people = pluralize(people, "person has", "people have");
-        format!("{people} come or gone since an earlier round, so comparing the two results may show how they voted")
-    });
-    [few, weights, repeat].into_iter().flatten().chain(warning.groups.iter().map(ToString::to_string)).collect()
+        sentences.push(sentence);
+    }
+    if warning.weights {
+        sentences.push(language.text("result-may-reveal-weights"));
+    }
+    if let Some(people) = warning.differs_by {
+        sentences.push(language.counted("result-may-reveal-repeat", &[("count", people)], &[]));
+    }
+    sentences.extend(warning.groups.iter().map(ToString::to_string));
+    sentences
 }
 
 /// Says that a vote cannot reach the quorum in its rules. Only the ledger's units of weights are known here, so it omits those.
@@ -61,35 +63,28 @@ pub(crate) fn revealed(election: &ParsedElection) -> String {
 fn reasons(found: &DisclosureModel, contests: &[Contest], has_paper: bool) -> String {
     let DisclosureModel { few, few_in, alike, weights, weights_undecided, groups, .. } = found;
     let title = |place: &u16| contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
-    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(|people| too_few(people, has_paper));
-    let few = few.chain(
-        few_in
-            .iter()
-            .map(|place| format!(" So few answered `{}` that each can learn a lot about how the others voted.", title(place))),
-    );
-    let alike = alike
-        .iter()
-        .map(|place| format!(" All ballots answer `{}` the same way, so the result shows how everyone voted.", title(place)));
-    let weights = weights.iter().map(|place| (place, "show")).chain(weights_undecided.iter().map(|place| (place, "may show")));
-    let weights = weights
-        .map(|(place, show)| format!(" In `{}`, the totals and the public weights {show} how some people voted.", title(place)));
-    let groups = groups.iter().map(|group| format!(" In `{}`, {group}.", title(&group.contest)));
-    let all: String = few.chain(alike).chain(weights).chain(groups).collect();
-    if all.is_empty() { " It may show how some people voted.".to_owned() } else { all }
+    let mut sentences = Vec::new();
+    if let Some(people) = *few
+        && few_in.is_empty()
+    {
+        sentences.push(too_few(people, has_paper));
+    }
+    for place in few_in {
+        sentences.push(format!("So few answered “{}” that each can learn a lot about how the others voted.", title(place)));
+    }
+    for (id, places) in
+        [("result-reveals-alike", alike), ("result-reveals-weights", weights), ("result-reveals-undecided", weights_undecided)]
+    {
+        sentences.extend(places.iter().map(|place| Language::ENGLISH.say(id, &[("title", title(place))])));
+    }
+    sentences.extend(groups.iter().map(|group| format!("In `{}`, {group}.", title(&group.contest))));
+    if sentences.is_empty() { " It may show how some people voted.".to_owned() } else { format!(" {}", sentences.join(" ")) }
 }
 
 /// The ledger has the paper figures apart, so either kind of voter can be too few.
 fn too_few(people: u64, has_paper: bool) -> String {
-    match people {
-        1 if has_paper => " Only 1 person used one of the two ways to vote, online or paper: its figures show how.".to_owned(),
-        _ if has_paper => {
-            format!(
-                " Only {people} people used one of the two ways to vote, online or paper: each can learn a lot about how the others voted."
-            )
-        }
-        1 => " Only 1 person voted: the result shows how.".to_owned(),
-        _ => format!(" Only {people} people voted: each can learn a lot about how the others voted."),
-    }
+    let id = if has_paper { "result-reveals-few-beside-paper" } else { "result-reveals-few" };
+    Language::ENGLISH.counted(id, &[("count", people)], &[])
 }
 
 #[cfg(test)]
@@ -104,7 +99,7 @@ mod tests {
     fn a_vote_that_a_partner_may_yet_count_warns_of_what_it_would_reveal() {
         let mut warning = SecrecyWarning::default();
         warning.few = Some(2);
-        assert!(warnings(&warning)[0].ends_with("would show how they voted"));
+        assert!(warnings(&warning)[0].ends_with("would show how they voted."));
         warning.uncountable = Some(true);
         assert!(warnings(&warning)[0].contains("would show how they voted. The partner counts such a vote only if"));
     }
@@ -129,6 +124,6 @@ mod tests {
     #[test]
     fn few_voters_beside_paper_are_not_called_the_only_ones() {
         assert!(too_few(1, true).contains("Only 1 person used one of the two ways to vote"));
-        assert!(too_few(1, false).contains("Only 1 person voted:"));
+        assert!(too_few(1, false).contains("Only 1 person voted,"));
     }
 }

@@ -192,7 +192,7 @@ fn voters_and_the_organiser_are_warned_of_a_count_of_two_people_and_the_partner_
     let links = pair.home.ask(&format!("GET /elections/{id}/links"));
     for link in links["links"].as_array().unwrap().iter().filter(|link| link["label"] != "2") {
         let vote = ["vote", link["url"].as_str().unwrap(), "--for-all", "--choice", "Ada", "--yes"];
-        Person::at(&pair.home.server.url).run(&vote).exits(0).says("your vote may not stay secret: only 2 people can vote");
+        Person::at(&pair.home.server.url).run(&vote).exits(0).says("your vote may not stay secret: Only 2 people can vote");
     }
     secretary.line("elections close Shed --hold-result").says("counts nothing unless its administrator accepts it");
     let guardian = &pair.partner.secretary;

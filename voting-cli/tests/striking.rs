@@ -46,13 +46,13 @@ fn two_people_strike_a_voter_and_the_chair_decides_the_tie_that_is_left() {
         .says("You pick Bob to win. This elects Bob.")
         .says("is recorded")
         .says("is published");
-    secretary.line("elections results Board").exits(0).says("which took 1 ballot out of the count: Left in May");
+    secretary.line("elections results Board").exits(0).says("1 ballot was taken out of the count: “Left in May”");
     assert_eq!(secretary.line("elections results Board --output json").exits(0).json()["struck"]["voters"], 1);
 
     let bundle = secretary.path("board.bundle").display().to_string();
     secretary.run(&["export", &id, "-o", &bundle]).exits(0);
     let verified = secretary.run(&["verify", &bundle]).exits(0).says("2 on the roll, 1 struck from it");
-    verified.says("which took 1 ballot out of the count: Left in May").says("who picked Bob to win: The chair");
+    verified.says("1 ballot was taken out of the count: “Left in May”").says("who picked Bob to win: The chair");
 }
 
 #[test]

@@ -34,7 +34,7 @@ fn revealing_weights_warn_everybody_and_hold_the_result_back() {
         assert_eq!(http::get(&network.url, &format!("/elections/{id}/{hidden}")).unwrap().json()["code"], "results_hidden");
     }
     let published = office.admin.run(&["elections", "close", &id]).exits(0);
-    published.says("the totals and the public weights show how some people voted").says("is published").says("is deprecated");
+    published.says("from the totals and the weights how at least one person voted").says("is published").says("is deprecated");
 
     let open = office.draft("Dividend", &["--open"]);
     let added = office.admin.with_stdin(&shares, &["voters", "add", &open, "-"]).exits(0);

@@ -176,7 +176,7 @@ fn trustees_make_one_key_and_decrypt_each_vote_from_the_meetings_bundle() {
         for (at, member) in members.iter().enumerate() {
             let choice = if at < in_favour { "For" } else { "Against" };
             match at {
-                2 if is_held => members[0].line(&format!("vote LINK --choice {choice} --for Cem")).says("only 2 people can vote"),
+                2 if is_held => members[0].line(&format!("vote LINK --choice {choice} --for Cem")).says("Only 2 people can vote"),
                 _ => member.line(&format!("vote LINK --choice {choice}")),
             }
             .exits(0);

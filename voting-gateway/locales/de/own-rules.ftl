@@ -17,6 +17,15 @@ result-struck-from-question = Aus dem Wählerverzeichnis gestrichen: { $voters }
 result-struck = Aus dem Wählerverzeichnis gestrichen: { $voters }. Diese Personen und ihre Stimmzettel sind in keiner Zahl enthalten. Angegebene Gründe: { $reasons }.
 result-struck-reason = „{ $reason }“ ({ $voters })
 result-struck-otherwise = andere Gründe ({ $voters })
+result-strike =
+    { $voters ->
+        [one] { $voters } Person wurde
+       *[other] { $voters } Personen wurden
+    } aus dem Wählerverzeichnis gestrichen{ $ballots ->
+        [0] { "" }
+        [one] , und { $ballots } Stimmzettel wurde aus der Zählung genommen
+       *[other] , und { $ballots } Stimmzettel wurden aus der Zählung genommen
+    }: „{ $reason }“
 
 ## Tables
 

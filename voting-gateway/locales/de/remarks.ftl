@@ -17,3 +17,29 @@ result-roll-repaired = Der Server hatte Änderungen am Wählerverzeichnis verlor
 result-roll-outdated = Der Server hat Änderungen am Wählerverzeichnis verloren, und es wurde nicht wiederhergestellt. Manche konnten deshalb womöglich nicht abstimmen.
 
 result-replaced-elsewhere = Zahl der Stimmberechtigten, deren Stimmzettel von einem anderen Gerät aus ersetzt wurde: { $voters }.
+
+result-may-reveal-few =
+    { $count ->
+        [one] Nur 1 Person kann
+       *[other] Nur { $count } Personen können
+    } abstimmen. Das Ergebnis würde deshalb zeigen, wer wie abgestimmt hat.
+result-may-reveal-weights = Stimmgewichte und Vollmachten sind öffentlich. Die Summen gehen womöglich nur auf eine Weise auf, und das würde zeigen, wie einzelne Mitglieder abgestimmt haben.
+result-may-reveal-repeat =
+    Seit einem früheren Durchgang { $count ->
+        [one] ist 1 Person
+       *[other] sind { $count } Personen
+    } gekommen oder gegangen. Der Vergleich beider Ergebnisse kann ihre Stimme verraten.
+
+result-reveals-few =
+    { $count ->
+        [one] Nur 1 Person hat abgestimmt: Das Ergebnis zeigt, wie.
+       *[other] Nur { $count } Personen haben abgestimmt: Wer dabei war, erfährt viel über die anderen.
+    }
+result-reveals-few-beside-paper =
+    Auf einem der beiden Wege, online oder auf Papier, { $count ->
+        [one] hat nur 1 Person
+       *[other] haben nur { $count } Personen
+    } abgestimmt. Die getrennten Zahlen können verraten, wie.
+result-reveals-alike = „{ $title }“: Alle Stimmzettel sind gleich. Das Ergebnis zeigt also, wie jede Person gestimmt hat.
+result-reveals-weights = „{ $title }“: Aus den Summen und den Gewichten lässt sich errechnen, wie mindestens eine Person gestimmt hat.
+result-reveals-undecided = „{ $title }“: Die Summen und die Gewichte verraten vielleicht, wie Einzelne gestimmt haben. Die Prüfung konnte das nicht ausschließen.

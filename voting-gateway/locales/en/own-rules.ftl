@@ -17,6 +17,15 @@ result-struck-from-question = Voters struck from the voter list: { $voters }. No
 result-struck = Voters struck from the voter list: { $voters }. No figure includes them or their ballots. Reasons given: { $reasons }.
 result-struck-reason = “{ $reason }” ({ $voters })
 result-struck-otherwise = other reasons ({ $voters })
+result-strike =
+    { $voters ->
+        [one] { $voters } voter was
+       *[other] { $voters } voters were
+    } struck from the roll{ $ballots ->
+        [0] { "" }
+        [one] , and { $ballots } ballot was taken out of the count
+       *[other] , and { $ballots } ballots were taken out of the count
+    }: “{ $reason }”
 
 ## Tables
 

@@ -17,6 +17,15 @@ result-struck-from-question = Personas excluidas del censo: { $voters }. Ninguna
 result-struck = Personas excluidas del censo: { $voters }. Ninguna cifra las incluye, ni tampoco sus papeletas. Motivos indicados: { $reasons }.
 result-struck-reason = «{ $reason }» ({ $voters })
 result-struck-otherwise = otros motivos ({ $voters })
+result-strike =
+    { $voters ->
+        [one] Se excluyó del censo a { $voters } votante
+       *[other] Se excluyó del censo a { $voters } votantes
+    }{ $ballots ->
+        [0] { "" }
+        [one] { " " }y se retiró { $ballots } papeleta del recuento
+       *[other] { " " }y se retiraron { $ballots } papeletas del recuento
+    }: «{ $reason }»
 
 ## Tables
 

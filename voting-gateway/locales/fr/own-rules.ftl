@@ -17,6 +17,15 @@ result-struck-from-question = Personnes radiées de la liste électorale : { $v
 result-struck = Personnes radiées de la liste électorale : { $voters }. Aucun chiffre ne tient compte d’elles ni de leurs bulletins. Motifs indiqués : { $reasons }.
 result-struck-reason = « { $reason } » ({ $voters })
 result-struck-otherwise = d’autres motifs ({ $voters })
+result-strike =
+    { $voters ->
+        [one] { $voters } électeur a été radié
+       *[other] { $voters } électeurs ont été radiés
+    } de la liste électorale{ $ballots ->
+        [0] { "" }
+        [one] , et { $ballots } bulletin a été retiré du décompte
+       *[other] , et { $ballots } bulletins ont été retirés du décompte
+    } : « { $reason } »
 
 ## Tables
 

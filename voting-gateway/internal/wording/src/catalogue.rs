@@ -23,8 +23,8 @@ pub(crate) enum Values<'a> {
     Texts(&'a [(&'a str, &'a str)]),
     /// These texts, and `{name}` for every other variable.
     Template(&'a [(&'a str, &'a str)]),
-    /// `$count`, which can select a plural form.
-    Count(u16),
+    /// These numbers, which can select a plural form, and these texts.
+    Numbers(&'a [(&'a str, u64)], &'a [(&'a str, &'a str)]),
 }
 
 pub(crate) struct Catalogue {
@@ -55,9 +55,14 @@ impl Catalogue {
         if let Values::Template(_) = values {
             variables(pattern).into_iter().for_each(|name| args.set(name, format!("{{{name}}}")));
         }
-        match values {
-            Values::Texts(texts) | Values::Template(texts) => texts.iter().for_each(|(name, text)| args.set(*name, *text)),
-            Values::Count(count) => args.set("count", count),
+        if let Values::Numbers(numbers, _) = values {
+            for (name, number) in numbers {
+                args.set(*name, *number);
+            }
+        }
+        let (Values::Texts(texts) | Values::Template(texts) | Values::Numbers(_, texts)) = values;
+        for (name, text) in texts {
+            args.set(*name, *text);
         }
         let mut errors = Vec::new();
         let text = self.bundle.format_pattern(pattern, Some(&args), &mut errors);

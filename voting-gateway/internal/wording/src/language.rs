@@ -78,9 +78,10 @@ impl Language {
         self.required(id, Values::Template(values))
     }
 
-    /// Returns a message whose form depends on `$count`. Fluent does not group digits, so this is only for small numbers.
-    pub(crate) fn counted(self, id: &str, count: u16) -> String {
-        self.required(id, Values::Count(count))
+    /// Like [`Self::say`], for a message whose form depends on `numbers`. Fluent does not group digits, so they should be small.
+    #[must_use]
+    pub fn counted(self, id: &str, numbers: &[(&str, u64)], values: &[(&str, &str)]) -> String {
+        self.required(id, Values::Numbers(numbers, values))
     }
 
     /// A message that even English lacks is a fault of the program. Tests stop at it, and a release prints its id.

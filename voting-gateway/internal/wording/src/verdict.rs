@@ -110,7 +110,7 @@ impl Language {
     #[must_use]
     pub fn vacancies(self, reopened: u16, unfilled: u16) -> Vec<String> {
         let vacancies = [("result-reopened", reopened), ("result-unfilled", unfilled)].into_iter();
-        vacancies.filter(|(_, seats)| *seats > 0).map(|(id, seats)| self.counted(id, seats)).collect()
+        vacancies.filter(|(_, seats)| *seats > 0).map(|(id, seats)| self.counted(id, &[("count", seats.into())], &[])).collect()
     }
 
     /// Says that so many online ballots stay sealed, and what that means.
