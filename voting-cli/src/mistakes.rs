@@ -19,6 +19,11 @@ pub(crate) fn describe(election: &Election) -> String {
     election.replaces.iter().map(replacement).chain(successor).chain(draft).chain(corrections).collect()
 }
 
+/// Says that somebody was withdrawn after the announcement.
+pub(crate) fn describe_withdrawal(name: &str, at: &str, reason: &str) -> String {
+    format!("{name} was left out of the count at {at}: {reason}")
+}
+
 /// Returns the newest correction of an option's name. Both indexes count from 0.
 pub(crate) fn corrected_name(corrections: &[CorrectionModel], question: usize, option: usize) -> Option<&str> {
     let newest = corrections.iter().rfind(|made| {

@@ -3,28 +3,28 @@
 use voting_client::api::{AskedFor, OpenTieModel, PickedFor};
 
 use crate::decisions::describe_purpose;
-use crate::output::{join_with_and, sanitize};
+use crate::output::join_with_and;
 
 pub(crate) fn describe(tie: &OpenTieModel) -> String {
     let mut lines = vec![what_to_pick(tie)];
     for choice in tie.choices.iter().flatten() {
         let named = swap_if_asked_for_winner(tie, &choice.picked);
-        lines.push(format!("  {}: {}", names_of(tie, &named), sanitize(&choice.leads_to)));
+        lines.push(format!("  {}: {}", names_of(tie, &named), choice.leads_to));
     }
     format!("{}{}\n", describe_tied(tie), lines.join("\n"))
 }
 
 pub(crate) fn describe_tied(tie: &OpenTieModel) -> String {
-    let mut lines = vec![format!("In `{}`, these are tied:", sanitize(&tie.title))];
+    let mut lines = vec![format!("In `{}`, these are tied:", tie.title)];
     for tied in &tie.among {
-        let name = sanitize(&tied.name);
+        let name = &tied.name;
         lines.push(match &tied.figure {
-            Some(figure) => format!("  {name} ({})", sanitize(figure)),
+            Some(figure) => format!("  {name} ({figure})"),
             None => format!("  {name}"),
         });
     }
     if let Some(stake) = tie.stake.as_ref().filter(|_| tie.ask_for.is_none()) {
-        lines.push(sanitize(stake));
+        lines.push(stake.clone());
     }
     lines.join("\n") + "\n"
 }
@@ -51,6 +51,6 @@ pub(crate) fn picked_for(tie: &OpenTieModel) -> &'static str {
 
 pub(crate) fn names_of(tie: &OpenTieModel, indexes: &[u16]) -> String {
     let tied = indexes.iter().filter_map(|index| tie.among.iter().find(|tied| tied.index == *index));
-    let names: Vec<_> = tied.map(|tied| sanitize(&tied.name)).collect();
+    let names: Vec<_> = tied.map(|tied| tied.name.as_str()).collect();
     join_with_and(names.as_slice())
 }

@@ -161,7 +161,7 @@ fn result_text(
         text.push('\n');
     }
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
-        text.push_str(&format!("{name} was left out of the count at {at}: {reason}\n"));
+        text.push_str(&(mistakes::describe_withdrawal(name, at, reason) + "\n"));
     }
     text.extend(result.replaced_elsewhere.map(|voters| describe_replaced_elsewhere(voters) + "\n"));
     let is_unpublished = result.phase() == Ok(Phase::Tallied);

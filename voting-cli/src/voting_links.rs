@@ -4,6 +4,8 @@ use voting_client::office::{Election, Invitation};
 
 use crate::exit::Result;
 
+pub(crate) const KEEP_SECRET: &str = "Keep these links secret: anyone who has one can vote in that voter's place.";
+
 /// Returns everybody's complete link, in the order of their names.
 pub(crate) async fn of(election: &Election) -> Result<Vec<Invitation>> {
     let mut links = election.invitations().await?;

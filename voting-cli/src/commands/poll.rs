@@ -90,7 +90,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         links.map_err(|error| CliError { next: format!("the vote is open; list its links: voting voters links {id}"), ..error })?
     };
     if !links.is_empty() {
-        context.out.note("Keep these links secret: anyone who has one can vote in that voter's place.");
+        context.out.note(voting_links::KEEP_SECRET);
     }
     let listed: Vec<Value> =
         links.iter().map(|to| json!({ "label": to.label, "name": to.name, "email": to.email, "link": to.link })).collect();

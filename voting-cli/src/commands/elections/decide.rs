@@ -130,7 +130,7 @@ async fn report(client: &Client, context: &Context, handle: &Election, progress:
     let (id, election) = (handle.id(), progress.shown.election);
     context.out.result(&election.full, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
     if let Some(reason) = &election.full.cancel_reason {
-        context.out.note(sanitize(reason));
+        context.out.note(reason);
     }
     if election.phase == Phase::Tallied && progress.waits_for.is_none() {
         context.out.next(&[format!("publish the result: voting elections publish-result {id}")]);
@@ -219,7 +219,7 @@ fn describe_decision(tie: &OpenTieModel, picked: &[u16], leads_to: Option<&str>)
         format!("You pick {} {}.", names_of(tie, picked), picked_for(tie))
     };
     match leads_to {
-        Some(leads_to) => format!("{decision} {}", sanitize(leads_to)),
+        Some(leads_to) => format!("{decision} {leads_to}"),
         None => format!("{decision} The server has not said what that leads to."),
     }
 }

@@ -172,7 +172,7 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
     text.extend(awaited_step(election).map(|step| format!("the count is waiting for an organiser; {step}\n")));
     let from_lists = election.full.contests.iter().flat_map(|contest| &contest.withdrawn_people);
     for WithdrawalModel { name, reason, at: since, .. } in election.full.withdrawals.iter().chain(from_lists) {
-        text.push_str(&format!("{name} was left out of the count at {}: {reason}\n", time(since)));
+        text.push_str(&(mistakes::describe_withdrawal(name, &time(since), reason) + "\n"));
     }
     let awaited =
         election.full.sealing.iter().flat_map(|sealing| &sealing.trustees).filter(|trustee| trustee.awaited == Some(true));

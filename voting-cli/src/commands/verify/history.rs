@@ -6,6 +6,7 @@ use voting_core::state::{Breach, ElectionState, RecordedBreach, RollExtension, W
 
 use super::counting::ListWithdrawal;
 use crate::decisions::{describe_purpose, describe_strikes};
+use crate::mistakes::describe_withdrawal;
 use crate::output::pluralize;
 
 /// Formats the late and the struck voters, the withdrawals, the decisions of ties and the restores, each as a paragraph.
@@ -16,7 +17,7 @@ pub(super) fn describe_history(election: &ElectionState) -> String {
     });
     let withdrawals = election.withdrawals().iter().map(|Withdrawal { contest, option, reason, timestamp, .. }| {
         let name = election.definition().option_name(*contest, *option).unwrap_or("?");
-        format!("{name} was left out of the count at {timestamp}: {reason}")
+        describe_withdrawal(name, &timestamp.to_string(), reason)
     });
     let from_lists: Vec<String> = ListWithdrawal::all(election).iter().map(ListWithdrawal::describe).collect();
     let restores = election.restores().iter().map(ToString::to_string);

@@ -51,7 +51,7 @@ pub(super) async fn run(args: LinksArgs, context: &Context) -> Result<()> {
     } else if invitations.is_empty() {
         context.out.note("the invitation has reached everybody");
     } else {
-        context.out.note("Keep these links secret: anyone who has one can vote in that voter's place.");
+        context.out.note(voting_links::KEEP_SECRET);
     }
     // Only a hint: the list stands without it.
     if election.show().await.is_ok_and(|shown| shown.election.full.roll_outdated == Some(true)) {
