@@ -10,7 +10,7 @@ pub fn paragraphs(replaced: Option<&ReplacedElection>, corrections: &[Correction
     let corrected = corrections
         .iter()
         .filter(|made| made.carried_from.is_none())
-        .map(|made| correction(made, &time(&made.at, words, zone), words));
+        .map(|made| correction(made, &time(&made.at, words, zone), *words));
     replaced.map(|earlier| replacement(earlier, words)).into_iter().chain(corrected).collect()
 }
 
