@@ -9,28 +9,20 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { oneTimeCode, plugIn, withoutAutofill } from './factors.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { button, call, castVote, demoElection, freePort, heading, mailTexts, openElection, openWindow, PEOPLE, runAs, signIn, startGateway, startServing, sticksOut, tokenOf, voted, VOTING } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { button, call, castVote, demoElection, freePort, heading, mailTexts, openElection, PEOPLE, runAs, signIn, startGateway, startServing, sticksOut, tokenOf, voted, VOTING } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { startProxy } from './proxy.mjs';
 
 const PASSWORD = 'correct horse battery staple';
 const SIZES = { zoomed: { width: 195, height: 422 }, phone: { width: 390, height: 844 }, desktop: { width: 1280, height: 900 } };
 
-let gateway, url, browser, folder;
-const windows = [];
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+let gateway, url, folder;
+test.beforeAll(async () => {
   folder = temporaryFolder('account');
   gateway = await startGateway();
   url = gateway.url;
 });
-test.afterEach(async () => {
-  const closing = windows.splice(0);
-  await Promise.all(closing.map(({ context }) => context.close()));
-  assert.deepEqual(closing.flatMap(({ faults }) => faults), []);
-});
-test.afterAll(closeWindows);
 test.afterAll(() => gateway?.stop());
 
 const press = (within, name) => button(within, name).click();
@@ -48,10 +40,9 @@ async function enter(within, label, text) {
 
 /** Opens a new browser profile, which the gateway sees as a new device. */
 async function newDevice({ at = url, autofill = false, ...options } = {}) {
-  const opened = await openWindow(browser, at, options);
-  windows.push(opened);
-  if (!autofill) await withoutAutofill(opened.context);
-  return opened.page;
+  const page = await openPage(at, options);
+  if (!autofill) await withoutAutofill(page.context());
+  return page;
 }
 
 /** Audits what is shown, and checks that it fits every screen. */

@@ -4,7 +4,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { button, call, callWithToken, castVote, chooseMethod, inDialog, openDetails, openElection, openRule, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
@@ -37,7 +37,7 @@ async function settled(page) {
 }
 
 test.describe('setting up', () => {
-  test('goes from nothing to an open election that alice can vote in', async ({ browser }) => {
+  test('goes from nothing to an open election that alice can vote in', async () => {
     const { page, faults } = office;
     await page.goto('/app/admin');
     await page.getByRole('link', { name: 'New election' }).click();
@@ -109,22 +109,21 @@ test.describe('setting up', () => {
     assert.deepEqual(election.contests.map(({ options }) => options.map(({ name }) => name)), [['Grace', 'Ada'], ['Tea', 'Coffee']]);
     assert.equal(election.contests[1].max_score, 3);
 
-    const alice = await openWindow(browser, app.url);
-    await signIn(alice.page, PEOPLE.alice);
-    await alice.page.getByRole('link', { name: 'Vote in Spring assembly' }).click();
-    await alice.page.getByLabel('Grace').check();
-    await castVote(alice.page);
-    await alice.page.waitForURL('**/receipt');
+    const alice = await openPage(app.url);
+    await signIn(alice, PEOPLE.alice);
+    await alice.getByRole('link', { name: 'Vote in Spring assembly' }).click();
+    await alice.getByLabel('Grace').check();
+    await castVote(alice);
+    await alice.waitForURL('**/receipt');
     await page.getByText('1 of 2 have voted').waitFor();
     await openTab(page, 'Voters');
     await page.getByRole('cell', { name: 'Yes' }).waitFor();
     await openTab(page, 'Overview');
-    await alice.page.goto(`/app/admin/${id}`);
-    await heading(alice.page, 'You cannot open this page');
-    await alice.page.goto('/app/admin');
-    await heading(alice.page, 'You cannot open this page');
-    assert.equal(await alice.page.getByRole('link', { name: 'Today' }).count(), 0);
-    await alice.context.close();
+    await alice.goto(`/app/admin/${id}`);
+    await heading(alice, 'You cannot open this page');
+    await alice.goto('/app/admin');
+    await heading(alice, 'You cannot open this page');
+    assert.equal(await alice.getByRole('link', { name: 'Today' }).count(), 0);
 
     await button(page, 'Close voting').click();
     await page.getByLabel('Publish the result at once').uncheck();
@@ -313,7 +312,7 @@ test.describe('setting up', () => {
 });
 
 test.describe('running', () => {
-  test('freezes a roll, which everyone sees', async ({ browser }) => {
+  test('freezes a roll, which everyone sees', async () => {
     const id = await draft('Frozen roll');
     const folder = temporaryFolder('credentials');
     await runVoting(app.url, ['voters', 'credentials', '--count', '2', '-o', join(folder, 'credentials')]);
@@ -344,12 +343,11 @@ test.describe('running', () => {
     await api('POST', `/elections/${id}/publish`, {});
     const { roll_size: roll, frozen_roll: root } = await call(app.url, 'GET', `/elections/${id}`);
     assert.deepEqual([roll, /^[0-9a-f]{64}$/.test(root)], [2, true]);
-    const reader = await openWindow(browser, app.url);
-    await reader.page.goto(`/app/elections/${id}`);
-    await openDetails(reader.page);
-    await reader.page.getByText(root).waitFor();
-    assert.deepEqual([...faults, ...reader.faults], []);
-    await reader.context.close();
+    const reader = await openPage(app.url);
+    await reader.goto(`/app/elections/${id}`);
+    await openDetails(reader);
+    await reader.getByText(root).waitFor();
+    assert.deepEqual(faults, []);
   });
 });
 

@@ -3,20 +3,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openSetting } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import {
-  button,
-  call,
-  callWithToken,
-  castVote,
-  openWindow,
-  PEOPLE,
-  startApp,
-  startSession,
-  sticksOut,
-  tokenOf,
-  voted,
-} from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { button, call, callWithToken, castVote, PEOPLE, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
 import { PHONE, shows } from './meeting.mjs';
 
 const NAME = 'The <b>Thornbury</b> & "District" Amateur Rowing, Sculling and Canoeing Association of 1887';
@@ -45,7 +33,6 @@ test.beforeAll(async () => {
   await hideAndInvite(election);
   for (const step of ['publish', 'open']) await ask(`/elections/${election}/${step}`, {});
 });
-test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
 /** Makes an election or a meeting one that visitors cannot list, gives it a voter, and returns its pass. */
@@ -71,8 +58,8 @@ async function enterCode(page, code) {
 
 const codeIn = async (id) => (await ask(`/elections/${id}/links`)).links[0].code;
 
-test('without a profile, the home page asks for a code and leaves the tools to organisers', async ({ browser }) => {
-  const { context, page } = await openWindow(browser, app.url);
+test('without a profile, the home page asks for a code and leaves the tools to organisers', async () => {
+  const page = await openPage(app.url);
   await page.goto('/');
   await page.getByRole('heading', { name: 'Enter your access code' }).waitFor();
   await inspect(page, 'plain');
@@ -82,11 +69,10 @@ test('without a profile, the home page asks for a code and leaves the tools to o
   await page.locator('[aria-invalid=true]').waitFor();
   assert.equal(await page.getByLabel('Access code').inputValue(), 'not a code');
   assert.ok(!JSON.stringify(await page.evaluate(() => [history.state, location.href])).includes('not a code'));
-  await context.close();
 });
 
-test('an administrator sets a long name, a wide logo and a glaring colour', async ({ browser }) => {
-  const { context, page, faults } = await openWindow(browser, app.url);
+test('an administrator sets a long name, a wide logo and a glaring colour', async () => {
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin, '/app/admin');
   await openSetting(page, 'Name and logo');
   await page.getByLabel('Name of your organisation').fill(NAME);
@@ -112,12 +98,10 @@ test('an administrator sets a long name, a wide logo and a glaring colour', asyn
   await inspect(page, 'form-phone');
   const { logo } = await call(app.url, 'GET', '/organisation/appearance');
   assert.deepEqual([logo.width, logo.height], [960, 160]);
-  assert.deepEqual(faults, []);
-  await context.close();
 });
 
-test('a member sees them at once, and votes with the code alone', async ({ browser }) => {
-  const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+test('a member sees them at once, and votes with the code alone', async () => {
+  const page = await openPage(app.url, PHONE);
   let sendLogo;
   const isWanted = new Promise((resolve) => {
     sendLogo = resolve;
@@ -164,15 +148,13 @@ test('a member sees them at once, and votes with the code alone', async ({ brows
   await inspect(page, 'receipt-print');
   for (const part of ['.logo', '.brand', 'footer p']) assert.ok(await page.locator(part).isVisible(), part);
   assert.equal(await page.locator('.menu').isVisible(), false);
-  assert.deepEqual(faults, []);
-  await context.close();
 });
 
-test('the projector shows them, and a code leads from the home page into a meeting', async ({ browser }) => {
+test('the projector shows them, and a code leads from the home page into a meeting', async () => {
   const { id } = await ask('/meetings', { title: 'Annual General Meeting' });
   const pass = await hideAndInvite(id);
   await ask(`/meetings/${id}/announce`, {});
-  const { context, page, faults } = await openWindow(browser, app.url, { theme: 'dark' });
+  const page = await openPage(app.url, { theme: 'dark' });
   await page.goto(`/app/meetings/${id}/screen#pass=${pass}`);
   await shows(page, NAME);
   await inspect(page, 'projector');
@@ -181,6 +163,4 @@ test('the projector shows them, and a code leads from the home page into a meeti
   await inspect(page, 'home-dark');
   await enterCode(page, await codeIn(id));
   await page.waitForURL(`**/app/meetings/${id}`);
-  assert.deepEqual(faults, []);
-  await context.close();
 });

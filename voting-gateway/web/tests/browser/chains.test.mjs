@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { button, call, callWithToken, castVote, demoElection, heading, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { button, call, callWithToken, castVote, demoElection, heading, openDetails, openElection, PEOPLE, signIn, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
 
 let app, admin;
 /** The demonstration's sealed election, and a new open one on each chain, by number. */
@@ -22,7 +22,6 @@ test.beforeAll(async () => {
   await call(app.url, 'POST', `/elections/${await demoElection(app.url, 'Summer outing (secret)')}/cancel`, { reason: 'Not needed' }, PEOPLE.admin);
   for (const number of [0, 1, 2]) open.push(await openElection(app.url, admin, { title: `Treasurer ${number}`, candidates: ['Ada', 'Bob'] }));
 });
-test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
 const listChains = async () => (await call(app.url, 'GET', '/network/chains')).chains;
@@ -69,8 +68,8 @@ test.describe('a network with three chains', () => {
     for (const id of [sealed, ...open]) assert.equal((await call(app.url, 'GET', `/elections/${id}`)).chain, chains[chainOf(id)].chain);
   });
 
-  test('takes open ballots on two chains in one visit, and their receipts hold', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('takes open ballots on two chains in one visit, and their receipts hold', async () => {
+    const page = await openPage(app.url);
     const queries = noteEpochQueries(page);
     await signIn(page, PEOPLE.alice);
     let code;
@@ -103,12 +102,10 @@ test.describe('a network with three chains', () => {
     onMissingChain[15] ^= 8;
     await upload(onMissingChain.toString('hex'));
     await page.getByRole('alert').getByText('This election was not found.').waitFor();
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('takes a sealed ballot on an added chain, where the audit and the trustee’s page hold', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('takes a sealed ballot on an added chain, where the audit and the trustee’s page hold', async () => {
+    const page = await openPage(app.url);
     const queries = noteEpochQueries(page);
     await startSession(page, PEOPLE.bob, `/app/elections/${sealed}/vote`);
     await vote(page, /^Later/);
@@ -118,17 +115,15 @@ test.describe('a network with three chains', () => {
     // The title comes from the ceremony that the page has verified.
     await heading(page, /Bicycle shed/);
     assert.deepEqual([...queries], ['?chain=2']);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('updates the list of elections from every chain, and audits a finished election', async ({ browser }) => {
+  test('updates the list of elections from every chain, and audits a finished election', async () => {
     const ids = [];
     for (const number of [0, 1, 2]) ids.push(await openElection(app.url, admin, { title: `Moving ${number}`, candidates: ['Ada', 'Bob'], results: 'public' }));
     assert.deepEqual(ids.map(chainOf), [0, 1, 2]);
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.carol);
-    const list = await context.newPage();
+    const list = await page.context().newPage();
     await list.goto('/app/elections');
     const item = (number) => list.getByRole('listitem').filter({ hasText: `Moving ${number}` });
     // Chains have different heights, so change between them in both directions.
@@ -142,12 +137,10 @@ test.describe('a network with three chains', () => {
     await item(1).getByText('Final result').waitFor({ timeout: 15_000 });
     await verifyEverything(page, ids[1]);
     await page.getByText('All checks passed', { exact: true }).waitFor({ timeout: 60_000 });
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('shows the table of chains, and what keeps a chain from recording', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('shows the table of chains, and what keeps a chain from recording', async () => {
+    const page = await openPage(app.url);
     await page.goto('/app/network');
     const table = page.getByRole('region', { name: 'Chains' });
     const row = (number) => table.locator(`tr[data-chain="${number}"]`);
@@ -170,7 +163,5 @@ test.describe('a network with three chains', () => {
     await page.setViewportSize({ width: 390, height: 900 });
     assert.deepEqual(await sticksOut(page), []);
     await audit(page, 'chains that record nothing');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 });

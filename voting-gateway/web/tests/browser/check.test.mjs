@@ -1,18 +1,17 @@
 // Checking a ballot by its code or a saved receipt.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, heading, openDetails, openElection, openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
+import { JOURNEY, openPage, test } from './fixtures.mjs';
+import { castVote, heading, openDetails, openElection, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
 let app;
 test.beforeAll(({ demo }) => {
   app = demo;
 });
-test.afterAll(closeWindows);
 
-test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, async ({ browser }) => {
+test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, async () => {
   const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Treasurer', candidates: ['Ina', 'Bob'] });
-  const { context, page, faults } = await openWindow(browser, app.url);
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.alice);
   await page.goto(`/app/elections/${id}/vote`);
   await page.getByLabel('Ina', { exact: true }).check();
@@ -61,16 +60,13 @@ test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, asy
   await page.evaluate(() => localStorage.setItem('voting.genesis', '00'.repeat(32)));
   await page.goto(`/app/check?ballot=${code}`);
   await page.getByText('Ask the election office before you rely on this').waitFor();
-  assert.deepEqual(faults, []);
-  await context.close();
 });
 
-test('whoever has a code instead of a password finds where to type it', async ({ browser }) => {
-  const { context, page } = await openWindow(browser, app.url);
+test('whoever has a code instead of a password finds where to type it', async () => {
+  const page = await openPage(app.url);
   await page.goto('/app/elections');
   await page.getByLabel('Access code').waitFor();
   await page.goto('/app/login');
   await page.getByRole('link', { name: 'Vote with a code' }).click();
   await page.getByLabel('Access code').waitFor();
-  await context.close();
 });

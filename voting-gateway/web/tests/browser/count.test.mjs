@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { closeWindows, JOURNEY, openPage, test } from './fixtures.mjs';
 import { bltOf, openWindow, runAs, sticksOut } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { workbook } from './workbook.mjs';
@@ -60,8 +60,8 @@ async function again(command) {
 }
 
 test.describe('counting a file', () => {
-  test('excludes pooled write-ins first, and has rules for them and for repeated candidates', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('excludes pooled write-ins first, and has rules for them and for repeated candidates', async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     await choose(page, put('mayor.csv', 'rank1,rank2,rank3,count\nUWI,,,10\nAda,,,4\nBob,,,3\nCyd,Cyd,Bob,2\n'));
     const elected = async (name) => {
@@ -77,12 +77,10 @@ test.describe('counting a file', () => {
     await elected('Ada');
     await page.getByLabel('Pooled write-ins').selectOption('keep');
     await elected('UWI');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('gives what the program gives, for every kind of file', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('gives what the program gives, for every kind of file', async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     for (const [name, [content, method]] of Object.entries(FILES)) {
       const path = put(name, content);
@@ -94,8 +92,6 @@ test.describe('counting a file', () => {
       const expected = await runAs(folder, '', ['count', path, '--method', method, '--output', 'json']);
       assert.equal(text, expected, `${name}: if the library has changed, run make counter`);
     }
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('sends the file nowhere: its program cannot connect to anything', async ({ browser }) => {
@@ -119,8 +115,8 @@ test.describe('counting a file', () => {
     await context.close();
   });
 
-  test('asks where a file can mean two things, and its report says how to count it again', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url);
+  test('asks where a file can mean two things, and its report says how to count it again', async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     const asks = async (name, content, question) => {
       await choose(page, put(name, content));
@@ -166,11 +162,10 @@ test.describe('counting a file', () => {
     await goOn();
     await page.getByRole('heading', { name: 'Elected: Ada' }).waitFor();
     await agree(['Ada']);
-    await context.close();
   });
 
-  test('asks what a word or a number means', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('asks what a word or a number means', async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     const answer = async (label, value) => {
       await page.getByRole('form', { name: /^Which/ }).getByLabel(label, { exact: true }).selectOption(value);
@@ -192,12 +187,10 @@ test.describe('counting a file', () => {
     await answer('Best number', 'highest');
     await pressCount(page);
     await shows('Elected: Ada');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('says what is wrong, and goes on with the next file', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('says what is wrong, and goes on with the next file', async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     const told = async (name, content, words) => {
       await choose(page, put(name, content));
@@ -210,12 +203,10 @@ test.describe('counting a file', () => {
     await choose(page, put('ranks.csv', FILES['ranks.csv'][0]));
     await page.getByRole('heading', { name: 'ranks.csv' }).waitFor();
     assert.equal(await page.getByRole('alert').count(), 0);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('gives advice that names its own controls', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('gives advice that names its own controls', async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     await choose(page, put('gaps.csv', 'Ada,Bob,Cyd\n1,2,3\n-,1,2\n'));
     await page.getByLabel('Method').selectOption('schulze');
@@ -225,8 +216,6 @@ test.describe('counting a file', () => {
     await page.getByRole('alert').filter({ hasText: 'The tie-break order leaves out “Bob”, “Cyd”.' }).getByText('name every candidate once').waitFor();
     await page.getByText('To change that, choose “Are not compared with others”').waitFor();
     assert.doesNotMatch(await page.getByRole('main').innerText(), /--[a-z]/);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('can be stopped, and then goes on', async ({ browser }) => {
@@ -247,8 +236,8 @@ test.describe('counting a file', () => {
     await context.close();
   });
 
-  test('shows the result in words and the whole report, counts by other rules, and saves it', JOURNEY, async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('shows the result in words and the whole report, counts by other rules, and saves it', JOURNEY, async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     await choose(page, put('ward.blt', FILES['ward.blt'][0]));
     await count(page);
@@ -280,8 +269,6 @@ test.describe('counting a file', () => {
     const counted = JSON.parse((await saved(page, 'For programs (JSON)')).text);
     assert.match(counted.command, /--rules maine .*--skipped-ranks 2 .*--tie-order 'Dan,Cyd,Bob,Ada'/);
     assert.deepEqual(await again(counted.command), counted);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('fits a phone with large letters, in both languages', async ({ browser }) => {
@@ -300,14 +287,13 @@ test.describe('counting a file', () => {
     }
   });
 
-  test('is open to everybody, and has an example', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url);
+  test('is open to everybody, and has an example', async () => {
+    const page = await openPage(app.url);
     await page.goto('/count');
     await page.getByRole('heading', { level: 1, name: 'Count a file of ballots' }).waitFor();
     await page.getByRole('button', { name: 'Try it with an example' }).click();
     await page.getByRole('heading', { name: 'example.csv' }).waitFor();
     await count(page);
     await page.getByRole('heading', { name: 'Elected: Vienna' }).waitFor();
-    await context.close();
   });
 });

@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { call, callWithToken, castVote, openWindow, PEOPLE, runAs, sticksOut, tokenOf, voted } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { call, callWithToken, castVote, PEOPLE, runAs, sticksOut, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 
@@ -19,7 +19,6 @@ test.beforeAll(async ({ demo }) => {
   mail = await startMailServer();
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-test.afterAll(closeWindows);
 test.afterAll(() => mail?.stop());
 
 const post = (path, body = {}) => callWithToken(app.url, admin, 'POST', path, body);
@@ -55,7 +54,7 @@ async function vote(page, choice) {
 }
 
 test.describe('keys by mail', () => {
-  test('a link works for a whole meeting', async ({ browser }) => {
+  test('a link works for a whole meeting', async () => {
     const [list, keys, config] = ['meeting.csv', 'meeting', 'meeting.toml'].map((name) => join(folder, name));
     writeFileSync(list, 'Member no;Name;E-Mail\n17;Ann Lee;ann@example.org\n');
     writeFileSync(config, `public_url = "${app.url}"\n${mail.settings}`);
@@ -64,7 +63,7 @@ test.describe('keys by mail', () => {
     await post(`/elections/${id}/credentials`, JSON.parse(await readFile(join(keys, 'public.json'), 'utf8')));
     await post(`/meetings/${id}/open`);
     await runAs(folder, '', ['voters', 'send', keys, '--election', id, '--mail', config]);
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await page.goto(linkIn(mail.taken.find(({ text }) => text.includes(id))));
     await page.getByRole('button', { name: 'Check in', exact: true }).click();
     await page.getByRole('button', { name: 'Check out', exact: true }).waitFor();
@@ -72,15 +71,13 @@ test.describe('keys by mail', () => {
     await page.getByLabel('For', { exact: true }).check();
     await page.getByRole('button', { name: /^Cast / }).click();
     await page.locator('main').getByText('You have voted', { exact: true }).first().waitFor();
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('a link opens the ballot on a phone, and signs it there', async ({ browser }) => {
+  test('a link opens the ballot on a phone, and signs it there', async () => {
     const { id, links } = await invited('Board', { secrecy: 'open' });
     const link = links['ann@example.org'];
     const secret = link.split('#')[1];
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     page.setDefaultTimeout(15_000);
     const asked = [];
     page.on('request', (request) =>
@@ -95,33 +92,28 @@ test.describe('keys by mail', () => {
     await voted(page);
     assert.ok(asked.length > 5 && !asked.some((request) => request.includes(secret)), 'no server is told the key');
     assert.equal((await call(app.url, 'GET', `/elections/${id}`)).voted, 1);
-    assert.deepEqual(faults, []);
-    await context.close();
 
     // The link is reusable: on another device, it shows that the vote is recorded.
-    const other = await openWindow(browser, app.url);
-    await other.page.goto(link);
-    await other.page.getByText('You have voted').first().waitFor();
-    await other.context.close();
+    const other = await openPage(app.url);
+    await other.goto(link);
+    await other.getByText('You have voted').first().waitFor();
   });
 
-  test('a sealed ballot is signed with the key as well', async ({ browser }) => {
+  test('a sealed ballot is signed with the key as well', async () => {
     const { id, links } = await invited('Sealed board');
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     page.setDefaultTimeout(60_000);
     await page.goto(links['ben@example.org']);
     await vote(page, 'Bob');
     await voted(page);
     assert.equal((await call(app.url, 'GET', `/elections/${id}`)).voted, 1);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('a mistake in a link is told from a key of another election', async ({ browser }) => {
+  test('a mistake in a link is told from a key of another election', async () => {
     const { links } = await invited('First', { secrecy: 'open' });
     const second = await invited('Second', { secrecy: 'open' });
     const link = links['cem@example.org'];
-    const { context, page } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await page.goto(link.slice(0, -1));
     await page.getByText('The link or code is wrong.').waitFor();
     await audit(page, 'mistake');
@@ -134,6 +126,5 @@ test.describe('keys by mail', () => {
     await page.goto('/vote');
     await page.goto(`/vote/${second.id}#${link.split('#')[1]}`);
     await page.getByText('Your link is not for this election.').waitFor();
-    await context.close();
   });
 });

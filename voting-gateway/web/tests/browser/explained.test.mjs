@@ -1,8 +1,8 @@
 // The explanations of ties, strongest paths and pairs, checked against the API.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { bltOf, call, importElection, openWindow, sticksOut } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { bltOf, call, importElection, sticksOut } from './harness.mjs';
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan'];
 /** Ada beats Ben, Ben beats Cleo and Cleo beats Ada, by equal margins. All beat Dan. */
@@ -15,10 +15,9 @@ const WIDE = bltOf(MANY, 1, [[2, ...MANY.map((_, n) => n + 1)], [1, ...MANY.map(
 
 const KINDS = { circle: ['ranked-pairs', CIRCLE], schulze: ['schulze', CIRCLE], level: ['plurality', LEVEL], wide: ['schulze', WIDE] };
 const list = new Intl.ListFormat('en-GB');
-let app, browser;
+let app;
 const results = {};
-test.beforeAll(async ({ browser: chromium, demo }) => {
-  browser = chromium;
+test.beforeAll(async ({ demo }) => {
   app = demo;
   for (const [kind, [method, blt]] of Object.entries(KINDS)) {
     const id = await importElection(app.url, method, { blt });
@@ -26,7 +25,6 @@ test.beforeAll(async ({ browser: chromium, demo }) => {
     results[kind] = { path: `/app/elections/${id}/result`, contest: contests[0] };
   }
 });
-test.afterAll(closeWindows);
 
 const nameOf = (contest, place) => contest.options.find(({ id }) => id === `0-${place}`).name;
 const namesOf = (contest, places) => list.format(places.map((place) => nameOf(contest, place)));
@@ -34,10 +32,10 @@ const fold = (page, title) => page.locator('details.more').filter({ has: page.lo
 const linesOf = (page, title) => fold(page, title).locator('li').allTextContents();
 
 async function openResult(kind, options) {
-  const { context, page, faults } = await openWindow(browser, app.url, options);
+  const page = await openPage( app.url, options);
   await page.goto(results[kind].path);
   await page.locator('.result-grid table').waitFor();
-  return { context, page, faults, contest: results[kind].contest };
+  return { page, contest: results[kind].contest };
 }
 
 /** The figures of a matrix as they are shown, and which of them are bold. */
@@ -52,29 +50,27 @@ const shownOf = (cells) =>
 
 test.describe('how a result came about', () => {
   test('says that a lot decided between the elected and the next', async () => {
-    const { context, page, contest } = await openResult('level');
+    const { page, contest } = await openResult('level');
     const [tie] = contest.ties;
     assert.deepEqual([contest.ties.length, tie.purpose, tie.by, tie.options], [1, 'election', 'lot', [0, 1]]);
     assert.deepEqual(await linesOf(page, 'How the tie was broken'), [
       `Ada and Ben were tied. Placed first by lot: ${namesOf(contest, tie.picked)}. Anyone can check the draw.`,
     ]);
     await audit(page, 'a tie');
-    await context.close();
   });
 
   test('shows Schulze’s strongest paths beside the pairs', async () => {
     for (const kind of ['schulze', 'wide']) {
-      const { context, page, contest } = await openResult(kind);
+      const { page, contest } = await openResult(kind);
       assert.deepEqual(await matrixOf(page, 'Head-to-head comparisons'), shownOf(contest.pairs.preferences));
       assert.deepEqual(await matrixOf(page, 'Strongest paths'), shownOf(contest.pairs.paths));
-      await context.close();
     }
     const { contest } = results.schulze;
     assert.notDeepEqual(contest.pairs.paths, contest.pairs.preferences, 'paths say more than pairs');
   });
 
   test('is said in German, passes the audit, and fits a phone', async () => {
-    const { context, page, faults } = await openResult('circle', { locale: 'de-DE', viewport: { width: 320, height: 568 } });
+    const { page } = await openResult('circle', { locale: 'de-DE', viewport: { width: 320, height: 568 } });
     await page.getByText('Vergleiche, vom deutlichsten zum knappsten').click();
     await page.getByText(/Mehrere Vergleiche zwischen Ada, Ben und Cleo waren gleich deutlich\./).waitFor();
     await page.getByText(/(Ada|Ben|Cleo) schlägt Dan, 9 zu 0/).first().waitFor();
@@ -84,18 +80,15 @@ test.describe('how a result came about', () => {
     await page.getByText('Stärkste Wege').click();
     await page.getByText('Ein Weg ist eine Kette gewonnener Vergleiche').waitFor();
     await audit(page, 'paths');
-    assert.deepEqual(faults, []);
     assert.deepEqual(await sticksOut(page), []);
-    await context.close();
   });
 
   test('is all on paper, also what the screen folds up', async () => {
-    const { context, page } = await openResult('wide');
+    const { page } = await openResult('wide');
     const caption = page.getByText('A path is a chain of wins');
     assert.equal(await caption.isVisible(), false);
     await page.emulateMedia({ media: 'print' });
     assert.equal(await caption.isVisible(), true);
     assert.ok((await page.locator('.pairs').last().boundingBox()).height > 300);
-    await context.close();
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { startDeployment } from './deployment.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { applicationAt, call, callWithToken, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, toReview, voted } from './harness.mjs';
 
 let network, front, admin, url;
@@ -33,17 +33,15 @@ async function signInAgain(page, person) {
 }
 
 test.describe('faults while voting', () => {
-  test('the election closes during review: the ballot is refused, with the reason', async ({ browser }) => {
+  test('the election closes during review: the ballot is refused, with the reason', async () => {
     const id = await fresh('Closing');
-    const { context, page, faults } = await openWindow(browser, url);
+    const page = await openPage(url);
     await startSession(page, PEOPLE.alice);
     await toReview(page, id, 'Ada');
     await callWithToken(url, admin, 'POST', `/elections/${id}/close`, {});
     await castVote(page);
     await page.getByText('Your ballot arrived too late and does not count.').waitFor();
     assert.equal((await call(url, 'GET', `/elections/${id}`)).voted, 0);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('the session ends on another device: the step stays, and voting goes on after signing in', async ({ browser }) => {
@@ -75,9 +73,9 @@ test.describe('faults while voting', () => {
     await context.close();
   });
 
-  test('the leader is killed while a ballot is on its way: it is recorded all the same', async ({ browser }) => {
+  test('the leader is killed while a ballot is on its way: it is recorded all the same', async () => {
     const id = await fresh('Without a leader');
-    const { context, page, faults } = await openWindow(browser, url);
+    const page = await openPage(url);
     await startSession(page, PEOPLE.carol);
     await toReview(page, id, 'Bob');
     let killed = null;
@@ -94,7 +92,5 @@ test.describe('faults while voting', () => {
     await page.getByText('This browser has checked the proof').waitFor();
     const status = await call(url, 'GET', '/network/status');
     assert.ok(!status.block.signers.includes(killed), 'the dead sign nothing');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 });

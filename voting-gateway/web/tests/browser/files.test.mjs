@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, startSession, WEB } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
@@ -81,7 +81,7 @@ test('the browser converts a picture that only it can read, and says what to do 
   assert.ok(red > 200 && blue < 50, 'the stored photo has the red corner');
 });
 
-test('voters get the uploaded files, and nothing that does not have their hash', async ({ browser }) => {
+test('voters get the uploaded files, and nothing that does not have their hash', async () => {
   const id = await draft('Board');
   await page.goto(`/app/admin/${id}/edit?step=questions`);
   await button('Details of candidate 1').click();
@@ -99,7 +99,7 @@ test('voters get the uploaded files, and nothing that does not have their hash',
   await heading('Dates');
   const [link] = Object.values(await office.links(await office.open(id)));
 
-  const { page: voter, faults } = await openWindow(browser, app.url);
+  const voter = await openPage(app.url);
   await voter.goto(link);
   const photo = voter.getByRole('img', { name: 'Photo of Ada' }).and(voter.locator('[data-drawn]'));
   const [red, green] = await photo.evaluate((canvas) => [...canvas.getContext('2d').getImageData(50, 50, 1, 1).data]);
@@ -112,7 +112,6 @@ test('voters get the uploaded files, and nothing that does not have their hash',
   );
   const [download] = await Promise.all([voter.waitForEvent('download'), voter.getByRole('button', { name: 'Minutes' }).click()]);
   assert.deepEqual([download.suggestedFilename(), readFileSync(await download.path())], ['Minutes.pdf', PDF]);
-  assert.deepEqual(faults, []);
 
   await voter.route(/\/files\/[0-9a-f]{64}$/, (route) => route.fulfill({ body: 'Vote for Bob.' }));
   await voter.reload();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { startDeployment } from './deployment.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { closeWindows, JOURNEY, openPage, test } from './fixtures.mjs';
 import { applicationAt, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
 
 let network, fronts, urls;
@@ -44,27 +44,24 @@ const below = (a, b) => {
 };
 
 test.describe('two gateways', () => {
-  test('a vote in one window moves the open result in a window at the other gateway', JOURNEY, async ({ browser }) => {
+  test('a vote in one window moves the open result in a window at the other gateway', JOURNEY, async () => {
     const id = await demoElection(urls[1], 'Evening for the weekly meeting');
-    const watching = await openWindow(browser, urls[1]);
-    await startSession(watching.page, PEOPLE.carol, `/app/elections/${id}/result`);
-    await watching.page.getByText('0 of 3').first().waitFor();
-    const voting = await openWindow(browser, urls[0]);
-    await startSession(voting.page, PEOPLE.bob);
-    const moved = watching.page.getByText('1 of 3').first().waitFor().then(() => Date.now());
-    const recorded = castIn(voting.page, 'Evening for the weekly meeting', 'Tuesday').then(() => Date.now());
+    const watching = await openPage(urls[1]);
+    await startSession(watching, PEOPLE.carol, `/app/elections/${id}/result`);
+    await watching.getByText('0 of 3').first().waitFor();
+    const voting = await openPage(urls[0]);
+    await startSession(voting, PEOPLE.bob);
+    const moved = watching.getByText('1 of 3').first().waitFor().then(() => Date.now());
+    const recorded = castIn(voting, 'Evening for the weekly meeting', 'Tuesday').then(() => Date.now());
     const [seen, told] = await Promise.all([moved, recorded]);
     console.log(`the other gateway's window moved ${seen - told} ms after the voter was told`);
-    assert.deepEqual([...watching.faults, ...voting.faults], []);
-    await watching.context.close();
-    await voting.context.close();
   });
 
   test('the clients of a killed gateway go on at the other, without a gap or a repetition', async ({ browser }) => {
     const admin = await tokenOf(urls[1], PEOPLE.admin);
     const title = 'Through a failure';
     const id = await openElection(urls[1], admin, { title, candidates: ['Ada', 'Bob'] });
-    const { context, page, faults } = await openWindow(browser, urls[2]);
+    const page = await openPage(urls[2]);
     const heard = listen(page, 'board');
     await signIn(page, PEOPLE.alice, `/app/elections/${id}/board`);
     await page.getByRole('heading', { level: 1 }).waitFor();
@@ -91,9 +88,7 @@ test.describe('two gateways', () => {
 
     // Her session is valid at the other gateway, so she can still vote.
     await castIn(page, title, 'Ada');
-    assert.deepEqual(faults, []);
     for (const window of [other, third]) await window.context.close();
-    await context.close();
   });
 });
 

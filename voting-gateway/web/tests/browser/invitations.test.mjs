@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { heading, openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
@@ -35,21 +35,20 @@ test('a link works as mail programs pass it on', async ({ browser }) => {
   }
 });
 
-test('a correct link works in the tab of a broken one', async ({ browser }) => {
+test('a correct link works in the tab of a broken one', async () => {
   const { link } = await invite('Same tab');
-  const { context, page } = await openWindow(browser, app.url, PHONE);
+  const page = await openPage(app.url, PHONE);
   await page.goto(link.slice(0, -3));
   await page.getByText('There is a typo in the code.').waitFor();
   await page.getByRole('button', { name: 'Send me my link' }).waitFor();
   await audit(page, 'a broken link');
   await page.goto(link);
   await heading(page, 'Same tab');
-  await context.close();
 });
 
-test('a member with the link of another election is told so, and gets the right one again', async ({ browser }) => {
+test('a member with the link of another election is told so, and gets the right one again', async () => {
   const [first, second] = [await invite('First'), await invite('Second')];
-  const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+  const page = await openPage(app.url, PHONE);
   await page.goto(first.link);
   await heading(page, 'First');
   await page.goto(`/app/elections/${second.id}`);
@@ -70,20 +69,16 @@ test('a member with the link of another election is told so, and gets the right 
     const { to, text } = await office.api('GET', `/outbox/${id}`);
     assert.deepEqual([to, text.includes(second.link)], [ANN.email, true]);
   }
-  assert.deepEqual(faults, []);
-  await context.close();
 });
 
-test('the minutes show no date that binds nobody', async ({ browser }) => {
+test('the minutes show no date that binds nobody', async () => {
   const planned = await invite('Planned', { start_date: '2071-01-01T08:00:00Z', end_date: '2072-01-01T08:00:00Z' });
   const undated = await invite('Undated', { start_date: undefined, end_date: undefined });
-  const admin = await openWindow(browser, app.url);
-  await startSession(admin.page, PEOPLE.admin);
+  const admin = await openPage(app.url);
+  await startSession(admin, PEOPLE.admin);
   for (const { id } of [planned, undated]) {
     await office.api('POST', `/elections/${id}/close`, {});
-    await admin.page.goto(`/app/elections/${id}/minutes`);
-    assert.doesNotMatch(await readMinutes(admin.page, 'Voting period'), /January (1970|207[12]|10000)|December 9999/);
+    await admin.goto(`/app/elections/${id}/minutes`);
+    assert.doesNotMatch(await readMinutes(admin, 'Voting period'), /January (1970|207[12]|10000)|December 9999/);
   }
-  assert.deepEqual(admin.faults, []);
-  await admin.context.close();
 });

@@ -1,28 +1,18 @@
 // Voters' pages in French and Spanish, and an election's own texts in several languages.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { heading, linksOf, openWindow, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { heading, linksOf, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 } };
 const VOTERS = ['anne', 'blas', 'cleo'].map((name) => ({ email: `${name}@example.org`, name }));
 
-let app, browser, office;
-const faults = [];
-test.beforeAll(async ({ browser: chromium, demo }) => {
-  browser = chromium;
+let app, office;
+test.beforeAll(async ({ demo }) => {
   app = demo;
   office = await officeAt(app.url);
 });
-test.afterAll(closeWindows);
-test.afterAll(() => assert.deepEqual(faults.flat(), []));
-
-async function newPage(options) {
-  const opened = await openWindow(browser, app.url, options);
-  faults.push(opened.faults);
-  return opened.page;
-}
 
 const press = (page, name) => page.getByRole('button', { name, exact: true, disabled: false }).click();
 const pathOf = (link) => link.slice(link.indexOf('/vote/'));
@@ -33,7 +23,7 @@ async function translatedElection(secrecy) {
   const contests = [{ title: 'When shall we go?', method: 'plurality', options }];
   const { id } = await office.api('POST', '/elections', { title: 'Club trip', contests, secrecy });
   await office.api('POST', `/elections/${id}/voters`, { voters: VOTERS });
-  const page = await newPage();
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin);
   await page.goto(`/app/admin/${id}/edit?step=check`);
   await page.getByText('Offer the ballot in other languages').click();
@@ -52,7 +42,7 @@ async function translatedElection(secrecy) {
 for (const secrecy of ['open', 'secret']) {
   test(`counts the ballots that voters saw in French and in Spanish: ${secrecy}`, async () => {
     const { id, links } = await translatedElection(secrecy);
-    const [anne, blas] = await Promise.all(['fr-FR', 'es-ES'].map((locale) => newPage({ ...PHONE, locale })));
+    const [anne, blas] = await Promise.all(['fr-FR', 'es-ES'].map((locale) => openPage(app.url, { ...PHONE, locale })));
 
     await anne.goto(pathOf(links[0].url));
     await heading(anne, 'Quand <b>partir</b> ?');

@@ -1,6 +1,6 @@
 // Large text and long words: every main page at 200 per cent on a phone, whether the window is enlarged or only the text.
 import assert from 'node:assert/strict';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { call, openElection, openWindow, PEOPLE, startSession, startApp, tokenOf } from './harness.mjs';
 
 const WORD = 'Rindfleischetikettierungsüberwachungsaufgabe';
@@ -107,10 +107,9 @@ test.describe('text at 200 per cent, with words that are too long for a line', (
     }
   });
 
-  test('fits for whoever is not signed in', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url, { locale: 'de-DE' });
+  test('fits for whoever is not signed in', async () => {
+    const page = await openPage(app.url, { locale: 'de-DE' });
     await visit(page, ['/app/elections', '/app/login', '/vote', '/app/check', '/app/forgotten', '/app/nowhere', `/app/elections/${endless}`]);
-    await context.close();
   });
 
   test('fits in the result that is final, and its minutes', async ({ browser }) => {
@@ -122,10 +121,9 @@ test.describe('text at 200 per cent, with words that are too long for a line', (
     await context.close();
   });
 
-  test('fits in the administration', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url);
+  test('fits in the administration', async () => {
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.admin);
     await visit(page, ['/app/admin', '/app/admin/elections', '/app/settings', `/app/admin/${word}`, `/app/admin/${word}/ballot`, `/app/admin/${endless}`, `/app/admin/${word}/mail`, '/app/admin/new', '/app/people']);
-    await context.close();
   });
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, voted } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
@@ -19,9 +19,9 @@ test.afterAll(closeWindows);
 
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
-test('a second person agrees to add who was forgotten, and everybody sees that it happened', async ({ browser }) => {
+test('a second person agrees to add who was forgotten, and everybody sees that it happened', async () => {
   const id = await openElection(app.url, token, { title: 'Board 2031', candidates: ['Ada', 'Bob'] }, [PEOPLE.alice]);
-  const { page, faults } = await openWindow(browser, app.url);
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}/voters`);
   await page.getByRole('button', { name: 'Add a forgotten voter' }).click();
   await page.getByLabel('Email address or member number').fill('bob@example.com');
@@ -32,7 +32,7 @@ test('a second person agrees to add who was forgotten, and everybody sees that i
   await page.getByText('Another organiser has to approve this.').first().waitFor();
   assert.equal(await page.getByRole('button', { name: 'Approve and add' }).count(), 0);
 
-  const { page: chair, context } = await openWindow(browser, app.url, PHONE);
+  const chair = await openPage(app.url, PHONE);
   await startSession(chair, CHAIR, `/app/admin/${id}`);
   await chair.getByText('admin@example.com wants to add a voter').waitFor();
   await chair.getByText('Bob <b>Brown</b> · bob@example.com').waitFor();
@@ -41,15 +41,13 @@ test('a second person agrees to add who was forgotten, and everybody sees that i
   await chair.getByRole('button', { name: 'Approve and add' }).click();
   await chair.getByText('on the roll and can vote').first().waitFor();
   await chair.getByRole('link', { name: 'Send or show the link' }).waitFor();
-  await context.close();
 
-  const { page: stranger } = await openWindow(browser, app.url, PHONE);
+  const stranger = await openPage(app.url, PHONE);
   await stranger.goto(`/app/elections/${id}`);
   await stranger.getByText('Added after the announcement').waitFor();
   await stranger.getByText('1 voter: “Joined in May”').waitFor();
   assert.equal(await stranger.getByText('Brown').count(), 0, 'who it is stays on the roll');
   await audit(stranger, 'an election to which a voter was added');
-  assert.deepEqual(faults, []);
 });
 
 test('two people leave out who has died, voters are told on the ballot, and the result says so', async ({ browser }) => {
@@ -60,7 +58,7 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   await alice.getByRole('button', { name: 'Cast my vote' }).click();
   await voted(alice);
   // Bob has selected Ada, but not cast his vote yet.
-  const { page: bob, faults } = await openWindow(browser, app.url, PHONE);
+  const bob = await openPage(app.url, PHONE);
   await startSession(bob, PEOPLE.bob, `/app/elections/${id}/vote`);
   await bob.getByLabel('Ada', { exact: true }).check();
 
@@ -106,7 +104,6 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   await stranger.getByText('Elected: Bob', { exact: false }).first().waitFor();
   await stranger.getByRole('row', { name: /Ada 1 .* Withdrawn/ }).waitFor();
   await audit(stranger, 'a result without a candidate who was left out');
-  assert.deepEqual(faults, []);
 });
 
 /** Fills in the ballot and continues to the review page. */
@@ -166,11 +163,11 @@ test('where the last ballot counts, another device votes again', async ({ browse
   assert.deepEqual([election.voted, election.ballots], [1, 2]);
 });
 
-test('voting goes on for longer, and a draft is thrown away', async ({ browser }) => {
+test('voting goes on for longer, and a draft is thrown away', async () => {
   const id = await openElection(app.url, token, { title: 'A longer one', candidates: ['Ada', 'Bob'], timing: 'fixed' });
-  const { page, faults } = await openWindow(browser, app.url, PHONE);
+  const page = await openPage(app.url, PHONE);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
-  const { page: voter } = await openWindow(browser, app.url);
+  const voter = await openPage(app.url);
   await voter.goto(`/app/elections/${id}`);
   await voter.getByText(/20\d\d/).first().waitFor();
   await chooseMore(page, 'Extend voting');
@@ -190,5 +187,4 @@ test('voting goes on for longer, and a draft is thrown away', async ({ browser }
   await page.waitForURL('**/app/admin/elections');
   await page.getByRole('link', { name: 'A longer one', exact: true }).waitFor();
   assert.equal(await page.getByText('Thrown away').count(), 0);
-  assert.deepEqual(faults, []);
 });

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { call, callWithToken, openWindow, PEOPLE, startApp, startSession } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { call, callWithToken, PEOPLE, startApp, startSession } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const ORGANISATION = {
@@ -30,10 +30,9 @@ let app;
 test.beforeAll(async () => {
   app = await startApp();
 });
-test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
-test('prints one page for each voter, in their language', async ({ browser }) => {
+test('prints one page for each voter, in their language', async () => {
   const { access_token: token } = await call(app.url, 'POST', '/auth/login', PEOPLE.admin);
   const api = (method, path, body = {}) => callWithToken(app.url, token, method, path, body);
   await api('PUT', '/organisation', ORGANISATION);
@@ -56,7 +55,7 @@ test('prints one page for each voter, in their language', async ({ browser }) =>
   await api('POST', `/elections/${id}/corrections`, { place: 'title', corrected: 'Board of 2040' });
   await api('POST', `/elections/${id}/corrections`, { place: 'option', question: 0, option: 1, corrected: 'Rob' });
 
-  const { context, page, faults } = await openWindow(browser, app.url);
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}/letters`);
   await page.getByRole('checkbox').check();
   for (const [name, language, , address, words] of VOTERS) {
@@ -79,11 +78,9 @@ test('prints one page for each voter, in their language', async ({ browser }) =>
   await audit(page, 'letters');
   const pdf = await page.pdf({ format: 'A4' });
   assert.equal(pdf.toString('latin1').match(/\/Type \/Page\b/g).length, VOTERS.length);
-  assert.deepEqual(faults, []);
-  await context.close();
 });
 
-test('prints a meeting’s long notice on numbered sides, and begins each letter on a new sheet', async ({ browser }) => {
+test('prints a meeting’s long notice on numbered sides, and begins each letter on a new sheet', async () => {
   const office = await officeAt(app.url);
   const { id } = await office.api('POST', '/meetings', { title: 'Annual meeting', starts_at: '2040-05-04T17:00:00Z' });
   const voters = ['Ann', 'Ben'].map((name) => ({ name, email: `${name.toLowerCase()}@example.org` }));
@@ -91,7 +88,7 @@ test('prints a meeting’s long notice on numbered sides, and begins each letter
   await office.api('POST', `/meetings/${id}/topics`, { title: 'Report', text: 'It was a quiet year on the river. '.repeat(150) });
   while ((await office.api('POST', `/meetings/${id}/announce`)).phase !== 'scheduled') await pause(100);
 
-  const { context, page, faults } = await openWindow(browser, app.url);
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}/letters`);
   await page.getByLabel('A letter for everybody').check();
   await page.getByText('Ben · Page 4 of 4').waitFor();
@@ -100,6 +97,4 @@ test('prints a meeting’s long notice on numbered sides, and begins each letter
   await address.evaluate(({ style }) => style.setProperty('min-block-size', '150mm'));
   const pdf = await page.pdf({ format: 'Letter' });
   assert.equal(pdf.toString('latin1').match(/\/Type \/Page\b/g).length, 4 * voters.length);
-  assert.deepEqual(faults, []);
-  await context.close();
 });

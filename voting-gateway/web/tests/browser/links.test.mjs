@@ -1,8 +1,8 @@
 // Voting links: from the mail to "You have voted" on a phone, without an account.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, linksOf, openElection, openWindow, PEOPLE, signIn, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { JOURNEY, openPage, test } from './fixtures.mjs';
+import { castVote, linksOf, openElection, PEOPLE, signIn, startSession, sticksOut, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -11,7 +11,6 @@ test.beforeAll(async ({ demo }) => {
   app = demo;
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-test.afterAll(closeWindows);
 
 /** Returns a voter's access code, as printed in a letter. */
 async function codeOf(election, label) {
@@ -26,10 +25,10 @@ const choose = async (page, option) => {
 };
 
 test.describe('voting links', () => {
-  test('a link leads straight to the ballot, also after the browser was closed in between', JOURNEY, async ({ browser }) => {
+  test('a link leads straight to the ballot, also after the browser was closed in between', JOURNEY, async () => {
     const id = await openElection(app.url, admin, { title: 'Board', candidates: ['Ada', 'Bob'] });
     const link = `/vote/${id}#${await codeOf(id, 'alice@example.com')}`;
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     const asked = [];
     page.on('request', (request) => asked.push(request.url()));
     await page.goto(link);
@@ -42,7 +41,7 @@ test.describe('voting links', () => {
     await page.getByLabel('Ada', { exact: true }).waitFor();
 
     // Another user of the same browser stays signed in.
-    const other = await context.newPage();
+    const other = await page.context().newPage();
     await signIn(other, PEOPLE.bob);
     await choose(page, 'Ada');
     await other.reload();
@@ -50,11 +49,9 @@ test.describe('voting links', () => {
 
     await page.goto(link);
     await page.getByText('You have voted').first().waitFor();
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('letters are printed for whoever has no mail, and their codes open the ballot', async ({ browser }) => {
+  test('letters are printed for whoever has no mail, and their codes open the ballot', async () => {
     const id = await openElection(app.url, admin, { title: 'Printed', candidates: ['Ada', 'Bob'] });
     const corrected = await fetch(`${app.url}/elections/${id}/voters/${encodeURIComponent(PEOPLE.bob.email)}`, {
       method: 'PUT',
@@ -62,7 +59,7 @@ test.describe('voting links', () => {
       body: JSON.stringify({ email: '', name: 'Bob <b>Brown</b>', postal: '1 High Street\nExample' }),
     });
     assert.equal(corrected.status, 200);
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
     await page.getByRole('link', { name: 'Print the letters' }).click();
     const sheet = page.getByRole('article', { name: 'Letter to Bob <b>Brown</b>' });
@@ -76,21 +73,18 @@ test.describe('voting links', () => {
     await page.emulateMedia({ media: 'print' });
     assert.equal(await page.getByRole('button', { name: 'Print' }).isVisible(), false, 'paper has the letters alone');
     assert.equal(await sheet.isVisible(), true);
-    assert.deepEqual(faults, []);
-    await context.close();
 
-    const voter = await openWindow(browser, app.url, PHONE);
-    await voter.page.goto('/vote');
-    await voter.page.getByLabel('Access code').fill(code);
-    await voter.page.getByRole('button', { name: 'Go to the ballot' }).click();
-    await voter.page.getByText('Hello Bob <b>Brown</b>, this is your ballot.').waitFor();
-    await voter.context.close();
+    const voter = await openPage(app.url, PHONE);
+    await voter.goto('/vote');
+    await voter.getByLabel('Access code').fill(code);
+    await voter.getByRole('button', { name: 'Go to the ballot' }).click();
+    await voter.getByText('Hello Bob <b>Brown</b>, this is your ballot.').waitFor();
   });
 
-  test('a code is typed from a letter, and a mistake is told apart', async ({ browser }) => {
+  test('a code is typed from a letter, and a mistake is told apart', async () => {
     const id = await openElection(app.url, admin, { title: 'Typed', candidates: ['Ada', 'Bob'] });
     const code = await codeOf(id, 'carol@example.com');
-    const { context, page } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await page.goto('/vote');
     await audit(page, 'code');
     assert.deepEqual(await sticksOut(page), []);
@@ -101,6 +95,5 @@ test.describe('voting links', () => {
     await field.fill(code.toLowerCase().replaceAll('-', ' '));
     await field.press('Enter');
     await page.getByRole('heading', { level: 1, name: 'Typed' }).waitFor();
-    await context.close();
   });
 });

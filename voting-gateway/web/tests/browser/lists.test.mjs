@@ -1,8 +1,8 @@
 // A club's ordinary workbook becomes the right roll, without leaving the page.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { button, openWindow, PEOPLE, startSession, sticksOut, tabTo } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { button, PEOPLE, startSession, sticksOut, tabTo } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { workbook } from './workbook.mjs';
 
@@ -11,7 +11,6 @@ test.beforeAll(async ({ demo }) => {
   app = demo;
   office = await officeAt(app.url);
 });
-test.afterAll(closeWindows);
 
 const HEADINGS = ['Mem. No.', 'First name', 'Surname', 'Email', 'Section', 'Status'];
 const MISTYPED = 1_007;
@@ -50,8 +49,8 @@ const entitled = (members) =>
     .map(([number, , , email]) => `${number} ${email}`)
     .sort();
 
-test("a club's workbook becomes the right roll, and the next one needs no choices", async ({ browser }) => {
-  const { page, faults } = await openWindow(browser, app.url);
+test("a club's workbook becomes the right roll, and the next one needs no choices", async () => {
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin);
   const id = await openDraft(page, 'Annual meeting');
   await upload(page, 'members.xlsx', clubWorkbook(MEMBERS));
@@ -90,11 +89,10 @@ test("a club's workbook becomes the right roll, and the next one needs no choice
   await button(page, 'Forget these choices').click();
   await button(page, 'Read Juniors too').waitFor();
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('listChoices'))), []);
-  assert.deepEqual(faults, []);
 });
 
-test('rows are filtered on a phone, by keyboard', async ({ browser }) => {
-  const { page, faults } = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 } });
+test('rows are filtered on a phone, by keyboard', async () => {
+  const page = await openPage(app.url, { viewport: { width: 360, height: 740 } });
   await startSession(page, PEOPLE.admin);
   await openDraft(page, 'Judo section');
   await page
@@ -116,5 +114,4 @@ test('rows are filtered on a phone, by keyboard', async ({ browser }) => {
   await page.getByText('3 voters will be added.').waitFor();
   assert.deepEqual(await sticksOut(page), []);
   await audit(page, 'the rows on a phone');
-  assert.deepEqual(faults, []);
 });

@@ -1,6 +1,6 @@
 // Live updates, and the effects of other tabs and devices.
 import assert from 'node:assert/strict';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { callWithToken, castVote, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
 
 let app, admin;
@@ -49,9 +49,9 @@ test.describe('live', () => {
     for (const window of [alice, bob, carol]) await window.context.close();
   });
 
-  test('checks a ballot by its code', async ({ browser }) => {
+  test('checks a ballot by its code', async () => {
     const id = await openElection(app.url, admin, { title: 'By code', candidates: ['Ada', 'Bob'] });
-    const { context, page } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.carol);
     await vote(page, id, 'Ada');
     const code = await page.locator('main [data-code]').getAttribute('data-code');
@@ -65,13 +65,12 @@ test.describe('live', () => {
     await page.getByText('This is not a ballot code').waitFor();
     await page.goto(`/app/elections/${id}/board`);
     await page.getByRole('link', { name: code }).waitFor();
-    await context.close();
   });
 
-  test('three tabs refresh at once and stay signed in; signing out in one signs out all', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url);
+  test('three tabs refresh at once and stay signed in; signing out in one signs out all', async () => {
+    const page = await openPage(app.url);
     await signIn(page, PEOPLE.alice);
-    const others = [await context.newPage(), await context.newPage()];
+    const others = [await page.context().newPage(), await page.context().newPage()];
     await Promise.all(others.map((tab) => tab.goto('/app/elections')));
     await Promise.all([page, ...others].map((tab) => tab.reload()));
     for (const tab of [page, ...others]) await tab.getByRole('heading', { name: 'Elections', level: 1 }).waitFor();
@@ -80,6 +79,5 @@ test.describe('live', () => {
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.getByRole('heading', { name: 'Sign in' }).waitFor();
     for (const tab of others) await tab.getByText('Enter your access code').waitFor();
-    await context.close();
   });
 });

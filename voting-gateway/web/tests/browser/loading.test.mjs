@@ -1,7 +1,7 @@
 // Lazy loading: a page loads only its own code and texts.
 import assert from 'node:assert/strict';
 import { openSection, openSetting } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startSession, startApp, tokenOf, toLastPage } from './harness.mjs';
 import { inTurn } from './sweep.mjs';
 
@@ -62,8 +62,8 @@ async function shiftsOf(page, path) {
 }
 
 test.describe('loading', () => {
-  test('brings words of administration and network with their pages, and not before', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('brings words of administration and network with their pages, and not before', async () => {
+    const page = await openPage(app.url);
     const scripts = scriptsOf(page);
     await signIn(page, PEOPLE.admin, '/app/settings');
     await page.goto('/app/elections');
@@ -82,8 +82,6 @@ test.describe('loading', () => {
     await page.getByRole('heading', { level: 1, name: 'Grundlagen' }).waitFor();
     assert.equal(await page.getByLabel('Titel').inputValue(), 'Kept');
     assert.deepEqual([...scripts].filter((name) => /^(admin|network)\./.test(name)), ['network.en', 'admin.en', 'admin.de']);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('has asked for what the first page shows before the application is there', async ({ browser }) => {
@@ -134,9 +132,9 @@ test.describe('loading', () => {
     await context.close();
   });
 
-  test('brings the curve only when it is to verify what the authorities have certified, where the browser signs by itself', async ({ browser }) => {
+  test('brings the curve only when it is to verify what the authorities have certified, where the browser signs by itself', async () => {
     const id = await openElection(app.url, admin, { title: 'Curve', candidates: ['Ada', 'Bob'] });
-    const { context, page } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     const scripts = scriptsOf(page);
     await signIn(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
@@ -146,7 +144,6 @@ test.describe('loading', () => {
     assert.equal(scripts.has('casting'), true, 'the election is verified before anything is signed');
     await castVote(page);
     await page.waitForURL('**/receipt');
-    await context.close();
   });
 
   test('brings the curve to sign with, where the browser cannot', async ({ browser }) => {

@@ -1,8 +1,8 @@
 // Mail to voters, from writing it to opening its link. A demonstration stores mails in an outbox.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { button, openElection, openWindow, PEOPLE, signIn, startApp, startSession, sticksOut, tabTo, tokenOf } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { button, openElection, PEOPLE, signIn, startApp, startSession, sticksOut, tabTo, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -11,13 +11,12 @@ test.beforeAll(async () => {
   app = await startApp();
   token = await tokenOf(app.url, PEOPLE.admin);
 });
-test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
 test.describe('mail', () => {
-  test('leads from the words of an organiser to a ballot on a phone', async ({ browser }) => {
+  test('leads from the words of an organiser to a ballot on a phone', async () => {
     const id = await openElection(app.url, token, { title: 'Board & <friends>', candidates: ['Ada', 'Bob'] });
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     page.setDefaultTimeout(15_000);
     await startSession(page, PEOPLE.admin, `/app/admin/${id}/mail`);
     const german = page.getByText('Wording in German');
@@ -51,19 +50,16 @@ test.describe('mail', () => {
     await page.getByRole('heading', { level: 1, name: /^Board & <friends>: it is your turn/ }).waitFor();
     await audit(page, 'a mail');
     const link = await page.getByRole('link', { name: `/vote/${id}#` }).getAttribute('href');
-    assert.deepEqual(faults, []);
-    await context.close();
 
-    const phone = await openWindow(browser, app.url, PHONE);
-    await phone.page.goto(link.replace(/^https?:\/\/[^/]+/, ''));
-    await phone.page.getByRole('heading', { level: 1, name: 'Board & <friends>' }).waitFor();
-    await phone.page.getByLabel('Ada', { exact: true }).waitFor();
-    await phone.context.close();
+    const phone = await openPage(app.url, PHONE);
+    await phone.goto(link.replace(/^https?:\/\/[^/]+/, ''));
+    await phone.getByRole('heading', { level: 1, name: 'Board & <friends>' }).waitFor();
+    await phone.getByLabel('Ada', { exact: true }).waitFor();
   });
 
-  test('fits a phone, and speaks German', async ({ browser }) => {
+  test('fits a phone, and speaks German', async () => {
     const id = await openElection(app.url, token, { title: 'Vorstand', timing: 'fixed', candidates: ['Ada', 'Bob'] });
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     page.setDefaultTimeout(15_000);
     await signIn(page, PEOPLE.admin, `/app/admin/${id}/mail`);
     await page.evaluate(() => localStorage.setItem('voting.locale', 'de'));
@@ -79,7 +75,5 @@ test.describe('mail', () => {
     await button(page, 'Anhalten').click();
     await page.getByRole('heading', { name: 'Erinnerung · Angehalten' }).waitFor();
     assert.deepEqual(await sticksOut(page), []);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 });

@@ -1,7 +1,7 @@
 // The manual's tutorial works, and the application's pages lead to the guides that the gateway carries.
 import assert from 'node:assert/strict';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
+import { closeWindows, JOURNEY, openPage, test } from './fixtures.mjs';
+import { PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { followTutorial } from './tutorial.mjs';
 
 const GUIDES = [
@@ -22,12 +22,12 @@ test.afterAll(() => app?.stop());
 test.describe('the manual', () => {
   test('leads through a first election', JOURNEY, ({ browser }) => followTutorial(browser, app.url));
 
-  test('has a guide for each reader, one tap away and readable on a phone', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url, { viewport: { width: 390, height: 844 } });
+  test('has a guide for each reader, one tap away and readable on a phone', async () => {
+    const page = await openPage(app.url, { viewport: { width: 390, height: 844 } });
     await startSession(page, PEOPLE.admin);
     for (const [path, link, title] of GUIDES) {
       await page.goto(path);
-      const [guide] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: link }).click()]);
+      const [guide] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name: link }).click()]);
       await guide.getByRole('heading', { level: 1, name: title }).waitFor();
       await guide.waitForLoadState();
       assert.deepEqual(await sticksOut(guide), [], title);

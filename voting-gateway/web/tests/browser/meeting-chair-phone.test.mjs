@@ -1,7 +1,7 @@
 // The chair with only a phone in hand.
 import { expect } from '@playwright/test';
-import { closeWindows, test } from './fixtures.mjs';
-import { button, openWindow, PEOPLE, startSession } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { button, PEOPLE, startSession } from './harness.mjs';
 import { confirm, PHONE, press, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
@@ -9,9 +9,7 @@ const MEMBERS = ['ada', 'bob', 'cem', 'dee'].map((name) => `${name}@example.org`
 const WORDING = 'The yearly fee is 60 euros, and is due by the end of March. Members under 18 pay half. '.repeat(5).trim();
 const TOPICS = ['Report of the board', 'Report of the auditors', 'Plans for the summer', 'The boathouse', 'Any other business'];
 
-test.afterAll(closeWindows);
-
-test('the agenda and the next step are in view without a quorum, at an amendment, and at a result', async ({ browser, demo }) => {
+test('the agenda and the next step are in view without a quorum, at an amendment, and at a result', async ({ demo }) => {
   const { api } = await officeAt(demo.url);
   const { id } = await api('POST', '/meetings', { title: 'Annual meeting', quorum: { members: 3 } });
   const post = (path, body = {}) => api('POST', `/meetings/${id}${path}`, body);
@@ -20,7 +18,7 @@ test('the agenda and the next step are in view without a quorum, at an amendment
   for (const title of TOPICS) await post('/topics', { title });
   await post('/announce');
   await post('/open');
-  const { page: chair } = await openWindow(browser, demo.url, PHONE);
+  const chair = await openPage(demo.url, PHONE);
   await startSession(chair, PEOPLE.admin, `/app/admin/meetings/${id}`);
 
   async function seesAgendaAnd(step) {

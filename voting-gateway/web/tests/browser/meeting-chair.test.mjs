@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, button, openRule, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
+import { closeWindows, openSharedPage, test } from './fixtures.mjs';
+import { addAdministrator, button, openRule, PEOPLE, startSession, sticksOut } from './harness.mjs';
 import { confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
@@ -14,30 +14,21 @@ const member = (number) => ({ email: address(number), name: `Member ${number}` }
 const VOTERS = [1, 2, 3, 4, 5].map(member);
 const LIST = ['name,email', ...VOTERS.map(({ name, email }) => `${name},${email}`)].join('\n');
 
-let app, browser, office, chair;
-const faults = [];
+let app, office, chair;
 
 test.describe.configure({ mode: 'serial' });
 
-test.beforeAll(async ({ browser: chromium, demo }) => {
-  browser = chromium;
+test.beforeAll(async ({ demo }) => {
   app = demo;
   office = await officeAt(app.url);
   await addAdministrator(app.url, DEPUTY);
-  chair = await newPage();
+  chair = await openSharedPage(app.url);
   await startSession(chair, PEOPLE.admin, '/app/admin');
 });
 test.afterAll(closeWindows);
-test.afterAll(() => assert.deepEqual(faults.flat(), []));
-
-async function newPage(options) {
-  const opened = await openWindow(browser, app.url, options);
-  faults.push(opened.faults);
-  return opened.page;
-}
 
 async function phoneOf(link) {
-  const page = await newPage(PHONE);
+  const page = await openSharedPage(app.url, PHONE);
   await page.goto(link);
   return page;
 }
@@ -134,7 +125,7 @@ test.describe('an annual meeting', () => {
   });
 
   test('checks members in and out at the door, and records proxies there', async () => {
-    door = await newPage(PHONE);
+    door = await openSharedPage(app.url, PHONE);
     // As on an iPhone, there is a camera but no detector.
     await door.addInitScript(() => delete window.BarcodeDetector);
     await door.addInitScript(pointCameraAt, pictureOf(app.url + links[address(1)]));

@@ -1,8 +1,7 @@
 // Votes of a meeting whose result waits for people: for two trustees who shuffle and decrypt, and for two tellers who count paper.
-import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, openWindow, PEOPLE, runVoting, startSession } from './harness.mjs';
+import { closeWindows, openSharedPage, test } from './fixtures.mjs';
+import { addAdministrator, PEOPLE, runVoting, startSession } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { confirm, PHONE, press, region, shows, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
@@ -15,21 +14,18 @@ const ROLL = [1, 2, 3, 4, 5].map((number) => ({ email: `member${number}@example.
 const folder = temporaryFolder('meeting-counting');
 const keyOf = (name) => join(folder, `${name}.key`);
 
-let app, browser, office, sdk, id, members, chair, phone;
-const faults = [];
+let app, office, sdk, id, members, chair, phone;
 
 async function newPage(options) {
-  const opened = await openWindow(browser, app.url, options);
-  opened.page.setDefaultTimeout(PATIENCE_MS);
-  faults.push(opened.faults);
-  return opened.page;
+  const page = await openSharedPage(app.url, options);
+  page.setDefaultTimeout(PATIENCE_MS);
+  return page;
 }
 
 test.describe.configure({ mode: 'serial' });
 
 // Everybody is present. Member 1 has a phone, and the others use the package.
-test.beforeAll(async ({ browser: chromium, demo }) => {
-  browser = chromium;
+test.beforeAll(async ({ demo }) => {
   app = demo;
   sdk = await loadPackage();
   office = await officeAt(app.url);
@@ -54,7 +50,6 @@ test.beforeAll(async ({ browser: chromium, demo }) => {
   await Promise.all([startSession(chair, PEOPLE.admin, `/app/admin/meetings/${id}`), phone.goto(links[ROLL[0].email])]);
 });
 test.afterAll(closeWindows);
-test.afterAll(() => assert.deepEqual(faults.flat(), []));
 
 async function castAll(choices) {
   const { current } = await office.api('GET', `/meetings/${id}`);

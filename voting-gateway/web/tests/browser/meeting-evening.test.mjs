@@ -8,19 +8,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { startCrowd } from './crowd.mjs';
 import { openTab } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import {
-  addAdministrator,
-  applicationAt,
-  button,
-  freePort,
-  openWindow,
-  PEOPLE,
-  runVoting,
-  startOn,
-  startSession,
-  WEB,
-} from './harness.mjs';
+import { closeWindows, openSharedPage, test } from './fixtures.mjs';
+import { addAdministrator, applicationAt, button, freePort, PEOPLE, runVoting, startOn, startSession, WEB } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { barsIn, confirm, PHONE, press, recordProxy, region, shows, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
@@ -52,23 +41,20 @@ const register = new Register([...CROWD, ...ON_PHONES, WALTER]);
 /** The votes so far, with their ballots and their count. */
 const held = [];
 const phones = new Map();
-const faults = [];
 const folder = temporaryFolder('evening');
 const data = join(folder, 'data');
-let port, gateway, app, browser, crowd, office, id, links, chair, door, screen;
+let port, gateway, app, crowd, office, id, links, chair, door, screen;
 
 async function newPage(options) {
   // Seven pages that animate would cost more than the votes.
-  const opened = await openWindow(browser, app.url, { reducedMotion: 'reduce', ...options });
-  opened.page.setDefaultTimeout(PATIENCE_MS);
-  faults.push(opened.faults);
-  return opened.page;
+  const page = await openSharedPage(app.url, { reducedMotion: 'reduce', ...options });
+  page.setDefaultTimeout(PATIENCE_MS);
+  return page;
 }
 
 test.describe.configure({ mode: 'serial' });
 
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+test.beforeAll(async () => {
   port = await freePort();
   gateway = await startOn(data, port);
   [app, crowd, office] = await Promise.all([applicationAt(gateway.url), startCrowd(gateway.url), officeAt(gateway.url)]);
@@ -444,5 +430,4 @@ test('all three verifiers accept the record, and agree with the register', async
     console.log(`${verify.name}: ${Math.round((Date.now() - since) / 1000)} s`);
   };
   await Promise.all([verifyInRust, verifyInPython, verifyInBrowser].map(timed));
-  assert.deepEqual(faults.flat(), []);
 });

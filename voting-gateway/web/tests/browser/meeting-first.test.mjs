@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { openTab } from './desk.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { applicationAt, freePort, openWindow, runAs, startServing } from './harness.mjs';
+import { JOURNEY, openPage, test } from './fixtures.mjs';
+import { applicationAt, freePort, runAs, startServing } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 import { confirm, notePresses, PHONE, press, region, shows } from './meeting.mjs';
@@ -14,9 +14,8 @@ const LIST = ['name,email', ...NAMES.map((name) => `${name},${name.toLowerCase()
 const folder = temporaryFolder('first-meeting');
 const config = join(folder, 'voting.toml');
 
-let mail, server, app, browser;
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+let mail, server, app;
+test.beforeAll(async () => {
   mail = await startMailServer();
   mkdirSync(mail.bounces);
   await runAs(folder, '', [
@@ -32,7 +31,6 @@ test.beforeAll(async ({ browser: chromium }) => {
   server = await startServing(config);
   app = await applicationAt(server.url);
 });
-test.afterAll(closeWindows);
 test.afterAll(async () => {
   app?.stop();
   await server?.stop();
@@ -41,11 +39,11 @@ test.afterAll(async () => {
 
 /** Opens a link in a new window. `presses` collects the text of whatever is clicked in it. */
 async function follow(link, options) {
-  const { context, page, faults } = await openWindow(browser, app.url, options);
-  const presses = await notePresses(context);
+  const page = await openPage(app.url, options);
+  const presses = await notePresses(page.context());
   const { pathname, search, hash } = new URL(link);
   await page.goto(pathname + search + hash);
-  return { page, presses, faults };
+  return { page, presses };
 }
 
 test('takes the secretary eleven presses, and a member three', JOURNEY, async () => {
@@ -60,7 +58,7 @@ test('takes the secretary eleven presses, and a member three', JOURNEY, async ()
     '--output',
     'json',
   ]);
-  const { page, presses, faults } = await follow(JSON.parse(added).link);
+  const { page, presses } = await follow(JSON.parse(added).link);
   await page.getByLabel('New password', { exact: true }).fill('correct horse battery staple');
   await press(page, 'Set password and sign in');
   await page.getByRole('link', { name: 'New meeting' }).click();
@@ -106,5 +104,4 @@ test('takes the secretary eleven presses, and a member three', JOURNEY, async ()
   await press(page, 'Close the vote');
   await shows(page, 'Voting has closed · Secret ballot');
   await shows(page, 'Carried. 3 for, 0 against');
-  assert.deepEqual([faults, ...members.map((member) => member.faults)].flat(), []);
 });

@@ -1,8 +1,8 @@
 // Votes of a meeting that are limited to a group or leave somebody out, and editing the agenda.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
+import { closeWindows, openSharedPage, test } from './fixtures.mjs';
+import { PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { unfoldFloor } from './meeting.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
@@ -10,16 +10,14 @@ import { officeAt } from './office.mjs';
 const PHONE = { viewport: { width: 360, height: 740 } };
 const MEMBERS = 'Member no;Name;Section\n1;Ann;Youth\n2;Ben;Youth\n3;Cem;Adults\n4;Dee;Adults\n';
 
-let app, browser, office, chair, id, ann, cem;
-const faults = [];
+let app, office, chair, id, ann, cem;
 
 test.describe.configure({ mode: 'serial' });
 
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+test.beforeAll(async () => {
   app = await startApp();
   office = await officeAt(app.url);
-  chair = await newPage();
+  chair = await openSharedPage(app.url);
   await startSession(chair, PEOPLE.admin, '/app/members');
   await chair
     .locator('input[type=file]')
@@ -32,16 +30,7 @@ test.beforeAll(async ({ browser: chromium }) => {
   await office.api('POST', `/elections/${id}/roll/fill`, { members: [] });
 });
 test.afterAll(closeWindows);
-test.afterAll(async () => {
-  await app?.stop();
-  assert.deepEqual(faults.flat(), []);
-});
-
-async function newPage(options) {
-  const opened = await openWindow(browser, app.url, options);
-  faults.push(opened.faults);
-  return opened.page;
-}
+test.afterAll(() => app?.stop());
 
 const press = (within, name) => within.getByRole('button', { name, exact: true, disabled: false }).click();
 const region = (page, name) => page.getByRole('region', { name, exact: true });
@@ -111,7 +100,7 @@ test('gives the holder no ballot for the member who is left out', async () => {
   await post('/open');
   await office.api('POST', `/elections/${id}/proxies`, { member: '4', holder: '3' });
   const links = await office.links(id);
-  [ann, cem] = await Promise.all([newPage(PHONE), newPage(PHONE)]);
+  [ann, cem] = await Promise.all([openSharedPage(app.url, PHONE), openSharedPage(app.url, PHONE)]);
   await Promise.all([ann.goto(links[1]), cem.goto(links[3])]);
   await Promise.all([press(ann, 'Check in'), press(cem, 'Check in')]);
   await chair.getByText('2 of 4 members present').waitFor();

@@ -6,8 +6,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { chooseMore, openTab } from './desk.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { button, openWindow, PEOPLE, runVoting, startSession } from './harness.mjs';
+import { closeWindows, JOURNEY, openSharedPage, test } from './fixtures.mjs';
+import { button, PEOPLE, runVoting, startSession } from './harness.mjs';
 import { linkIn } from './mailserver.mjs';
 import { confirm, notePresses, press, region, shows } from './meeting.mjs';
 import { download, having, readEditableMinutes, readMinutes } from './minutes.mjs';
@@ -43,32 +43,23 @@ const NOTICE = [
   'the quorum for the next sitting is at least 2 of the members.',
 ];
 
-let app, browser, office, chair, presses, id, invitations, screen;
+let app, office, chair, presses, id, invitations, screen;
 const phones = {};
-const faults = [];
 
 test.describe.configure({ mode: 'serial' });
 
-test.beforeAll(async ({ browser: chromium, demo }) => {
-  browser = chromium;
+test.beforeAll(async ({ demo }) => {
   app = demo;
   office = await officeAt(app.url);
-  chair = await newPage(LAPTOP);
+  chair = await openSharedPage(app.url, LAPTOP);
   presses = await notePresses(chair.context());
   await startSession(chair, PEOPLE.admin, '/app/admin/meetings/new');
 });
 test.afterAll(closeWindows);
-test.afterAll(() => assert.deepEqual(faults.flat(), []));
-
-async function newPage(options) {
-  const opened = await openWindow(browser, app.url, options);
-  faults.push(opened.faults);
-  return opened.page;
-}
 
 /** Opens a member's invitation on their phone. */
 async function openPhone(name) {
-  phones[name] = await newPage(PHONE);
+  phones[name] = await openSharedPage(app.url, PHONE);
   await phones[name].goto(linkIn(invitations[MAILED.indexOf(name)]));
   return phones[name];
 }
@@ -216,7 +207,7 @@ test('the chair adjourns for lack of a quorum, and resumes', JOURNEY, async () =
   having(calendar.text, [`UID:${id}@`, 'SEQUENCE:1', 'DTSTART:20400511T170000Z', 'LOCATION:The town hall']);
   await shows(Ada, /Continues on:.*11 May 2040/);
 
-  screen = await newPage(LAPTOP);
+  screen = await openSharedPage(app.url, LAPTOP);
   await screen.goto(await chair.getByRole('link', { name: 'Projector' }).getAttribute('href'));
   await shows(screen, /Adjourned until .*11 May 2040/);
 

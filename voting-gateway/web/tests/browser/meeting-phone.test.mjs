@@ -2,17 +2,15 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openDetails, openWindow, sticksOut, voted } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { castVote, openDetails, sticksOut, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
-let app, browser, office;
-test.beforeAll(async ({ browser: chromium, demo }) => {
-  browser = chromium;
+let app, office;
+test.beforeAll(async ({ demo }) => {
   app = demo;
   office = await officeAt(app.url);
 });
-test.afterAll(closeWindows);
 
 const POLL_MS = 100;
 const NAMES = ['Ada', 'Bob', 'Cem', 'Dee', 'Eva'];
@@ -46,15 +44,14 @@ async function countOf(vote) {
 }
 
 /** Opens a phone that notes in `window.said` what screen readers are told. */
-async function phoneAt(defer, path) {
-  const phone = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 } });
-  defer(() => phone.context.close());
-  await phone.context.addInitScript(() => {
+async function phoneAt(path) {
+  const phone = await openPage(app.url, { viewport: { width: 360, height: 740 } });
+  await phone.context().addInitScript(() => {
     window.said = new Set();
     const note = () => window.said.add(document.querySelector('.frame > [role=status].visually-hidden')?.textContent);
     new MutationObserver(note).observe(document, { subtree: true, childList: true, characterData: true });
   });
-  await phone.page.goto(path);
+  await phone.goto(path);
   return phone;
 }
 
@@ -71,14 +68,14 @@ async function grant(page, name) {
   await press(page, `Give my proxy to ${name}`);
 }
 
-test('a member votes ahead, checks in, casts in two taps, catches up, and keeps the receipts', async ({ defer }) => {
+test('a member votes ahead, checks in, casts in two taps, catches up, and keeps the receipts', async () => {
   const meeting = await announce('Annual meeting');
   const early = await meeting.ask(
     'Chair',
     { when: 'ahead', secret: false },
     { method: 'instant-runoff', options: [{ name: 'North' }, { name: 'South' }] },
   );
-  const { page, context, faults } = await phoneAt(defer, meeting.linkOf('Ada'));
+  const page = await phoneAt(meeting.linkOf('Ada'));
   await sees(page, 'The meeting has not started yet');
   assert.equal(new URL(page.url()).pathname, `/app/meetings/${meeting.id}`);
   await page.getByRole('region', { name: 'Vote early' }).getByText('Chair', { exact: true }).click();
@@ -120,10 +117,10 @@ test('a member votes ahead, checks in, casts in two taps, catches up, and keeps 
   await sees(page, 'You have voted');
   assert.equal((await office.api('GET', `/ballots/${sealed}`)).status, 'final');
 
-  await context.setOffline(true);
+  await page.context().setOffline(true);
   await meeting.post(`/votes/${budget}/cancel`, { reason: 'Withdrawn' });
   const fees = await meeting.ask('Raise the fees', { secret: false });
-  await context.setOffline(false);
+  await page.context().setOffline(false);
   await page.getByRole('heading', { name: 'Raise the fees' }).waitFor();
   await tick(page, 'Against');
 
@@ -156,14 +153,13 @@ test('a member votes ahead, checks in, casts in two taps, catches up, and keeps 
   await page.getByText('Show my code at the door').click();
   await meeting.post('/check-in', { code: await page.locator('main p.mono').innerText() });
   await sees(page, 'You are checked in.');
-  assert.deepEqual(faults, []);
 });
 
-test('a phone that is used while the server is out of reach catches up by itself', async ({ defer }) => {
+test('a phone that is used while the server is out of reach catches up by itself', async () => {
   const meeting = await announce('Stormy night');
   await meeting.post('/open');
   for (const name of NAMES) await meeting.checkIn(name);
-  const { page, faults } = await phoneAt(defer, meeting.linkOf('Ada'));
+  const page = await phoneAt(meeting.linkOf('Ada'));
   await sees(page, 'Waiting for the next vote');
   // Unlike a phone that goes offline, this one gets no event when the outage ends.
   let isDown = false;
@@ -203,22 +199,21 @@ test('a phone that is used while the server is out of reach catches up by itself
   await meeting.post(`/votes/${late}/close`, {});
   isDown = false;
   await sees(page, 'Voting closed before your ballot arrived.');
-  assert.deepEqual(faults, []);
 });
 
-test('a holder casts one ballot for each member, the same or not, until a proxy is revoked', async ({ defer }) => {
+test('a holder casts one ballot for each member, the same or not, until a proxy is revoked', async () => {
   const meeting = await announce('Owners’ meeting');
-  const { page: bob } = await phoneAt(defer, meeting.linkOf('Bob'));
+  const bob = await phoneAt(meeting.linkOf('Bob'));
   await grant(bob, 'Ada');
   await bob.getByRole('button', { name: 'Revoke my proxy' }).waitFor();
   await office.api('POST', `/elections/${meeting.id}/proxies`, { member: labelOf('Cem'), holder: labelOf('Ada') });
-  const { page: dee } = await phoneAt(defer, meeting.linkOf('Dee'));
+  const dee = await phoneAt(meeting.linkOf('Dee'));
   await grant(dee, 'Ada');
   await sees(dee, 'This member cannot hold any more proxies. Choose someone else.');
 
   await meeting.post('/open');
   await meeting.checkIn('Ada');
-  const { page: ada, faults } = await phoneAt(defer, meeting.linkOf('Ada'));
+  const ada = await phoneAt(meeting.linkOf('Ada'));
   const roof = await meeting.ask('Mend the roof', { secret: true });
   await sees(ada, 'Only 1 person can vote, so the result would show how they voted.');
   await tick(ada, 'For');
@@ -250,13 +245,12 @@ test('a holder casts one ballot for each member, the same or not, until a proxy 
     ['Ada', false, 'For'],
     ['Cem', true, 'Against'],
   ]);
-  assert.deepEqual(faults, []);
 });
 
-test('a shared tablet forgets each voter, who can go on voting on their phone', async ({ defer }) => {
+test('a shared tablet forgets each voter, who can go on voting on their phone', async () => {
   const meeting = await announce('Club night');
   await meeting.post('/open');
-  const { page: phone } = await phoneAt(defer, `/app/meetings/${meeting.id}`);
+  const phone = await phoneAt(`/app/meetings/${meeting.id}`);
   await phone.getByLabel('Access code').fill(meeting.codeOf('Ada'));
   await phone.keyboard.press('Enter');
   await press(phone, 'Check in');
@@ -264,7 +258,7 @@ test('a shared tablet forgets each voter, who can go on voting on their phone', 
   await meeting.checkIn('Bob');
   const boat = await meeting.ask('Buy a boat', { secret: false });
 
-  const { page: tablet, context, faults } = await phoneAt(defer, `/app/meetings/${meeting.id}/tablet`);
+  const tablet = await phoneAt(`/app/meetings/${meeting.id}/tablet`);
   await tablet.clock.install();
   const field = tablet.getByLabel('Access code');
   const vote = async (name, answer) => {
@@ -292,7 +286,7 @@ test('a shared tablet forgets each voter, who can go on voting on their phone', 
     stored.filter((name) => !/genesis|device/.test(name)),
     [],
   );
-  assert.deepEqual(await context.cookies(), []);
+  assert.deepEqual(await tablet.context().cookies(), []);
   await meeting.close(boat);
   assert.deepEqual(await countOf(boat), { For: 1, Against: 1 });
 
@@ -301,21 +295,20 @@ test('a shared tablet forgets each voter, who can go on voting on their phone', 
   await tick(phone, 'For');
   await press(phone, 'Cast my vote');
   await sees(phone, 'You have voted');
-  assert.deepEqual(faults, []);
 });
 
-test('in an ordinary election, a holder votes for a member, whose own ballot replaces that one', async ({ defer }) => {
+test('in an ordinary election, a holder votes for a member, whose own ballot replaces that one', async () => {
   const id = await office.open(
     await office.draft('Treasurer', { secrecy: 'open', revote: 'first-counts', proxies: { most_held: 1 } }, VOTERS),
   );
   const links = await office.links(id);
-  const { page: cem } = await phoneAt(defer, links[labelOf('Cem')]);
+  const cem = await phoneAt(links[labelOf('Cem')]);
   await cem.getByRole('link', { name: 'Ask another member to vote for you' }).click();
   await cem.getByRole('heading', { name: 'Proxies' }).waitFor();
   await grant(cem, 'Dee');
   await cem.getByRole('button', { name: 'Revoke my proxy' }).waitFor();
 
-  const { page: dee, faults } = await phoneAt(defer, links[labelOf('Dee')]);
+  const dee = await phoneAt(links[labelOf('Dee')]);
   await dee.getByRole('link', { name: 'Cast the ballot for the member you represent' }).click();
   await sees(dee, 'You are voting on behalf of Cem.');
   await tick(dee, 'Ada');
@@ -332,5 +325,4 @@ test('in an ordinary election, a holder votes for a member, whose own ballot rep
   await office.api('POST', `/elections/${id}/close`);
   await office.until(id, ({ phase }) => phase === 'tallied' || phase === 'published');
   assert.deepEqual(await countOf(id), { Ada: 0, Bob: 1 });
-  assert.deepEqual(faults, []);
 });

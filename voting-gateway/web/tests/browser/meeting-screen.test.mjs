@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { applicationAt, freePort, openWindow, PEOPLE, startOn, startSession, sticksOut } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
@@ -204,8 +204,8 @@ test('leads to the minutes once the meeting is closed', async () => {
   assert.deepEqual(faults, []);
 });
 
-test('has public minutes with each vote in the order of its call, and no names', async ({ browser }) => {
-  const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+test('has public minutes with each vote in the order of its call, and no names', async () => {
+  const page = await openPage(app.url, PHONE);
   await page.goto(`/app/meetings/${id}/minutes`);
   const text = await readMinutes(page, `Not put to the vote ${UNUSED}`, `/app/elections/${id}/board`);
   const [, first, second, third, fourth] = text.split(/(?=Vote by name ·|Secret vote ·)/);
@@ -219,12 +219,10 @@ test('has public minutes with each vote in the order of its call, and no names',
   assert.doesNotMatch(text + (await page.locator('main').innerText()), /Member \d|Attendance list/);
   assert.deepEqual(await sticksOut(page), []);
   await picture(page, 'minutes-phone');
-  assert.deepEqual(faults, []);
-  await context.close();
 });
 
-test('gives organisers the names of a vote by name, and the attendance list as a sheet of its own', async ({ browser }) => {
-  const { context, page, faults } = await openWindow(browser, app.url);
+test('gives organisers the names of a vote by name, and the attendance list as a sheet of its own', async () => {
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin, `/app/meetings/${id}/minutes`);
   await page.getByLabel('Include how each member voted').waitFor();
   const listed = (await readMinutes(page, 'Elected: Ben')).matchAll(/(Member \d+(?: \(by proxy\))?) \S+@\S+ (\w+)/g);
@@ -265,6 +263,4 @@ test('gives organisers the names of a vote by name, and the attendance list as a
   await page.setViewportSize(PHONE.viewport);
   assert.deepEqual(await sticksOut(page), []);
   await picture(page, 'attendance-phone');
-  assert.deepEqual(faults, []);
-  await context.close();
 });

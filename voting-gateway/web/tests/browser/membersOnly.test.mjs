@@ -1,6 +1,6 @@
 // What is made in the browser is for members only: visitors are asked for a code, and members and the projector get in.
 import assert from 'node:assert/strict';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { call, castVote, openDetails, openWindow, PEOPLE, startSession, voted } from './harness.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
 
@@ -17,7 +17,7 @@ test.afterAll(closeWindows);
 const asAdmin = (method, path, body) => call(app.url, method, path, body, PEOPLE.admin);
 const enrol = (id) => asAdmin('POST', `/elections/${id}/voters`, { voters: [{ email: 'ann@example.org' }] });
 
-test('hides an election from visitors, and lets a member vote and verify', async ({ browser }) => {
+test('hides an election from visitors, and lets a member vote and verify', async () => {
   const { id } = await asAdmin('POST', '/elections', {
     title: TITLE,
     candidates: ['Yes', 'No'],
@@ -33,7 +33,7 @@ test('hides an election from visitors, and lets a member vote and verify', async
   for (const step of ['publish', 'open']) await asAdmin('POST', `/elections/${id}/${step}`, {});
   const [{ code }] = (await asAdmin('GET', `/elections/${id}/links`)).links;
 
-  const { page, faults } = await openWindow(browser, app.url, PHONE);
+  const page = await openPage(app.url, PHONE);
   await page.goto(`/app/elections/${id}`);
   await page.getByLabel('Access code').fill(code);
   assert.ok(!(await page.content()).includes(TITLE));
@@ -49,10 +49,10 @@ test('hides an election from visitors, and lets a member vote and verify', async
   await openDetails(page);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download bundle')]);
   assert.equal(await download.failure(), null);
-  assert.deepEqual([...faults, ...office.faults], []);
+  assert.deepEqual(office.faults, []);
 });
 
-test('starts elections and meetings as members-only, and gives the projector a link', async ({ browser }) => {
+test('starts elections and meetings as members-only, and gives the projector a link', async () => {
   await office.page.goto('/app/admin/new?step=rules');
   assert.equal(await office.page.getByLabel('Members only').isChecked(), true);
 
@@ -66,13 +66,13 @@ test('starts elections and meetings as members-only, and gives the projector a l
   await office.page.reload();
   const link = await office.page.locator('a[href*="/screen#pass="]').getAttribute('href');
 
-  const visitor = await openWindow(browser, app.url);
-  await visitor.page.goto(`/app/meetings/${id}/screen`);
-  await visitor.page.getByLabel('Access code').waitFor();
-  const projector = await openWindow(browser, app.url);
-  await projector.page.goto(link);
-  await shows(projector.page, TITLE);
+  const visitor = await openPage(app.url);
+  await visitor.goto(`/app/meetings/${id}/screen`);
+  await visitor.getByLabel('Access code').waitFor();
+  const projector = await openPage(app.url);
+  await projector.goto(link);
+  await shows(projector, TITLE);
   await asAdmin('POST', `/meetings/${id}/open`, {});
-  await projector.page.locator('.screen-foot').waitFor();
-  assert.deepEqual([...projector.faults, ...office.faults], []);
+  await projector.locator('.screen-foot').waitFor();
+  assert.deepEqual(office.faults, []);
 });

@@ -1,21 +1,19 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { startDeployment } from './deployment.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { applicationAt, castVote, openElection, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
-let app, browser;
-test.beforeAll(({ browser: chromium, demo }) => {
-  browser = chromium;
+let app;
+test.beforeAll(({ demo }) => {
   app = demo;
 });
-test.afterAll(closeWindows);
 
 async function openNetwork(url, options) {
-  const window = await openWindow(browser, url, options);
-  await window.page.goto('/app/network');
-  await window.page.getByText(/^Live · figures from/).waitFor();
-  return window;
+  const page = await openPage(url, options);
+  await page.goto('/app/network');
+  await page.getByText(/^Live · figures from/).waitFor();
+  return page;
 }
 
 const verdict = (page, words) => page.locator('.verdict', { hasText: words }).waitFor({ timeout: 20_000 });
@@ -24,19 +22,18 @@ const health = (page, index, ...healths) =>
 
 /** Votes through the UI. */
 async function vote(url, person, id) {
-  const { context, page } = await openWindow(browser, url);
+  const page = await openPage(url);
   await startSession(page, person);
   await page.goto(`/app/elections/${id}/vote`);
   await page.getByLabel('Ada', { exact: true }).check();
   await castVote(page);
   await page.waitForURL('**/receipt');
-  await context.close();
 }
 
 test.describe('the network page', () => {
   test('shows that all answer, and the block that a vote makes', async () => {
     const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Seen on the network', candidates: ['Ada', 'Bob'] });
-    const { context, page, faults } = await openNetwork(app.url);
+    const page = await openNetwork(app.url);
     await verdict(page, 'All 4 authorities agree. 1 may fail.');
     for (const index of [0, 1, 2, 3]) await health(page, index, 'alive');
     assert.equal(await page.getByText('leads', { exact: false }).filter({ visible: true }).count() > 0, true);
@@ -47,12 +44,10 @@ test.describe('the network page', () => {
     await vote(app.url, PEOPLE.bob, id);
     await page.waitForFunction((known) => Number(document.querySelector('[data-height]').dataset.height) > known, height);
     await page.getByRole('log').getByText(/is final: .*, 1 ballot\./).waitFor();
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('holds the log while it is paused, and goes on', async () => {
-    const { context, page } = await openNetwork(app.url);
+    const page = await openNetwork(app.url);
     const log = page.getByRole('log');
     await page.getByRole('button', { name: 'Pause' }).click();
     const held = await log.innerText(); // something may have happened already
@@ -62,11 +57,10 @@ test.describe('the network page', () => {
     await page.getByRole('button', { name: 'Resume' }).click();
     await log.getByText(/is final/).first().waitFor();
     assert.notEqual(await log.innerText(), held);
-    await context.close();
   });
 
   test('says calmly since when nothing has been decided, and whom to tell', async () => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await page.routeWebSocket('**/ws', (socket) => socket.close());
     await page.route('**/network/status', async (route) => {
       const response = await route.fetch();
@@ -81,12 +75,10 @@ test.describe('the network page', () => {
     await page.reload();
     await verdict(page, 'All 4 authorities agree.');
     assert.equal(await page.getByText('Tell whoever runs the authorities').count(), 0);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('says of when its figures are once the live connection is gone, and asks', async () => {
-    const { context, page } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await page.routeWebSocket('**/ws', (socket) => socket.close());
     await page.clock.install();
     await page.goto('/app/network');
@@ -97,11 +89,10 @@ test.describe('the network page', () => {
     const asked = page.waitForResponse('**/network/status');
     await page.clock.fastForward(40_000);
     assert.equal((await asked).ok(), true);
-    await context.close();
   });
 
   test('names who contradicted itself, with the proof, and whose clock follows nobody', async () => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     const accused = { name: 'authority-2', epoch: 0, view: 17, height: 42, entry: 'ab'.repeat(32) };
     const clockOf = (one) => (one.name === 'authority-1' ? { ...one, clock_ahead_ms: 60_000, clock: { ...one.clock, state: 'holdover' } } : one);
     const told = (status) => ({ ...status, accused: [accused], authorities: status.authorities.map(clockOf) });
@@ -125,22 +116,18 @@ test.describe('the network page', () => {
     await row(1).getByText('+60,000 ms, no time source').waitFor();
     assert.equal(await row(0).getByText('no time source').count(), 0);
     await audit(page, 'accused');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('is accessible', async () => {
-    const { context, page, faults } = await openNetwork(app.url);
+    const page = await openNetwork(app.url);
     await audit(page, 'table', 'best-practice');
     await page.setViewportSize({ width: 390, height: 844 });
     await audit(page, 'cards', 'best-practice');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   for (const locale of ['en-GB', 'de-DE']) {
     test(`fits 320 × 568 without scrolling sideways, and needs no motion: ${locale}`, async () => {
-      const { context, page } = await openWindow(browser, app.url, { locale, viewport: { width: 320, height: 568 }, reducedMotion: 'reduce' });
+      const page = await openPage(app.url, { locale, viewport: { width: 320, height: 568 }, reducedMotion: 'reduce' });
       await page.goto('/app/network');
       await page.locator('tr[data-authority]').first().waitFor();
       for (const width of [320, 700, 1000, 1130, 1280]) {
@@ -151,7 +138,6 @@ test.describe('the network page', () => {
       }
       const moving = await page.evaluate(() => document.getAnimations().filter((one) => Number(one.effect?.getComputedTiming().activeDuration) > 50).length);
       assert.equal(moving, 0);
-      await context.close();
     });
   }
 });
@@ -168,7 +154,7 @@ test.describe('the network page of a network that loses authorities', () => {
   });
 
   test('says who is gone, and when nothing can be recorded any more', async () => {
-    const { context, page, faults } = await openNetwork(front.url);
+    const page = await openNetwork(front.url);
     await verdict(page, 'All 4 authorities agree. 1 may fail.');
     await page.getByRole('heading', { name: 'Redis' }).waitFor();
     const place = () => page.getByRole('heading', { name: 'Newest block' }).boundingBox();
@@ -184,7 +170,5 @@ test.describe('the network page of a network that loses authorities', () => {
     await verdict(page, 'Only 2 of 4 authorities are responding. Nothing can be recorded until 3 do.');
     await page.locator('.frame > [role=status]', { hasText: 'nothing can be recorded' }).waitFor();
     await audit(page, 'no quorum', 'best-practice');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 });

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { auditLayout } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openWindow, PEOPLE, startSession, voted, WEB } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { castVote, PEOPLE, startSession, voted, WEB } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -13,8 +13,6 @@ const ROLL = ['Ann Archer', 'Ben Baker', 'Cyd Clark'].map((name) => ({
   name,
   email: `${name.slice(0, 3).toLowerCase()}@nominations.example`,
 }));
-
-test.afterAll(closeWindows);
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const follow = (page, name) => page.getByRole('link', { name, exact: true }).click();
@@ -34,14 +32,13 @@ async function mailedLink(office, { email }) {
   return text.match(/\/vote\/\w+\/nominations#\S+/)[0];
 }
 
-test('members nominate, second and vote with the link in the call', async ({ browser, demo }) => {
+test('members nominate, second and vote with the link in the call', async ({ demo }) => {
   const office = await officeAt(demo.url);
   const contests = [{ title: 'Chair', method: 'plurality', options: [{ name: 'Zoë Okafor' }], nominated: true }];
   const id = await office.draft('Officers', { secrecy: 'open', candidates: undefined, contests }, ROLL);
   await office.api('POST', `/elections/${id}/voters`, 'name,member number,postal address\nDora Post,17,1 High Street');
-  const desk = await openWindow(browser, demo.url, { viewport: { width: 1280, height: 800 } });
-  const phone = await openWindow(browser, demo.url, PHONE);
-  const [organiser, member] = [desk.page, phone.page];
+  const organiser = await openPage(demo.url, { viewport: { width: 1280, height: 800 } });
+  const member = await openPage(demo.url, PHONE);
 
   await startSession(organiser, PEOPLE.admin, `/app/admin/${id}`);
   await follow(organiser, 'Call for nominations');
@@ -113,5 +110,4 @@ test('members nominate, second and vote with the link in the call', async ({ bro
   await member.getByRole('radio', { name: 'Ben Baker' }).check();
   await castVote(member);
   await voted(member);
-  assert.deepEqual([...desk.faults, ...phone.faults], []);
 });

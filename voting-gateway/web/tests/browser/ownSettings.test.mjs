@@ -1,7 +1,7 @@
 // Browsers as people have them: translated, with forced colours, zoomed in, with names in other scripts, and with a wrong clock.
 import assert from 'node:assert/strict';
 import { expect } from '@playwright/test';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { openWindow, toLastPage } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
@@ -70,10 +70,10 @@ test('a translated page follows every change', async ({ browser, demo }) => {
   }
 });
 
-test('with forced colours, an answer shows the focus and the choice', async ({ browser, demo }) => {
+test('with forced colours, an answer shows the focus and the choice', async ({ demo }) => {
   const contests = [{ title: 'Board', method: 'approval', options: optionsOf('Ada', 'Bob'), rules: { ballot: 'yes-no' } }];
   const { link } = await ballotWith(demo.url, contests);
-  const { page } = await openWindow(browser, demo.url, { forcedColors: 'active' });
+  const page = await openPage(demo.url, { forcedColors: 'active' });
   await page.goto(link);
   const ada = page.getByRole('group', { name: 'Ada' });
   await ada.getByLabel('Yes').check();
@@ -84,15 +84,12 @@ test('with forced colours, an answer shows the focus and the choice', async ({ b
   assert.ok(!withoutFocus.equals(await ada.screenshot()), 'the focus is visible');
 });
 
-test('the points that are left cover no control, and names from right to left keep clear of their points', async ({
-  browser,
-  demo,
-}) => {
+test('the points that are left cover no control, and names from right to left keep clear of their points', async ({ demo }) => {
   const options = optionsOf('ليلى حسن', ...'ABCDEFGHIJ');
   const { link } = await ballotWith(demo.url, [
     { title: 'Projects', method: 'score', max_score: 5, options, rules: { total_points: 9 } },
   ]);
-  const { page } = await openWindow(browser, demo.url);
+  const page = await openPage(demo.url);
   await page.goto(link);
   const counter = page.locator('p', { hasText: /^Points left/ });
   // The first is a screen of 1280 × 1024 at 400 per cent.

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { basename, join } from 'node:path';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { call, castVote, openWindow, startApp, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { packageFolder } from './package.mjs';
@@ -80,10 +80,10 @@ async function useGateway({ url, genesis, link }) {
   };
 }
 
-test('the package casts from a site that the server lists, and from no other', async ({ browser }) => {
+test('the package casts from a site that the server lists, and from no other', async () => {
   const { genesis } = await call(app.gatewayUrl, 'GET', '/network');
   const given = { url: app.gatewayUrl, genesis, link: await shortLink(MEMBERS[1]) };
-  const { page } = await openWindow(browser, site.url);
+  const page = await openPage(site.url);
   await page.goto(stranger.url);
   const refused = { first: 'network', second: 'network', keyed: 'network', live: 'error', cookies: 'refused' };
   assert.deepEqual(await page.evaluate(useGateway, given), refused);

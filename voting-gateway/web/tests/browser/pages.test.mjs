@@ -1,7 +1,7 @@
 // Every page: accessibility, narrow screens, reduced motion and hostile text.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { callWithToken, castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, startApp, startSession, tokenOf, toLastPage } from './harness.mjs';
 import { HOSTILE, MIXED, RANKED, SHARED } from './samples.mjs';
 
@@ -93,7 +93,7 @@ test.describe('pages', () => {
 
   test('are accessible while a vote is under way', async () => {
     const id = await openElection(app.url, admin, { title: 'Under way', candidates: ['Ada', 'Bob'] });
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.carol);
     // Delay the first request. Automatic retries during the audit fail immediately.
     let sent = 0;
@@ -115,19 +115,15 @@ test.describe('pages', () => {
     // An automatic retry may already have succeeded.
     await Promise.any([page.getByRole('button', { name: 'Check again' }).click(), page.waitForURL('**/receipt')]);
     await page.waitForURL('**/receipt');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('are accessible to everyone', async () => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     for (const path of PUBLIC) {
       await page.goto(path);
       await settled(page);
       await audit(page, path);
     }
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('fit 320 × 568 without scrolling sideways, and need no motion', async () => {
@@ -167,14 +163,13 @@ test.describe('pages', () => {
   });
 
   test('send whoever may not see a page to where they may', async () => {
-    const { context, page } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     for (const path of [`/app/elections/${ids.mixed}/vote`, '/app/results']) {
       await page.goto(path);
       await page.waitForURL((url) => url.pathname === '/app/login' && url.searchParams.get('back') === path);
     }
     await page.goto(`/app/elections/${ids.demo}/result`);
     await page.getByText('You can see the result once you have voted').waitFor();
-    await context.close();
   });
 
   test('ask to sign in again over the page, which keeps its step', async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { audit } from './audit.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { closeWindows, JOURNEY, openPage, test } from './fixtures.mjs';
 import { addAdministrator, castVote, openWindow, PEOPLE, startSession, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
@@ -39,9 +39,9 @@ async function submit(page, question) {
   await page.getByRole('button', { name: 'Submit the figures' }).click();
 }
 
-test('a long ballot paper fits one sheet, or numbers its sheets', async ({ browser }) => {
+test('a long ballot paper fits one sheet, or numbers its sheets', async () => {
   const office = await officeAt(app.url);
-  const { page } = await openWindow(browser, app.url);
+  const page = await openPage(app.url);
   await startSession(page, PEOPLE.admin, '/app/admin');
   for (const [count, numbers] of [
     [30, [undefined]],
@@ -83,7 +83,7 @@ test('the office prints, scans and settles, and two tellers agree', JOURNEY, asy
   await castVote(voter);
   await voted(voter);
 
-  const { page, faults } = await openWindow(browser, app.url);
+  const page = await openPage(app.url);
   await showToCamera(page, app.url + links[address(3)]);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
   await page.getByRole('link', { name: 'Print ballot papers' }).click();
@@ -174,5 +174,4 @@ test('the office prints, scans and settles, and two tellers agree', JOURNEY, asy
     ],
   );
   await voter.getByRole('heading', { level: 1, name: /Meeting/ }).waitFor();
-  assert.deepEqual(faults, []);
 });

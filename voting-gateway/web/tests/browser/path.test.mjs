@@ -1,7 +1,7 @@
 // Gateways below a path, behind proxies that keep or strip the prefix. Uses the embedded build.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { castVote, linksOf, openElection, openDetails, openWindow, PEOPLE, runAs, startServing, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { startProxy } from './proxy.mjs';
@@ -124,8 +124,8 @@ test.describe('below a path of a host', () => {
 
   test('leaves the gateway at the root of the host alone', async () => {
     const [home, root] = [hosts.stripped.url + PATH, hosts.stripped.url];
-    const { context, page } = await openWindow(browser, home);
-    const beside = await context.newPage();
+    const page = await openPage(home);
+    const beside = await page.context().newPage();
     const nameOf = (shown) => shown.locator('.menu-name').innerText();
     await signIn(page, home, SECRETARY);
     const secretary = await nameOf(page);
@@ -139,6 +139,5 @@ test.describe('below a path of a host', () => {
     await beside.waitForURL(`${root}/app/login`);
     await page.reload();
     await page.getByRole('link', { name: 'Today' }).first().waitFor();
-    await context.close();
   });
 });

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openSection, openSetting } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { mailTexts, openWindow, PEOPLE, startApp, startSession, tabTo } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { mailTexts, PEOPLE, startApp, startSession, tabTo } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const PASSWORD = 'correct horse battery staple';
@@ -12,7 +12,6 @@ let app;
 test.beforeAll(async () => {
   app = await startApp();
 });
-test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
 /** Returns the link in the newest mail to `to`, from the demonstration's outbox. */
@@ -23,8 +22,8 @@ async function mailedLink(to) {
 
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
-test('an organiser is invited, sets a password on a phone, and runs elections until they are removed', async ({ browser }) => {
-  const { page: admin, faults } = await openWindow(browser, app.url);
+test('an organiser is invited, sets a password on a phone, and runs elections until they are removed', async () => {
+  const admin = await openPage(app.url);
   await startSession(admin, PEOPLE.admin, '/app/admin');
   await openSetting(admin, 'Who can sign in');
   await admin.getByRole('button', { name: 'Invite somebody' }).click();
@@ -40,7 +39,7 @@ test('an organiser is invited, sets a password on a phone, and runs elections un
   await audit(admin, 'people');
 
   // The token is removed from the URL immediately. The password hint updates with every keystroke.
-  const { page: olga, context } = await openWindow(browser, app.url, PHONE);
+  const olga = await openPage(app.url, PHONE);
   await olga.goto(new URL(link).pathname + new URL(link).hash);
   const field = olga.getByLabel('New password');
   await field.waitFor();
@@ -65,7 +64,7 @@ test('an organiser is invited, sets a password on a phone, and runs elections un
   await olga.getByText('You cannot open this page').waitFor();
 
   // The link works only once.
-  const { page: late } = await openWindow(browser, app.url);
+  const late = await openPage(app.url);
   await late.goto(new URL(link).pathname + new URL(link).hash);
   await late.getByLabel('New password').fill(PASSWORD);
   await late.getByRole('button', { name: 'Set password and sign in' }).click();
@@ -80,12 +79,10 @@ test('an organiser is invited, sets a password on a phone, and runs elections un
   await admin.getByText('has been removed').first().waitFor();
   await olga.goto('/app/admin');
   await olga.waitForURL('**/app/login**');
-  await context.close();
-  assert.deepEqual(faults, []);
 });
 
-test('an election has helpers, by the keyboard alone and in German', async ({ browser }) => {
-  const { page, faults } = await openWindow(browser, app.url, { locale: 'de-DE', ...PHONE });
+test('an election has helpers, by the keyboard alone and in German', async () => {
+  const page = await openPage(app.url, { locale: 'de-DE', ...PHONE });
   await page.goto('/app/login');
   await page.getByLabel('E-Mail-Adresse').fill(PEOPLE.admin.email);
   await page.getByLabel('Passwort').fill(PEOPLE.admin.password);
@@ -117,11 +114,10 @@ test('an election has helpers, by the keyboard alone and in German', async ({ br
   await page.getByRole('button', { name: 'Hanna aus dem Team entfernen' }).click();
   await page.getByRole('button', { name: 'Hanna aus dem Team entfernen' }).waitFor({ state: 'detached' });
   assert(await fits(page));
-  assert.deepEqual(faults, []);
 });
 
-test('whoever has forgotten a password is told what to do', async ({ browser }) => {
-  const { page } = await openWindow(browser, app.url, PHONE);
+test('whoever has forgotten a password is told what to do', async () => {
+  const page = await openPage(app.url, PHONE);
   await page.goto('/app/login');
   await page.getByRole('link', { name: 'Forgotten your password?' }).click();
   await page.getByLabel('Email address').fill('alice@example.com');

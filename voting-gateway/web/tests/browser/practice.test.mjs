@@ -1,10 +1,8 @@
 // A practice in the browser: its banner, its own session and storage, and its end.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, startSession, voted } from './harness.mjs';
-
-test.afterAll(closeWindows);
+import { JOURNEY, openPage, test } from './fixtures.mjs';
+import { call, PEOPLE, startSession, voted } from './harness.mjs';
 
 /** Returns the names of all that the real gateway's pages find in this browser about practices. */
 const leftovers = (page) =>
@@ -15,7 +13,7 @@ const leftovers = (page) =>
     );
   });
 
-test('a first practice vote takes five presses, and nothing of it stays', JOURNEY, async ({ browser, demo: { url } }) => {
+test('a first practice vote takes five presses, and nothing of it stays', JOURNEY, async ({ demo: { url } }) => {
   const { id } = await call(
     url,
     'POST',
@@ -23,12 +21,12 @@ test('a first practice vote takes five presses, and nothing of it stays', JOURNE
     { title: 'Rehearsed', candidates: ['Ada', 'Bob'], secrecy: 'open' },
     PEOPLE.admin,
   );
-  const { context, page, faults } = await openWindow(browser, url);
+  const page = await openPage(url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
   const banner = (tab) => tab.getByRole('complementary', { name: 'Practice' });
 
   await page.getByRole('button', { name: 'Practise' }).click();
-  const [ballot] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Vote here' }).click()]);
+  const [ballot] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name: 'Vote here' }).click()]);
   const link = await page.getByRole('link', { name: 'Vote here' }).getAttribute('href');
   await ballot.getByRole('radio', { name: 'Ada' }).check();
   await ballot.getByRole('button', { name: 'Continue' }).click();
@@ -49,8 +47,7 @@ test('a first practice vote takes five presses, and nothing of it stays', JOURNE
   await ballot.getByRole('heading', { level: 1, name: 'This practice has ended' }).waitFor();
   for (const tab of [page, ballot]) await test.expect.poll(() => leftovers(tab)).toEqual([]);
   assert.deepEqual(
-    (await context.cookies()).map(({ name }) => name),
+    (await page.context().cookies()).map(({ name }) => name),
     ['refresh'],
   );
-  assert.deepEqual(faults, []);
 });

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, freePort, openWindow, runAs, startOn, startServing, voted } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { call, castVote, freePort, runAs, startOn, startServing, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { startProvider } from './provider.mjs';
 
@@ -26,8 +26,7 @@ const people = {
 
 const folder = temporaryFolder('providers');
 const config = join(folder, 'voting.toml');
-const windows = [];
-let url, university, alumni, google, entra, server, browser, election;
+let url, university, alumni, google, entra, server, election;
 
 const settings = () => `
 [sign_in]
@@ -77,8 +76,7 @@ async function openWithRoll() {
   return `/app/elections/${id}`;
 }
 
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+test.beforeAll(async () => {
   const port = await freePort();
   // The providers are at 127.0.0.1, so the browser really leaves the site.
   url = `http://localhost:${port}`;
@@ -94,13 +92,6 @@ test.beforeAll(async ({ browser: chromium }) => {
   alumni.isDown = false;
   election = await openWithRoll();
 });
-test.afterEach(async () => {
-  for (const { context, faults } of windows.splice(0)) {
-    await context.close();
-    assert.deepEqual(faults, []);
-  }
-});
-test.afterAll(closeWindows);
 test.afterAll(async () => {
   await server?.stop();
   for (const provider of [university, alumni, google, entra]) provider?.stop();
@@ -108,11 +99,6 @@ test.afterAll(async () => {
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const arrival = (page, path) => page.waitForURL((at) => at.pathname === path);
-
-async function newPage(at = url) {
-  windows.push(await openWindow(browser, at));
-  return windows.at(-1).page;
-}
 
 async function choose(page, provider, back = '/app/elections') {
   await page.goto(`/app/login?back=${encodeURIComponent(back)}`);
@@ -126,7 +112,7 @@ async function enter(page, user) {
 
 /** Signs in at the university, in a new window. */
 async function pageOf(user, back) {
-  const page = await newPage();
+  const page = await openPage(url);
   await choose(page, 'University', back);
   await enter(page, user);
   return page;
@@ -179,7 +165,7 @@ test.describe('real providers', () => {
   });
 
   test('explain a refusal', async () => {
-    const page = await newPage();
+    const page = await openPage(url);
     await choose(page, 'University');
     await press(page, 'Refuse');
     await page.getByText('Your organisation did not sign you in').waitFor();
@@ -187,7 +173,7 @@ test.describe('real providers', () => {
   });
 
   test('explain an outage, and work again after it', async () => {
-    const page = await newPage();
+    const page = await openPage(url);
     alumni.isDown = true;
     await choose(page, 'Alumni');
     await page.getByText('sign-in service cannot be reached').waitFor();
@@ -207,7 +193,7 @@ test.describe('real providers', () => {
   });
 
   test('keep two tabs apart', async () => {
-    const first = await newPage();
+    const first = await openPage(url);
     const tabs = [[first, `${election}/vote`], [await first.context().newPage(), '/app/account']];
     for (const [tab, back] of tabs) {
       await choose(tab, 'University', back);
@@ -227,7 +213,7 @@ test.describe('real providers', () => {
   });
 
   test('confirm without asking again, if they are Google', async () => {
-    const page = await newPage();
+    const page = await openPage(url);
     await choose(page, 'Google', '/app/account');
     await enter(page, 'gina');
     await page.getByRole('button', { name: /^Set up/ }).click();
@@ -235,7 +221,7 @@ test.describe('real providers', () => {
   });
 
   test('have it explained when they leave out the groups', async () => {
-    const page = await newPage();
+    const page = await openPage(url);
     await choose(page, 'Microsoft');
     await enter(page, 'otto');
     await page.getByText('so many groups that Microsoft did not tell us').waitFor();
@@ -283,7 +269,7 @@ test.describe('the provider of the demonstration', () => {
     while (users.length < 2) {
       const demo = await startOn(join(folder, 'demo'));
       try {
-        const page = await newPage(demo.url);
+        const page = await openPage(demo.url);
         await choose(page, 'Demo University');
         await page.getByRole('button', { name: 'Max' }).click();
         users.push(await userOf(page));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { closeWindows, test } from './fixtures.mjs';
-import { call, importElection, openElection, openWindow, PEOPLE, runVoting, startSession, sticksOut, tokenOf, verdictOf } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { call, importElection, openElection, PEOPLE, runVoting, startSession, sticksOut, tokenOf, verdictOf } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 
 const METHODS = ['scottish-stv', 'schulze', 'plurality'];
@@ -14,14 +14,13 @@ test.beforeAll(async ({ demo }) => {
   const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Called off', candidates: ['Ada', 'Bob'] });
   await call(app.url, 'POST', `/elections/${id}/cancel`, { reason: 'The hall has burnt down.' }, PEOPLE.admin);
 });
-test.afterAll(closeWindows);
 
 const pathOf = (method) => `/app/elections/${ids.get(method)}/result`;
 
 test.describe('results', () => {
   for (const locale of ['en-GB', 'de-DE']) {
-    test(`fit a phone, and a window enlarged to 200 and 400 per cent: ${locale}`, async ({ browser }) => {
-      const { context, page } = await openWindow(browser, app.url, { locale });
+    test(`fit a phone, and a window enlarged to 200 and 400 per cent: ${locale}`, async () => {
+      const page = await openPage(app.url, { locale });
       for (const path of [...METHODS.map(pathOf), `/app/elections/${ids.get('schulze')}/board`, '/app/elections', '/app/check', '/app/network']) {
         await page.goto(path);
         await page.getByRole('heading', { level: 1 }).waitFor();
@@ -31,39 +30,36 @@ test.describe('results', () => {
           assert.deepEqual(await sticksOut(page), [], `${path} at ${viewport.width} px`);
         }
       }
-      await context.close();
     });
   }
 
-  test('keep the outcome in sight on a phone, and say that the steps go on', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url, { viewport: { width: 375, height: 740 } });
+  test('keep the outcome in sight on a phone, and say that the steps go on', async () => {
+    const page = await openPage(app.url, { viewport: { width: 375, height: 740 } });
     await page.goto(pathOf('scottish-stv'));
     assert.equal(await page.locator('.result-grid .table-wrap').evaluate((box) => box.scrollWidth - box.clientWidth), 0);
     await page.getByText(/^The count in \d+ steps/).click();
     await page.getByText('Scroll sideways to see the whole table.').waitFor();
-    await context.close();
   });
 
-  test('print without what only a screen needs', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url);
+  test('print without what only a screen needs', async () => {
+    const page = await openPage(app.url);
     await page.goto(pathOf('scottish-stv'));
     await page.locator('.result-grid table').waitFor();
     await page.emulateMedia({ media: 'print' });
     assert.equal(await page.getByRole('navigation').first().isVisible(), false);
     assert.equal(await page.getByRole('button', { name: 'Print' }).isVisible(), false);
     assert.equal(await page.locator('.result-grid table').isVisible(), true);
-    await context.close();
   });
 });
 
-test('a result begins with a sentence, and a secretary files it', async ({ browser }) => {
+test('a result begins with a sentence, and a secretary files it', async () => {
   const token = await tokenOf(app.url, PEOPLE.admin);
   const contests = [
     { title: 'Treasurer', method: 'plurality', options: [{ name: 'Mina Park' }, { name: '=Ann' }] },
     { title: 'The new statutes', method: 'plurality', majority: 'two-thirds', options: [{ name: 'Yes' }, { name: 'No' }] },
   ];
   const id = await openElection(app.url, token, { title: 'Annual meeting', contests, results: 'after-close' }, [PEOPLE.alice]);
-  const { context, page, faults } = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true });
+  const page = await openPage(app.url, { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true });
   await startSession(page, PEOPLE.alice);
   await page.goto(`/app/elections/${id}/result`);
   await page.getByText('The result will appear after voting closes').waitFor();
@@ -81,6 +77,4 @@ test('a result begins with a sentence, and a secretary files it', async ({ brows
   assert.deepEqual(await sticksOut(page), []);
   await page.goto(`/app/elections/${id}/minutes`);
   await readMinutes(page, 'Decision: Yes');
-  assert.deepEqual(faults, []);
-  await context.close();
 });

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { auditWidths } from './audit.mjs';
 import { openTab } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { button, castVote, chooseMethod, demoElection, goOn, inDialog, openDetails, openWindow, PEOPLE, runVoting, startApp, startSession, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
@@ -80,8 +80,8 @@ const kept = (page) =>
   });
 
 test.describe('voting', () => {
-  test('alice reads who decrypts, tests the seal of a ballot, and votes with another', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
+  test('alice reads who decrypts, tests the seal of a ballot, and votes with another', async () => {
+    const page = await openPage(app.url);
     await noteRequests(page);
     const sent = async (which) => (await page.evaluate(() => window.sent)).filter(which).map(({ body }) => JSON.parse(body));
     const puts = () => sent(({ method }) => method === 'PUT');
@@ -142,8 +142,6 @@ test.describe('voting', () => {
     assert.equal(await codeIn(page.locator('main')), code);
     assert.deepEqual((await puts()).map((put) => Object.keys(put)), [['ballot']], 'nothing is said in clear');
     assert.equal(await page.locator('main').getByText('Later').count(), 0);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('a gateway that shows another key, another trustee, or proves nothing gets no ballot', async ({ browser }) => {
@@ -218,8 +216,8 @@ test.describe('voting', () => {
 });
 
 test.describe('results', () => {
-  test('nobody sees how it stands before the close, and the list says that ballots are sealed', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url);
+  test('nobody sees how it stands before the close, and the list says that ballots are sealed', async () => {
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.alice);
     let asked = 0;
     page.on('request', (request) => (asked += /\/results$/.test(request.url()) ? 1 : 0));
@@ -235,34 +233,33 @@ test.describe('results', () => {
     await page.getByText('These ballots are sealed').waitFor();
     await page.getByRole('link', { name: 'Export to verify offline' }).waitFor();
     await inOrder(page, 'list of sealed ballots');
-    await context.close();
   });
 
-  test('an administrator closes, trustees decrypt, and the result appears and is published', async ({ browser }) => {
-    const { context, page } = await openWindow(browser, app.url);
-    const office = await openWindow(browser, app.url);
+  test('an administrator closes, trustees decrypt, and the result appears and is published', async () => {
+    const page = await openPage(app.url);
+    const office = await openPage(app.url);
     await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${shed}/result`);
-    await startSession(office.page, PEOPLE.admin, `/app/admin/${shed}`);
-    await office.page.getByRole('heading', { name: 'Secret, guarded by trustees' }).waitFor();
-    await inOrder(office.page, 'overview of a sealed election');
-    await button(office.page, 'Close voting').click();
-    await office.page.getByRole('dialog').getByText('trustees decrypt the result after this').waitFor();
-    await office.page.getByRole('dialog').getByText('Few people have voted').waitFor();
-    await inDialog(office.page, 'Close voting').click();
-    await office.page.locator('.chip', { hasText: 'Counted' }).waitFor({ timeout: 60_000 });
+    await startSession(office, PEOPLE.admin, `/app/admin/${shed}`);
+    await office.getByRole('heading', { name: 'Secret, guarded by trustees' }).waitFor();
+    await inOrder(office, 'overview of a sealed election');
+    await button(office, 'Close voting').click();
+    await office.getByRole('dialog').getByText('trustees decrypt the result after this').waitFor();
+    await office.getByRole('dialog').getByText('Few people have voted').waitFor();
+    await inDialog(office, 'Close voting').click();
+    await office.locator('.chip', { hasText: 'Counted' }).waitFor({ timeout: 60_000 });
     // With two voters, the sums reveal each one's choice to the other. So the result needs explicit publication.
     assert.equal((await api('GET', `/elections/${shed}/results`)).body.code, undefined, 'the administrator does');
-    await office.page.getByText('is not published automatically').waitFor();
-    await button(office.page, 'Publish the result').click();
-    await office.page.getByRole('dialog').getByText('Only 2 people voted').waitFor();
-    await inOrder(office.page, 'a result that tells how people voted');
-    await inDialog(office.page, 'Publish the result').click();
-    await office.page.locator('.chip', { hasText: 'Final result' }).waitFor();
-    assert.equal(await office.page.getByText('Has decrypted').count(), 3);
-    await openTab(office.page, 'Voters');
-    const saved = office.page.waitForEvent('download');
-    await button(office.page, 'Save the list of who voted').click();
+    await office.getByText('is not published automatically').waitFor();
+    await button(office, 'Publish the result').click();
+    await office.getByRole('dialog').getByText('Only 2 people voted').waitFor();
+    await inOrder(office, 'a result that tells how people voted');
+    await inDialog(office, 'Publish the result').click();
+    await office.locator('.chip', { hasText: 'Final result' }).waitFor();
+    assert.equal(await office.getByText('Has decrypted').count(), 3);
+    await openTab(office, 'Voters');
+    const saved = office.waitForEvent('download');
+    await button(office, 'Save the list of who voted').click();
     const [head, ...voters] = readFileSync(await (await saved).path(), 'utf8').trim().split('\r\n');
     assert.equal(head, 'Name,Number or address,Has voted');
     assert.deepEqual([voters.length, voters.filter((line) => line.endsWith(',Yes')).length], [3, 2]);
@@ -273,20 +270,18 @@ test.describe('results', () => {
     const votes = Object.fromEntries(contests[0].options.map(({ name, votes }) => [name, votes]));
     assert.deepEqual(votes, { Later: 1, Yes: 1, No: 0 });
     await inOrder(page, 'result of a sealed election');
-    await context.close();
-    await office.context.close();
   });
 });
 
 test.describe('administration', () => {
   const keys = [];
-  test('an election is set up with trustees, who make its key; one stays away and is left out; it is announced', async ({ browser }) => {
+  test('an election is set up with trustees, who make its key; one stays away and is left out; it is announced', async () => {
     for (const name of ['ann', 'ben', 'cyd']) {
       const file = join(folder, `${name}.key`);
       const { public_key: key, fingerprint } = JSON.parse(await runVoting(app.url, ['trustee', 'keygen', file, '--output', 'json']));
       keys.push({ name, file, key, fingerprint });
     }
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.admin);
     await page.goto('/app/admin/new');
     await page.getByLabel('Title').fill('Sealed assembly');
@@ -371,33 +366,29 @@ test.describe('administration', () => {
     await inDialog(page, 'Close voting').click();
     await page.getByText('Nobody has voted, so there will be no result.').waitFor();
     await inOrder(page, 'too few ballots');
-    assert.deepEqual(faults, []);
-    await context.close();
 
     // Trustees load their key files and get the same result from the ballots. An excluded trustee sees a notice.
-    const trustee = await openWindow(browser, app.url);
-    const load = (file) => trustee.page.getByLabel('Your key file', { exact: true }).setInputFiles(file);
-    await trustee.page.goto(forTrustees);
+    const trustee = await openPage(app.url);
+    const load = (file) => trustee.getByLabel('Your key file', { exact: true }).setInputFiles(file);
+    await trustee.goto(forTrustees);
     await load(keys[0].file);
-    await trustee.page.getByText('Only 0 ballots count. With fewer than 3, the totals would reveal too much').waitFor({ timeout: 60_000 });
-    assert.equal(await trustee.page.getByRole('progressbar').count(), 0);
-    await inOrder(trustee.page, 'a trustee with too few ballots');
-    await trustee.page.goto('/app/elections');
-    await trustee.page.goto(`/app/trustee/${id}`);
-    await button(trustee.page, 'Use another key').click();
+    await trustee.getByText('Only 0 ballots count. With fewer than 3, the totals would reveal too much').waitFor({ timeout: 60_000 });
+    assert.equal(await trustee.getByRole('progressbar').count(), 0);
+    await inOrder(trustee, 'a trustee with too few ballots');
+    await trustee.goto('/app/elections');
+    await trustee.goto(`/app/trustee/${id}`);
+    await button(trustee, 'Use another key').click();
     await load(keys[2].file);
-    await trustee.page.getByText('The ceremony is continuing without you').waitFor();
-    assert.equal(await trustee.page.getByRole('region', { name: 'Decrypt the totals' }).count(), 0);
-    await inOrder(trustee.page, 'a trustee who was left out');
-    assert.deepEqual(trustee.faults, []);
-    await trustee.context.close();
+    await trustee.getByText('The ceremony is continuing without you').waitFor();
+    assert.equal(await trustee.getByRole('region', { name: 'Decrypt the totals' }).count(), 0);
+    await inOrder(trustee, 'a trustee who was left out');
   });
 
-  test('a draft takes the key of an earlier election, and is published without a ceremony', async ({ browser }) => {
+  test('a draft takes the key of an earlier election, and is published without a ceremony', async () => {
     const { id } = (await api('POST', '/elections', { title: 'Second motion', secrecy: 'secret', candidates: ['Yes', 'No'] })).body;
     await api('POST', `/elections/${id}/voters`, { voters: Object.values(PEOPLE).map(({ email }) => ({ email })) });
     const isShared = async () => (await api('GET', `/elections/${id}/secrecy`)).body.shared_key;
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.admin);
     await page.goto(`/app/admin/${id}/edit?step=rules`);
     await page.getByLabel(/^Secret, guarded by trustees/).check();
@@ -427,7 +418,5 @@ test.describe('administration', () => {
     await page.getByText('It is the key of an earlier election.').waitFor();
     const [first, second] = await Promise.all([shed, id].map(async (one) => (await api('GET', `/elections/${one}`)).body.sealing.key));
     assert.equal(second, first);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 });

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, runVoting, sticksOut } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { runVoting, sticksOut } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 const folder = temporaryFolder('simulated');
@@ -12,20 +12,17 @@ const file = join(folder, 'run.html');
 /** A placeholder address: the simulator contacts no gateway. */
 const NOBODY = 'http://localhost:9';
 
-let browser;
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+test.beforeAll(async () => {
   await runVoting(NOBODY, ['simulate', '--seed', 49, '--page', file]);
 });
-test.afterAll(closeWindows);
 
 async function openRun(options) {
-  const window = await openWindow(browser, undefined, options);
+  const page = await openPage(undefined, options);
   const asked = [];
-  window.page.on('request', (request) => asked.push(request.url()));
-  window.page.setDefaultTimeout(20_000);
-  await window.page.goto(pathToFileURL(file).href);
-  return { ...window, asked };
+  page.on('request', (request) => asked.push(request.url()));
+  page.setDefaultTimeout(20_000);
+  await page.goto(pathToFileURL(file).href);
+  return { page, asked };
 }
 
 const said = (page) => page.locator('#words').textContent();
@@ -41,7 +38,7 @@ const inked = (page) =>
 
 test.describe('a simulated run', () => {
   test('plays to a final block, with nothing from elsewhere', async () => {
-    const { context, page, faults, asked } = await openRun();
+    const { page, asked } = await openRun();
     assert.match(await finals(page).textContent(), /^0 of \d+$/);
     const before = await inked(page);
     await page.getByLabel('Speed').selectOption('8');
@@ -50,12 +47,11 @@ test.describe('a simulated run', () => {
     await page.getByRole('button', { name: 'Pause' }).click();
     assert.ok((await inked(page)) > 2 * before, 'lanes, messages and marks are drawn');
     assert.equal(await selected(page).locator('span').textContent(), await said(page));
-    assert.deepEqual([asked, faults], [[pathToFileURL(file).href], []]);
-    await context.close();
+    assert.deepEqual(asked, [pathToFileURL(file).href]);
   });
 
   test('goes event by event, block by block and fault by fault, by keyboard too', async () => {
-    const { context, page } = await openRun();
+    const { page } = await openRun();
     const story = await lines(page).locator('span').allTextContents();
     assert.equal(await said(page), story[0]);
     await page.keyboard.press('ArrowRight');
@@ -72,11 +68,10 @@ test.describe('a simulated run', () => {
     assert.equal(await said(page), story[40]);
     await page.keyboard.press('End');
     assert.equal(await said(page), story.at(-1));
-    await context.close();
   });
 
   test('goes from event to event for those who want less motion', async () => {
-    const { context, page } = await openRun({ reducedMotion: 'reduce' });
+    const { page } = await openRun({ reducedMotion: 'reduce' });
     await page.getByLabel('Speed').selectOption('8');
     const moments = await page.evaluate(async () => {
       const seen = [];
@@ -89,18 +84,16 @@ test.describe('a simulated run', () => {
     });
     const times = await page.locator('#lines time').allTextContents();
     assert.deepEqual(moments, times.slice(1, 21));
-    await context.close();
   });
 
   test('passes the audit in both themes, and fits a phone', async () => {
     for (const colorScheme of ['light', 'dark']) {
-      const { context, page } = await openRun({ colorScheme, viewport: { width: 390, height: 844 } });
+      const { page } = await openRun({ colorScheme, viewport: { width: 390, height: 844 } });
       await page.keyboard.press('Shift+ArrowRight');
       // Remove most of the thousands of similar lines. Keep the selected one, which the list refers to.
       await page.evaluate(() => [...document.querySelectorAll('#lines > :not([aria-selected=true])')].slice(50).forEach((line) => line.remove()));
       await audit(page, colorScheme);
       assert.deepEqual(await sticksOut(page), []);
-      await context.close();
     }
   });
 });

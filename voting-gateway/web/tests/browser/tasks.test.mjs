@@ -4,8 +4,8 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { button, callWithToken, inDialog, openWindow, PEOPLE, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { button, callWithToken, inDialog, PEOPLE, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 const DAY = 86_400_000;
@@ -16,7 +16,6 @@ test.beforeAll(async ({ demo }) => {
   token = await tokenOf(app.url, PEOPLE.admin);
   folder = temporaryFolder('tasks');
 });
-test.afterAll(closeWindows);
 
 const api = (...request) => callWithToken(app.url, token, ...request);
 
@@ -28,10 +27,10 @@ async function vote(id, { code }, choice) {
 }
 
 test.describe('an election', () => {
-  test('is led through by what comes next', async ({ browser }) => {
+  test('is led through by what comes next', async () => {
     const times = { start_date: new Date(Date.now() + DAY).toISOString(), end_date: new Date(Date.now() + 9 * DAY).toISOString() };
     const { id } = await api('POST', '/elections', { title: 'Board', secrecy: 'open', timing: 'officer', candidates: ['Ada', 'Ben'], ...times });
-    const { context, page, faults } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     page.setDefaultTimeout(20_000);
     const overview = `/app/admin/${id}`;
     await startSession(page, PEOPLE.admin, overview);
@@ -97,7 +96,5 @@ test.describe('an election', () => {
     await send('Result 2');
     await page.getByText('All done').waitFor();
     assert.equal(await page.locator('li[aria-current=step]').count(), 0);
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 });

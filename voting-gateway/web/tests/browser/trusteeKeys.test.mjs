@@ -1,14 +1,13 @@
 // After an erasure, a trustee's page removes the key from the browser, unless another election needs it.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, sticksOut } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { call, PEOPLE, sticksOut } from './harness.mjs';
 
 let app;
 test.beforeAll(({ demo }) => {
   app = demo;
 });
-test.afterAll(closeWindows);
 
 const post = (path, body = {}) => call(app.url, 'POST', path, body, PEOPLE.admin);
 
@@ -27,8 +26,8 @@ async function erase(id) {
   await post(`/elections/${id}/erasure`);
 }
 
-test('removes a key with the last election that uses it', async ({ browser }) => {
-  const { context, page } = await openWindow(browser, app.url, { viewport: { width: 390, height: 844 } });
+test('removes a key with the last election that uses it', async () => {
+  const page = await openPage(app.url, { viewport: { width: 390, height: 844 } });
   const isKept = (key) => page.evaluate((wanted) => Object.keys(localStorage).some((name) => name.endsWith(wanted)), key);
   await page.goto('/app/trustee');
   await page.getByText('A new key for each election is safer.').waitFor();
@@ -53,5 +52,4 @@ test('removes a key with the last election that uses it', async ({ browser }) =>
   assert.equal(await isKept(key), false);
   assert.deepEqual(await sticksOut(page), []);
   await audit(page, 'an erased election, for its trustee');
-  await context.close();
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
-import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { closeWindows, JOURNEY, openPage, test } from './fixtures.mjs';
 import { callWithToken, castVote, heading, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startApp, startSession, sticksOut, tabTo, tokenOf, toLastPage, toReview, voted } from './harness.mjs';
 import { MIXED } from './samples.mjs';
 
@@ -30,8 +30,8 @@ const JARGON = /\b(blocks?|quorum|genesis|gateway|seal(s|ed)?|view|keys?|hash|le
 const WORDS_MAX = 220;
 
 test.describe('voting', () => {
-  test('takes three taps from the list to the last page, one more to cast, and few words', JOURNEY, async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+  test('takes three taps from the list to the last page, one more to cast, and few words', JOURNEY, async () => {
+    const page = await openPage(app.url, PHONE);
     const puts = countPuts(page);
     await page.addInitScript(() => (navigator.share = async (shared) => void (window.shared = shared)));
     await signIn(page, PEOPLE.alice);
@@ -83,13 +83,11 @@ test.describe('voting', () => {
     await page.goto('/app/results');
     await page.getByRole('link', { name: 'Result of Board election' }).click();
     await page.getByRole('cell', { name: '100.0%' }).waitFor();
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
-  test('casts nothing by accident: double clicks and a held Enter end before the last button', async ({ browser }) => {
+  test('casts nothing by accident: double clicks and a held Enter end before the last button', async () => {
     const id = await fresh('By accident');
-    const { context, page } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     const puts = countPuts(page);
     await startSession(page, PEOPLE.bob);
     // Click rapidly. If the next page's button were active immediately, it would receive the remaining clicks.
@@ -117,7 +115,6 @@ test.describe('voting', () => {
     await castButton(page).dblclick();
     await voted(page);
     assert.equal(puts.length, 1);
-    await context.close();
   });
 
   test('continues after a choice that is made as soon as the question appears', async ({ browser }) => {
@@ -142,9 +139,9 @@ test.describe('voting', () => {
     await context.close();
   });
 
-  test('leaves no message of one election over the ballot of the next', async ({ browser }) => {
+  test('leaves no message of one election over the ballot of the next', async () => {
     const [first, second] = [await fresh('First of two'), await fresh('Second of two')];
-    const { context, page } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await startSession(page, PEOPLE.carol);
     await toReview(page, first, 'Ada');
     await castVote(page);
@@ -155,7 +152,6 @@ test.describe('voting', () => {
     assert.equal(await page.locator('.toast').count(), 0);
     await page.waitForFunction(() => document.querySelector('.frame > [role=status]').textContent === '');
     assert.ok(second);
-    await context.close();
   });
 
   test('signs nothing but what it shows: a gateway that exchanges two names gets no ballot', async ({ browser }) => {
@@ -178,9 +174,9 @@ test.describe('voting', () => {
     await context.close();
   });
 
-  test('works with the keyboard alone', async ({ browser }) => {
+  test('works with the keyboard alone', async () => {
     const id = await fresh('By keyboard');
-    const { context, page } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await page.goto('/app/login');
     await tabTo(page, 'Email');
     await page.keyboard.type(PEOPLE.carol.email);
@@ -203,15 +199,14 @@ test.describe('voting', () => {
     await page.keyboard.press('Enter');
     await voted(page);
     assert.ok(id);
-    await context.close();
   });
 
-  test('ranks sixty names that stay where they are, and keeps the choice through a reload, until one signs out', async ({ browser }) => {
+  test('ranks sixty names that stay where they are, and keeps the choice through a reload, until one signs out', async () => {
     const names = [...Array(60).keys()].map((number) => `Candidate ${number + 1}`);
     names[41] = 'Zoë Müller';
     const contests = [{ title: 'Who should sit on the council?', method: 'scottish-stv', seats: 9, options: names.map((name) => ({ name })) }];
     const id = await openElection(app.url, admin, { title: 'Council', contests });
-    const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     const option = (name) => page.locator('.options .option', { hasText: new RegExp(`${name}$`) });
@@ -245,8 +240,6 @@ test.describe('voting', () => {
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await heading(page, 'Sign in');
     assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage)), [], 'the next person at this phone sees nothing');
-    assert.deepEqual(faults, []);
-    await context.close();
   });
 
   test('shows each voter the names in an order drawn for them, which stays, and counts who is chosen', async ({ browser }) => {
@@ -287,9 +280,9 @@ test.describe('voting', () => {
     assert.deepEqual(marked.map(({ name, votes }) => [name, votes]), [['Ida', 2], [names[0], 1], ['Dan', 1]]);
   });
 
-  test('asks one question a page, warns of an empty answer, and leads back to each', async ({ browser }) => {
+  test('asks one question a page, warns of an empty answer, and leads back to each', async () => {
     const id = await openElection(app.url, admin, MIXED);
-    const { context, page } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await startSession(page, PEOPLE.bob);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByText('Question 1 of 3').waitFor();
@@ -317,7 +310,6 @@ test.describe('voting', () => {
     // The other answers need not be given again.
     await heading(page, 'Check your vote');
     assert.deepEqual(await page.locator('.review-line').allTextContents(), ['No', 'Ada', 'Ben']);
-    await context.close();
   });
 });
 
@@ -350,11 +342,11 @@ test.describe('lost connections', () => {
     await context.close();
   });
 
-  test('two windows with different choices: the second is refused', async ({ browser }) => {
+  test('two windows with different choices: the second is refused', async () => {
     const id = await fresh('Two windows');
-    const { context, page } = await openWindow(browser, app.url);
+    const page = await openPage(app.url);
     await startSession(page, PEOPLE.bob);
-    const other = await context.newPage();
+    const other = await page.context().newPage();
     await other.goto('/app/elections');
     await toReview(page, id, 'Ada');
     await toReview(other, id, 'Bob');
@@ -363,7 +355,6 @@ test.describe('lost connections', () => {
     await castButton(other).click();
     await other.getByText('This ballot was not recorded').waitFor();
     await other.getByText(/^A vote was cast in your name on .*, and that one counts/).waitFor();
-    await context.close();
   });
 
   test('pages and parts of them that did not load come by themselves when the network is back', async ({ browser }) => {
@@ -436,13 +427,13 @@ test.describe('lost connections', () => {
 });
 
 test.describe('the times of an election', () => {
-  test('whoever waits for the opening sees it, and hears of it', async ({ browser }) => {
+  test('whoever waits for the opening sees it, and hears of it', async () => {
     const post = (path, body = {}) => callWithToken(app.url, admin, 'POST', path, body);
     const times = { start_date: new Date(Date.now() + 3_600_000).toISOString(), end_date: new Date(Date.now() + 7_200_000).toISOString() };
     const { id } = await post('/elections', { title: 'At the meeting', candidates: ['Ada', 'Bob'], secrecy: 'open', timing: 'officer', ...times });
     await post(`/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
     await post(`/elections/${id}/publish`);
-    const { context, page } = await openWindow(browser, app.url, PHONE);
+    const page = await openPage(app.url, PHONE);
     await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByText('Voting is not open yet').waitFor();
@@ -452,7 +443,6 @@ test.describe('the times of an election', () => {
     await told;
     await page.getByRole('link', { name: 'Vote', exact: true }).tap();
     await heading(page, 'At the meeting');
-    await context.close();
   });
 
   test('a ballot that comes too late is told so, with the time', async ({ browser }) => {

@@ -1,6 +1,6 @@
 // The requests and round trips from a voting link to the receipt. `npm run way-to-a-vote` measures what they cost.
 import assert from 'node:assert/strict';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { castVote, linksOf, openDetails, openElection, openWindow, PEOPLE, startApp, tokenOf } from './harness.mjs';
 
 /** The requests of each round trip. None of them may wait for another of its round. */
@@ -29,8 +29,8 @@ test.afterAll(() => app?.stop());
 
 const nameOf = (request) => `${request.method()} ${new URL(request.url()).pathname.replace(id, 'ID').replace(/-[\w-]{8}\./, '.')}`;
 
-test('a link leads to the ballot in three round trips, and to the receipt in fifteen requests', async ({ browser }) => {
-  const { page, faults } = await openWindow(browser, app.url);
+test('a link leads to the ballot in three round trips, and to the receipt in fifteen requests', async () => {
+  const page = await openPage(app.url);
   const [asked, fonts] = [[], []];
   const rounds = ROUNDS.map((names) => ({ names, held: [] }));
   // No response of a round comes until all its requests are there, so the test hangs if one waits for another.
@@ -52,7 +52,6 @@ test('a link leads to the ballot in three round trips, and to the receipt in fif
   await page.getByText(/whoever operates it|different people operate them/).waitFor();
   assert.deepEqual(asked.toSorted(), [...ROUNDS.flat(), 'GET /network'].sort());
   assert.ok(fonts.length <= FONTS, `${fonts}`);
-  assert.deepEqual(faults, []);
 });
 
 test('a voter who has chosen a language and a theme gets them, whatever the browser asks for', async ({ browser }) => {

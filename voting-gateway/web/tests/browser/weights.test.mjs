@@ -1,7 +1,7 @@
 // A sealed election whose weights give votes away: the organiser's warning, the voter's, and the result that waits.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, runVoting, startSession, toLastPage, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
@@ -20,7 +20,7 @@ test('everybody is warned of revealing weights, and the result waits', async ({ 
     {},
     SHARES.map((weight, number) => ({ email: `holder${number}@example.org`, weight })),
   );
-  const { page: admin, faults } = await openWindow(browser, app.url);
+  const admin = await openPage(app.url);
   await startSession(admin, PEOPLE.admin);
   for (const path of [`/app/admin/${id}`, `/app/admin/${id}/edit?step=voters`, `/app/admin/${id}/edit?step=check`]) {
     await admin.goto(path);
@@ -49,5 +49,4 @@ test('everybody is warned of revealing weights, and the result waits', async ({ 
   await admin.goto(`/app/admin/${id}`);
   await admin.getByRole('button', { name: 'Publish the result' }).click();
   await admin.getByRole('dialog').getByText('anyone can work out from the totals and the weights').waitFor();
-  assert.deepEqual(faults, []);
 });
