@@ -9,11 +9,11 @@ use voting_client::Office;
 use voting_client::office::{MemberImport, NextMeeting};
 use voting_core::seams::{Condition, KeyClass, StoreKey};
 use voting_gateway::Role;
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use crate::files::{pdf, store_file};
 use crate::organisers::someone;
 use crate::support::Gateway;
-use crate::support::faulty::{Fault, FaultyStore};
 
 const MEMBERS: &str = "Member no;Name;Section\n1;Ann;Youth\n2;Ben;Youth\n3;Cyd;Seniors\n";
 

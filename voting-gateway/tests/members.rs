@@ -15,9 +15,9 @@ use voting_core::Canonical as _;
 use voting_core::seams::{KeyClass, Store};
 use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::{Backend, Config, GatewayState, Limits, Role, Server};
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use crate::organisers::someone;
-use crate::support::faulty::{Fault, FaultyStore};
 use crate::support::{Gateway, assert_refused, key_of, roomy};
 
 const CLUB: &str = "Member no;Name;E-mail;Votes;Section;Status;IBAN
@@ -397,7 +397,7 @@ async fn an_import_that_is_cut_off_at_any_write_leaves_the_old_list_or_the_new_o
         writes += 1;
     }
     assert!(writes > 4 && club.edition().await == "new" && club.stored().await.contains("old "));
-    store.plan(Fault::Cut, "nothing", 0);
+    store.mend();
     cut.import(&long_list("last")).await.unwrap();
     let stored = club.stored().await;
     assert!(!stored.contains("old ") && !stored.contains("new "), "the next import deletes what was left behind");

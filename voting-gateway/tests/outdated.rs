@@ -17,10 +17,10 @@ use voting_core::election::ProxyRules;
 use voting_core::seams::{BallotQueue, Condition, KeyClass, QueueError, Store, StoreKey, SubmitOutcome};
 use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::{Backend, Role};
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use crate::minutes::{assert_has, pdf_text};
 use crate::organisers::someone;
-use crate::support::faulty::{Fault, FaultyStore};
 use crate::support::intercepted::{Intercepted, OnSubmit};
 use crate::support::mailing::until;
 use crate::support::{Another, Gateway, PATIENCE, expect_status, key_of, marks};

@@ -8,8 +8,8 @@ use voting_core::election::{Trustee, Trustees};
 use voting_gateway::Config;
 use voting_gateway::api::PollVoters;
 use voting_gateway::mail::{Letter, Post, PostError, Postman};
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
-use crate::support::faulty::{Fault, FaultyStore};
 use crate::support::site::{ORIGIN, Site, text};
 use crate::support::{Gateway, key_of, roomy};
 
@@ -174,7 +174,7 @@ async fn a_failed_mailing_names_the_election_and_a_repetition_finishes_it() {
     store.plan(Fault::Cut, "mail:", 0);
     let problem: Value = request.try_clone().unwrap().send().await.unwrap().json().await.unwrap();
     assert_eq!(problem["code"], "poll_unfinished", "{problem}");
-    store.plan(Fault::Cut, "nothing", 0);
+    store.mend();
     let started: Value = request.send().await.unwrap().json().await.unwrap();
     assert!(started["mailing"].is_number(), "{started}");
     assert_eq!(started["election_id"], problem["election_id"]);

@@ -1,84 +1,15 @@
 //! Concurrent requests at two gateways: either both take effect, or one is refused with the reason.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
-use async_trait::async_trait;
 use reqwest::Method;
 use serde_json::{Value, json};
-use tokio::sync::Notify;
-use voting_core::seams::{BallotQueue, KeyClass, Op, Store, StoreError, StoreKey, Versioned};
+use voting_core::seams::{BallotQueue, Store};
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use crate::support::held::Held;
 use crate::support::lagging::Lag;
 use crate::support::{Another, Gateway, key_of, new_election, roomy};
-
-/// The fault injected into a gateway.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Fault {
-    /// It pauses until the test resumes it.
-    Sleeps,
-    /// It never writes again.
-    Dies,
-}
-
-/// A store that stops after a number of writes to rolls.
-struct Fragile {
-    store: Arc<dyn Store>,
-    fault: Fault,
-    writes_left: AtomicUsize,
-    is_reached: AtomicBool,
-    reached: Notify,
-    go_on: Notify,
-}
-
-impl Fragile {
-    fn new(store: &Arc<dyn Store>, fault: Fault, writes: usize) -> Arc<Self> {
-        let writes_left = AtomicUsize::new(writes);
-        let (is_reached, reached, go_on) = (AtomicBool::new(false), Notify::new(), Notify::new());
-        Arc::new(Self { store: Arc::clone(store), fault, writes_left, is_reached, reached, go_on })
-    }
-
-    /// Whether the fault has occurred.
-    fn is_reached(&self) -> bool {
-        self.is_reached.load(Ordering::SeqCst)
-    }
-}
-
-#[async_trait]
-impl Store for Fragile {
-    async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
-        self.store.get(key).await
-    }
-
-    async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
-        let is_roll = ops.first().is_some_and(|op| op.key().tag().starts_with("roll"));
-        let less = |left: usize| left.checked_sub(1);
-        if is_roll && self.writes_left.fetch_update(Ordering::SeqCst, Ordering::SeqCst, less).is_err() {
-            self.is_reached.store(true, Ordering::SeqCst);
-            self.reached.notify_one();
-            match self.fault {
-                Fault::Sleeps => {
-                    self.go_on.notified().await;
-                    self.writes_left.store(usize::MAX, Ordering::SeqCst);
-                }
-                Fault::Dies => return Err(StoreError::Unavailable("the gateway is dead".to_owned())),
-            }
-        }
-        self.store.batch(ops).await
-    }
-
-    async fn list(
-        &self,
-        tag: &str,
-        class: KeyClass,
-        prefix: &str,
-        after: Option<&str>,
-        limit: usize,
-    ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
-        self.store.list(tag, class, prefix, after, limit).await
-    }
-}
 
 /// One request.
 struct Click {
@@ -222,13 +153,14 @@ async fn an_import_counts_or_is_refused_while_a_colleague_publishes() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_may_stop_anywhere_in_an_import() {
     let office = Office::open().await;
-    for fault in [Fault::Sleeps, Fault::Dies] {
+    for fault in [Fault::Held, Fault::Cut] {
         let mut writes = 0;
         loop {
             let id = office.here.draft(&office.admin, |_| {}).await;
             let (voters, publish) = (format!("/elections/{id}/voters"), format!("/elections/{id}/publish"));
             assert_eq!(office.first(Method::POST, &voters, members(0..1)).await.0, 200);
-            let store = Fragile::new(&office.here.state.backend().store, fault, writes);
+            let store = FaultyStore::new(Arc::clone(&office.here.state.backend().store));
+            store.plan(fault, "roll", writes);
             let fragile = office.here.another(|backend| backend.store = Arc::clone(&store) as Arc<dyn Store>).await;
             let import = office.here.ask_at(fragile.address, Method::POST, &voters, Some(&office.admin), Some(members(1..4)));
             tokio::pin!(import);
@@ -241,7 +173,7 @@ async fn a_gateway_may_stop_anywhere_in_an_import() {
             assert_eq!((status, &published["phase"]), (200, &json!("scheduled")), "{fault:?} {writes}: {published}");
             let [entitled, listed] = office.roll(&id).await;
             assert!(entitled == listed && matches!(listed, 1 | 4), "{fault:?} {writes}: {entitled} can vote, {listed} are listed");
-            store.go_on.notify_one();
+            store.released.notify_one();
             let (status, answer) = match done {
                 Some(done) => done,
                 None => import.await,
@@ -250,10 +182,10 @@ async fn a_gateway_may_stop_anywhere_in_an_import() {
             match status {
                 200 => assert_eq!(listed, 4, "{fault:?} {writes}: {answer}"),
                 409 => assert_eq!(listed, 1, "{fault:?} {writes}: {answer}"),
-                status => assert_eq!((fault, status), (Fault::Dies, 503), "{writes}: {answer}"),
+                status => assert_eq!((fault, status), (Fault::Cut, 503), "{writes}: {answer}"),
             }
             fragile.stop().await;
-            if !store.is_reached() {
+            if !store.has_struck() {
                 break; // the import finished before the fault
             }
             writes += 1;

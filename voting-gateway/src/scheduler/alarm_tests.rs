@@ -1,15 +1,15 @@
 //! The alarm on a real server. The tests tell it the time and the disk's room.
 
 use std::path::Path;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use async_trait::async_trait;
 use parking_lot::Mutex;
 use voting_cluster::store::MemoryStore;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::Digest;
-use voting_core::seams::{KeyClass, ManualClock, Op, Store, StoreError, StoreKey, Versioned};
+use voting_core::seams::ManualClock;
 use voting_core::time::Timestamp;
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 use voting_gateway_base::troubles::{News, Report};
 use voting_gateway_elections::partner::PairingRecord;
 
@@ -40,44 +40,6 @@ impl Postman for Inbox {
         }
         self.letters.lock().push(letter.clone());
         Ok(())
-    }
-}
-
-/// A store that fails like a database on a full disk, where even reading ends after a failed write.
-struct Breakable {
-    inner: MemoryStore,
-    is_broken: AtomicBool,
-}
-
-impl Breakable {
-    fn usable(&self) -> Result<&MemoryStore, StoreError> {
-        if self.is_broken.load(Ordering::SeqCst) {
-            Err(StoreError::Unavailable("no space left".to_owned()))
-        } else {
-            Ok(&self.inner)
-        }
-    }
-}
-
-#[async_trait]
-impl Store for Breakable {
-    async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
-        self.usable()?.get(key).await
-    }
-
-    async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
-        self.usable()?.batch(ops).await
-    }
-
-    async fn list(
-        &self,
-        tag: &str,
-        class: KeyClass,
-        prefix: &str,
-        after: Option<&str>,
-        limit: usize,
-    ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
-        self.usable()?.list(tag, class, prefix, after, limit).await
     }
 }
 
@@ -225,14 +187,15 @@ async fn each_further_fault_of_redis_is_mailed_once_even_if_the_duty_changes() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_full_disk_neither_prevents_the_mail_nor_repeats_it() {
-    let inner = MemoryStore::new(Arc::new(ManualClock::default()));
-    let (store, data) = (Arc::new(Breakable { inner, is_broken: AtomicBool::new(false) }), tempfile::tempdir().unwrap());
+    let store = FaultyStore::new(Arc::new(MemoryStore::new(Arc::new(ManualClock::default()))));
+    let data = tempfile::tempdir().unwrap();
     let club = Club::start(Server::builder().store(Arc::clone(&store) as _), "en").await;
     let mut alarm = club.alarm(Some(data.path()), 0).await;
     let mut forgetful = club.alarm(Some(&data.path().join("missing")), 0).await;
     assert!(club.mails(&mut alarm, None, &[0]).await.is_empty() && club.mails(&mut forgetful, None, &[0]).await.is_empty());
 
-    store.is_broken.store(true, Ordering::SeqCst);
+    // On a full disk, even reading ends after a failed write.
+    store.plan(Fault::Unreadable, "", 0);
     let sent = club.mails(&mut alarm, FULL, &[1]).await;
     assert_eq!(names(&sent), ["ann", "ben"]);
     assert!(sent[0].text.contains("Only 0 MB"), "{}", sent[0].text);
@@ -240,7 +203,7 @@ async fn a_full_disk_neither_prevents_the_mail_nor_repeats_it() {
     assert!(club.mails(&mut forgetful, FULL, &[1, 2 * MINUTE]).await.is_empty());
     assert_eq!(names(&club.mails(&mut forgetful, FULL, &[6 * MINUTE, 12 * MINUTE, 18 * MINUTE]).await), ["ann", "ben"]);
 
-    store.is_broken.store(false, Ordering::SeqCst);
+    store.mend();
     let mut restarted = club.alarm(Some(data.path()), MINUTE).await;
     assert!(club.mails(&mut restarted, FULL, &[MINUTE, 10 * MINUTE]).await.is_empty());
 }

@@ -3,7 +3,6 @@
 mod accounts;
 pub(crate) mod described;
 pub(crate) mod dovecot;
-pub(crate) mod faulty;
 pub(crate) mod held;
 pub(crate) mod intercepted;
 pub(crate) mod lagging;

@@ -1,7 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use async_trait::async_trait;
 use parking_lot::Mutex;
@@ -12,6 +11,7 @@ use voting_core::ids::Height;
 use voting_core::seams::{KeyClass, ManualClock};
 use voting_core::time::Timestamp;
 use voting_gateway_accounts::accounts::{Accounts, PasswordRule, Role};
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 use voting_gateway_base::store::revisions::{Revisions, Topic};
 use voting_gateway_rolls::roll::Voter;
 
@@ -22,50 +22,6 @@ const GENESIS: Digest = Digest([7; 32]);
 const FIRST: ElectionId = ElectionId([1; 16]);
 const SECOND: ElectionId = ElectionId([2; 16]);
 const VOTERS: u64 = 40;
-
-/// A store that fails after so many writes, before or after it carries the next one out.
-struct Fragile {
-    store: MemoryStore,
-    writes_left: AtomicUsize,
-    writes: AtomicUsize,
-    is_done_first: bool,
-}
-
-impl Fragile {
-    fn failing_after(writes: usize, is_done_first: bool) -> Self {
-        let (writes_left, writes) = (AtomicUsize::new(writes), AtomicUsize::new(0));
-        Self { store: empty(), writes_left, writes, is_done_first }
-    }
-}
-
-#[async_trait]
-impl Store for Fragile {
-    async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
-        self.store.get(key).await
-    }
-
-    async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
-        self.writes.fetch_add(1, Ordering::SeqCst);
-        if self.writes_left.fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_ok() {
-            return self.store.batch(ops).await;
-        }
-        if self.is_done_first {
-            self.store.batch(ops).await?;
-        }
-        Err(StoreError::Unavailable("the plug was pulled".to_owned()))
-    }
-
-    async fn list(
-        &self,
-        tag: &str,
-        class: KeyClass,
-        prefix: &str,
-        after: Option<&str>,
-        limit: usize,
-    ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
-        self.store.list(tag, class, prefix, after, limit).await
-    }
-}
 
 fn empty() -> MemoryStore {
     MemoryStore::new(Arc::new(ManualClock::default()))
@@ -174,18 +130,20 @@ async fn letters_that_are_out_are_no_voters() {
 async fn a_restore_that_broke_off_at_any_write_is_completed_by_the_next() {
     let original = original().await;
     let file = backup_of(&original).await;
-    let undisturbed = Fragile::failing_after(usize::MAX, false);
-    restore(&undisturbed, &file.path, GENESIS, KEEP).await.unwrap();
-    let writes = undisturbed.writes.load(Ordering::SeqCst);
+    let undisturbed = FaultyStore::new(Arc::new(empty()));
+    restore(undisturbed.as_ref(), &file.path, GENESIS, KEEP).await.unwrap();
+    let writes = undisturbed.writes();
     assert!(writes > 40, "accounts, voters, lists and counts: {writes}");
-    for is_done_first in [false, true] {
+    for fault in [Fault::Cut, Fault::Unanswered] {
         for failing in 0..writes {
-            let store = Fragile::failing_after(failing, is_done_first);
-            let broken = restore(&store, &file.path, GENESIS, KEEP).await;
+            let store = FaultyStore::new(Arc::new(empty()));
+            store.plan(fault, "", failing);
+            let broken = restore(store.as_ref(), &file.path, GENESIS, KEEP).await;
             assert!(matches!(broken, Err(BackupError::Store(StoreError::Unavailable(_)))), "write {failing}: {broken:?}");
-            let again = restore(&store.store, &file.path, GENESIS, KEEP).await.unwrap();
+            store.mend();
+            let again = restore(store.as_ref(), &file.path, GENESIS, KEEP).await.unwrap();
             assert_eq!(again.restored + again.present_same, 3 + 2 * VOTERS, "write {failing}");
-            assert_eq!(all(&store.store).await, all(&original).await, "write {failing}");
+            assert_eq!(all(store.as_ref()).await, all(&original).await, "write {failing}");
         }
     }
 }
@@ -235,19 +193,19 @@ async fn what_is_there_is_kept_unless_told_otherwise() {
 #[tokio::test]
 async fn nothing_is_written_from_a_file_that_is_damaged_or_of_another_network() {
     let file = backup_of(&original().await).await;
-    let store = Fragile::failing_after(usize::MAX, false);
-    let other = restore(&store, &file.path, Digest([8; 32]), KEEP).await;
+    let store = FaultyStore::new(Arc::new(empty()));
+    let other = restore(store.as_ref(), &file.path, Digest([8; 32]), KEEP).await;
     assert!(matches!(other, Err(BackupError::OtherNetwork { .. })), "{other:?}");
     let mut bytes = std::fs::read(&file.path).unwrap();
     let last = bytes.len() - 3;
     bytes[last] ^= 1; // the very end of it
     std::fs::write(&file.path, &bytes).unwrap();
-    let damaged = restore(&store, &file.path, GENESIS, KEEP).await.unwrap_err().to_string();
+    let damaged = restore(store.as_ref(), &file.path, GENESIS, KEEP).await.unwrap_err().to_string();
     assert!(damaged.contains("a.backup: line "), "{damaged}");
     std::fs::write(&file.path, &bytes[..bytes.len() / 2]).unwrap();
-    let cut = restore(&store, &file.path, GENESIS, KEEP).await;
+    let cut = restore(store.as_ref(), &file.path, GENESIS, KEEP).await;
     assert!(matches!(cut, Err(BackupError::Truncated { .. })), "{cut:?}");
-    assert_eq!(store.writes.load(Ordering::SeqCst), 0);
+    assert_eq!(store.writes(), 0);
 }
 
 #[tokio::test]
@@ -287,11 +245,11 @@ async fn large_rolls_go_through_in_several_writes() {
     let original = empty();
     roll::add(&original, FIRST, &voters(0..16 * 300)).await.unwrap();
     let file = backup_of(&original).await;
-    let store = Fragile::failing_after(usize::MAX, false);
-    let restored = restore(&store, &file.path, GENESIS, KEEP).await.unwrap();
+    let store = FaultyStore::new(Arc::new(empty()));
+    let restored = restore(store.as_ref(), &file.path, GENESIS, KEEP).await.unwrap();
     assert_eq!(restored.restored, 16 * 300);
-    assert!(store.writes.load(Ordering::SeqCst) > 32, "two writes a bucket at least");
-    assert_eq!(roll::len(&store, FIRST).await.unwrap(), 16 * 300);
+    assert!(store.writes() > 32, "two writes a bucket at least");
+    assert_eq!(roll::len(store.as_ref(), FIRST).await.unwrap(), 16 * 300);
 }
 
 #[tokio::test]

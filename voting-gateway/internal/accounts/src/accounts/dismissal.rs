@@ -93,12 +93,11 @@ async fn another_administrator(store: &dyn Store, account: &Account) -> Result<O
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::sync::atomic::{AtomicUsize, Ordering};
-    use std::sync::{Arc, Mutex};
+    use std::sync::Arc;
 
-    use async_trait::async_trait;
     use voting_cluster::store::MemoryStore;
-    use voting_core::seams::{KeyClass, ManualClock, Op, StoreKey, Versioned};
+    use voting_core::seams::ManualClock;
+    use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
     use super::*;
     use crate::accounts::PasswordRule;
@@ -107,41 +106,6 @@ mod tests {
 
     fn demoted(account: &Account) -> Option<Account> {
         Some(Account { roles: [Role::Voter].into(), ..account.clone() })
-    }
-
-    /// A store on which another gateway dismisses some administrators just before a chosen write.
-    struct Slow {
-        store: Arc<MemoryStore>,
-        writes_before: AtomicUsize,
-        meanwhile: Mutex<Vec<&'static str>>,
-    }
-
-    #[async_trait]
-    impl Store for Slow {
-        async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
-            self.store.get(key).await
-        }
-
-        async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
-            if self.writes_before.fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_err() {
-                let meanwhile = std::mem::take(&mut *self.meanwhile.lock().unwrap());
-                for email in meanwhile {
-                    People::new(self.store.clone()).dismiss(email, demoted).await.unwrap();
-                }
-            }
-            self.store.batch(ops).await
-        }
-
-        async fn list(
-            &self,
-            tag: &str,
-            class: KeyClass,
-            prefix: &str,
-            after: Option<&str>,
-            limit: usize,
-        ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
-            self.store.list(tag, class, prefix, after, limit).await
-        }
     }
 
     #[tokio::test]
@@ -157,14 +121,18 @@ mod tests {
                 for email in &PEOPLE[..administrators] {
                     accounts.create(email, "Somebody", "demo", &[Role::Admin], PasswordRule::Demo).await.unwrap();
                 }
-                let slow = Slow {
-                    store: Arc::clone(&store),
-                    writes_before: AtomicUsize::new(writes_before),
-                    meanwhile: Mutex::new(meanwhile.clone()),
+                let slow = FaultyStore::new(store);
+                slow.plan(Fault::Held, "", writes_before);
+                let others = async {
+                    slow.reached.notified().await;
+                    for email in &meanwhile {
+                        accounts.dismiss(email, demoted).await.unwrap();
+                    }
+                    slow.released.notify_one();
                 };
-                lasts += usize::from(
-                    People::new(Arc::new(slow)).dismiss(ben, |_| None).await.unwrap() == UpdateOutcome::LastAdministrator,
-                );
+                let gateway = People::new(slow.clone());
+                let (outcome, ()) = tokio::join!(gateway.dismiss(ben, |_| None), others);
+                lasts += usize::from(outcome.unwrap() == UpdateOutcome::LastAdministrator);
                 let left = accounts.all().await.unwrap();
                 let left = left.iter().filter(|account| account.roles.contains(&Role::Admin)).count();
                 assert!(left > 0, "{administrators} administrators, and {meanwhile:?} dismissed before write {writes_before}");

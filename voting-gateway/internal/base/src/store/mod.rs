@@ -4,6 +4,8 @@
 //! [`Stored`]. Backups, the continuous copy, restores, moves and erasures walk the table. [`revisions`] notices when the store has lost
 //! writes.
 
+#[cfg(feature = "testing")]
+pub mod faulty;
 mod keys;
 mod kinds;
 mod pager;
