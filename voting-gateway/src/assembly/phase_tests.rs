@@ -1,7 +1,7 @@
 //! Requests that race for an election's phases, on a real server.
 
 use voting_api::codes::Code;
-use voting_api::{NewCorrection, RulesDocument, ServerReason};
+use voting_api::{NewCorrection, PartnerName, RulesDocument, ServerReason};
 use voting_client::{Choice, Draft, Question};
 use voting_core::count::Edition;
 use voting_core::count::bylaws::{Bylaws, Labelled, Limit};
@@ -154,26 +154,9 @@ async fn a_partner_that_states_no_format_keeps_the_earlier_counting_rules_after_
 }
 
 fn active_pairing(state: &GatewayState, key: &SigningKey) -> PairingRecord {
-    PairingRecord {
-        id: "riverside".to_owned(),
-        key: key.public(),
-        genesis: Digest::ZERO,
-        name: "Riverside Club".to_owned(),
-        url: "https://riverside.example".to_owned(),
-        contact: None,
-        words: Vec::new(),
-        created_at: state.clock.now(),
-        is_confirmed: true,
-        is_confirmed_there: true,
-        is_ending: false,
-        ended_at: None,
-        shares_addresses: false,
-        scrutineer: None,
-        has_copy: true,
-        format: None,
-        tests_sums: false,
-        objection_days: None,
-    }
+    let partner = PartnerName::new("Riverside Club", "https://riverside.example");
+    let pairing = PairingRecord::new("riverside".to_owned(), key.public(), Digest::ZERO, partner, state.clock.now());
+    PairingRecord { is_confirmed: true, is_confirmed_there: true, ..pairing }
 }
 
 async fn hold_ceremony_as_partner(state: &GatewayState, pairing: &str, id: ElectionId, key: SigningKey) {

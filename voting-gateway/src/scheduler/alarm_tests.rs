@@ -4,6 +4,7 @@ use std::path::Path;
 
 use async_trait::async_trait;
 use parking_lot::Mutex;
+use voting_api::PartnerName;
 use voting_cluster::store::MemoryStore;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::Digest;
@@ -212,25 +213,12 @@ async fn a_full_disk_neither_prevents_the_mail_nor_repeats_it() {
 async fn a_partners_administrator_hears_once_that_it_is_away_and_once_that_it_is_back() {
     let club = Club::start(Server::builder(), "en").await;
     let (state, taken) = (club.server.gateway(), || std::mem::take(&mut *club.inbox.letters.lock()));
+    let partner = PartnerName::new("Riverside", "https://vote.riverside.example");
     let pairing = PairingRecord {
-        id: "1".to_owned(),
-        key: PublicKey([0; 32]),
-        genesis: Digest::ZERO,
-        name: "Riverside".to_owned(),
-        url: "https://vote.riverside.example".to_owned(),
         contact: Some("rita@riverside.example".to_owned()),
-        words: Vec::new(),
-        created_at: Timestamp::default(),
         is_confirmed: true,
         is_confirmed_there: true,
-        is_ending: false,
-        ended_at: None,
-        shares_addresses: false,
-        scrutineer: None,
-        has_copy: true,
-        format: None,
-        tests_sums: false,
-        objection_days: None,
+        ..PairingRecord::new("1".to_owned(), PublicKey([0; 32]), Digest::ZERO, partner, Timestamp::default())
     };
     state.partners.insert(&pairing).await.unwrap();
     let (away, nobody) = (BTreeMap::from([(pairing.id.clone(), pairing)]), BTreeMap::new());

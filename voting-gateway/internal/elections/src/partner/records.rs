@@ -49,6 +49,31 @@ pub struct PairingRecord {
 }
 
 impl PairingRecord {
+    /// Begins a pairing that neither side has confirmed.
+    pub fn new(id: String, key: PublicKey, genesis: Digest, partner: PartnerName, created_at: Timestamp) -> Self {
+        Self {
+            id,
+            key,
+            genesis,
+            name: partner.name,
+            url: partner.url,
+            contact: None,
+            words: Vec::new(),
+            created_at,
+            is_confirmed: false,
+            is_confirmed_there: false,
+            is_ending: false,
+            ended_at: None,
+            shares_addresses: false,
+            scrutineer: None,
+            // A server without one refuses the link.
+            has_copy: true,
+            format: None,
+            tests_sums: false,
+            objection_days: None,
+        }
+    }
+
     /// Whether the partner can follow an election in this format.
     pub(crate) fn reads(&self, format: u8) -> bool {
         format <= self.format.unwrap_or(UNSTATED_FORMAT)

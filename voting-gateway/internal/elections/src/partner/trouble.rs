@@ -191,25 +191,12 @@ mod tests {
     const HOUR: u64 = 3_600;
 
     fn well() -> Reliance {
+        let partner = PartnerName::new("Riverside", "https://vote.riverside.example");
         let pairing = PairingRecord {
-            id: "1".to_owned(),
-            key: PublicKey([0; 32]),
-            genesis: Digest::ZERO,
-            name: "Riverside".to_owned(),
-            url: "https://vote.riverside.example".to_owned(),
             contact: Some("rita@riverside.example".to_owned()),
-            words: Vec::new(),
-            created_at: Timestamp::default(),
             is_confirmed: true,
             is_confirmed_there: true,
-            is_ending: false,
-            ended_at: None,
-            shares_addresses: false,
-            scrutineer: None,
-            has_copy: true,
-            format: None,
-            tests_sums: false,
-            objection_days: None,
+            ..PairingRecord::new("1".to_owned(), PublicKey([0; 32]), Digest::ZERO, partner, Timestamp::default())
         };
         let standing = GuardStanding::default();
         Reliance {

@@ -83,25 +83,9 @@ impl Home {
             return Err(Problem::new(Code::CannotPair, "the partner's name or address is too long, or has unusable characters"));
         }
         Ok(PairingRecord {
-            id: wire::pairing_id(self.genesis, &key),
-            key,
-            genesis: request.genesis,
             words: words::of_pairing(self.genesis, &key, request.genesis, &partner),
-            name: partner.name,
-            url: partner.url,
             contact: request.contact.as_deref().and_then(address::normalized),
-            created_at: self.clock.now(),
-            is_confirmed: false,
-            is_confirmed_there: false,
-            is_ending: false,
-            ended_at: None,
-            shares_addresses: false,
-            scrutineer: None,
-            // A server without one refuses the link.
-            has_copy: true,
-            format: None,
-            tests_sums: false,
-            objection_days: None,
+            ..PairingRecord::new(wire::pairing_id(self.genesis, &key), key, request.genesis, partner, self.clock.now())
         })
     }
 
