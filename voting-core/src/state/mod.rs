@@ -48,6 +48,8 @@ pub use position::Position;
 pub use proceedings::{Minuted, Proceedings};
 pub use record::{Record, RecordError, Recorded, Recorder};
 pub use refusal::{AudienceRefusal, CorrectionRefusal, DeterminationRefusal, MeetingRefusal, PaperRefusal, Refusal};
+#[doc(hidden)] // for the gateway
+pub use sealed::max_total_weight;
 pub(crate) use sealed::roll_root;
 pub use sealed::{ContestMix, Seal, SealedState};
 pub use vote::{Call, QuorumCount, VoteState};

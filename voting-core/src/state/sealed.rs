@@ -390,7 +390,8 @@ impl SealedState {
 }
 
 /// The largest total voter weight for which the sums can still be decrypted.
-pub(super) fn max_total_weight(definition: &ElectionDefinition) -> u64 {
+#[must_use]
+pub fn max_total_weight(definition: &ElectionDefinition) -> u64 {
     let highest = definition.contests.iter().map(|contest| u64::from(contest.max_score.max(1))).max();
     MAX_TOTAL / highest.unwrap_or(1)
 }

@@ -1,9 +1,12 @@
-//! Normalises the text that people type or paste.
+//! Normalises and checks the text that people type or paste.
 
 use std::borrow::Cow;
 
 use unicode_normalization::{IsNormalized, UnicodeNormalization as _, is_nfc_quick};
-use voting_core::text::{check_paragraph, text_of_cell, tidied};
+use voting_api::codes::Code;
+use voting_core::text::{check_line, check_paragraph, text_of_cell, tidied};
+
+use crate::problem::Problem;
 
 /// Returns a text in NFC. Nearly every text already is, and checking that is much cheaper than composing it.
 pub fn composed(text: &str) -> Cow<'_, str> {
@@ -24,6 +27,12 @@ pub fn paragraphs(text: &str) -> String {
     let is_clean = |line: &str| check_paragraph(line.trim(), usize::MAX).is_ok();
     let lines: Vec<_> = lines.map(|line| if is_clean(line) { Cow::Borrowed(line) } else { tidied(line) }).collect();
     lines.join("\n").trim().to_owned()
+}
+
+/// Checks the reason for a step that goes on the public ledger.
+pub fn check_reason(reason: &str, max_bytes: usize) -> Result<(), Problem> {
+    check_line(reason, max_bytes)
+        .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))
 }
 
 #[cfg(test)]

@@ -14,8 +14,8 @@ use voting_core::election::{Charter, ElectionDefinition, Phase, Terms, Timing, T
 use voting_core::entry::{Act, Determination, MAX_REASON_BYTES};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
-use voting_core::text::check_line;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_base::text::check_reason;
 use voting_gateway_rolls::roll::Lineage;
 use voting_gateway_rolls::teams::ReplacementOrder;
 
@@ -43,8 +43,7 @@ impl Elections {
             return Err(refused("the election has been replaced already: correct or replace the new one"));
         }
         let reason = earlier.cancel_reason().or(request.reason.as_deref()).unwrap_or_default().trim();
-        check_line(reason, MAX_REASON_BYTES)
-            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        check_reason(reason, MAX_REASON_BYTES)?;
         Ok((id, ReplacementOrder { reason: reason.to_owned(), has_new_links: request.new_links == Some(true) }))
     }
 

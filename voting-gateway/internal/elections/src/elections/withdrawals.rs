@@ -10,9 +10,9 @@ use voting_core::election::Phase;
 use voting_core::entry::{Act, Determination, MAX_REASON_BYTES, Wording};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
-use voting_core::text::check_line;
 use voting_gateway_accounts::accounts::Account;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_base::text::check_reason;
 use voting_gateway_rolls::proposals::{Proposal, Request, Resolution};
 use voting_gateway_rolls::roll::risks_of_withdrawal;
 
@@ -83,8 +83,7 @@ impl Withdrawal {
                 return Err(Problem::new(Code::WrongPhase, detail));
             }
         }
-        check_line(&self.reason, MAX_REASON_BYTES)
-            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        check_reason(&self.reason, MAX_REASON_BYTES)?;
         if let Some(person) = self.person(election) {
             return Ok(election.check_withdrawal_from_list(self.contest, person)?);
         }

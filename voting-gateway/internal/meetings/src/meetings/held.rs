@@ -14,8 +14,8 @@ use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState, Record};
 use voting_gateway_elections::elections::disclosure::Disclosure;
 
-/// Whether a vote is counted, and waits for the chair.
-pub(crate) fn is_held(vote: &ElectionState) -> bool {
+/// Whether a vote or an election is counted, and waits for the chair or the organiser.
+pub fn is_held(vote: &ElectionState) -> bool {
     vote.phase() == Phase::Tallied && Disclosure::of(vote).is_some()
 }
 

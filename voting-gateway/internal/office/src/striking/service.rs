@@ -10,9 +10,9 @@ use voting_core::election::Phase;
 use voting_core::entry::{Determination, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
-use voting_core::text::check_line;
 use voting_gateway_accounts::accounts::Account;
 use voting_gateway_base::problem::{Problem, standing};
+use voting_gateway_base::text::check_reason;
 use voting_gateway_elections::elections::Elections;
 use voting_gateway_ledger::keyring::ElectionSecret;
 use voting_gateway_ledger::ledger::{Ledgers, Plan};
@@ -50,8 +50,7 @@ impl Strikes {
     pub async fn request(&self, election: &ElectionState, account: &Account, new: &NewStrike) -> Result<StrikeRequest, Problem> {
         let (id, reason) = (election.id(), new.reason.trim());
         check_may_strike(election)?;
-        check_line(reason, MAX_REASON_BYTES)
-            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        check_reason(reason, MAX_REASON_BYTES)?;
         let secret = self.rolls.secret(id).await?;
         let strike = Strike { voters: self.look_up(election, &secret, &new.voters).await?, reason: reason.to_owned() };
         strike.check(election, &secret)?;

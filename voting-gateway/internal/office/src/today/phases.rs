@@ -7,9 +7,9 @@ use voting_core::election::{Phase, Timing};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 use voting_gateway_elections::agenda::venue;
-use voting_gateway_elections::elections::disclosure::Disclosure;
 use voting_gateway_elections::elections::few_people::question_with_too_few_people;
 use voting_gateway_elections::elections::partnered::is_guarded_by_people;
+use voting_gateway_meetings::meetings::is_held;
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// A meeting needs its last preparations this long before it begins.
@@ -48,10 +48,6 @@ pub(super) fn awaits_trustees(election: &ElectionState) -> bool {
 /// Tellers can begin only once the list of paper voters is final.
 pub(super) fn awaits_tellers(election: &ElectionState) -> bool {
     election.awaits_paper() && election.paper().is_some_and(|paper| paper.is_settled())
-}
-
-pub(super) fn is_held(election: &ElectionState) -> bool {
-    election.phase() == Phase::Tallied && Disclosure::of(election).is_some()
 }
 
 /// Returns the step that takes an election to its next phase, unless that happens by itself.

@@ -17,12 +17,13 @@ use voting_gateway_elections::partner::Stop;
 use voting_gateway_ledger::ledger::Ledgers;
 use voting_gateway_ledger::ledger::visibility::is_visible;
 use voting_gateway_mailings::mail::Mail;
+use voting_gateway_meetings::meetings::is_held;
 use voting_gateway_nominations::nominations::Nominations;
 use voting_gateway_rolls::proposals::Request;
 use voting_gateway_rolls::roll::Rolls;
 
 use super::mailings::{lacks_result, missed, missing_links, stuck};
-use super::phases::{DAY, awaits_tellers, awaits_trustees, counted, is_guarded, is_held, item, progress, sitting, step, timed};
+use super::phases::{DAY, awaits_tellers, awaits_trustees, counted, is_guarded, item, progress, sitting, step, timed};
 use crate::erasure::Erasures;
 use crate::striking::Strikes;
 

@@ -10,9 +10,9 @@ use voting_api::codes::Code;
 use voting_core::entry::MAX_REASON_BYTES;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
-use voting_core::text::check_line;
 use voting_gateway_accounts::accounts::Account;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_base::text::check_reason;
 use voting_gateway_lists::columns::ParsedList;
 
 use super::change::check_extendable;
@@ -81,8 +81,7 @@ impl Rolls {
         let (id, reason) = (election.id(), reason.trim());
         check_extendable(election)?;
         self.check_whole(id).await?;
-        check_line(reason, MAX_REASON_BYTES)
-            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        check_reason(reason, MAX_REASON_BYTES)?;
         let difference = self.preview_import(id, list, &Progress::default()).await?;
         if !difference.issues.is_empty() {
             return Err(refused_list(&difference.issues));

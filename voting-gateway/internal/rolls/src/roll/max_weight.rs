@@ -3,9 +3,8 @@
 use voting_api::codes::Code;
 use voting_api::{PartnerName, Scale};
 use voting_core::election::ElectionDefinition;
-use voting_core::sealed::MAX_TOTAL;
 use voting_core::sealed::mix::MAX_MIXED_BALLOTS;
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, max_total_weight};
 use voting_gateway_base::problem::Problem;
 
 use super::Size;
@@ -27,7 +26,7 @@ pub fn check_guardable(definition: &ElectionDefinition, voters: u64) -> Result<(
 
 /// Checks that the sealed tally can still be decrypted if everyone on the roll votes.
 pub fn check_weight(definition: &ElectionDefinition, roll: Size) -> Result<(), Problem> {
-    let (weight, most) = (roll.weight, max_weight(definition));
+    let (weight, most) = (roll.weight, max_total_weight(definition));
     if definition.secrecy.trustees().is_none() || weight <= most {
         return Ok(());
     }
@@ -63,10 +62,4 @@ pub fn check_mixable(election: &ElectionState, roll: Size) -> Result<(), Problem
         ));
     }
     Ok(())
-}
-
-/// The largest sum of weights whose sealed ballots can be decrypted.
-fn max_weight(definition: &ElectionDefinition) -> u64 {
-    let highest = definition.contests.iter().map(|contest| u64::from(contest.max_score.max(1))).max();
-    MAX_TOTAL / highest.unwrap_or(1)
 }

@@ -14,11 +14,11 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::seams::store::MAX_VALUE_BYTES;
 use voting_core::state::ElectionState;
-use voting_core::text::check_line;
 use voting_gateway_accounts::accounts::Account;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::store::revisions::Subject;
 use voting_gateway_base::store::{BUCKETS, RecordKind, Stored, to_json};
+use voting_gateway_base::text::check_reason;
 
 use self::plan::{Doubt, Entries, describe, without_own_keys};
 use super::change::{MAX_ATTEMPTS, check_changeable, check_extendable};
@@ -70,8 +70,7 @@ impl Rolls {
         if check_changeable(&election).is_ok() {
             return self.repair_draft(&election, list, parts).await.map(Repairing::Done);
         }
-        check_line(reason, MAX_REASON_BYTES - ACT_PREFIX.len())
-            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        check_reason(reason, MAX_REASON_BYTES - ACT_PREFIX.len())?;
         let repair = self.plan_repair(&election, list, parts, reason).await?;
         if to_json(&repair)?.len() > MAX_REPAIR_BYTES {
             return Err(refused(format!(
