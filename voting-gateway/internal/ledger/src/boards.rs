@@ -19,6 +19,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_base::store::was_written;
 
 use crate::ledger::Ledgers;
+use crate::ledger::chains::block_at;
 
 /// How long to wait for a quorum to sign a checkpoint.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(2);
@@ -31,12 +32,13 @@ pub struct Boards {
     ledgers: Arc<Ledgers>,
     /// Keys of the witnesses whose cosignatures are accepted.
     witnesses: Vec<VerifierKey>,
-    checkpoints: Checkpoints,
+    /// Each has a lock, so only one request at a time fetches it.
+    checkpoints: Mutex<HashMap<ElectionId, CheckpointSlot>>,
 }
 
 impl Boards {
     pub fn new(store: Arc<dyn Store>, ledgers: Arc<Ledgers>, witnesses: Vec<VerifierKey>) -> Self {
-        Self { store, ledgers, witnesses, checkpoints: Checkpoints::default() }
+        Self { store, ledgers, witnesses, checkpoints: Mutex::default() }
     }
 
     /// Verifies a checkpoint that a witness has cosigned, and keeps it unless there is a newer one.
@@ -59,7 +61,7 @@ impl Boards {
 
     /// Returns a signed checkpoint that covers all entries in the replica. Concurrent callers share one fetch.
     pub async fn checkpoint(&self, election: ElectionId) -> Result<SignedCheckpoint, Problem> {
-        let slot = self.checkpoints.slot(election);
+        let slot = Arc::clone(self.checkpoints.lock().entry(election).or_default());
         let mut known = slot.lock().await;
         let chain = self.ledgers.chains().of(election);
         let size = chain.replica.boards().get(election).map_or(0, Board::size);
@@ -162,8 +164,7 @@ impl Boards {
         let mut entries = Vec::with_capacity(positions.len());
         for of_block in positions.chunk_by(|one, next| one.height == next.height) {
             let height = of_block.first().map_or(Height(0), |position| position.height);
-            let block = chain.ledger.block(height).await.map_err(Problem::internal)?;
-            let block = block.ok_or_else(|| Problem::internal(format!("the ledger has no block {height}")))?;
+            let block = block_at(chain, height).await?;
             for position in of_block {
                 let entry = block.block.entries.get(position.index as usize);
                 let entry = entry.ok_or_else(|| Problem::internal(format!("block {height} has no entry {}", position.index)))?;
@@ -186,13 +187,3 @@ struct CachedCheckpoint {
 }
 
 type CheckpointSlot = Arc<tokio::sync::Mutex<Option<CachedCheckpoint>>>;
-
-/// Signed checkpoints by election. Each has a lock, so only one request at a time fetches it.
-#[derive(Default)]
-struct Checkpoints(Mutex<HashMap<ElectionId, CheckpointSlot>>);
-
-impl Checkpoints {
-    fn slot(&self, election: ElectionId) -> CheckpointSlot {
-        Arc::clone(self.0.lock().entry(election).or_default())
-    }
-}

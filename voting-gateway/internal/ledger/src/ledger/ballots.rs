@@ -51,7 +51,7 @@ impl Ledgers {
         certification: Option<EntryBytes>,
     ) -> Result<EntryStatus, Problem> {
         let chain = self.chains.of(election);
-        self.submitted_ballots.insert(ballot, SubmittedBallot { election, entry: entry.hash() });
+        self.submitted_ballots.lock().put(ballot, SubmittedBallot { election, entry: entry.hash() });
         let submission = Submission::ballot(entry.clone(), certification);
         let submitted = enqueue(&chain, &submission).await?;
         self.unrecorded_ballots.insert(ballot, submission.clone());
@@ -64,7 +64,7 @@ impl Ledgers {
     /// still be recorded is submitted again.
     pub async fn review_ballot(&self, ballot: BallotHash) -> EntryStatus {
         if let Some(Unrecorded::Undecided(submission)) = self.unrecorded_ballots.get(&ballot)
-            && let Some(submitted) = self.submitted_ballots.get(&ballot)
+            && let Some(submitted) = self.submitted_ballot(&ballot)
         {
             let chain = self.chains.of(submitted.election);
             if let EntryStatus::Refused { code, reason } = chain.replica.status(&submitted.entry) {
@@ -85,7 +85,7 @@ impl Ledgers {
         if let Some((election, position)) = self.chains.find_ballot(ballot) {
             return if self.is_safe(election, position.height) { EntryStatus::Final(position) } else { EntryStatus::Pending };
         }
-        let Some(submitted) = self.submitted_ballots.get(&ballot) else { return EntryStatus::Unknown };
+        let Some(submitted) = self.submitted_ballot(&ballot) else { return EntryStatus::Unknown };
         match (self.chains.of(submitted.election).replica.status(&submitted.entry), self.unrecorded_ballots.get(&ballot)) {
             (EntryStatus::Final(_), _) => EntryStatus::Pending, // the state is about to show it
             (_, Some(Unrecorded::Refused(status))) => status,
@@ -97,6 +97,6 @@ impl Ledgers {
 
     /// Returns where to look for a ballot that this gateway has submitted.
     pub fn submitted_ballot(&self, ballot: &BallotHash) -> Option<SubmittedBallot> {
-        self.submitted_ballots.get(ballot)
+        self.submitted_ballots.lock().peek(ballot).copied()
     }
 }

@@ -16,6 +16,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState, Refusal};
 use voting_gateway_base::problem::Problem;
 
+use super::chains::block_at;
 use super::service::Ledgers;
 
 /// Attempts to end a bundle at a block that has its own certificate.
@@ -56,8 +57,7 @@ impl Ledgers {
             if let Some(closed) = state.votes_of(election).chain([election]).filter_map(|one| one.closed_height()).max() {
                 self.require_safe(id, closed).await?;
             }
-            let last = chain.ledger.block(anchor.height).await.map_err(Problem::internal)?;
-            if last.ok_or_else(|| Problem::internal("the ledger ends before the state"))?.certificate.is_some() {
+            if block_at(&chain, anchor.height).await?.certificate.is_some() {
                 return self.write_opening(&chain, &state, Arc::clone(election), anchor).await;
             }
             if tokio::time::timeout(NEXT_BLOCK_TIMEOUT, replica.reached(state.height().next())).await.is_err() {

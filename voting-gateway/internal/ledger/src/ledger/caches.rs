@@ -1,7 +1,7 @@
 //! In-memory caches of ledger data: submitted ballots, receipts, counts of replacements and vacant keys.
 
 use std::num::NonZeroUsize;
-use std::sync::{Arc, LazyLock};
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use lru::LruCache;
@@ -11,22 +11,21 @@ use voting_cluster::EntryStatus;
 use voting_cluster::embedded::QUEUE_CAPACITY;
 use voting_cluster::replica::REMEMBERED_ENTRIES;
 use voting_core::crypto::PublicKey;
-use voting_core::ids::{BallotHash, Digest, ElectionId, EntryHash, Height, PartitionId, Pseudonym};
-use voting_core::receipt::BlockReceipts;
+use voting_core::ids::{BallotHash, ElectionId, EntryHash, Pseudonym};
 
 use super::confirm::Submission;
 
 /// As many as the replica remembers the status of.
-const MAX_SUBMITTED_BALLOTS: NonZeroUsize = NonZeroUsize::new(REMEMBERED_ENTRIES).expect("not zero");
+pub(super) const MAX_SUBMITTED_BALLOTS: NonZeroUsize = NonZeroUsize::new(REMEMBERED_ENTRIES).expect("not zero");
 /// As many as a queue usually holds. These keep their bytes, so they cost far more.
 const MAX_UNRECORDED_BALLOTS: NonZeroUsize = NonZeroUsize::new(QUEUE_CAPACITY).expect("not zero");
 /// How long the gateway may submit a ballot again by itself. After that, the reason for its refusal may have gone away, and only its
 /// voter can say whether it should still count.
 const UNDECIDED_FOR: Duration = Duration::from_secs(60);
 /// Voters ask for receipts right after their block is final, so a few blocks for each busy chain are enough.
-const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(64).expect("not zero");
+pub(super) const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(64).expect("not zero");
 /// Far more results than anybody reads at one time.
-const MAX_REPLACEMENT_COUNTS: NonZeroUsize = NonZeroUsize::new(1_024).expect("not zero");
+pub(super) const MAX_REPLACEMENT_COUNTS: NonZeroUsize = NonZeroUsize::new(1_024).expect("not zero");
 /// Several full halls, in about 2 MB.
 const MAX_VACANT_KEYS: NonZeroUsize = NonZeroUsize::new(16_384).expect("not zero");
 
@@ -35,23 +34,6 @@ const MAX_VACANT_KEYS: NonZeroUsize = NonZeroUsize::new(16_384).expect("not zero
 pub struct SubmittedBallot {
     pub election: ElectionId,
     pub entry: EntryHash,
-}
-
-/// The newest ballots that this gateway has submitted.
-pub(crate) struct SubmittedBallots(Mutex<LruCache<BallotHash, SubmittedBallot>>);
-
-impl SubmittedBallots {
-    pub(super) fn new() -> Self {
-        Self(Mutex::new(LruCache::sparse(MAX_SUBMITTED_BALLOTS)))
-    }
-
-    pub(super) fn insert(&self, ballot: BallotHash, submitted: SubmittedBallot) {
-        self.0.lock().put(ballot, submitted);
-    }
-
-    pub(super) fn get(&self, ballot: &BallotHash) -> Option<SubmittedBallot> {
-        self.0.lock().peek(ballot).copied()
-    }
 }
 
 /// What is known of a ballot that was not seen recorded.
@@ -105,32 +87,6 @@ impl UnrecordedBallots {
             undecided.pop_lru();
         }
         undecided
-    }
-}
-
-/// The data that all receipts of a block share, for the most recently prepared blocks.
-pub(crate) struct ReceiptCache(Mutex<LruCache<(PartitionId, Height), Arc<BlockReceipts>>>);
-
-impl ReceiptCache {
-    pub(super) fn new() -> Self {
-        Self(Mutex::new(LruCache::new(MAX_RECEIPT_BLOCKS)))
-    }
-
-    pub(super) fn insert(&self, chain: PartitionId, block: &Arc<BlockReceipts>) {
-        self.0.lock().put((chain, block.header().height), Arc::clone(block));
-    }
-
-    pub(super) fn get(&self, chain: PartitionId, height: Height) -> Option<Arc<BlockReceipts>> {
-        self.0.lock().peek(&(chain, height)).cloned()
-    }
-}
-
-/// How many voters had a ballot replaced from elsewhere, by the digest of a counted election.
-pub(crate) struct ReplacementCounts(pub(super) tokio::sync::Mutex<LruCache<Digest, u64>>);
-
-impl ReplacementCounts {
-    pub(super) fn new() -> Self {
-        Self(tokio::sync::Mutex::new(LruCache::sparse(MAX_REPLACEMENT_COUNTS)))
     }
 }
 

@@ -6,8 +6,9 @@ use std::sync::Arc;
 use tokio::sync::watch;
 use voting_cluster::Chain;
 use voting_cluster::chains::MainChain;
+use voting_core::block::FinalizedBlock;
 use voting_core::epoch::change::Handover;
-use voting_core::ids::{BallotHash, ElectionId, PartitionId};
+use voting_core::ids::{BallotHash, ElectionId, Height, PartitionId};
 use voting_core::state::{ElectionState, LedgerState, Position};
 use voting_gateway_base::problem::Problem;
 
@@ -62,6 +63,12 @@ impl Chains {
         let main = MainChain::new(Arc::clone(&self.main.replica), Arc::clone(&self.main.ledger));
         main.handovers_for(chain.ledger.as_ref(), state).await.map_err(Problem::internal)
     }
+}
+
+/// Returns a block that the chain's state has reached.
+pub(crate) async fn block_at(chain: &Chain, height: Height) -> Result<FinalizedBlock, Problem> {
+    let block = chain.ledger.block(height).await.map_err(Problem::internal)?;
+    block.ok_or_else(|| Problem::internal(format!("the ledger has no block {height}")))
 }
 
 /// Counts a chain's elections that are neither published nor cancelled.

@@ -12,6 +12,7 @@ use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
 
 use super::cursor;
+use super::feed::first_height;
 use super::service::Ledgers;
 
 /// Maximum number of blocks per scan, so that no request reads the whole ledger.
@@ -38,7 +39,7 @@ impl Ledgers {
     ) -> Result<Scan<T>, Problem> {
         let chain = self.chains.of(election.id());
         let head = chain.replica.state().height();
-        let first = election.acts().first().map_or(Height(1), |act| act.position.height);
+        let first = first_height(election);
         let mut height = after.map_or(first, |after| after.height.max(first));
         let mut scan = Scan { found: Vec::new(), until: after.unwrap_or(Position { height: Height(0), index: 0 }) };
         let last = Height(height.0.saturating_add(MAX_BLOCKS)).min(head);

@@ -6,6 +6,7 @@ use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{BallotOrigins, ElectionState, Fate, Position, UnreadBallot};
 use voting_gateway_base::problem::Problem;
 
+use super::chains::block_at;
 use super::service::Ledgers;
 
 impl Ledgers {
@@ -52,7 +53,7 @@ impl Ledgers {
             return Ok(0);
         }
         // The lock is held throughout, because all members may ask for a new result at once.
-        let mut counts = self.replacement_counts.0.lock().await;
+        let mut counts = self.replacement_counts.lock().await;
         if let Some(count) = counts.get(&election.digest()) {
             return Ok(*count);
         }
@@ -69,10 +70,9 @@ impl Ledgers {
     async fn read_origins(&self, id: ElectionId, height: Height, origins: &mut BallotOrigins) -> Result<(), Problem> {
         let chain = self.chains.of(id);
         let finalized = match chain.replica.recent(height) {
-            Some(committed) => Some(committed.block.as_ref().clone()),
-            None => chain.ledger.block(height).await.map_err(Problem::internal)?,
+            Some(committed) => committed.block.as_ref().clone(),
+            None => block_at(&chain, height).await?,
         };
-        let finalized = finalized.ok_or_else(|| Problem::internal(format!("block {height} is not in the ledger")))?;
         for (index, bytes) in (0_u32..).zip(&finalized.block.entries) {
             if let Entry::Cast(signed) = Entry::from_canonical(bytes.as_slice()).map_err(Problem::internal)? {
                 origins.note(Position { height, index }, &signed.ballot);

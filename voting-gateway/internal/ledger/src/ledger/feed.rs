@@ -15,6 +15,7 @@ use voting_core::state::{ElectionState, LedgerState};
 use voting_gateway_base::problem::Problem;
 
 use super::bundles::{MAX_ATTEMPTS, NEXT_BLOCK_TIMEOUT};
+use super::chains::block_at;
 use super::service::Ledgers;
 
 /// Blocks in memory at a time. A block has at most 4 MB.
@@ -113,11 +114,6 @@ async fn certified_state(chain: &Chain, id: ElectionId) -> Result<(LedgerState, 
     Err(Code::NotCertifiedYet.into())
 }
 
-async fn block_at(chain: &Chain, height: Height) -> Result<FinalizedBlock, Problem> {
-    let block = chain.ledger.block(height).await.map_err(Problem::internal)?;
-    block.ok_or_else(|| Problem::internal("the ledger ends before the state"))
-}
-
-fn first_height(election: &ElectionState) -> Height {
+pub(super) fn first_height(election: &ElectionState) -> Height {
     election.acts().first().map_or(Height(1), |act| act.position.height)
 }

@@ -27,7 +27,8 @@ impl Ledgers {
     /// Returns the receipt of the ballot at `position`, and the time when it was recorded.
     pub async fn receipt(&self, election: ElectionId, position: Position) -> Result<(Receipt, Timestamp), Problem> {
         let chain = self.chains.of(election);
-        let block = match self.receipts.get(chain.partition, position.height) {
+        let known = self.receipts.lock().peek(&(chain.partition, position.height)).cloned();
+        let block = match known {
             Some(block) => block,
             None => self.prepare(&chain, position.height).await?,
         };
@@ -63,7 +64,7 @@ impl Ledgers {
             match BlockReceipts::new(&blocks, height) {
                 Ok(block) => {
                     let block = Arc::new(block);
-                    self.receipts.insert(chain.partition, &block);
+                    self.receipts.lock().put((chain.partition, block.header().height), Arc::clone(&block));
                     return Ok(block);
                 }
                 Err(BuildReceiptError::NotCertified(_) | BuildReceiptError::NoBlock(_)) if blocks.len() < MAX_BLOCKS => {}

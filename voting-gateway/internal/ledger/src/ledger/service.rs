@@ -4,18 +4,20 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use lru::LruCache;
 use parking_lot::Mutex;
 use voting_cluster::Chain;
 use voting_cluster::clock::GuardedClock;
 use voting_core::crypto::{PublicKey, Signature, SigningKey};
 use voting_core::election::Phase;
 use voting_core::epoch::Genesis;
-use voting_core::ids::{Digest, ElectionId, PartitionId};
+use voting_core::ids::{BallotHash, Digest, ElectionId, Height, PartitionId};
+use voting_core::receipt::BlockReceipts;
 use voting_core::seams::Clock;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 
-use super::caches::{ReceiptCache, ReplacementCounts, SubmittedBallots, UnrecordedBallots};
+use super::caches::{MAX_RECEIPT_BLOCKS, MAX_REPLACEMENT_COUNTS, MAX_SUBMITTED_BALLOTS, SubmittedBallot, UnrecordedBallots};
 use super::chains::Chains;
 use super::copy_progress::CopyProgress;
 use super::privacy::Privacy;
@@ -31,12 +33,13 @@ pub struct Ledgers {
     pub(super) signers: Signers,
     pub(super) waits: Waits,
     /// Entries of ballots that were submitted here and may not be final yet.
-    pub(super) submitted_ballots: SubmittedBallots,
+    pub(super) submitted_ballots: Mutex<LruCache<BallotHash, SubmittedBallot>>,
     /// Those of them whose requests have not seen them recorded.
     pub(super) unrecorded_ballots: UnrecordedBallots,
-    /// Receipts of the newest blocks.
-    pub(super) receipts: ReceiptCache,
-    pub(super) replacement_counts: ReplacementCounts,
+    /// The data that all receipts of a block share, for the most recently prepared blocks.
+    pub(super) receipts: Mutex<LruCache<(PartitionId, Height), Arc<BlockReceipts>>>,
+    /// How many voters had a ballot replaced from elsewhere, by the digest of a counted election.
+    pub(super) replacement_counts: tokio::sync::Mutex<LruCache<Digest, u64>>,
     /// Serialises this gateway's acts on each chain, so that they do not compete for a sequence number.
     pub(super) act_locks: Mutex<BTreeMap<PartitionId, Arc<tokio::sync::Mutex<()>>>>,
     /// The continuous copy, if this server has one.
@@ -75,10 +78,10 @@ impl Ledgers {
             guard: OnceLock::new(),
             signers,
             waits,
-            submitted_ballots: SubmittedBallots::new(),
+            submitted_ballots: Mutex::new(LruCache::sparse(MAX_SUBMITTED_BALLOTS)),
             unrecorded_ballots: UnrecordedBallots::new(),
-            receipts: ReceiptCache::new(),
-            replacement_counts: ReplacementCounts::new(),
+            receipts: Mutex::new(LruCache::new(MAX_RECEIPT_BLOCKS)),
+            replacement_counts: tokio::sync::Mutex::new(LruCache::sparse(MAX_REPLACEMENT_COUNTS)),
             act_locks: Mutex::default(),
             copy: parking_lot::RwLock::default(),
             privacy: Arc::new(privacy),

@@ -25,7 +25,7 @@ impl Monitor {
     /// Returns the status of the network. It is collected at most about once a second.
     pub async fn network_status(&self) -> Arc<NetworkStatus> {
         // Hold the lock while querying Redis, so that concurrent callers share one query.
-        let mut cached = self.status.0.lock().await;
+        let mut cached = self.status.lock().await;
         if let Some((_, status)) = cached.as_ref().filter(|(at, _)| at.elapsed() < CACHE_TTL) {
             return Arc::clone(status);
         }

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
+use tokio::time::Instant;
+use voting_api::NetworkStatus;
 use voting_core::ids::PartitionId;
 use voting_core::seams::Clock;
 
 use super::standstill::Standstill;
-use super::status::StatusCache;
 use crate::ledger::Ledgers;
 
 /// One gateway's observations of the network.
@@ -17,13 +18,14 @@ pub struct Monitor {
     pub(super) gateway: String,
     pub(super) clock: Arc<dyn Clock>,
     pub(super) ledgers: Arc<Ledgers>,
-    pub(super) status: StatusCache,
+    /// The most recent status, and when it was collected.
+    pub(super) status: tokio::sync::Mutex<Option<(Instant, Arc<NetworkStatus>)>>,
     /// Each chain's detector, and the length of its queue at the last check.
     pub(super) standstills: Mutex<BTreeMap<PartitionId, (Standstill, Option<usize>)>>,
 }
 
 impl Monitor {
     pub fn new(gateway: String, clock: Arc<dyn Clock>, ledgers: Arc<Ledgers>) -> Self {
-        Self { gateway, clock, ledgers, status: StatusCache::default(), standstills: Mutex::default() }
+        Self { gateway, clock, ledgers, status: tokio::sync::Mutex::default(), standstills: Mutex::default() }
     }
 }

@@ -1,17 +1,10 @@
-//! Caches the network's status, and describes its blocks.
+//! Describes the network's blocks.
 
-use std::sync::Arc;
-
-use tokio::time::Instant;
 use voting_cluster::Committed;
 use voting_core::block::FinalizedBlock;
 use voting_core::entry::Entry;
 
-use voting_api::{BlockModel, NetworkStatus};
-
-/// The most recent status, and when it was collected.
-#[derive(Default)]
-pub(crate) struct StatusCache(pub(super) tokio::sync::Mutex<Option<(Instant, Arc<NetworkStatus>)>>);
+use voting_api::BlockModel;
 
 /// Describes a final block.
 pub fn block_model(committed: &Committed) -> BlockModel {

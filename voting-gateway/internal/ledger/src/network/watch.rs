@@ -65,14 +65,11 @@ impl NetworkSnapshot {
             records.push(Record::new(now, "deciding", if stands_still { "stopped" } else { "again" }));
         }
         for member in main.network.members() {
-            let outcome = match member.health {
-                Health::Unknown => continue, // no heartbeat yet
-                Health::Alive => "alive",
-                Health::Suspect => "suspect",
-                Health::Down => "down",
-            };
+            if member.health == Health::Unknown {
+                continue; // no heartbeat yet
+            }
             if self.authorities.insert(member.name.clone(), member.health) != Some(member.health) {
-                records.push(Record { about: Some(member.name), ..Record::new(now, "authority", outcome) });
+                records.push(Record { about: Some(member.name), ..Record::new(now, "authority", member.health.to_string()) });
             }
         }
         records
