@@ -213,7 +213,7 @@ impl Rebuild {
             // Before the store, whose many reading threads would each keep the memory of the blocks that pass through them.
             self.scribe.close().await?;
         }
-        let store = restore_verified(store, &self.file, &self.summary.store, options, Scope::Server, self.erased).await?;
+        let store = restore_verified(store, &self.file, &self.summary.store, options, Scope::Server, self.erased).await?.summary;
         if !options.dry_run {
             let line = Record::new(at, "restored", format!("as of {copied_at}"));
             let restored = Restored { at, from: self.origin, seen: self.seen };

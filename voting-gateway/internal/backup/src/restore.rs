@@ -95,21 +95,11 @@ pub struct RestoreReport {
 /// Before any write: the errors of [`verify`], or [`BackupError::OtherNetwork`]. Later: [`BackupError::Store`], after which
 /// calling again resumes.
 pub async fn restore(store: &dyn Store, path: &Path, genesis: Digest, options: Options) -> Result<RestoreSummary, BackupError> {
-    restore_into(store, None, path, genesis, options).await
+    Ok(restore_reporting(store, None, path, genesis, options).await?.summary)
 }
 
-/// Like [`restore`], for a store whose `data` folder may list further erasures.
-pub(super) async fn restore_into(
-    store: &dyn Store,
-    data: Option<&Path>,
-    path: &Path,
-    genesis: Digest,
-    options: Options,
-) -> Result<RestoreSummary, BackupError> {
-    Ok(restore_reporting(store, data, path, genesis, options).await?.summary)
-}
-
-async fn restore_reporting(
+/// Like [`restore`], with a full report, for a store whose `data` folder may list further erasures.
+pub(super) async fn restore_reporting(
     store: &dyn Store,
     data: Option<&Path>,
     path: &Path,
@@ -120,7 +110,7 @@ async fn restore_reporting(
     let checked = blocking(path, move || verify(&file)).await?;
     let Summary { network, genesis: found, created_at, height, .. } = checked.clone();
     check_network(path, &Metadata { network, genesis: found, created_at, height }, genesis)?;
-    write_all(store, path, &checked, options, Scope::Store, Erased::listed_for(path, data, genesis)?).await
+    restore_verified(store, path, &checked, options, Scope::Store, Erased::listed_for(path, data, genesis)?).await
 }
 
 /// Refuses the backup of another network.
@@ -132,18 +122,7 @@ pub(super) fn check_network(path: &Path, backup: &Metadata, expected: Digest) ->
 }
 
 /// Restores a file whose verification gave `checked`.
-pub(super) async fn restore_verified(
-    store: &dyn Store,
-    path: &Path,
-    checked: &Summary,
-    options: Options,
-    scope: Scope,
-    erased: Erased,
-) -> Result<RestoreSummary, BackupError> {
-    Ok(write_all(store, path, checked, options, scope, erased).await?.summary)
-}
-
-fn write_all<'a>(
+pub(super) fn restore_verified<'a>(
     store: &'a dyn Store,
     path: &'a Path,
     checked: &'a Summary,

@@ -252,17 +252,6 @@ async fn large_rolls_go_through_in_several_writes() {
     assert_eq!(roll::len(store.as_ref(), FIRST).await.unwrap(), 16 * 300);
 }
 
-#[tokio::test]
-async fn who_runs_an_election_comes_back_with_it() {
-    let (store, lost) = (original().await, empty());
-    let key = RecordKind::Team.key(&[&FIRST]).unwrap();
-    let team = br#"{"organiser":"ada@example.com","helpers":[]}"#.to_vec();
-    store.put(key.clone(), team.clone(), Condition::Any, None).await.unwrap();
-    let file = backup_of(&store).await;
-    restore(&lost, &file.path, GENESIS, Options::default()).await.unwrap();
-    assert_eq!(lost.get(&key).await.unwrap().unwrap().value, team);
-}
-
 const NOMINATIONS: Subject = Subject { election: Some(FIRST), topic: Topic::Nominations, bucket: None };
 
 fn put(key: StoreKey, value: &str) -> Op {

@@ -17,7 +17,7 @@ use voting_core::time::Timestamp;
 
 use super::expected::finished_restore;
 use super::report::expected_in;
-use super::restore::restore_into;
+use super::restore::restore_reporting;
 use super::{BackupError, IDENTITY_FILE, Metadata, Options, RestoreSummary, ServerSummary, create, create_if};
 
 /// Where a store is.
@@ -137,7 +137,7 @@ impl NetworkStore {
     /// # Errors
     /// As [`restore()`](super::restore()).
     pub async fn restore(&self, file: &Path, options: Options) -> Result<RestoreSummary, BackupError> {
-        restore_into(self.store.as_ref(), self.data.as_deref(), file, self.genesis.digest(), options).await
+        Ok(restore_reporting(self.store.as_ref(), self.data.as_deref(), file, self.genesis.digest(), options).await?.summary)
     }
 }
 

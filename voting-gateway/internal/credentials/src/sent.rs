@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use voting_client::error::StorageError;
 use voting_client::files;
+use voting_cluster::private;
 use voting_core::{ElectionId, Timestamp};
 
 type Result<T> = std::result::Result<T, StorageError>;
@@ -53,7 +54,7 @@ impl SentLog {
         let cannot = |error| StorageError::io("write", &self.path, error);
         let file = match &mut self.file {
             Some(file) => file,
-            none => none.insert(open(&self.path).map_err(cannot)?),
+            none => none.insert(private::options().create(true).append(true).open(&self.path).map_err(cannot)?),
         };
         file.write_all(&line).and_then(|()| file.sync_data()).map_err(cannot)?;
         self.is_whole = true;
@@ -79,14 +80,6 @@ impl SentLog {
         });
         sent.collect()
     }
-}
-
-fn open(path: &Path) -> std::io::Result<File> {
-    let mut options = File::options();
-    options.create(true).append(true);
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.open(path)
 }
 
 #[cfg(test)]

@@ -28,34 +28,11 @@ const MAX_REASON_CHARS: usize = 300;
 pub(super) struct Bucket {
     name: String,
     host: Option<String>,
-    store: Client,
-    /// This server's folder within the bucket.
-    own: Path,
-}
-
-/// Sends checksums only to a bucket that has asked for them. One with Object Lock does, and some providers refuse them.
-struct Client {
     plain: AmazonS3,
     with_checksums: AmazonS3,
     wants_checksums: AtomicBool,
-}
-
-impl Client {
-    fn new(builder: AmazonS3Builder) -> object_store::Result<Self> {
-        let with_checksums = builder.clone().with_checksum_algorithm(Checksum::SHA256).build()?;
-        Ok(Self { plain: builder.build()?, with_checksums, wants_checksums: AtomicBool::new(false) })
-    }
-
-    async fn put_opts(&self, path: &Path, payload: PutPayload, options: PutOptions) -> object_store::Result<PutResult> {
-        if !self.wants_checksums.load(Ordering::Relaxed) {
-            match self.plain.put_opts(path, payload.clone(), options.clone()).await {
-                // "Content-MD5 OR x-amz-checksum- HTTP header is required for Put Object requests with Object Lock parameters"
-                Err(error) if root_cause(&error).contains("Content-MD5") => self.wants_checksums.store(true, Ordering::Relaxed),
-                done => return done,
-            }
-        }
-        self.with_checksums.put_opts(path, payload, options).await
-    }
+    /// This server's folder within the bucket.
+    own: Path,
 }
 
 impl Bucket {
@@ -99,12 +76,27 @@ impl Bucket {
         {
             return Err(format!("`{wrong}` cannot be the name of a bucket or a region"));
         }
-        let store = Client::new(builder).map_err(|error| error.to_string())?;
-        Ok(Self { name: settings.to.clone(), host, store, own: Path::from(format!("{}/{own}", address.path)) })
+        let with_checksums =
+            builder.clone().with_checksum_algorithm(Checksum::SHA256).build().map_err(|error| error.to_string())?;
+        let plain = builder.build().map_err(|error| error.to_string())?;
+        let own = Path::from(format!("{}/{own}", address.path));
+        Ok(Self { name: settings.to.clone(), host, plain, with_checksums, wants_checksums: AtomicBool::new(false), own })
     }
 
     fn path(&self, name: &str) -> Path {
         self.own.clone().join(name)
+    }
+
+    /// Sends checksums only to a bucket that has asked for them. One with Object Lock does, and some providers refuse them.
+    async fn put_opts(&self, path: &Path, payload: PutPayload, options: PutOptions) -> object_store::Result<PutResult> {
+        if !self.wants_checksums.load(Ordering::Relaxed) {
+            match self.plain.put_opts(path, payload.clone(), options.clone()).await {
+                // "Content-MD5 OR x-amz-checksum- HTTP header is required for Put Object requests with Object Lock parameters"
+                Err(error) if root_cause(&error).contains("Content-MD5") => self.wants_checksums.store(true, Ordering::Relaxed),
+                done => return done,
+            }
+        }
+        self.with_checksums.put_opts(path, payload, options).await
     }
 
     /// Describes an error by the provider's own words, or by its root cause.
@@ -158,15 +150,11 @@ impl Place for Bucket {
     }
 
     async fn put(&self, name: &str, bytes: Vec<u8>) -> Result<(), PlaceError> {
-        self.store
-            .put_opts(&self.path(name), bytes.into(), PutOptions::default())
-            .await
-            .map(drop)
-            .map_err(|error| self.failed(&error))
+        self.put_opts(&self.path(name), bytes.into(), PutOptions::default()).await.map(drop).map_err(|error| self.failed(&error))
     }
 
     async fn get(&self, name: &str, limit: usize) -> Result<Option<Vec<u8>>, PlaceError> {
-        match self.store.plain.get(&self.path(name)).await {
+        match self.plain.get(&self.path(name)).await {
             Ok(object) if object.meta.size > limit as u64 => Ok(Some(Vec::new())),
             Ok(object) => object.bytes().await.map(|bytes| Some(bytes.into())).map_err(|error| self.failed(&error)),
             Err(object_store::Error::NotFound { .. }) => Ok(None),
@@ -175,20 +163,19 @@ impl Place for Bucket {
     }
 
     async fn list(&self) -> Result<Vec<String>, PlaceError> {
-        let names =
-            self.store.plain.list(Some(&self.own)).map_ok(|object| object.location.filename().unwrap_or_default().to_owned());
+        let names = self.plain.list(Some(&self.own)).map_ok(|object| object.location.filename().unwrap_or_default().to_owned());
         names.try_collect().await.map_err(|error| self.failed(&error))
     }
 
     async fn delete(&self, name: &str) -> Result<(), PlaceError> {
-        match self.store.plain.delete(&self.path(name)).await {
+        match self.plain.delete(&self.path(name)).await {
             Ok(()) | Err(object_store::Error::NotFound { .. }) => Ok(()),
             Err(error) => Err(self.failed(&error)),
         }
     }
 
     async fn create(&self, name: &str, bytes: Vec<u8>) -> Result<super::Creation, PlaceError> {
-        match self.store.put_opts(&self.path(name), bytes.into(), object_store::PutMode::Create.into()).await {
+        match self.put_opts(&self.path(name), bytes.into(), object_store::PutMode::Create.into()).await {
             Ok(_) => Ok(super::Creation::Created),
             Err(object_store::Error::AlreadyExists { .. }) => Ok(super::Creation::Exists),
             Err(error) => Err(self.failed(&error)),
