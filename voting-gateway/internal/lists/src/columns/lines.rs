@@ -45,10 +45,7 @@ pub fn read_lines(bytes: &[u8]) -> Option<PlainList> {
             rows.push(format!("{person}\t{person}\t"));
             MemberDetails::named(person.clone()).with_number(person)
         };
-        match read_member(line, &details) {
-            Ok(voter) => collector.take(voter, false),
-            Err(issue) => collector.refuse(issue),
-        };
+        collector.take(read_member(line, &details), false);
     }
     Some(PlainList { people: ParsedList::of(collector), heading, table: rows.join("\n") })
 }

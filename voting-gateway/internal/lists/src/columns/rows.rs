@@ -110,23 +110,21 @@ impl Collector {
     /// Adds a row of a list. With `skips_repeats`, a row that gives the same voter as an earlier one is no issue.
     pub(super) fn row(&mut self, row: Record<'_>, skips_repeats: bool) -> Outcome {
         let place = row.place();
-        match read(row, self.decimal_mark).and_then(|raw| validate(&place, raw)) {
-            Ok(voter) => self.take(voter, skips_repeats),
-            Err(issue) => self.refuse(issue),
-        }
+        self.take(read(row, self.decimal_mark).and_then(|raw| validate(&place, raw)), skips_repeats)
     }
 
     /// Adds a voter who is identified by e-mail address.
     pub fn voter(&mut self, line: u64, email: String, name: Option<String>, weight: Option<u64>) {
         let raw = RawVoter { email, name: name.unwrap_or_default(), weight: weight.map(Weight::whole), ..RawVoter::default() };
-        match validate(&Place::line(line), raw) {
-            Ok(voter) => self.take(voter, false),
-            Err(issue) => self.refuse(issue),
-        };
+        self.take(validate(&Place::line(line), raw), false);
     }
 
-    /// Adds a valid voter, unless the list has their label already.
-    pub(super) fn take(&mut self, voter: ListedVoter, skips_repeats: bool) -> Outcome {
+    /// Adds a voter, unless they are invalid or the list has their label already.
+    pub(super) fn take(&mut self, voter: Result<ListedVoter, Issue>, skips_repeats: bool) -> Outcome {
+        let voter = match voter {
+            Ok(voter) => voter,
+            Err(issue) => return self.refuse(issue),
+        };
         if let Some(first) = self.seen.get(&voter.label).and_then(|at| self.list.voters.get(*at)) {
             let is_repeat = *first == ListedVoter { line: first.line, sheet: first.sheet.clone(), ..voter.clone() };
             if !(is_repeat && skips_repeats) {

@@ -38,11 +38,7 @@ pub fn read_members(members: &[MemberDetails]) -> ParsedList {
     let (mut collector, mut groups) = (Collector::with_capacity(members.len()), TypedGroups::default());
     let mut places = HashMap::<String, usize>::new();
     for (line, details) in (1_u64..).zip(members) {
-        let outcome = match read_member(line, details) {
-            Ok(voter) => collector.take(voter, false),
-            Err(issue) => collector.refuse(issue),
-        };
-        if outcome != Outcome::Voter {
+        if collector.take(read_member(line, details), false) != Outcome::Voter {
             continue;
         }
         let mut own = Vec::with_capacity(details.groups.len());

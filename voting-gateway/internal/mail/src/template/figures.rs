@@ -238,16 +238,23 @@ mod tests {
         }
     }
 
+    /// Counts ballots with these weights, on a roll of three.
+    fn account_of(contest: &Contest, ballots: &[(u64, Selection)]) -> ResultAccount {
+        let rules = ElectionDefinition { contests: vec![contest.clone()], ..definition(1, &[]) };
+        let mut tally = ElectionTally::new(&rules);
+        for (weight, selection) in ballots {
+            tally.add(&rules, std::slice::from_ref(selection), *weight).unwrap();
+        }
+        let roll = Roll { voters: 3, weight: None };
+        let (report, outcomes) = tally.count_for(roll, &rules, Digest::ZERO);
+        ResultAccount::of_count(contest, &report.contests[0], &outcomes[0], roll)
+    }
+
     #[test]
     fn a_ranked_count_shows_the_round_that_decided() {
         let texts = Contest::new("Chair", CountMethodId::InstantRunoff, ["Ada", "Bob", "Cyd"]);
-        let rules = ElectionDefinition { contests: vec![texts.clone()], ..definition(1, &[]) };
-        let mut tally = ElectionTally::new(&rules);
-        for (weight, ranking) in [(22, Ranking::strict([0])), (28, Ranking::strict([1])), (13, Ranking::strict([2, 0]))] {
-            tally.add(&rules, &[Selection::Ranking(ranking)], weight).unwrap();
-        }
-        let (report, outcomes) = tally.count(&rules, Digest([0; 32]), 3);
-        let account = ResultAccount::of_count(&texts, &report.contests[0], &outcomes[0], Roll { voters: 3, weight: None });
+        let ballots = [(22, Ranking::strict([0])), (28, Ranking::strict([1])), (13, Ranking::strict([2, 0]))];
+        let account = account_of(&texts, &ballots.map(|(weight, ranking)| (weight, Selection::Ranking(ranking))));
         let figures = question(&account, &texts).figures(15);
         let rows: Vec<_> = figures.rows.iter().map(|row| format!("{} {}", row.name, row.votes)).collect();
         assert_eq!(rows, ["Ada 35", "Bob 28", "Cyd excluded"]);
@@ -258,14 +265,7 @@ mod tests {
     #[test]
     fn an_announced_outcome_has_no_figures_and_no_order_of_finishing() {
         let texts = Contest { seats: 2, ..Contest::new("Board", CountMethodId::Approval, ["Ada", "Bob", "Cyd"]) };
-        let rules = ElectionDefinition { contests: vec![texts.clone()], ..definition(1, &[]) };
-        let mut tally = ElectionTally::new(&rules);
-        for marks in [vec![0, 2], vec![2]] {
-            tally.add(&rules, &[Selection::Marks(marks)], 1).unwrap();
-        }
-        let roll = Roll { voters: 3, weight: None };
-        let (report, outcomes) = tally.count_for(roll, &rules, Digest::ZERO);
-        let account = ResultAccount::of_count(&texts, &report.contests[0], &outcomes[0], roll);
+        let account = account_of(&texts, &[(1, Selection::Marks(vec![0, 2])), (1, Selection::Marks(vec![2]))]);
         let figures = question(&account, &texts).outcome_only();
         assert_eq!((&*figures.outcome, figures.rows.len()), ("Elected: Ada and Cyd", 0));
         assert!(figures.note.starts_with("Only the outcome was announced."), "{figures:?}");
@@ -365,12 +365,7 @@ mod tests {
     fn a_motion_with_no_first_has_a_warning_even_without_its_figures() {
         let mut texts = Contest::motion("Roof", ["No", "Yes"]);
         texts.thresholds = texts.thresholds.as_motion();
-        let rules = ElectionDefinition { contests: vec![texts.clone()], ..definition(1, &[]) };
-        let mut tally = ElectionTally::new(&rules);
-        tally.add(&rules, &[Selection::Marks(vec![0])], 1).unwrap();
-        let roll = Roll { voters: 3, weight: None };
-        let (report, outcomes) = tally.count_for(roll, &rules, Digest::ZERO);
-        let account = ResultAccount::of_count(&texts, &report.contests[0], &outcomes[0], roll);
+        let account = account_of(&texts, &[(1, Selection::Marks(vec![0]))]);
         let carried = Language::ENGLISH.verdict(&Verdict::Carried);
         let warning = "This result may not be what the voters meant. Because of the order of the options, votes for “No” count in \
                        favour of the motion, and votes for “Yes” count against it.";
@@ -415,9 +410,7 @@ mod tests {
     #[test]
     fn a_statement_replaces_the_verdict_that_the_tie_alone_would_have() {
         let texts = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
-        let rules = ElectionDefinition { contests: vec![texts.clone()], ..definition(1, &[]) };
-        let (report, outcomes) = ElectionTally::new(&rules).count(&rules, Digest::ZERO, 3);
-        let mut account = ResultAccount::of_count(&texts, &report.contests[0], &outcomes[0], Roll { voters: 3, weight: None });
+        let mut account = account_of(&texts, &[]);
         (account.verdict, account.unfilled_seats) = (PlainVerdict::Tied, 1);
         let statement = "Elected by the chair: Ada.\nThe ballot was tied.";
         let figures = Question { statement: Some(statement), ..question(&account, &texts) }.figures(15);
