@@ -381,6 +381,7 @@ fn no_refusal_hands_the_count_to_another_sheet() {
         "Ranking\nAda > Bob > Cyd\nBob > Ada > Cyd\nCyd > > ?\nCyd > Bob",
         "Election,Board\nAda,120\nBob,4O",
         "Result\nAda: 120 votes\nBob (40)",
+        "Result\nAda 120 - Bob 40",
         "Who,Tally\nAda,|||||\nBob,III",
         "Ranking\nAda Bob Cyd\nBob Ada\nCyd Bob",
     ] {
@@ -388,7 +389,13 @@ fn no_refusal_hands_the_count_to_another_sheet() {
     }
     let answers = "Ada,Bob\nyes,no\nyes,yes";
     assert!(read(YES_NO, &["Candidate,Yes,No\nAda,30,10\nBob,12,28", answers]).contains("2 sheets may have ballots"));
-    for notes in ["Counted on Monday", "Election,Board\nSeats,2\nTeller,Kim", "Teller,Room\nKim,Hall\nLou,Attic"] {
+    for notes in [
+        "Counted on Monday",
+        "Counted by the tellers.\nThe ballots are in the safe.",
+        "Board election 2026\nCounted on 3 May",
+        "Election,Board\nDate,2026-05-03\nSeats,2",
+        "Teller,Room\nKim,Hall\nLou,Attic",
+    ] {
         assert_eq!(read("", &[notes, last_year]), "Eve; Fay", "{notes}");
     }
 }

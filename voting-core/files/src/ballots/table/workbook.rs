@@ -89,29 +89,42 @@ fn is_only_notes(table: &Table) -> bool {
         return false;
     }
     let mut figures = 0;
-    let mut words = HashSet::new();
+    let mut names = HashSet::new();
     for row in table.rows() {
-        for cell in row.cells().filter(|cell| !cell.is_empty()) {
-            if is_figure(cell) {
+        if row.cells().any(|cell| matches!(Heading::of(cell), Heading::Rank { .. })) {
+            return false;
+        }
+        for cell in row.cells().filter(|cell| !is_sentence(cell) && !is_date(cell)) {
+            let words = cell.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+            if !cell.is_empty() && words.clone().next().is_none() {
+                // Nothing but ticks or tally marks.
                 figures += 1;
             }
-            if figures > 1 || matches!(Heading::of(cell), Heading::Rank { .. }) {
-                return false;
-            }
-            // A sentence may repeat its own words.
-            let own: HashSet<String> = cell.split(|c: char| !c.is_alphanumeric()).map(str::to_lowercase).collect();
-            for word in own {
-                if !word.is_empty() && !words.insert(word) {
+            for word in words {
+                if is_figure(word) {
+                    figures += 1;
+                } else if !names.insert(word.to_lowercase()) {
                     return false;
                 }
             }
         }
     }
-    true
+    figures < 2
 }
 
-/// Whether a cell has a digit, or ends with ticks or tally marks.
-fn is_figure(cell: &str) -> bool {
-    let last_word = cell.split_whitespace().next_back().unwrap_or_default();
-    cell.contains(char::is_numeric) || last_word.chars().all(|c| !c.is_alphabetic() || "IilxX".contains(c))
+/// Whether a cell reads like `Counted by the tellers`, and not like a list of names.
+fn is_sentence(cell: &str) -> bool {
+    let small_words: HashSet<&str> = cell.split_whitespace().filter(|word| word.starts_with(char::is_lowercase)).collect();
+    cell.starts_with(char::is_uppercase) && small_words.len() > 1 && !cell.contains(['>', '|', ';', '=', '\n'])
+}
+
+/// Whether a cell is three parts of which one is a year, as in `3 May 2026` or `2026-05-03`.
+fn is_date(cell: &str) -> bool {
+    let parts: Vec<&str> = cell.split([' ', '-', '.', '/', ',']).filter(|part| !part.is_empty()).collect();
+    parts.len() == 3 && parts.iter().any(|part| part.parse::<u16>().is_ok_and(|year| (1990..2100).contains(&year)))
+}
+
+/// Whether a word is a number, even a mistyped one, or a tally.
+fn is_figure(word: &str) -> bool {
+    word.contains(char::is_numeric) || word.chars().all(|mark| "IlxX".contains(mark))
 }
