@@ -896,6 +896,38 @@ async fn a_vacancy_does_not_guess_the_name_of_its_seat() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_by_elections_winner_gets_no_second_office_in_a_run_off() {
+    let synod = Synod::start().await;
+    let mut clerk = needing_majority("Clerk");
+    clerk["rules"] = json!({"one_office": true});
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair"), clerk]))).await;
+    let path = format!("/elections/{}", election.id());
+    let (draft, differences) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &[]).await;
+    assert!(differences.to_string().contains("another office"), "{differences}");
+    hold_with(&synod, &draft, needing_majority("Chair"), &[0]).await;
+    assert!(!names(&run_off(&synod, &election, 1).await["contests"][0]).contains(&"Ada"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn unopposed_winners_are_those_whom_the_result_names() {
+    let synod = Synod::start().await;
+    let draft = post(&synod, "/elections", open_ballots(&json!([called("Auditors", 2), eve_or_fay()]))).await;
+    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    nominate_with(&synod, &election, json!({"deadline": "2098-01-01T00:00:00Z", "rules": {"too_few": "elect"}}), &[1, 1]).await;
+    let path = path_of(&draft);
+    let mut edited = open_ballots(&json!([eve_or_fay()]));
+    edited["description"] = json!("Elected unopposed for “Auditors”, without a vote: Dr. Kim Lee. We wish her well.");
+    synod.ok(Method::PUT, &path, edited).await;
+    election.open().await.unwrap();
+    synod.vote(&election, [vec![marks(&[0])]]).await;
+    synod.close(&election).await;
+    let held = posts_of(&synod, &path).await.remove(1);
+    assert_eq!(json!([held["holders"], held["vacant"]]), json!([["Dr. Kim Lee"], 1]));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vacancy_says_whose_label_it_does_not_know() {
     let synod = Synod::start().await;
     let (path, first) = limited_board_without_ada(&synod).await;

@@ -165,6 +165,7 @@ refusal-needed-for-lists = Rücktritte und Berichtigungen auf geschlossenen List
 refusal-needed-for-own-rules = eigene Regeln einer Frage, mehr Sitze als Kandidierende und Streichungen aus dem Verzeichnis
 
 refusal-vacancy-under-way = Für „{ $title }“ ist schon die Wahl { $election } angelegt. Führen Sie sie zu Ende, oder löschen Sie sie bzw. brechen Sie sie ab und besetzen Sie alle freien Sitze in einer Wahl.
+refusal-vacancy-group-erased = Die Regeln dieses Amtes nennen eine Gruppe, die mit dem Wählerverzeichnis gelöscht wurde. Legen Sie die Nachwahl von Hand an.
 refusal-vacancy-stranger = { $name } hat bei „{ $title }“ keinen Sitz gewonnen.
 refusal-vacancy-none = Bei „{ $title }“ sind alle Sitze besetzt. Geben Sie an, wer zurückgetreten ist.
 refusal-vacancy-name-all = Geben Sie alle an, die bisher aus „{ $title }“ ausgeschieden sind, auch wenn es für ihren Sitz schon eine Nachwahl gab (bisher: { $count }).

@@ -199,6 +199,7 @@ refusal-needed-for-own-rules = a question's own rules, more seats than candidate
 ## Run-offs
 
 refusal-vacancy-under-way = the election { $election } is already set up for “{ $title }”: finish it first, or delete or cancel it and fill all the open seats in one election
+refusal-vacancy-group-erased = this post’s rules name a group of voters, which was erased with the voter list: create the new election by hand
 refusal-vacancy-stranger = { $name } has not won a seat in “{ $title }”
 refusal-vacancy-none = every seat of “{ $title }” is filled: say who has resigned
 refusal-vacancy-name-all = name everybody who has left “{ $title }” so far, including the { $count } whose seats have already been put to a new election

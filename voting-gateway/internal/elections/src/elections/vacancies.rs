@@ -92,10 +92,9 @@ impl Post {
         let mut unwon = 0;
         let mut under_way = None;
         for filling in [&self.first].into_iter().chain(by_elections.iter().map(|(_, filling)| filling)) {
-            let is_seat_hidden = filling.called.has_named_seats() && filling.winners.iter().all(|holder| holder.seat.is_none());
             for holder in &filling.winners {
                 let name = distinct_name(&holder.name, &members);
-                members.push(Member { name, holder, elected_in: &filling.called, is_seat_hidden });
+                members.push(Member { name, holder, elected_in: &filling.called });
             }
             under_way = under_way.or(filling.unfinished);
             unwon = filling.seats.saturating_sub(count(&filling.winners));
@@ -109,7 +108,7 @@ impl Post {
     }
 
     /// Returns the seats for the election with this `id`. If that exists, the request is a repeated one.
-    fn vacancy(&self, resigned: &[String], id: ElectionId) -> Result<Vacancy<'_>, Problem> {
+    fn vacancy(&self, resigned: &[String], id: ElectionId, has_one_office: bool) -> Result<Vacancy<'_>, Problem> {
         let own = self.by_elections.iter().position(|(one, _)| one.id == id);
         let earlier = &self.by_elections[..own.unwrap_or(self.by_elections.len())];
         let Seating { members, replaced, under_way, .. } = self.seating(earlier);
@@ -129,7 +128,7 @@ impl Post {
         if seats == 0 {
             return Err(invalid("refusal-vacancy-none", &[title]));
         }
-        Ok(Vacancy { post: &self.first.called, seats, sitting, follows_by_election: !earlier.is_empty() })
+        Ok(Vacancy { post: &self.first.called, seats, sitting, follows_by_election: !earlier.is_empty(), has_one_office })
     }
 }
 
@@ -160,7 +159,7 @@ impl Elections {
             }
             let (winners, substitutes) = match outcomes.get(at) {
                 // It left the ballot when nominations closed.
-                None => (called.unopposed(), Vec::new()),
+                None => (called.unopposed(vote, at - outcomes.len()), Vec::new()),
                 Some(_) if is_empty => (Vec::new(), Vec::new()),
                 Some(settled) if is_decided_post(&settled.outcome) => (holders_of(settled), self.substitutes(settled)),
                 Some(_) => continue,
@@ -226,7 +225,7 @@ impl Elections {
         id: ElectionId,
         standing: Option<&Trustees>,
     ) -> Result<Derived, Problem> {
-        let vacancy = post.vacancy(resigned, id)?;
+        let vacancy = post.vacancy(resigned, id, self.has_one_office(&post.vote))?;
         let derived = derive(&post.vote, Start::Vacancy(&vacancy), |Charter { mut definition, terms }| {
             definition.id = id;
             definition.registrar = self.ledgers.registrar();
@@ -234,11 +233,19 @@ impl Elections {
             Ok(Charter { definition, terms: terms.with_nominations(None) })
         })?;
         check_draft(&derived.charter)?;
-        if !derived.charter.terms.audiences().is_empty() {
-            // Whom a group leaves out has gone with the roll.
-            self.ledgers.check_not_erased(post.vote.meeting_id().unwrap_or_else(|| post.vote.id()))?;
+        let with_roll = post.vote.meeting_id().unwrap_or_else(|| post.vote.id());
+        if !derived.charter.terms.audiences().is_empty() && self.ledgers.erased_at(with_roll).is_some() {
+            return Err(Problem::worded(Code::Erased, "refusal-vacancy-group-erased", &[]));
         }
         Ok(derived)
+    }
+
+    /// The rule stands on the later of two questions, but a by-election can break it for either.
+    fn has_one_office(&self, vote: &ElectionState) -> bool {
+        let has_rule = |one: &ElectionState| (0..one.definition().contests.len()).any(|at| one.terms().bylaws(at).one_office);
+        let Some(meeting) = vote.meeting_id() else { return has_rule(vote) };
+        let state = self.ledgers.chains().of(meeting).replica.state();
+        state.elections().any(|other| other.meeting_id() == Some(meeting) && has_rule(other))
     }
 
     /// Sets up that election as a draft, as far as an earlier attempt has not. Its differences gain those in the roll.

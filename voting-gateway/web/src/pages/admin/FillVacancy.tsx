@@ -8,7 +8,7 @@ import { useRegion } from '../../ui/hooks';
 import { AdminProblem } from './AdminProblem';
 import { Differences } from './Differences';
 import { CheckField, Fold } from './fields';
-import { fillVacancy, getPosts, type Post } from './vacancyService';
+import { type Draft, fillVacancy, getPosts, type Post } from './vacancyService';
 
 /** `id` is that of a published election, or of a meeting that is over. */
 export function FillVacancy({ id }: { id: string }): ReactNode {
@@ -21,10 +21,19 @@ export function FillVacancy({ id }: { id: string }): ReactNode {
     queryKey: ['vacancies', id],
     queryFn: () => getPosts(id),
     staleTime: 0,
-    // A card that moved out of the fold would lose the differences, which are shown only once.
-    refetchOnWindowFocus: false,
   });
-  const card = (post: Post) => <Vacancy key={post.key} id={id} post={post} onRefused={() => void refetch()} />;
+  // Kept here, because their differences are sent only once, and a card starts afresh when it moves out of the fold.
+  const [drafts, setDrafts] = useState<Record<string, Draft>>({});
+  const card = (post: Post) => (
+    <Vacancy
+      key={post.key}
+      id={id}
+      post={post}
+      draft={drafts[post.key]}
+      onFilled={(draft) => setDrafts((others) => ({ ...others, [post.key]: draft }))}
+      onRefused={() => void refetch()}
+    />
+  );
   const hasVacancy = (post: Post) => post.vacant > 0 || Boolean(post.under_way);
   const filled = posts.filter((post) => !hasVacancy(post));
   return (
@@ -40,7 +49,15 @@ export function FillVacancy({ id }: { id: string }): ReactNode {
   );
 }
 
-function Vacancy({ id, post, onRefused }: { id: string; post: Post; onRefused: () => void }): ReactNode {
+interface VacancyProps {
+  id: string;
+  post: Post;
+  draft: Draft | undefined;
+  onFilled: (draft: Draft) => void;
+  onRefused: () => void;
+}
+
+function Vacancy({ id, post, draft, onFilled, onRefused }: VacancyProps): ReactNode {
   const { key, title, vacant, holders, substitutes, under_way: underWay, replaced } = post;
   const t = useTranslations('desk.vacancy');
   const region = useRegion();
@@ -50,11 +67,13 @@ function Vacancy({ id, post, onRefused }: { id: string; post: Post; onRefused: (
   const queries = useQueryClient();
   const filling = useMutation({
     mutationFn: () => fillVacancy(id, key, resigned),
-    // These seats no longer have a run-off.
-    onSuccess: () => void queries.invalidateQueries({ queryKey: ['run-offs', id] }),
+    onSuccess: (created) => {
+      onFilled(created);
+      // These seats no longer have a run-off.
+      void queries.invalidateQueries({ queryKey: ['run-offs', id] });
+    },
     onError: onRefused,
   });
-  const draft = filling.data;
   // The button that had the focus is gone.
   useEffect(() => {
     if (draft) done.current?.focus();

@@ -4,7 +4,7 @@ import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
 
 export type Post = Schemas['PostHolders'];
-type Draft = Schemas['VacancyElection'];
+export type Draft = Schemas['VacancyElection'];
 
 export const getPosts = async (id: string): Promise<Post[]> =>
   (await responseBody(api.GET('/elections/{id}/vacancies', { params: { path: { id } } }))).posts;

@@ -17,7 +17,8 @@ pub(super) const BETWEEN_PARAGRAPHS: &str = "\n\n";
 /// The changes to a draft that were meant for that election alone.
 #[derive(Default)]
 pub struct History {
-    pub(super) closing: Option<Closing>,
+    /// The oldest first. A replacement may call for nominations again.
+    pub(super) closings: Vec<Closing>,
     /// A vote's charter before its chair had it counted by head.
     pub(super) weighted: Option<Charter>,
 }
@@ -55,12 +56,12 @@ impl History {
             for (old, new) in retitled(&before.definition.contests, &after.definition.contests) {
                 history.retitle(old, new);
             }
-            if let Some(closing) = &mut history.closing {
+            for closing in &mut history.closings {
                 closing.reword(&before.definition.description, &after.definition.description);
             }
             let has_new_record = after.terms.nominations().is_some() && after.terms.nominations() != before.terms.nominations();
             if has_new_record && before.definition.contests.iter().any(awaits_nominations) {
-                history.closing = Some(Closing { before: before.clone(), after: after.clone() });
+                history.closings.push(Closing { before: before.clone(), after: after.clone() });
             }
             // The chair's step marks the vote with a start, which an edit never does.
             let is_marked = after.terms.vote().is_some() && after.definition.opens_at != NO_START;
@@ -74,7 +75,7 @@ impl History {
     }
 
     fn retitle(&mut self, old: &str, new: &str) {
-        let of_closing = self.closing.iter_mut().flat_map(|closing| [&mut closing.before, &mut closing.after]);
+        let of_closing = self.closings.iter_mut().flat_map(|closing| [&mut closing.before, &mut closing.after]);
         for charter in of_closing.chain(&mut self.weighted) {
             for contest in &mut charter.definition.contests {
                 if contest.title == old {

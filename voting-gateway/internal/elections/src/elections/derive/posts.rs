@@ -1,6 +1,8 @@
 //! Undoes what the close of nominations did to a ballot. It removed the posts that needed no vote, gave up the seats that nobody stood
 //! for, and added sentences that say so. Whatever the organiser has changed since then stays.
 
+use std::collections::HashSet;
+
 use voting_api::{awaits_nominations, is_kept_place, kept_places, takes_all};
 use voting_core::election::{Charter, Contest, ContestOption};
 
@@ -37,10 +39,20 @@ impl Closing {
 }
 
 impl History {
+    /// Returns each post as it was last called.
+    fn posts(&self) -> Vec<Post> {
+        let mut posts: Vec<Post> = Vec::new();
+        for post in self.closings.iter().flat_map(Closing::posts) {
+            posts.retain(|earlier| earlier.called.contest.title != post.called.contest.title);
+            posts.push(post);
+        }
+        posts
+    }
+
     /// Returns the title and the seats of each post that got fewer seats than nominations were called for.
     pub(crate) fn reduced_posts(&self) -> Vec<(String, u16)> {
         let mut reduced = Vec::new();
-        for Post { called, closed } in self.closing.iter().flat_map(Closing::posts) {
+        for Post { called, closed } in self.posts() {
             if closed.is_some_and(|closed| closed.contest.seats < called.contest.seats) {
                 reduced.push((called.contest.title, called.contest.seats));
             }
@@ -51,7 +63,7 @@ impl History {
 
 /// Gives each post on a ballot the seats that it was called with. `announced` is that ballot before its corrections.
 pub(super) fn with_called_seats(mut charter: Charter, announced: &Charter, history: &History) -> Charter {
-    for post in history.closing.iter().flat_map(Closing::posts) {
+    for post in history.posts() {
         let Some((at, sheet)) = find(&charter, announced, &post.called) else { continue };
         let as_called = post.undone(sheet, &announced.terms.question(at).text);
         charter = with_sheet_if_valid(charter, at, as_called);
@@ -65,7 +77,7 @@ pub(super) fn as_called(charter: &Charter, announced: &Charter, history: &Histor
     for sheet in Sheet::all(charter) {
         all.push(CalledPost { limits: sheet.contest.clone(), sheet });
     }
-    for post in history.closing.iter().flat_map(Closing::posts) {
+    for post in history.posts() {
         match find(charter, announced, &post.called) {
             Some((at, sheet)) => {
                 let sheet = post.undone(sheet, &announced.terms.question(at).text);
@@ -88,31 +100,37 @@ pub(super) fn for_next_year(mut charter: Charter, announced: &Charter, history: 
             }
         }
     }
-    let Some(closing) = &history.closing else { return with_sheets(charter, &sheets) };
     let is_sealed = charter.definition.secrecy.trustees().is_some();
     // Each missing post goes after the question that it used to follow.
     let mut missing = Vec::new();
-    let mut next = 0;
-    for called in Sheet::all(&closing.before) {
-        let found = find(&charter, announced, &called).map(|(at, _)| at);
-        next = found.map_or(next, |at| next.max(at + 1));
-        let Some(post) = closing.post(called) else { continue };
-        match found.and_then(|at| Some((at, sheets.get_mut(at)?))) {
-            Some((at, sheet)) => {
-                *sheet = post.undone(sheet.clone(), &announced.terms.question(at).text);
-                // A sealed ballot needs the list of every option, and a kept place is on none. So these people stay.
-                if !is_sealed || !sheet.bylaws.ballot.is_for_people_on_lists() {
-                    *sheet = post.waiting(sheet);
-                }
+    let mut seen = HashSet::new();
+    for closing in history.closings.iter().rev() {
+        let mut next = 0;
+        for called in Sheet::all(&closing.before) {
+            let found = find(&charter, announced, &called).map(|(at, _)| at);
+            next = found.map_or(next, |at| next.max(at + 1));
+            let Some(post) = closing.post(called) else { continue };
+            if !seen.insert(post.called.contest.title.clone()) {
+                continue;
             }
-            None if post.closed.is_none() => missing.push((next, post.waiting(&post.called))),
-            None => {}
+            match found.and_then(|at| Some((at, sheets.get_mut(at)?))) {
+                Some((at, sheet)) => {
+                    *sheet = post.undone(sheet.clone(), &announced.terms.question(at).text);
+                    // A sealed ballot needs the list of every option, and a kept place is on none. So these people stay.
+                    if !is_sealed || !sheet.bylaws.ballot.is_for_people_on_lists() {
+                        *sheet = post.waiting(sheet);
+                    }
+                }
+                None if post.closed.is_none() => missing.push((next, post.waiting(&post.called))),
+                None => {}
+            }
         }
+        charter = without_closing_remarks(charter, announced, closing);
     }
+    missing.sort_by_key(|(at, _)| *at);
     for (at, sheet) in missing.into_iter().rev() {
         sheets.insert(at, sheet);
     }
-    charter = without_closing_remarks(charter, announced, closing);
     with_sheets(charter, &sheets)
 }
 

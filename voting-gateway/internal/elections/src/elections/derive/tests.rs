@@ -181,8 +181,21 @@ fn next_year_drops_a_remark_of_the_closing_that_was_corrected_before_a_replaceme
     let (announced, history) = after_nominations();
     let mut replacement = announced.clone();
     replacement.definition.description = announced.definition.description.replace("Adda", "Ada");
-    let history = History::of(&[history.closing.unwrap().before, announced, replacement.clone()]);
+    let history = History::of(&[history.closings[0].before.clone(), announced, replacement.clone()]);
     assert_eq!(for_next_year(replacement.clone(), &replacement, &history).definition.description, "Welcome.");
+}
+
+#[test]
+fn a_second_call_for_nominations_does_not_lose_the_posts_of_the_first() {
+    let (announced, mut history) = after_nominations();
+    let titles = |history: &History| {
+        let next = for_next_year(announced.clone(), &announced, history);
+        next.definition.contests.into_iter().map(|contest| contest.title).collect::<Vec<_>>()
+    };
+    let expected = titles(&history);
+    assert!(expected.len() > announced.definition.contests.len());
+    history.closings.push(super::history::Closing { before: announced.clone(), after: announced.clone() });
+    assert_eq!(titles(&history), expected);
 }
 
 #[test]

@@ -13,6 +13,7 @@ use super::history::History;
 use super::posts::{CalledPost, as_called, without_candidates};
 use super::sheet::{Sheet, with_sheets};
 use super::words::{difference, in_every_language, listed};
+use crate::elections::outcome::unvoted::unopposed;
 use crate::elections::outcome::{Candidate, seat_names};
 use crate::elections::run_off::{after_round, choices_for};
 
@@ -32,8 +33,6 @@ pub(crate) struct Member<'a> {
     pub(crate) name: String,
     pub(crate) holder: &'a Holder,
     pub(crate) elected_in: &'a CalledPost,
-    /// Whether the name of their seat is held back with a meeting's figures.
-    pub(crate) is_seat_hidden: bool,
 }
 
 impl Member<'_> {
@@ -57,6 +56,8 @@ pub struct Vacancy<'a> {
     /// Those who keep their seats.
     pub(crate) sitting: Vec<Member<'a>>,
     pub(crate) follows_by_election: bool,
+    /// Whether some question of that election or meeting allows only one office.
+    pub(crate) has_one_office: bool,
 }
 
 impl CalledPost {
@@ -74,18 +75,14 @@ impl CalledPost {
         self.sheet.bylaws.apportions(&self.sheet.contest)
     }
 
-    pub(crate) const fn has_named_seats(&self) -> bool {
-        !self.sheet.bylaws.named_seats.is_empty()
-    }
-
-    /// Returns its candidates as the winners, for a post that needed no vote.
-    pub(crate) fn unopposed(&self) -> Vec<Holder> {
+    /// Returns the winners of a post that left a vote's ballot. `place` is its index among those.
+    pub(crate) fn unopposed(&self, vote: &ElectionState, place: usize) -> Vec<Holder> {
+        let candidates = Candidate::all_on(&self.sheet.counted(), &self.sheet.bylaws);
+        let nominees = candidates.into_iter().map(|candidate| candidate.name).filter(|name| !is_kept_place(name)).collect();
         let mut seats = seat_names(&self.sheet.bylaws).into_iter();
         let mut holders = Vec::new();
-        for candidate in Candidate::all_on(&self.sheet.counted(), &self.sheet.bylaws) {
-            if !is_kept_place(&candidate.name) {
-                holders.push(Holder { name: candidate.name, original: candidate.original, seat: seats.next() });
-            }
+        for name in unopposed(vote, &self.sheet.contest.title, place, nominees) {
+            holders.push(Holder { original: name.clone(), name, seat: seats.next() });
         }
         holders
     }
@@ -165,16 +162,12 @@ impl Vacancy<'_> {
             return Some(open);
         }
         for member in &self.sitting {
-            if member.is_seat_hidden {
-                return None;
-            }
-            if let Some(seat) = &member.holder.seat {
-                open.iter_mut().find(|named| named.name == *seat && named.seats > 0)?.seats -= 1;
-            }
+            // A meeting may be holding it back with its figures.
+            let seat = member.holder.seat.as_ref()?;
+            open.iter_mut().find(|named| named.name == *seat && named.seats > 0)?.seats -= 1;
         }
         open.retain(|named| named.seats > 0);
-        let total = open.iter().map(|named| named.seats).fold(0, u16::saturating_add);
-        if total <= self.seats { Some(open) } else { None }
+        Some(open)
     }
 
     /// Returns a maximum that nobody can exceed. What is left of a minimum for each value looks like reserved seats, so without it a
@@ -209,7 +202,7 @@ impl Vacancy<'_> {
         if self.follows_by_election {
             notes.push(difference("result-change-from-first-election", &[]));
         }
-        if self.post.sheet.bylaws.one_office {
+        if self.has_one_office {
             notes.push(difference("result-change-other-offices", &[]));
         }
         if source.meeting_id().is_some() {

@@ -73,6 +73,30 @@ pub fn posts_without_vote(election: &ElectionState) -> Vec<PostWithoutVote> {
     all
 }
 
+/// Returns who won a post without a vote, after any edit or correction of the sentence that says so. `place` is its index among
+/// those posts, in case its title has lost a typo, and `nominees` are the names that the sentence had at first.
+pub(crate) fn unopposed(election: &ElectionState, title: &str, place: usize, nominees: Vec<String>) -> Vec<String> {
+    let description = election.wording(&Wording::Description).unwrap_or_default();
+    let posts = posts_in(description, &election.definition().contests);
+    let Some(post) = posts.iter().find(|post| post.title == title).or(posts.get(place)) else { return nominees };
+    let mut winners: Vec<String> = nominees.into_iter().filter(|name| post.elects(name)).collect();
+    let known: Vec<String> = winners.iter().flat_map(|name| post.parts(name)).collect();
+    let names = post.names.unwrap_or_default();
+    // The organiser may have added a sentence after the last name, but a name can have a full stop too.
+    let end = names.match_indices(". ").map(|(at, _)| at).find(|at| !is_initial(&names[..*at])).unwrap_or(names.len());
+    for name in post.listed(&names[..end]) {
+        if !name.is_empty() && !name.split(". ").all(|part| known.iter().any(|other| is_same_name(part, other))) {
+            winners.push(name.to_owned());
+        }
+    }
+    winners
+}
+
+/// Whether a text ends with an initial or a short title, such as `Dr`.
+fn is_initial(text: &str) -> bool {
+    text.rsplit(' ').next().is_some_and(|word| word.chars().count() < 3 || word == "Prof")
+}
+
 fn translation<'a>(election: &'a ElectionState, title: &str, language: Language) -> Option<&'a str> {
     let description = &election.terms().languages()?.translation(language.tag())?.description;
     posts_in(description, &[]).into_iter().find(|post| post.title == title).map(|post| post.sentence)
@@ -176,15 +200,19 @@ impl<'a> Post<'a> {
     pub(super) fn elects(&self, name: &str) -> bool {
         let Some(names) = self.names else { return false };
         // A name can have a comma too, so it is taken apart in the same way as the list.
-        let conjunction = self.language.list(&[BLANK, BLANK]).replace(BLANK, "");
-        let parts = |text: &str| -> Vec<String> {
-            let names = text.split(", ").flat_map(|part| part.split(conjunction.as_str()));
-            // The organiser may have added a sentence after the last name.
-            names.flat_map(|name| name.split(". ")).map(str::to_owned).collect()
-        };
-        let wanted = parts(name);
+        let wanted = self.parts(name);
         let is_wanted = |found: &[String]| found.iter().zip(&wanted).all(|(one, other)| is_same_name(one, other));
-        parts(names).windows(wanted.len()).any(is_wanted)
+        self.parts(names).windows(wanted.len()).any(is_wanted)
+    }
+
+    fn listed<'t>(&self, names: &'t str) -> Vec<&'t str> {
+        let conjunction = self.language.list(&[BLANK, BLANK]).replace(BLANK, "");
+        names.split(", ").flat_map(|part| part.split(conjunction.as_str())).collect()
+    }
+
+    /// The organiser may have added a sentence after the last name.
+    fn parts(&self, names: &str) -> Vec<String> {
+        self.listed(names).into_iter().flat_map(|name| name.split(". ")).map(str::to_owned).collect()
     }
 }
 
