@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, openPage, test } from './fixtures.mjs';
-import { button, call, callWithToken, castVote, chooseMethod, inDialog, openDetails, openElection, openRule, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
+import { button, call, callWithToken, castVote, chooseMethod, inDialog, openDetails, openElection, openRule, openWindow, PEOPLE, pressAndConfirm, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, token, office;
@@ -95,12 +95,10 @@ test.describe('setting up', () => {
     await page.getByLabel(/^The last ballot counts/).check();
     await button(page, 'Save and continue').click();
     await page.getByText('Everything is ready').waitFor();
-    await button(page, 'Announce the election').click();
-    await inDialog(page, 'Announce the election').click();
+    await pressAndConfirm(page, 'Announce the election');
     await heading(page, 'Spring assembly');
     await page.locator('.chip', { hasText: 'Announced' }).waitFor();
-    await button(page, 'Open voting').click();
-    await inDialog(page, 'Open voting').click();
+    await pressAndConfirm(page, 'Open voting');
     await page.locator('.chip', { hasText: 'Open' }).waitFor();
 
     const election = await api('GET', `/elections/${id}`);
@@ -129,8 +127,7 @@ test.describe('setting up', () => {
     await page.getByLabel('Publish the result at once').uncheck();
     await inDialog(page, 'Close voting').click();
     await page.locator('.chip', { hasText: 'Counted' }).waitFor();
-    await button(page, 'Publish the result').click();
-    await inDialog(page, 'Publish the result').click();
+    await pressAndConfirm(page, 'Publish the result');
     await page.locator('.chip', { hasText: 'Final result' }).waitFor();
     await openTab(page, 'Result');
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download the bundle').click()]);
@@ -219,8 +216,7 @@ test.describe('setting up', () => {
     await page.route(`**/elections/${id}/publish`, (route) =>
       route.fulfill({ status: 409, contentType: 'application/problem+json', body: '{"code":"too_late","status":409,"title":"","detail":"","type":""}' }),
     );
-    await button(page, 'Announce the election').click();
-    await inDialog(page, 'Announce the election').click();
+    await pressAndConfirm(page, 'Announce the election');
     await page.getByRole('alert').getByText('The closing time has passed').waitFor();
     await audit(page, 'a refusal');
     await button(page, 'Fix it in Dates').click();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, callWithToken, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, startSession, tokenOf } from './harness.mjs';
+import { call, callWithToken, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, startSession, tokenOf, toReview } from './harness.mjs';
 
 let app, admin;
 test.beforeAll(async ({ demo }) => {
@@ -11,16 +11,6 @@ test.beforeAll(async ({ demo }) => {
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
 test.afterAll(closeWindows);
-
-async function closed(id) {
-  await callWithToken(app.url, admin, 'POST', `/elections/${id}/close`, { publish: true });
-  for (let tries = 0; tries < 100; tries++) {
-    const result = await call(app.url, 'GET', `/elections/${id}/results`).catch(() => null);
-    if (result?.final) return result;
-    await new Promise((resolve) => setTimeout(resolve, 100)); // until the authorities have certified it
-  }
-  throw new Error('never certified');
-}
 
 test.describe('ballots', () => {
   test('can be verified offline by who has voted, before the result is everyone’s', async ({ browser }) => {
@@ -32,8 +22,7 @@ test.describe('ballots', () => {
     await page.getByText('No ballots have been recorded yet').waitFor();
     await openDetails(page);
     assert.equal(await button.count(), 0, 'nothing for who has not voted');
-    await page.goto(`/app/elections/${id}/vote`);
-    await page.getByLabel('Ada', { exact: true }).check();
+    await toReview(page, id, 'Ada');
     await castVote(page);
     await page.waitForURL('**/receipt');
     await page.getByText('This browser has checked the proof').waitFor();
@@ -55,7 +44,8 @@ test.describe('ballots', () => {
     await page.getByRole('alert').getByText('The voting service cannot be reached.').waitFor();
     await page.unroute('**/bundle*');
     // After publication, the bundle is a public link.
-    await closed(id);
+    await callWithToken(app.url, admin, 'POST', `/elections/${id}/close`, { publish: true });
+    await test.expect(async () => assert.ok((await call(app.url, 'GET', `/elections/${id}/results`)).final)).toPass({ timeout: 30_000 });
     await page.goto(`/app/elections/${id}/board`);
     await openDetails(page);
     await page.getByRole('link', { name: 'Export to verify offline' }).waitFor();

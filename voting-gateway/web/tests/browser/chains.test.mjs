@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { audit } from './audit.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { button, call, callWithToken, castVote, demoElection, heading, openDetails, openElection, PEOPLE, signIn, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
+import { call, callWithToken, castVote, demoElection, heading, openElection, PEOPLE, signIn, startApp, startSession, sticksOut, tokenOf, verifyEverything, voted } from './harness.mjs';
 
 let app, admin;
 /** The demonstration's sealed election, and a new open one on each chain, by number. */
@@ -51,12 +51,6 @@ async function vote(page, choice) {
   await voted(page);
   await page.getByText('This browser has checked').waitFor();
   return page.locator('main [data-code]').getAttribute('data-code');
-}
-
-async function verifyEverything(page, id) {
-  await page.goto(`/app/elections/${id}/board`);
-  await openDetails(page);
-  await button(page, 'Verify everything').click();
 }
 
 test.describe('a network with three chains', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { JOURNEY, openPage, test } from './fixtures.mjs';
-import { castVote, heading, openDetails, openElection, PEOPLE, startSession, tokenOf } from './harness.mjs';
+import { castVote, heading, openDetails, openElection, PEOPLE, startSession, tokenOf, toReview } from './harness.mjs';
 
 let app;
 test.beforeAll(({ demo }) => {
@@ -13,8 +13,7 @@ test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, asy
   const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Treasurer', candidates: ['Ina', 'Bob'] });
   const page = await openPage(app.url);
   await startSession(page, PEOPLE.alice);
-  await page.goto(`/app/elections/${id}/vote`);
-  await page.getByLabel('Ina', { exact: true }).check();
+  await toReview(page, id, 'Ina');
   await castVote(page);
   await page.getByText('This browser has checked').waitFor();
   const code = await page.locator('main [data-code]').getAttribute('data-code');

@@ -1,51 +1,41 @@
 // A server waits for its continuous copy, whose folder goes away and comes back: what the administrator and a voter see.
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync, renameSync } from 'node:fs';
+import { mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { closeWindows, test } from './fixtures.mjs';
 import {
-  applicationAt,
   call,
   castVote,
-  freePort,
   linksOf,
   openElection,
   openWindow,
-  runAs,
+  pathOf,
+  SECRETARY,
   signIn,
-  startServing,
+  startOwnServer,
   sticksOut,
   tokenOf,
   voted,
 } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
-const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 
-let folder, share, server, app;
+let share, app;
 test.beforeAll(async () => {
-  folder = temporaryFolder('copy');
+  const folder = temporaryFolder('copy');
   share = join(folder, 'share');
   mkdirSync(share);
-  const config = join(folder, 'voting.toml');
-  await runAs(folder, '', ['serve', '--init', folder, '--listen', `127.0.0.1:${await freePort()}`]);
-  appendFileSync(config, 'to = "share"\nwait = true\n');
-  server = await startServing(config);
-  const invited = await runAs(folder, '', ['people', 'add', SECRETARY.email, '--role', 'admin', '--config', config]);
-  await call(server.url, 'POST', '/auth/password', { token: /password#(\S+)/.exec(invited)[1], password: SECRETARY.password });
-  app = await applicationAt(server.url);
+  app = await startOwnServer(folder, 'Chess Club', 'to = "share"\nwait = true\n');
+  await call(app.gatewayUrl, 'POST', '/auth/password', { token: app.invitation.split('#')[1], password: SECRETARY.password });
 });
 test.afterAll(closeWindows);
-test.afterAll(async () => {
-  app?.stop();
-  await server?.stop();
-});
+test.afterAll(() => app?.stop());
 
 test('warns the administrator, and keeps a ballot pending, until the copy is back', async ({ browser }) => {
-  const token = await tokenOf(server.url, SECRETARY);
-  const id = await openElection(server.url, token, { title: 'Board', candidates: ['Ada', 'Bob'] });
-  const [{ url: link }] = await linksOf(server.url, token, id);
+  const token = await tokenOf(app.gatewayUrl, SECRETARY);
+  const id = await openElection(app.gatewayUrl, token, { title: 'Board', candidates: ['Ada', 'Bob'] });
+  const [{ url: link }] = await linksOf(app.gatewayUrl, token, id);
   const office = await openWindow(browser, app.url, PHONE);
   const voter = await openWindow(browser, app.url, PHONE);
   for (const { page } of [office, voter]) page.setDefaultTimeout(60_000);
@@ -56,7 +46,7 @@ test('warns the administrator, and keeps a ballot pending, until the copy is bac
   assert.equal(await warning.count(), 0);
 
   renameSync(share, `${share}-unmounted`);
-  await voter.page.goto(link.replace(/^https?:\/\/[^/]+/, ''));
+  await voter.page.goto(pathOf(link));
   await voter.page.getByLabel('Ada', { exact: true }).check();
   await castVote(voter.page);
   await voter.page.getByText('Your vote has arrived, but is not recorded yet').first().waitFor();

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { call, callWithToken, castVote, PEOPLE, runAs, sticksOut, tokenOf, voted } from './harness.mjs';
+import { call, callWithToken, PEOPLE, runAs, sticksOut, tokenOf, voteFor } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 
@@ -48,11 +48,6 @@ async function invited(title, more) {
   return { id, links: Object.fromEntries(letters.map((letter) => [letter.to, linkIn(letter)])) };
 }
 
-async function vote(page, choice) {
-  await page.getByLabel(choice, { exact: true }).check();
-  await castVote(page);
-}
-
 test.describe('keys by mail', () => {
   test('a link works for a whole meeting', async () => {
     const [list, keys, config] = ['meeting.csv', 'meeting', 'meeting.toml'].map((name) => join(folder, name));
@@ -88,8 +83,7 @@ test.describe('keys by mail', () => {
     await audit(page, 'ballot');
     assert.deepEqual(await sticksOut(page), []);
     await page.reload();
-    await vote(page, 'Ada');
-    await voted(page);
+    await voteFor(page, 'Ada');
     assert.ok(asked.length > 5 && !asked.some((request) => request.includes(secret)), 'no server is told the key');
     assert.equal((await call(app.url, 'GET', `/elections/${id}`)).voted, 1);
 
@@ -104,8 +98,7 @@ test.describe('keys by mail', () => {
     const page = await openPage(app.url, PHONE);
     page.setDefaultTimeout(60_000);
     await page.goto(links['ben@example.org']);
-    await vote(page, 'Bob');
-    await voted(page);
+    await voteFor(page, 'Bob');
     assert.equal((await call(app.url, 'GET', `/elections/${id}`)).voted, 1);
   });
 

@@ -47,8 +47,7 @@ test.describe('faults while voting', () => {
   test('the session ends on another device: the step stays, and voting goes on after signing in', async ({ browser }) => {
     const id = await fresh('Signed out elsewhere');
     const { context, page } = await openWindow(browser, url);
-    await startSession(page, PEOPLE.bob);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.bob, `/app/elections/${id}/vote`);
     await page.getByLabel('Bob', { exact: true }).check();
     await signOutElsewhere(PEOPLE.bob);
     await page.getByRole('button', { name: 'Continue' }).click();

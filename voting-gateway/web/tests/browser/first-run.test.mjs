@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openSetting } from './desk.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { applicationAt, call, freePort, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
+import { applicationAt, call, freePort, openWindow, runAs, SECRETARY, startServing, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, PASSWORD, startMailServer, USER } from './mailserver.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
@@ -13,7 +13,6 @@ import { workbook } from './workbook.mjs';
 
 const MAX_PRESSES = 25;
 const CLUB = 'Thornbury Rowing Club';
-const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const MEMBERS = Array.from({ length: 500 }, (_, at) => [
   1001 + at,
   ['Ann', 'Ben', 'Cem', 'Dora'][at % 4],

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { castVote, importElection, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, tokenOf, WEB } from './harness.mjs';
+import { callWithToken, castVote, importElection, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, tokenOf, WEB } from './harness.mjs';
 import { followTutorial } from './tutorial.mjs';
 
 const OUT = join(WEB, '../../docs/images');
@@ -39,10 +39,7 @@ const admin = await tokenOf(app.url, PEOPLE.admin);
 const voters = [{ email: 'ann@example.org', name: 'Ann Lee' }];
 const board = await openElection(app.url, admin, { title: 'Board 2026', candidates: ['Ada Lovelace', 'Grace Hopper', 'Alan Turing'] }, voters);
 const times = { start_date: new Date().toISOString(), end_date: new Date(Date.now() + 7 * 86_400_000).toISOString() };
-const ask = async (method, path, body) => {
-  const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' };
-  return (await fetch(app.url + path, { method, headers, body: body && JSON.stringify(body) })).json();
-};
+const ask = (...request) => callWithToken(app.url, admin, ...request);
 const { id: draft } = await ask('POST', '/elections', { title: 'Board 2027', secrecy: 'open', candidates: ['Ada', 'Grace'], ...times });
 const office = await openWindow(browser, app.url, { theme: 'light', viewport: { width: 1120, height: 900 } });
 await signIn(office.page, PEOPLE.admin, '/app/admin');

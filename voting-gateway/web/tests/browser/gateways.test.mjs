@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { startDeployment } from './deployment.mjs';
 import { closeWindows, JOURNEY, openPage, test } from './fixtures.mjs';
-import { applicationAt, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
+import { applicationAt, demoElection, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf, voteFor } from './harness.mjs';
 
 let network, fronts, urls;
 test.beforeAll(async () => {
@@ -33,9 +33,7 @@ function listen(page, aspect) {
 async function castIn(page, title, choice) {
   await page.goto('/app/elections');
   await page.getByRole('link', { name: `Vote in ${title}` }).click();
-  await page.getByLabel(choice, { exact: true }).check();
-  await castVote(page);
-  await page.getByRole('heading', { level: 1, name: 'You have voted' }).waitFor();
+  await voteFor(page, choice);
 }
 
 const below = (a, b) => {
@@ -68,14 +66,14 @@ test.describe('two gateways', () => {
     const other = await openWindow(browser, urls[1]);
     await startSession(other.page, PEOPLE.bob);
     await castIn(other.page, title, 'Ada');
-    await until(() => heard.ballots.length === 1);
+    await test.expect.poll(() => heard.ballots).toHaveLength(1);
     const sockets = heard.sockets;
 
     await network.killGateway(0);
     const third = await openWindow(browser, urls[1]);
     await startSession(third.page, PEOPLE.carol);
     await castIn(third.page, title, 'Bob'); // while alice's window may still be looking for a gateway
-    await until(() => heard.ballots.length === 2);
+    await test.expect.poll(() => heard.ballots).toHaveLength(2);
     assert.ok(heard.sockets > sockets, 'the first connection was lost');
     const events = heard.frames.filter((frame) => frame.t === 'event');
     for (const [before, next] of events.slice(1).map((frame, n) => [events[n], frame])) {
@@ -91,11 +89,3 @@ test.describe('two gateways', () => {
     for (const window of [other, third]) await window.context.close();
   });
 });
-
-async function until(condition) {
-  const end = Date.now() + 30_000;
-  while (!condition()) {
-    if (Date.now() > end) throw new Error(`not in time: ${condition}`);
-    await new Promise((resolve) => setTimeout(resolve, 20)); // poll interval
-  }
-}

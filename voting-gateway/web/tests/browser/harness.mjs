@@ -4,7 +4,7 @@
 //   CHROMIUM    the browser (default: /usr/bin/chromium-headless-shell, which is lighter than /usr/bin/chromium)
 //   WHOLE_CHROMIUM  the browser for the test of the back-forward cache (default: /usr/bin/chromium)
 //   WEB_DIST    a built application to serve instead of the one in the program
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import net from 'node:net';
 import { dirname, extname, join, normalize } from 'node:path';
@@ -130,6 +130,33 @@ export async function startApp(...options) {
   return { url, gatewayUrl: gateway.url, stop: () => (stop(), gateway.stop()) };
 }
 
+/** The first administrator of an organisation's own server. */
+export const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
+
+/**
+ * Sets up an organisation's own server in a folder, and starts it with the application. `settings` are added to its configuration.
+ * `invitation` is the link with which the secretary sets a password.
+ */
+export async function startOwnServer(folder, organisation, settings = '') {
+  const config = join(folder, 'voting.toml');
+  await runAs(folder, '', ['serve', '--init', folder, '--organisation', organisation, '--listen', `127.0.0.1:${await freePort()}`]);
+  appendFileSync(config, `\n${settings}`);
+  const server = await startServing(config);
+  const added = await runAs(folder, '', ['people', 'add', SECRETARY.email, '--role', 'admin', '--config', config, '--output', 'json']);
+  const { url, stop } = await applicationAt(server.url);
+  return { url, gatewayUrl: server.url, invitation: JSON.parse(added).link, stop: () => (stop(), server.stop()) };
+}
+
+/** Removes the origin from a link, because the application may be served from another one. */
+export const pathOf = (link) => link.replace(/^https?:\/\/[^/]+/, '');
+
+/** Follows the secretary's invitation, and signs in by setting the password. */
+export async function acceptInvitation(page, link) {
+  await page.goto(link);
+  await page.getByLabel('New password', { exact: true }).fill(SECRETARY.password);
+  await button(page, 'Set password and sign in').click();
+}
+
 /** Serves the application for a gateway: the embedded build, or the one in WEB_DIST. */
 export const applicationAt = (url) => (process.env.WEB_DIST ? startFront(url) : { url, stop: () => undefined });
 
@@ -214,6 +241,13 @@ export async function castVote(page) {
 
 export const voted = (page) => heading(page, 'You have voted');
 
+/** Makes a choice on the open ballot, casts it, and waits for the receipt. */
+export async function voteFor(page, choice) {
+  await page.getByLabel(choice, { exact: true }).check();
+  await castVote(page);
+  await voted(page);
+}
+
 /** Opens a rule of the unfolded question, and adds it if the question does not have it. */
 export async function openRule(within, name) {
   const named = (text) => within.getByRole('button', { name: text, exact: true });
@@ -236,6 +270,19 @@ export const verdictOf = (page, title) => page.getByRole('listitem').filter({ ha
 
 /** Expands "Technical details". */
 export const openDetails = (page) => page.locator('main').getByText('Technical details').click();
+
+/** Opens the reviewed secret ballot instead of casting it. */
+export async function testSeal(page) {
+  await openDetails(page);
+  await pressAndConfirm(page, 'Check that this device is honest', 'Open this ballot');
+}
+
+/** Starts "Verify everything" on an election's public list. */
+export async function verifyEverything(page, id) {
+  await page.goto(`/app/elections/${id}/board`);
+  await openDetails(page);
+  await button(page, 'Verify everything').click();
+}
 
 /** Waits for an element with this name, and presses Tab until it has the focus. */
 export async function tabTo(page, name) {

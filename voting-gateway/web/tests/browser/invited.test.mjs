@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { auditLayout } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { button, call, openWindow, PEOPLE, startSession } from './harness.mjs';
+import { button, call, openWindow, pathOf, PEOPLE, startSession } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, browser;
@@ -28,8 +28,7 @@ async function copied(page, name) {
 async function makeKey(link, name) {
   const window = await openWindow(browser, app.url, PHONE);
   const { page } = window;
-  const { pathname, hash } = new URL(link);
-  await page.goto(pathname + hash);
+  await page.goto(pathOf(link));
   await page.getByText(`${name}, Demo Administrator would like you to be a trustee for “Statutes”.`).waitFor();
   await auditLayout(page, 'what a trustee is asked for');
   const saved = page.waitForEvent('download');
@@ -44,8 +43,7 @@ test.describe('trustees asked by a link', () => {
   test('make their keys on their phones, and go on from there to the ceremony', JOURNEY, async () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await startSession(page, PEOPLE.admin);
-    await page.goto('/app/admin/new');
+    await startSession(page, PEOPLE.admin, '/app/admin/new');
     await page.getByLabel('Title').fill('Statutes');
     await button(page, 'Continue').click();
     await page.getByLabel('The question').fill('Do we accept them?');

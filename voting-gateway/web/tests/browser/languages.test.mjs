@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { heading, linksOf, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { heading, linksOf, PEOPLE, pathOf, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 } };
@@ -15,7 +15,6 @@ test.beforeAll(async ({ demo }) => {
 });
 
 const press = (page, name) => page.getByRole('button', { name, exact: true, disabled: false }).click();
-const pathOf = (link) => link.slice(link.indexOf('/vote/'));
 
 /** Translates a draft in the wizard, and opens it. Returns its id and the voters' links. */
 async function translatedElection(secrecy) {
@@ -24,8 +23,7 @@ async function translatedElection(secrecy) {
   const { id } = await office.api('POST', '/elections', { title: 'Club trip', contests, secrecy });
   await office.api('POST', `/elections/${id}/voters`, { voters: VOTERS });
   const page = await openPage(app.url);
-  await startSession(page, PEOPLE.admin);
-  await page.goto(`/app/admin/${id}/edit?step=check`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}/edit?step=check`);
   await page.getByText('Offer the ballot in other languages').click();
   await page.getByRole('checkbox', { name: 'Français' }).check();
   const french = page.getByRole('group', { name: 'Français' });

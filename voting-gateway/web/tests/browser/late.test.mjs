@@ -4,7 +4,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, openPage, test } from './fixtures.mjs';
-import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, voted } from './harness.mjs';
+import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toReview, voted, voteFor } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const CHAIR = { email: 'chair@example.org', password: 'correct horse battery staple' };
@@ -54,7 +54,7 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   const id = await openElection(app.url, token, { title: 'Board 2032', candidates: ['Ada', 'Bob', 'Cyd'] });
   const { page: alice } = await openWindow(browser, app.url);
   await startSession(alice, PEOPLE.alice);
-  await review(alice, id, 'Ada');
+  await toReview(alice, id, 'Ada');
   await alice.getByRole('button', { name: 'Cast my vote' }).click();
   await voted(alice);
   // Bob has selected Ada, but not cast his vote yet.
@@ -93,9 +93,7 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   const gone = bob.getByRole('radio', { name: /^Ada/ });
   assert.deepEqual([await gone.isDisabled(), await gone.isChecked()], [true, false]);
   await audit(bob, 'a ballot with a candidate who was left out');
-  await bob.getByLabel('Bob', { exact: true }).check();
-  await castVote(bob);
-  await voted(bob);
+  await voteFor(bob, 'Bob');
 
   await call(app.url, 'POST', `/elections/${id}/close`, {}, PEOPLE.admin);
   const { page: stranger } = await openWindow(browser, app.url, PHONE);
@@ -106,19 +104,12 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   await audit(stranger, 'a result without a candidate who was left out');
 });
 
-/** Fills in the ballot and continues to the review page. */
-async function review(page, id, choice) {
-  await page.goto(`/app/elections/${id}/vote`);
-  await page.getByLabel(choice, { exact: true }).check();
-  await toLastPage(page);
-}
-
 test('of two devices without a key, the first to cast counts', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Either device', candidates: ['Ada', 'Bob'] });
   const [phone, laptop] = [await openWindow(browser, app.url, PHONE), await openWindow(browser, app.url)];
   for (const { page } of [phone, laptop]) await startSession(page, PEOPLE.carol);
-  await review(phone.page, id, 'Ada');
-  await review(laptop.page, id, 'Bob');
+  await toReview(phone.page, id, 'Ada');
+  await toReview(laptop.page, id, 'Bob');
   await castVote(phone.page);
   await voted(phone.page);
   await castVote(laptop.page);
@@ -135,8 +126,8 @@ test('whoever looked at the ballot on the phone votes from the laptop', async ({
   await call(app.url, 'POST', `/elections/${id}/key`, { key }, PEOPLE.alice);
   const [phone, laptop] = [await openWindow(browser, app.url, PHONE), await openWindow(browser, app.url)];
   for (const { page } of [phone, laptop]) await startSession(page, PEOPLE.alice);
-  await review(phone.page, id, 'Ada');
-  await review(laptop.page, id, 'Bob');
+  await toReview(phone.page, id, 'Ada');
+  await toReview(laptop.page, id, 'Bob');
   // The phone shows an error, and lets the voter start again.
   await castVote(phone.page);
   await phone.page.getByText('You have switched to another device').waitFor();
@@ -154,7 +145,7 @@ test('where the last ballot counts, another device votes again', async ({ browse
   for (const [options, choice] of [[PHONE, 'Ada'], [{}, 'Bob']]) {
     const { page, context } = await openWindow(browser, app.url, options);
     await startSession(page, PEOPLE.bob);
-    await review(page, id, choice);
+    await toReview(page, id, choice);
     await castVote(page);
     await voted(page);
     await context.close();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { JOURNEY, openPage, test } from './fixtures.mjs';
-import { castVote, linksOf, openElection, PEOPLE, signIn, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { callWithToken, linksOf, openElection, PEOPLE, signIn, startSession, sticksOut, tokenOf, voteFor } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -17,12 +17,6 @@ async function codeOf(election, label) {
   const links = await linksOf(app.url, admin, election);
   return links.find((link) => link.label === label).code;
 }
-
-const choose = async (page, option) => {
-  await page.getByLabel(option, { exact: true }).check();
-  await castVote(page);
-  await page.getByRole('heading', { level: 1, name: 'You have voted' }).waitFor();
-};
 
 test.describe('voting links', () => {
   test('a link leads straight to the ballot, also after the browser was closed in between', JOURNEY, async () => {
@@ -43,7 +37,7 @@ test.describe('voting links', () => {
     // Another user of the same browser stays signed in.
     const other = await page.context().newPage();
     await signIn(other, PEOPLE.bob);
-    await choose(page, 'Ada');
+    await voteFor(page, 'Ada');
     await other.reload();
     await other.getByRole('button', { name: 'Account of' }).or(other.getByLabel(/Bob/)).first().waitFor();
 
@@ -53,12 +47,8 @@ test.describe('voting links', () => {
 
   test('letters are printed for whoever has no mail, and their codes open the ballot', async () => {
     const id = await openElection(app.url, admin, { title: 'Printed', candidates: ['Ada', 'Bob'] });
-    const corrected = await fetch(`${app.url}/elections/${id}/voters/${encodeURIComponent(PEOPLE.bob.email)}`, {
-      method: 'PUT',
-      headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' },
-      body: JSON.stringify({ email: '', name: 'Bob <b>Brown</b>', postal: '1 High Street\nExample' }),
-    });
-    assert.equal(corrected.status, 200);
+    const corrected = { email: '', name: 'Bob <b>Brown</b>', postal: '1 High Street\nExample' };
+    await callWithToken(app.url, admin, 'PUT', `/elections/${id}/voters/${encodeURIComponent(PEOPLE.bob.email)}`, corrected);
     const page = await openPage(app.url, PHONE);
     await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
     await page.getByRole('link', { name: 'Print the letters' }).click();

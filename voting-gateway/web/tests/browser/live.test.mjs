@@ -1,7 +1,7 @@
 // Live updates, and the effects of other tabs and devices.
 import assert from 'node:assert/strict';
 import { closeWindows, openPage, test } from './fixtures.mjs';
-import { callWithToken, castVote, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
+import { callWithToken, castVote, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf, toReview } from './harness.mjs';
 
 let app, admin;
 test.beforeAll(async ({ demo }) => {
@@ -11,8 +11,7 @@ test.beforeAll(async ({ demo }) => {
 test.afterAll(closeWindows);
 
 async function vote(page, id, choice) {
-  await page.goto(`/app/elections/${id}/vote`);
-  await page.getByLabel(choice, { exact: true }).check();
+  await toReview(page, id, choice);
   await castVote(page);
   await page.waitForURL('**/receipt');
 }

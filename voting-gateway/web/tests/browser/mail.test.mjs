@@ -2,7 +2,19 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { button, openElection, PEOPLE, signIn, startApp, startSession, sticksOut, tabTo, tokenOf } from './harness.mjs';
+import {
+  button,
+  openElection,
+  PEOPLE,
+  pathOf,
+  pressAndConfirm,
+  signIn,
+  startApp,
+  startSession,
+  sticksOut,
+  tabTo,
+  tokenOf,
+} from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -52,7 +64,7 @@ test.describe('mail', () => {
     const link = await page.getByRole('link', { name: `/vote/${id}#` }).getAttribute('href');
 
     const phone = await openPage(app.url, PHONE);
-    await phone.goto(link.replace(/^https?:\/\/[^/]+/, ''));
+    await phone.goto(pathOf(link));
     await phone.getByRole('heading', { level: 1, name: 'Board & <friends>' }).waitFor();
     await phone.getByLabel('Ada', { exact: true }).waitFor();
   });
@@ -69,8 +81,7 @@ test.describe('mail', () => {
     await page.getByLabel('Wann').selectOption('24');
     for (const language of ['Englisch', 'Deutsch']) await page.getByText(`Wortlaut auf ${language}`).click();
     assert.deepEqual(await sticksOut(page), []);
-    await button(page, 'Erinnerung senden').click();
-    await button(page.getByRole('dialog'), 'Erinnerung senden').click();
+    await pressAndConfirm(page, 'Erinnerung senden');
     await page.getByRole('heading', { name: 'Erinnerung · Geplant' }).waitFor();
     await button(page, 'Anhalten').click();
     await page.getByRole('heading', { name: 'Erinnerung · Angehalten' }).waitFor();

@@ -1,19 +1,17 @@
 // An administrator sets up mail on a server that has none, tests it, and sees a mailing pause at the provider's limit.
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
-import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { audit } from './audit.mjs';
 import { openSetting } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, freePort, openElection, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
+import { acceptInvitation, openElection, openWindow, pathOf, SECRETARY, startOwnServer, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { ACCESS_TOKEN, PASSWORD, startMailServer, USER } from './mailserver.mjs';
 
-const ADMIN = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const CLIENT_SECRET = 'a secret of the application';
 
-let folder, mail, provider, server, app, page, faults;
+let mail, provider, app, page, faults;
 let isAtLimit = false;
 let consents = false;
 
@@ -38,31 +36,21 @@ async function startProvider() {
 test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async ({ browser }) => {
-  folder = temporaryFolder('mail-setup');
   mail = await startMailServer((address) =>
-    isAtLimit && address !== ADMIN.email ? [550, '5.4.5 Daily user sending limit exceeded.'] : undefined,
+    isAtLimit && address !== SECRETARY.email ? [550, '5.4.5 Daily user sending limit exceeded.'] : undefined,
   );
   provider = await startProvider();
-  const config = join(folder, 'voting.toml');
-  await runAs(folder, '', ['serve', '--init', folder, '--organisation', 'Thornbury', '--listen', `127.0.0.1:${await freePort()}`]);
-  server = await startServing(config);
-  app = await applicationAt(server.url);
-  const { link } = JSON.parse(
-    await runAs(folder, '', ['people', 'add', ADMIN.email, '--role', 'admin', '--config', config, '--output', 'json']),
-  );
+  app = await startOwnServer(temporaryFolder('mail-setup'), 'Thornbury');
   ({ page, faults } = await openWindow(browser, app.url, { viewport: { width: 390, height: 844 } }));
   page.setDefaultTimeout(30_000);
-  await page.goto(link.replace(/^https?:\/\/[^/]+/, ''));
-  await page.getByLabel('New password', { exact: true }).fill(ADMIN.password);
-  await press('Set password and sign in');
+  await acceptInvitation(page, pathOf(app.invitation));
   // The menu would close when the next page arrives.
   await page.waitForURL(({ pathname }) => pathname !== '/app/password');
   await page.locator('h1').waitFor();
 });
 test.afterAll(closeWindows);
 test.afterAll(async () => {
-  app?.stop();
-  await server?.stop();
+  await app?.stop();
   mail?.stop();
   provider?.stop();
 });
@@ -96,7 +84,7 @@ test.describe('the mail server', () => {
     await field('Default language of emails').selectOption({ label: 'Français' });
     await saveAndTest('does not let us sign in');
     await field('Password').fill(PASSWORD);
-    await saveAndTest(`A test email was sent to ${ADMIN.email}`);
+    await saveAndTest(`A test email was sent to ${SECRETARY.email}`);
     assert.match(mail.taken.at(-1).text, /Votre serveur de vote peut envoyer/);
     assert.match(mail.taken.at(-1).text, /Thornbury/, 'the configured name stands in for a profile');
     await audit(page, 'the mail server');
@@ -127,13 +115,14 @@ test.describe('the mail server', () => {
     await page.getByText('Mail is sent as Chess Club').waitFor();
     assert.equal(new URL(page.url()).search, '');
     await press('Send me a test email');
-    await page.getByText(`A test email was sent to ${ADMIN.email}`).waitFor();
+    await page.getByText(`A test email was sent to ${SECRETARY.email}`).waitFor();
     assert.equal(mail.taken.at(-1).method, 'XOAUTH2');
   });
 
   test('shows why a mailing is paused, and blames no voter', async () => {
     const voters = ['ann', 'ben', 'cy'].map((name) => ({ email: `${name}@example.org` }));
-    const id = await openElection(app.url, await tokenOf(app.url, ADMIN), { title: 'Board', candidates: ['Ada', 'Bob'] }, voters);
+    const token = await tokenOf(app.url, SECRETARY);
+    const id = await openElection(app.url, token, { title: 'Board', candidates: ['Ada', 'Bob'] }, voters);
     isAtLimit = true;
     await page.goto(`/app/admin/${id}/mail`);
     await press('Send 3 invitations');

@@ -5,7 +5,7 @@ import { audit } from './audit.mjs';
 import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, openSharedPage, test } from './fixtures.mjs';
 import { addAdministrator, button, openRule, PEOPLE, startSession, sticksOut } from './harness.mjs';
-import { confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
+import { cast, confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
 const DEPUTY = { email: 'deputy@example.org', password: 'correct horse battery staple' };
@@ -31,11 +31,6 @@ async function phoneOf(link) {
   const page = await openSharedPage(app.url, PHONE);
   await page.goto(link);
   return page;
-}
-
-async function cast(phone, choice) {
-  await phone.getByLabel(choice, { exact: true }).check();
-  await phone.getByRole('button', { name: /^Cast / }).click();
 }
 
 const meetingId = () => new URL(chair.url()).pathname.split('/').at(-1);

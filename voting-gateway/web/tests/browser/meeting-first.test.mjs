@@ -1,39 +1,24 @@
 // A secretary's way from a server that has just been set up to a secret vote on a motion from the floor.
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync } from 'node:fs';
 import { openTab } from './desk.mjs';
 import { JOURNEY, openPage, test } from './fixtures.mjs';
-import { applicationAt, freePort, runAs, startServing } from './harness.mjs';
+import { pathOf, SECRETARY, startOwnServer } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 import { confirm, notePresses, PHONE, press, region, shows } from './meeting.mjs';
 
 const NAMES = ['Ada', 'Bob', 'Cem'];
 const LIST = ['name,email', ...NAMES.map((name) => `${name},${name.toLowerCase()}@example.org`)].join('\n');
-const folder = temporaryFolder('first-meeting');
-const config = join(folder, 'voting.toml');
 
-let mail, server, app;
+let mail, app;
 test.beforeAll(async () => {
   mail = await startMailServer();
   mkdirSync(mail.bounces);
-  await runAs(folder, '', [
-    'serve',
-    '--init',
-    folder,
-    '--organisation',
-    'Rowing Club',
-    '--listen',
-    `127.0.0.1:${await freePort()}`,
-  ]);
-  appendFileSync(config, `\n${mail.settings}`);
-  server = await startServing(config);
-  app = await applicationAt(server.url);
+  app = await startOwnServer(temporaryFolder('first-meeting'), 'Rowing Club', mail.settings);
 });
 test.afterAll(async () => {
-  app?.stop();
-  await server?.stop();
+  await app?.stop();
   mail?.stop();
 });
 
@@ -41,25 +26,13 @@ test.afterAll(async () => {
 async function follow(link, options) {
   const page = await openPage(app.url, options);
   const presses = await notePresses(page.context());
-  const { pathname, search, hash } = new URL(link);
-  await page.goto(pathname + search + hash);
+  await page.goto(pathOf(link));
   return { page, presses };
 }
 
 test('takes the secretary eleven presses, and a member three', JOURNEY, async () => {
-  const added = await runAs(folder, '', [
-    'people',
-    'add',
-    'secretary@example.org',
-    '--role',
-    'admin',
-    '--config',
-    config,
-    '--output',
-    'json',
-  ]);
-  const { page, presses } = await follow(JSON.parse(added).link);
-  await page.getByLabel('New password', { exact: true }).fill('correct horse battery staple');
+  const { page, presses } = await follow(app.invitation);
+  await page.getByLabel('New password', { exact: true }).fill(SECRETARY.password);
   await press(page, 'Set password and sign in');
   await page.getByRole('link', { name: 'New meeting' }).click();
   await page.getByLabel('Title', { exact: true }).fill('Annual meeting');

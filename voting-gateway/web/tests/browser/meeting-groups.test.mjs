@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, openSharedPage, test } from './fixtures.mjs';
 import { PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
-import { unfoldFloor } from './meeting.mjs';
+import { cast, region, unfoldFloor } from './meeting.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
@@ -33,14 +33,8 @@ test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
 
 const press = (within, name) => within.getByRole('button', { name, exact: true, disabled: false }).click();
-const region = (page, name) => page.getByRole('region', { name, exact: true });
 const post = (path, body) => office.api('POST', `/meetings/${id}${path}`, body);
 const title = () => chair.locator('[id="contests[0].title"]');
-
-async function cast(phone, choice) {
-  await phone.getByLabel(choice, { exact: true }).check();
-  await phone.getByRole('button', { name: /^Cast / }).click();
-}
 
 async function leaveOut(name, number) {
   await chair.getByLabel('Leave someone out').fill(name);

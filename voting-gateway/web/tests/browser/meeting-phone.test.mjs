@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { castVote, openDetails, sticksOut, voted } from './harness.mjs';
+import { castVote, sticksOut, testSeal, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 let app, office;
@@ -106,9 +106,7 @@ test('a member votes ahead, checks in, casts in two taps, catches up, and keeps 
   // The phone commits to a ballot before it knows whether that will be tested or cast.
   const shownCode = () => page.getByRole('region', { name: 'Approve the budget' }).locator('[data-code]').getAttribute('data-code');
   const tested = await shownCode();
-  await openDetails(page);
-  await press(page, 'Check that this device is honest');
-  await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
+  await testSeal(page);
   await press(page, 'Vote now');
   await sees(page, 'This ballot’s code');
   const sealed = await shownCode();

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, castVote, freePort, openWindow, PEOPLE, runVoting, signIn, startOn, voted } from './harness.mjs';
+import { applicationAt, freePort, openWindow, PEOPLE, runVoting, signIn, startOn, voteFor } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
@@ -60,9 +60,7 @@ test('open pages tell of what a restore has lost', async ({ browser, defer }) =>
 
   // All of this is lost.
   await Promise.all([vote(bob, 'Against'), vote(cem, 'Against')]);
-  await voter.getByLabel('Ada', { exact: true }).check();
-  await castVote(voter);
-  await voted(voter);
+  await voteFor(voter, 'Ada');
   await post(`/votes/${boat}/close`);
   await shows(screen, 'Rejected.');
   await press(dee, 'Check in');

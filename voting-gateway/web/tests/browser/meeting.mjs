@@ -14,6 +14,12 @@ export async function confirm(page, name) {
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
 }
 
+/** Makes a choice on a member's phone, and casts it. */
+export async function cast(phone, choice) {
+  await phone.getByLabel(choice, { exact: true }).check();
+  await phone.getByRole('button', { name: /^Cast / }).click();
+}
+
 /** Returns a list that collects the text of whatever is clicked in the pages that a window loads from now on. */
 export async function notePresses(context) {
   const presses = [];

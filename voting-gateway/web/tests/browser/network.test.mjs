@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { startDeployment } from './deployment.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { applicationAt, castVote, openElection, PEOPLE, startSession, tokenOf } from './harness.mjs';
+import { applicationAt, castVote, openElection, PEOPLE, startSession, tokenOf, toReview } from './harness.mjs';
 
 let app;
 test.beforeAll(({ demo }) => {
@@ -24,8 +24,7 @@ const health = (page, index, ...healths) =>
 async function vote(url, person, id) {
   const page = await openPage(url);
   await startSession(page, person);
-  await page.goto(`/app/elections/${id}/vote`);
-  await page.getByLabel('Ada', { exact: true }).check();
+  await toReview(page, id, 'Ada');
   await castVote(page);
   await page.waitForURL('**/receipt');
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { auditLayout } from './audit.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { castVote, PEOPLE, startSession, voted, WEB } from './harness.mjs';
+import { castVote, mailTexts, PEOPLE, startSession, voted, WEB } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -25,10 +25,8 @@ async function check(page, text) {
 }
 
 /** Returns the path in the first mail to a member, which is the call. */
-async function mailedLink(office, { email }) {
-  const find = async () => (await office.api('GET', '/outbox')).mails.find(({ to }) => to === email);
-  await expect.poll(find).toBeDefined();
-  const { text } = await office.api('GET', `/outbox/${(await find()).id}`);
+async function mailedLink(url, { email }) {
+  const [text] = await mailTexts(url, ({ to }) => to === email);
   return text.match(/\/vote\/\w+\/nominations#\S+/)[0];
 }
 
@@ -49,7 +47,7 @@ test('members nominate, second and vote with the link in the call', async ({ dem
   await press(organiser, 'Open nominations');
   await press(organiser, 'Email the call');
   await answer(organiser, 'Send');
-  const [ann, ben, cyd] = await Promise.all(ROLL.map((one) => mailedLink(office, one)));
+  const [ann, ben, cyd] = await Promise.all(ROLL.map((one) => mailedLink(demo.url, one)));
 
   await follow(organiser, 'Print 1 letter');
   await expect(organiser).toHaveURL(`/app/admin/${id}/nominations/letters`);

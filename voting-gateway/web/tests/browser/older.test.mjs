@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openWindow, PEOPLE, signIn, sticksOut, voted } from './harness.mjs';
+import { openWindow, PEOPLE, signIn, sticksOut, voteFor } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { IS_FULL_SWEEP } from './sweep.mjs';
 
@@ -79,9 +79,7 @@ async function phoneWith(script) {
 }
 
 async function vote({ page, faults }) {
-  await page.getByLabel('Ada', { exact: true }).check();
-  await castVote(page);
-  await voted(page);
+  await voteFor(page, 'Ada');
   await page.getByText('This browser has checked the proof.').waitFor({ state: 'attached' });
   assert.deepEqual(faults, []);
 }

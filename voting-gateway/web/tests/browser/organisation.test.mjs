@@ -1,10 +1,10 @@
 // A club holds an election on a server of its own: first administrator, membership list, links by mail, votes on phones,
 // a wrong address, a reminder, the result, and its verification.
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, button, callWithToken, castVote, freePort, inDialog, openWindow, runAs, startServing, tokenOf, voted } from './harness.mjs';
+import { openPage, test } from './fixtures.mjs';
+import { acceptInvitation, button, callWithToken, pathOf, pressAndConfirm, runAs, SECRETARY, startOwnServer, tokenOf, voteFor } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 import { IS_FULL_SWEEP } from './sweep.mjs';
@@ -13,7 +13,6 @@ const MEMBERS = IS_FULL_SWEEP ? 500 : 120;
 /** The number of additional voters, whom the test does not inspect. */
 const OTHERS = IS_FULL_SWEEP ? 20 : 6;
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
-const PASSWORD = 'correct horse battery staple';
 
 const addressOf = (number) => `member-${number}@example.org`;
 /** Returns the list as a spreadsheet exports it: with a title row, semicolons and a Windows encoding. */
@@ -23,9 +22,8 @@ function membershipList() {
   return Buffer.from([...rows, ';;;', ''].join('\r\n'), 'latin1');
 }
 
-let folder, mail, server, app, browser;
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+let folder, mail, app;
+test.beforeAll(async () => {
   folder = temporaryFolder('club');
   // Member 7's address no longer exists. Member 8's provider accepts only the second attempt.
   mail = await startMailServer((address, attempt) => {
@@ -33,40 +31,27 @@ test.beforeAll(async ({ browser: chromium }) => {
     return address === addressOf(8) && attempt === 1 ? 451 : undefined;
   });
   mkdirSync(mail.bounces);
-  const port = await freePort();
-  await runAs(folder, '', ['serve', '--init', folder, '--organisation', 'Chess Club', '--listen', `127.0.0.1:${port}`]);
-  appendFileSync(join(folder, 'voting.toml'), `\n${mail.settings}`);
-  server = await startServing(join(folder, 'voting.toml'));
-  app = await applicationAt(server.url);
+  app = await startOwnServer(folder, 'Chess Club', mail.settings);
 });
-test.afterAll(closeWindows);
 test.afterAll(async () => {
-  app?.stop();
-  await server?.stop();
+  await app?.stop();
   mail?.stop();
 });
 
-/** Removes the origin from a link, because the application may be served from another one. */
-const here = (link) => link.replace(/^https?:\/\/[^/]+/, '');
-
 /** A member votes on a phone, from the mail alone. */
 async function voteOnPhone(letter, choice) {
-  const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+  const page = await openPage(app.url, PHONE);
   page.setDefaultTimeout(30_000);
-  await page.goto(here(linkIn(letter)));
-  await page.getByLabel(choice, { exact: true }).check();
-  await castVote(page);
-  await voted(page);
-  assert.deepEqual(faults, []);
-  await context.close();
+  await page.goto(pathOf(linkIn(letter)));
+  await voteFor(page, choice);
 }
 
 /** A member votes on the command line. */
 async function voteByProgram(letter, choice) {
   const own = mkdtempSync(join(folder, 'member-'));
   const link = linkIn(letter);
-  await runAs(own, server.url, ['login', '--link', link]);
-  await runAs(own, server.url, ['vote', link.match(/vote\/([0-9a-f]+)/)[1], '--choice', choice, '--yes']);
+  await runAs(own, app.gatewayUrl, ['login', '--link', link]);
+  await runAs(own, app.gatewayUrl, ['vote', link.match(/vote\/([0-9a-f]+)/)[1], '--choice', choice, '--yes']);
 }
 
 /** Returns a bounce message for a mail (RFC 3464). */
@@ -106,15 +91,9 @@ function bounceOf(letter) {
 
 test.describe('a club', () => {
   test('holds an election from the first administrator to the verified result', async () => {
-    const invited = JSON.parse(
-      await runAs(folder, '', ['people', 'add', 'secretary@example.org', '--role', 'admin', '--config', join(folder, 'voting.toml'), '--output', 'json']),
-    );
-    const office = await openWindow(browser, app.url);
-    const { page } = office;
+    const page = await openPage(app.url);
     page.setDefaultTimeout(30_000);
-    await page.goto(here(invited.link));
-    await page.getByLabel('New password', { exact: true }).fill(PASSWORD);
-    await page.getByRole('button', { name: 'Set password and sign in' }).click();
+    await acceptInvitation(page, pathOf(app.invitation));
 
     await page.getByRole('link', { name: 'New election' }).click();
     await page.getByLabel('Title').fill('Board 2026');
@@ -135,17 +114,14 @@ test.describe('a club', () => {
     await page.getByRole('navigation', { name: 'Setup steps' }).getByRole('button', { name: 'Rules' }).click();
     await page.getByLabel(/^Open/).check();
     await button(page, 'Save and continue').click();
-    await button(page, 'Announce the election').click();
-    await inDialog(page, 'Announce the election').click();
-    await button(page, 'Open voting').click();
-    await inDialog(page, 'Open voting').click();
+    await pressAndConfirm(page, 'Announce the election');
+    await pressAndConfirm(page, 'Open voting');
     await page.locator('.chip', { hasText: 'Open' }).waitFor();
 
     const send = async (kind, name) => {
       await page.goto(`/app/admin/${id}/mail`);
       await page.getByLabel('Type of email').selectOption(kind);
-      await button(page, /^Send (the |[\d,]+ invitation)/).click();
-      await inDialog(page, /^Send (the |[\d,]+ invitation)/).click();
+      await pressAndConfirm(page, /^Send (the |[\d,]+ invitation)/);
       await page.getByRole('article', { name }).getByRole('heading', { name: / · Done$/ }).waitFor({ timeout: 120_000 });
     };
     await send('invitation', 'Invitation 1');
@@ -159,14 +135,14 @@ test.describe('a club', () => {
 
     // An accepted mail bounces later. The page lists it with the rejected one, and both addresses are corrected.
     writeFileSync(join(mail.bounces, 'returned'), bounceOf(letters.get(addressOf(9))));
-    const token = await tokenOf(server.url, { email: 'secretary@example.org', password: PASSWORD });
+    const token = await tokenOf(app.gatewayUrl, SECRETARY);
     await mail.until((taken) => taken.some(({ to, text }) => to === 'secretary@example.org' && text.includes('A new device signed in')));
-    const mailings = () => callWithToken(server.url, token, 'GET', `/elections/${id}/mailings`);
+    const mailings = () => callWithToken(app.gatewayUrl, token, 'GET', `/elections/${id}/mailings`);
     while ((await mailings()).unreached < 2) await page.waitForTimeout(200); // poll interval
     await page.reload();
     await page.getByText('2 voters have no working address').waitFor();
     for (const number of [7, 9]) {
-      await callWithToken(server.url, token, 'PUT', `/elections/${id}/voters/${1000 + number}`, { email: `new-${number}@example.org` });
+      await callWithToken(app.gatewayUrl, token, 'PUT', `/elections/${id}/voters/${1000 + number}`, { email: `new-${number}@example.org` });
     }
     await page.reload();
     await page.getByRole('article', { name: 'Invitation 1' }).getByRole('button', { name: 'Send again' }).click();
@@ -189,15 +165,12 @@ test.describe('a club', () => {
     assert.equal(linkIn(mail.taken.findLast(({ to }) => to === addressOf(2))), linkIn(letters.get(addressOf(2))), 'with the same link');
 
     await page.goto(`/app/admin/${id}`);
-    await button(page, 'Close voting').click();
-    await inDialog(page, 'Close voting').click();
+    await pressAndConfirm(page, 'Close voting');
     await page.locator('.chip', { hasText: 'Final result' }).waitFor();
     const bundle = join(folder, 'board.bundle');
-    await runAs(folder, server.url, ['export', linkIn(letters.get(addressOf(2))), '-o', bundle]);
-    const verified = JSON.parse(await runAs(folder, server.url, ['verify', bundle, '--output', 'json']));
+    await runAs(folder, app.gatewayUrl, ['export', linkIn(letters.get(addressOf(2))), '-o', bundle]);
+    const verified = JSON.parse(await runAs(folder, app.gatewayUrl, ['verify', bundle, '--output', 'json']));
     const [ada, grace] = verified.summary.report.contests[0].options;
     assert.deepEqual([ada.name, Number(ada.votes), grace.name, Number(grace.votes)], ['Ada', 2 + OTHERS, 'Grace', 1]);
-    assert.deepEqual(office.faults, []);
-    await office.context.close();
   });
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, openPage, test } from './fixtures.mjs';
-import { callWithToken, castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, startApp, startSession, tokenOf, toLastPage } from './harness.mjs';
+import { callWithToken, castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, startApp, startSession, tokenOf, toLastPage, toReview } from './harness.mjs';
 import { HOSTILE, MIXED, RANKED, SHARED } from './samples.mjs';
 
 let app, browser, admin, ids;
@@ -103,8 +103,7 @@ test.describe('pages', () => {
       if (sent === 1) await new Promise((resolve) => (answer = resolve));
       await route.abort();
     });
-    await page.goto(`/app/elections/${id}/vote`);
-    await page.getByLabel('Ada', { exact: true }).check();
+    await toReview(page, id, 'Ada');
     await castVote(page);
     await page.getByText('Taking longer than usual').waitFor();
     await audit(page, 'casting');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { auditWidths } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, call, openDetails, openWindow, PEOPLE, runVoting } from './harness.mjs';
+import { addAdministrator, call, openWindow, PEOPLE, runVoting, verifyEverything } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { officeAt } from './office.mjs';
 
@@ -67,9 +67,7 @@ test('a trustee decrypts only once the tellers agree', async ({ browser }) => {
 test('“Verify everything” names the tellers', async ({ browser }) => {
   await office.api('POST', `/elections/${id}/publish-result`);
   const { page, faults } = await openWindow(browser, app.url);
-  await page.goto(`/app/elections/${id}/board`);
-  await openDetails(page);
-  await page.getByRole('button', { name: 'Verify everything' }).click();
+  await verifyEverything(page, id);
   await page.getByText('All checks passed', { exact: true }).waitFor({ timeout: 60_000 });
   const found = await page.getByRole('region', { name: 'Verify everything' }).innerText();
   assert.match(found, /3 of them count\./);

@@ -17,8 +17,10 @@ import {
   runVoting,
   startApp,
   startSession,
+  testSeal,
   tokenOf,
   toLastPage,
+  verifyEverything,
   voted,
 } from './harness.mjs';
 
@@ -99,9 +101,7 @@ test('guards an election with a partner, whose pages check it and take an object
   await voter.page.goto(own);
   await voter.page.getByLabel('Grace').check();
   await toLastPage(voter.page);
-  await openDetails(voter.page);
-  await button(voter.page, 'Check that this device is honest').click();
-  await button(voter.page.getByRole('dialog'), 'Open this ballot').click();
+  await testSeal(voter.page);
   const seal = await voter.page.locator(`a[href^="${partnerUrl}${guarded}/check#"]`).getAttribute('href');
   await page.goto(seal.slice(partnerUrl.length));
   await page.getByRole('region', { name: 'This ballot contained:' }).getByText('Grace').waitFor();
@@ -126,9 +126,7 @@ test('guards an election with a partner, whose pages check it and take an object
   await pressAndConfirm(office.page, 'Publish the result');
   await office.page.locator('.chip', { hasText: 'Final result' }).waitFor({ timeout: 60_000 });
 
-  await voter.page.goto(`/app/elections/${id}/board`);
-  await openDetails(voter.page);
-  await button(voter.page, 'Verify everything').click();
+  await verifyEverything(voter.page, id);
   await sees(voter.page, `its partner, ${PARTNER}, so neither`);
   assert.doesNotMatch(await voter.page.locator('main').innerText(), /trustee/i);
 

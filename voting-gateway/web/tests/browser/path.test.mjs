@@ -2,11 +2,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { closeWindows, openPage, test } from './fixtures.mjs';
-import { castVote, linksOf, openElection, openDetails, openWindow, PEOPLE, runAs, startServing, tokenOf, voted } from './harness.mjs';
+import { acceptInvitation, linksOf, openDetails, openElection, openWindow, PEOPLE, runAs, SECRETARY, startServing, tokenOf, voted, voteFor } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { startProxy } from './proxy.mjs';
 
-const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const MEMBERS = [{ email: 'ada@example.org' }, { email: 'bob@example.org' }];
 /** Voting links also contain `/vote`, which must not cause a conflict. */
 const PATH = '/vote';
@@ -65,9 +64,7 @@ test.describe('below a path of a host', () => {
     const { link } = JSON.parse(await runAs(folder, '', ['people', 'add', SECRETARY.email, '--role', 'admin', ...server, '--output', 'json']));
     const home = hosts.kept.url + PATH;
     const { page, close } = await openAt(home);
-    await page.goto(link);
-    await page.getByLabel('New password', { exact: true }).fill(SECRETARY.password);
-    await page.getByRole('button', { name: 'Set password and sign in' }).click();
+    await acceptInvitation(page, link);
     await page.waitForURL(`${home}/app/admin`);
     await close();
   });
@@ -89,9 +86,7 @@ test.describe('below a path of a host', () => {
 
       const member = await openAt(home, { viewport: { width: 390, height: 844 } });
       await member.page.goto(link.url.replace(hosts.kept.url, hosts[way].url));
-      await member.page.getByLabel('Ada', { exact: true }).check();
-      await castVote(member.page);
-      await voted(member.page);
+      await voteFor(member.page, 'Ada');
       await office.page.getByText('1 of 2 have voted').waitFor();
       assert.equal(member.page.url(), `${home}/app/elections/${id}/receipt`);
       await member.page.reload();

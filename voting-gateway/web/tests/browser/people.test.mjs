@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { openSection, openSetting } from './desk.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { mailTexts, PEOPLE, startApp, startSession, tabTo } from './harness.mjs';
+import { mailTexts, PEOPLE, pathOf, startApp, startSession, tabTo } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const PASSWORD = 'correct horse battery staple';
@@ -40,7 +40,7 @@ test('an organiser is invited, sets a password on a phone, and runs elections un
 
   // The token is removed from the URL immediately. The password hint updates with every keystroke.
   const olga = await openPage(app.url, PHONE);
-  await olga.goto(new URL(link).pathname + new URL(link).hash);
+  await olga.goto(pathOf(link));
   const field = olga.getByLabel('New password');
   await field.waitFor();
   assert.equal(new URL(olga.url()).hash, '');
@@ -65,7 +65,7 @@ test('an organiser is invited, sets a password on a phone, and runs elections un
 
   // The link works only once.
   const late = await openPage(app.url);
-  await late.goto(new URL(link).pathname + new URL(link).hash);
+  await late.goto(pathOf(link));
   await late.getByLabel('New password').fill(PASSWORD);
   await late.getByRole('button', { name: 'Set password and sign in' }).click();
   await late.getByText('This link has already been used').waitFor();

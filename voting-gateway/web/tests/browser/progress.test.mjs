@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, startSession, tokenOf } from './harness.mjs';
+import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, startSession, tokenOf, toReview } from './harness.mjs';
 
 let app, browser, admin;
 test.beforeAll(async ({ browser: chromium, demo }) => {
@@ -51,8 +51,7 @@ async function holdAnswers(page) {
 }
 
 async function cast(page, id) {
-  await page.goto(`/app/elections/${id}/vote`);
-  await page.getByLabel('Ada', { exact: true }).check();
+  await toReview(page, id, 'Ada');
   await castVote(page);
   await openDetails(page);
 }
@@ -144,8 +143,7 @@ test.describe('a ballot on its way', () => {
     const { context, page } = await openWindow(browser, app.url, { theme: 'contrast', viewport: { width: 320, height: 568 } });
     page.setDefaultTimeout(10_000);
     await between(page, () => null); // drop progress frames during the audit
-    await startSession(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${id}/vote`);
     assert.equal(await page.getByLabel('Ada', { exact: true }).evaluate((box) => getComputedStyle(box).colorScheme), 'light', 'a white box on black');
     const letGo = await holdAnswers(page);
     await cast(page, id);

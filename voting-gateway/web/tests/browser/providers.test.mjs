@@ -4,12 +4,11 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { openPage, test } from './fixtures.mjs';
-import { call, castVote, freePort, runAs, startOn, startServing, voted } from './harness.mjs';
+import { call, freePort, runAs, SECRETARY, startOn, startServing, voteFor } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { startProvider } from './provider.mjs';
 
 const SECRET = 'a secret: with + and %';
-const ADMIN = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const ROLL = 'Member number,E-mail\n1001,\n1002,ada@example.org\n,ben@example.org\n';
 const verified = (user) => ({ email: `${user}@example.org`, email_verified: true });
 const people = {
@@ -67,12 +66,12 @@ organiser_groups = ["office"]
 `;
 
 async function openWithRoll() {
-  const { link } = JSON.parse(await runAs(folder, '', ['people', 'add', ADMIN.email, '--role', 'admin', '--config', config, '--output', 'json']));
-  const session = await call(url, 'POST', '/auth/password', { token: link.split('#')[1], password: ADMIN.password });
+  const { link } = JSON.parse(await runAs(folder, '', ['people', 'add', SECRETARY.email, '--role', 'admin', '--config', config, '--output', 'json']));
+  const session = await call(url, 'POST', '/auth/password', { token: link.split('#')[1], password: SECRETARY.password });
   const [start_date, end_date] = [-60_000, 86_400_000].map((offset) => new Date(Date.now() + offset).toISOString());
-  const { id } = await call(url, 'POST', '/elections', { title: 'Senate', candidates: ['Grace', 'Alan'], timing: 'officer', secrecy: 'open', start_date, end_date }, ADMIN);
+  const { id } = await call(url, 'POST', '/elections', { title: 'Senate', candidates: ['Grace', 'Alan'], timing: 'officer', secrecy: 'open', start_date, end_date }, SECRETARY);
   await fetch(`${url}/elections/${id}/voters`, { method: 'POST', headers: { authorization: `Bearer ${session.access_token}`, 'content-type': 'text/csv' }, body: ROLL });
-  for (const step of ['publish', 'open']) await call(url, 'POST', `/elections/${id}/${step}`, {}, ADMIN);
+  for (const step of ['publish', 'open']) await call(url, 'POST', `/elections/${id}/${step}`, {}, SECRETARY);
   return `/app/elections/${id}`;
 }
 
@@ -136,9 +135,7 @@ test.describe('real providers', () => {
   test('take a voter with a member number straight to the ballot', async () => {
     const page = await pageOf('max');
     await arrival(page, `${election}/vote`);
-    await page.getByLabel('Grace', { exact: true }).check();
-    await castVote(page);
-    await voted(page);
+    await voteFor(page, 'Grace');
     assert.doesNotMatch(await page.content(), /\.invalid/);
   });
 

@@ -8,7 +8,6 @@ import {
   applicationAt,
   castVote,
   freePort,
-  openDetails,
   openWindow,
   PEOPLE,
   revealBallots,
@@ -16,7 +15,9 @@ import {
   signIn,
   startOn,
   startSession,
+  verifyEverything,
   voted,
+  voteFor,
 } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
@@ -31,9 +32,7 @@ let port, gateway, app, office, alice, byLink, ids, links;
 
 async function vote(page, path, choice) {
   await page.goto(path);
-  await page.getByLabel(choice, { exact: true }).check();
-  await castVote(page);
-  await voted(page);
+  await voteFor(page, choice);
 }
 
 /** Stops the server, lets `work` replace its folder, and starts it at the same address. */
@@ -46,9 +45,7 @@ async function restart(work) {
 
 /** Fills the browser's cache with the board's tiles, or finds out whether those from before are in the way. */
 async function verifyBoard(page, id) {
-  await page.goto(`/app/elections/${id}/board`);
-  await openDetails(page);
-  await page.getByRole('button', { name: 'Verify everything' }).click();
+  await verifyEverything(page, id);
   await page.getByText('All checks passed so far').waitFor();
 }
 

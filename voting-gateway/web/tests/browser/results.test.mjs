@@ -60,8 +60,7 @@ test('a result begins with a sentence, and a secretary files it', async () => {
   ];
   const id = await openElection(app.url, token, { title: 'Annual meeting', contests, results: 'after-close' }, [PEOPLE.alice]);
   const page = await openPage(app.url, { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true });
-  await startSession(page, PEOPLE.alice);
-  await page.goto(`/app/elections/${id}/result`);
+  await startSession(page, PEOPLE.alice, `/app/elections/${id}/result`);
   await page.getByText('The result will appear after voting closes').waitFor();
   const { links } = await call(app.url, 'GET', `/elections/${id}/links`, undefined, PEOPLE.admin);
   const link = `${app.url}/vote/${id}#${links[0].code}`;

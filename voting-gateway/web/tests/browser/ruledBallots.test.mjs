@@ -13,6 +13,7 @@ import {
   sticksOut,
   toLastPage,
   voted,
+  voteFor,
 } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
@@ -93,11 +94,7 @@ test('two organisers strike a voter, the roll is declared final, and the tie tha
     visit(browser, demo.url, (page) => startSession(page, person, `/app/admin/${id}${path}`).then(() => work(page)));
 
   for (const [name, choice] of Object.entries({ ann: 'Ada', ben: 'Bob', dee: 'Ada' })) {
-    await asVoter(name, async (page) => {
-      await page.getByLabel(choice, { exact: true }).check();
-      await castVote(page);
-      await voted(page);
-    });
+    await asVoter(name, (page) => voteFor(page, choice));
   }
   await asOrganiser(PEOPLE.admin, '/voters', async (page) => {
     await button(page, 'Select voters to strike').click();

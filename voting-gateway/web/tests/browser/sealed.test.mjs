@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { auditWidths } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { closeWindows, openPage, test } from './fixtures.mjs';
-import { button, castVote, chooseMethod, demoElection, goOn, inDialog, openDetails, openWindow, PEOPLE, runVoting, startApp, startSession, tokenOf, voted } from './harness.mjs';
+import { button, castVote, chooseMethod, demoElection, goOn, inDialog, openDetails, openWindow, PEOPLE, pressAndConfirm, runVoting, startApp, startSession, testSeal, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, admin, shed;
@@ -55,9 +55,7 @@ const ready = (page) => page.getByRole('button', { name: 'Cast my vote', disable
 /** Challenges the prepared ballot instead of casting it. */
 async function challenge(page) {
   await ready(page);
-  await openDetails(page);
-  await button(page, 'Check that this device is honest').click();
-  await inDialog(page, 'Open this ballot').click();
+  await testSeal(page);
 }
 const codeIn = (place) => place.locator('[data-code]').getAttribute('data-code');
 
@@ -238,8 +236,7 @@ test.describe('results', () => {
   test('an administrator closes, trustees decrypt, and the result appears and is published', async () => {
     const page = await openPage(app.url);
     const office = await openPage(app.url);
-    await startSession(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${shed}/result`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${shed}/result`);
     await startSession(office, PEOPLE.admin, `/app/admin/${shed}`);
     await office.getByRole('heading', { name: 'Secret, guarded by trustees' }).waitFor();
     await inOrder(office, 'overview of a sealed election');
@@ -282,8 +279,7 @@ test.describe('administration', () => {
       keys.push({ name, file, key, fingerprint });
     }
     const page = await openPage(app.url);
-    await startSession(page, PEOPLE.admin);
-    await page.goto('/app/admin/new');
+    await startSession(page, PEOPLE.admin, '/app/admin/new');
     await page.getByLabel('Title').fill('Sealed assembly');
     await button(page, 'Continue').click();
     await page.getByLabel('The question').fill('Who chairs?');
@@ -332,8 +328,7 @@ test.describe('administration', () => {
     assert.equal(isShort, true);
     await page.getByText(`up to ${visits} visits to their page before the election`).waitFor();
     await inOrder(page, 'checklist of a sealed election');
-    await button(page, 'Start the key ceremony').click();
-    await inDialog(page, 'Start the key ceremony').click();
+    await pressAndConfirm(page, 'Start the key ceremony');
 
     await page.getByText('Step 1 of 2').waitFor();
     await page.getByText('Waiting for ann, ben, cyd.').waitFor();
@@ -353,17 +348,14 @@ test.describe('administration', () => {
     await page.getByText('The key is ready.').waitFor();
     await page.getByText('Left out').first().waitFor();
     await inOrder(page, 'ceremony that is done');
-    await button(page, 'Announce the election').click();
-    await inDialog(page, 'Announce the election').click();
+    await pressAndConfirm(page, 'Announce the election');
     await page.locator('.chip', { hasText: 'Announced' }).waitFor();
-    await button(page, 'Open voting').click();
-    await inDialog(page, 'Open voting').click();
+    await pressAndConfirm(page, 'Open voting');
     await page.locator('.chip', { hasText: 'Open' }).waitFor();
     const election = (await api('GET', `/elections/${id}`)).body;
     assert.deepEqual(election.sealing.trustees.map(({ active }) => active), [true, true, false]);
     assert.deepEqual([election.sealing.threshold, election.sealing.min_ballots], [2, 3]);
-    await button(page, 'Close voting').click();
-    await inDialog(page, 'Close voting').click();
+    await pressAndConfirm(page, 'Close voting');
     await page.getByText('Nobody has voted, so there will be no result.').waitFor();
     await inOrder(page, 'too few ballots');
 
@@ -389,8 +381,7 @@ test.describe('administration', () => {
     await api('POST', `/elections/${id}/voters`, { voters: Object.values(PEOPLE).map(({ email }) => ({ email })) });
     const isShared = async () => (await api('GET', `/elections/${id}/secrecy`)).body.shared_key;
     const page = await openPage(app.url);
-    await startSession(page, PEOPLE.admin);
-    await page.goto(`/app/admin/${id}/edit?step=rules`);
+    await startSession(page, PEOPLE.admin, `/app/admin/${id}/edit?step=rules`);
     await page.getByLabel(/^Secret, guarded by trustees/).check();
     const share = async () => {
       await page.getByText('Use the key of an earlier election').click();
@@ -411,8 +402,7 @@ test.describe('administration', () => {
     await page.getByLabel('Title').fill('Third motion');
     await step(page, 'Checklist');
     await page.getByText('The trustees have nothing to do before the election.').waitFor();
-    await button(page, 'Announce the election').click();
-    await inDialog(page, 'Announce the election').click();
+    await pressAndConfirm(page, 'Announce the election');
     await page.locator('.chip', { hasText: 'Announced' }).waitFor();
     await page.getByText(/steps done$/).click();
     await page.getByText('It is the key of an earlier election.').waitFor();

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { demoElection, openDetails, runVoting, toLastPage } from './harness.mjs';
+import { demoElection, openDetails, runVoting, testSeal, toLastPage } from './harness.mjs';
 
 const NAMES = ['Rosa Lindqvist', 'Tomás Herrera', 'Mei Tanaka'];
 const CHOICES = ['Yes, this year', 'Yes, this year', 'Not before 2031', 'No'];
@@ -102,14 +102,11 @@ export async function sealedPages(page, url, { beginning, closed, keyOf }, shot)
 
 /** Takes a voter's screenshots in one window, which holds the certified key. */
 export async function sealTestPages(page, url, shot) {
-  const button = (name) => page.getByRole('button', { name, exact: true });
   const shed = await demoElection(url, 'Bicycle shed (sealed)');
   await page.goto(`/app/elections/${shed}/vote`);
   await page.getByLabel(/^Later/).check();
   await toLastPage(page);
-  await openDetails(page);
-  await button('Check that this device is honest').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
+  await testSeal(page);
   await page.getByText('The ballot said what you chose').waitFor();
   await shot('92-sealed-test');
   await page.goto(await page.locator('a[href*="/app/check-seal#"]').getAttribute('href'));

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openDetails, openWindow, sticksOut, toLastPage, voted } from './harness.mjs';
+import { castVote, openDetails, openWindow, sticksOut, testSeal, toLastPage, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const named = (...names) => names.map((name) => ({ name }));
@@ -49,9 +49,7 @@ test.describe('a secret ranking', () => {
     await visit(links[0], async (page) => {
       await choose(page, 'No', ['Bob', 'Ada']);
       await toLastPage(page);
-      await openDetails(page);
-      await button(page, 'Check that this device is honest').click();
-      await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
+      await testSeal(page);
       await page.getByText('The ballot said what you chose').waitFor();
       await visit(await page.getByRole('link', { name: 'Link to this test' }).getAttribute('href'), async (other) => {
         assert.match(await other.getByRole('region', { name: 'This ballot contained:' }).innerText(), /No.*Bob.*Ada/s);

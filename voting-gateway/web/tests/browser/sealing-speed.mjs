@@ -1,19 +1,14 @@
 // How long a browser takes to seal a ballot of five options, the start of its worker included: `npm run sealing-speed`.
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage } from './harness.mjs';
+import { openWindow, PEOPLE, signIn, startApp, startBrowser, toLastPage } from './harness.mjs';
+import { officeAt } from './office.mjs';
 
 const TIMES = 9;
 const app = await startApp();
 const browser = await startBrowser();
-const headers = { 'content-type': 'application/json', authorization: `Bearer ${await tokenOf(app.url, PEOPLE.admin)}` };
-const post = async (path, body = {}) => (await fetch(app.url + path, { method: 'POST', headers, body: JSON.stringify(body) })).json();
+const office = await officeAt(app.url);
 
-const day = 86_400_000;
-const times = { start_date: new Date(Date.now() - day).toISOString(), end_date: new Date(Date.now() + day).toISOString() };
 // By default the election is sealed, with the demonstration's trustees.
-const { id } = await post('/elections', { title: 'Sealed', candidates: ['Ada', 'Bob', 'Cyd', 'Dee', 'Eve'], timing: 'officer', ...times });
-await post(`/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
-while ((await post(`/elections/${id}/publish`)).phase !== 'scheduled') await new Promise((resolve) => setTimeout(resolve, 200));
-await post(`/elections/${id}/open`);
+const id = await office.open(await office.draft('Sealed', { candidates: ['Ada', 'Bob', 'Cyd', 'Dee', 'Eve'] }, [{ email: PEOPLE.alice.email }]));
 
 const { page } = await openWindow(browser, app.url);
 await page.addInitScript(() => {

@@ -4,20 +4,22 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
-import { closeWindows, test } from './fixtures.mjs';
+import { closeWindows, openPage, test } from './fixtures.mjs';
 import {
-  applicationAt,
+  acceptInvitation,
   button,
   callWithToken,
   castVote,
   chooseMethod,
-  freePort,
   heading,
   linksOf,
   openRule,
   openWindow,
+  pathOf,
+  pressAndConfirm,
   runAs,
-  startServing,
+  SECRETARY,
+  startOwnServer,
   sticksOut,
   tokenOf,
   toLastPage,
@@ -26,50 +28,28 @@ import {
 import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
 
-const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const PHONE = { viewport: { width: 390, height: 844 } };
 const OPERATOR = 'Whoever operates the server could decrypt';
 /** Grace has fewer first preferences than Ada, and wins by those who put Mary first. */
 const RANKINGS = [...Array(5).fill(['Ada']), ...Array(4).fill(['Grace', 'Ada']), ...Array(2).fill(['Mary', 'Grace'])];
 
-let folder, server, app, browser, office, token;
+let folder, app, office, token;
 
 test.describe.configure({ mode: 'serial' });
 
-test.beforeAll(async ({ browser: chromium }) => {
-  browser = chromium;
+test.beforeAll(async ({ browser }) => {
   folder = temporaryFolder('secret');
-  const config = join(folder, 'voting.toml');
-  await runAs(folder, '', ['serve', '--init', folder, '--organisation', 'Chess Club', '--listen', `127.0.0.1:${await freePort()}`]);
-  server = await startServing(config);
-  app = await applicationAt(server.url);
-  const added = await runAs(folder, '', [
-    'people',
-    'add',
-    SECRETARY.email,
-    '--role',
-    'admin',
-    '--config',
-    config,
-    '--output',
-    'json',
-  ]);
-  const link = new URL(JSON.parse(added).link);
+  app = await startOwnServer(folder, 'Chess Club');
   office = await openWindow(browser, app.url);
-  await office.page.goto(link.pathname + link.search + link.hash);
-  await office.page.getByLabel('New password', { exact: true }).fill(SECRETARY.password);
-  await office.page.getByRole('button', { name: 'Set password and sign in' }).click();
+  await acceptInvitation(office.page, pathOf(app.invitation));
   await office.page.getByRole('link', { name: 'New election' }).waitFor();
-  token = await tokenOf(server.url, SECRETARY);
+  token = await tokenOf(app.gatewayUrl, SECRETARY);
 });
 test.afterAll(closeWindows);
-test.afterAll(async () => {
-  app?.stop();
-  await server?.stop();
-});
+test.afterAll(() => app?.stop());
 
 const level = (page, name) => page.locator('label', { has: page.getByText(name, { exact: true }) }).getByRole('radio');
-const secrecyOf = (id) => callWithToken(server.url, token, 'GET', `/elections/${id}/secrecy`);
+const secrecyOf = (id) => callWithToken(app.gatewayUrl, token, 'GET', `/elections/${id}/secrecy`);
 
 async function step(page, name) {
   await page.getByRole('navigation', { name: 'Setup steps' }).getByRole('button', { name }).click();
@@ -105,7 +85,7 @@ async function rankedDraft(page, title, voters) {
 }
 
 async function rankOnPhone(path, ranking) {
-  const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+  const page = await openPage(app.url, PHONE);
   await page.goto(path);
   await page.getByText(OPERATOR).waitFor();
   for (const name of ranking) await page.getByRole('button', { name: new RegExp(`^Rank as number.*${name}`) }).click();
@@ -120,8 +100,6 @@ async function rankOnPhone(path, ranking) {
   await page.goto(path.replace(/^\/vote(.*)#.*/, '/app/elections$1'));
   await page.getByText('the server holds the key').waitFor({ state: 'attached' });
   await isPlain(page, 'the page of the election');
-  assert.deepEqual(faults, []);
-  await context.close();
 }
 
 test('takes a club from an empty server to a secret ranked result, with no step for secrecy', async () => {
@@ -136,16 +114,15 @@ test('takes a club from an empty server to a secret ranked result, with no step 
   await button(page, 'Announce the election').click();
   await page.getByRole('dialog').getByText(OPERATOR).waitFor();
   await button(page.getByRole('dialog'), 'Announce the election').click();
-  await button(page, 'Open voting').click();
-  await button(page.getByRole('dialog'), 'Open voting').click();
+  await pressAndConfirm(page, 'Open voting');
   await page.locator('.chip', { hasText: 'Open' }).waitFor();
   await isPlain(page, 'the overview');
 
-  const paths = (await linksOf(server.url, token, id)).map(({ code }) => `/vote/${id}#${code}`);
+  const paths = (await linksOf(app.gatewayUrl, token, id)).map(({ code }) => `/vote/${id}#${code}`);
   await rankOnPhone(paths.pop(), RANKINGS.at(-1));
   for (const [place, path] of paths.entries()) {
     const ranks = RANKINGS[place].flatMap((name) => ['--rank', name]);
-    await runAs(mkdtempSync(join(folder, 'member-')), server.url, ['vote', server.url + path, ...ranks, '--yes']);
+    await runAs(mkdtempSync(join(folder, 'member-')), app.gatewayUrl, ['vote', app.gatewayUrl + path, ...ranks, '--yes']);
   }
 
   await button(page, 'Close voting').click();

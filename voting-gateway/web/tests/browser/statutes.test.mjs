@@ -19,6 +19,7 @@ import {
   runAs,
   startApp,
   tabTo,
+  testSeal,
   tokenOf,
   toLastPage,
   verdictOf,
@@ -174,9 +175,7 @@ test('shows an adult the rules, the candidates and the motion, but not the youth
     assert.deepEqual(await titlesIn(page), own);
     await shows(page, 'If you also vote on paper, only your paper ballot counts.');
 
-    await openDetails(page);
-    await button(page, 'Check that this device is honest').click();
-    await button(page.getByRole('dialog'), 'Open this ballot').click();
+    await testSeal(page);
     await shows(page, 'The ballot said what you chose');
     assert.deepEqual(await titlesIn(page), own);
     await visit(await page.locator('a[href*="/app/check-seal#"]').getAttribute('href'), async (other) => {

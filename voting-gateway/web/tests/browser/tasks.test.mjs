@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { openTab } from './desk.mjs';
 import { openPage, test } from './fixtures.mjs';
-import { button, callWithToken, inDialog, PEOPLE, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
+import { button, callWithToken, inDialog, PEOPLE, pressAndConfirm, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 const DAY = 86_400_000;
@@ -55,8 +55,7 @@ test.describe('an election', () => {
       await page.locator('main .button-primary').click();
     };
     const send = async (name) => {
-      await button(page, /^Send (the |[\d,]+ invitation)/).click();
-      await inDialog(page, /^Send (the |[\d,]+ invitation)/).click();
+      await pressAndConfirm(page, /^Send (the |[\d,]+ invitation)/);
       await page.getByRole('article', { name }).getByRole('heading', { name: / · Done$/ }).waitFor();
       await openTab(page, 'Overview');
     };
@@ -68,8 +67,7 @@ test.describe('an election', () => {
     await page.goto(overview);
 
     await press('Announce the election');
-    await button(page, 'Announce the election').click();
-    await inDialog(page, 'Announce the election').click();
+    await pressAndConfirm(page, 'Announce the election');
 
     await press('Email the invitations');
     await send('Invitation 1');

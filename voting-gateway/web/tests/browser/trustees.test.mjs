@@ -4,7 +4,7 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { auditWidths } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { button, call, callWithToken, demoElection, openDetails, openWindow, PEOPLE, runVoting, startSession, tokenOf, toLastPage } from './harness.mjs';
+import { button, call, callWithToken, demoElection, openDetails, openWindow, PEOPLE, runVoting, startSession, testSeal, tokenOf, toLastPage } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, admin;
@@ -346,13 +346,10 @@ test.describe('a test of the seal', () => {
   test('is recomputed on a second device, which shows what the ballot held', async ({ browser }) => {
     const shed = await demoElection(app.url, 'Bicycle shed (sealed)');
     const { context, page } = await openWindow(browser, app.url);
-    await startSession(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${shed}/vote`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${shed}/vote`);
     await page.getByLabel(/^Later/).check();
     await toLastPage(page);
-    await openDetails(page);
-    await button(page, 'Check that this device is honest').click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
+    await testSeal(page);
     await page.getByText('The ballot said what you chose').waitFor();
     await page.getByRole('img', { name: 'QR code for repeating this check' }).waitFor();
     const code = await page.locator('main [data-code]').getAttribute('data-code');

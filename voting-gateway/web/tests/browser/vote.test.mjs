@@ -164,8 +164,7 @@ test.describe('voting', () => {
       election.contests[0].options.reverse();
       await route.fulfill({ response: answer, json: election });
     });
-    await startSession(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${id}/vote`);
     await page.getByLabel('Ada', { exact: true }).check();
     await next(page).click();
     await page.getByText('The election has changed.').waitFor();
@@ -207,8 +206,7 @@ test.describe('voting', () => {
     const contests = [{ title: 'Who should sit on the council?', method: 'scottish-stv', seats: 9, options: names.map((name) => ({ name })) }];
     const id = await openElection(app.url, admin, { title: 'Council', contests });
     const page = await openPage(app.url, PHONE);
-    await startSession(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${id}/vote`);
     const option = (name) => page.locator('.options .option', { hasText: new RegExp(`${name}$`) });
     const circle = (name) => option(name).locator('.rank-number').textContent();
     const placeOf = (name) => option(name).evaluate((one) => one.getBoundingClientRect().top + scrollY);
@@ -283,8 +281,7 @@ test.describe('voting', () => {
   test('asks one question a page, warns of an empty answer, and leads back to each', async () => {
     const id = await openElection(app.url, admin, MIXED);
     const page = await openPage(app.url, PHONE);
-    await startSession(page, PEOPLE.bob);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.bob, `/app/elections/${id}/vote`);
     await page.getByText('Question 1 of 3').waitFor();
     await page.getByLabel('Yes').check();
     await next(page).click();
@@ -382,8 +379,7 @@ test.describe('lost connections', () => {
   test('the ballot is prepared by itself even if the first request after going online still fails', async ({ browser }) => {
     const id = await fresh('Not quite back');
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await startSession(page, PEOPLE.bob);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.bob, `/app/elections/${id}/vote`);
     await page.getByLabel('Ada', { exact: true }).check();
     const proof = `**/elections/${id}/proof*`;
     await page.route(proof, (route) => route.abort());
@@ -399,8 +395,7 @@ test.describe('lost connections', () => {
   test('whoever loads the ballot in a tunnel is still signed in behind it, with their choice', async ({ browser }) => {
     const id = await fresh('Behind the tunnel');
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await startSession(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${id}/vote`);
     await page.getByLabel('Bob', { exact: true }).check();
     await page.route('**/auth/refresh', (route) => route.abort());
     await page.reload();
@@ -434,8 +429,7 @@ test.describe('the times of an election', () => {
     await post(`/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
     await post(`/elections/${id}/publish`);
     const page = await openPage(app.url, PHONE);
-    await startSession(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${id}/vote`);
     await page.getByText('Voting is not open yet').waitFor();
     await audit(page, 'before the opening');
     const told = page.locator('.frame > [role=status]', { hasText: 'You can vote now' }).waitFor({ state: 'attached' });
