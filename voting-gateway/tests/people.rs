@@ -2,18 +2,18 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::sync::mpsc;
 use voting_core::crypto::SigningKey;
 use voting_core::seams::{Condition, KeyClass};
-use voting_gateway::mail::{Letter, Post, PostError, Postman};
+use voting_gateway::mail::Post;
 use voting_gateway::{Role, office};
 
 use crate::auth::sha256_hex;
 use crate::organisers::{audit_log, someone};
 use crate::support::live::Client;
+use crate::support::site::Mailbox;
 use crate::support::{Gateway, expect_status, roomy};
 
 const PASSWORD: &str = "correct horse battery staple";
@@ -163,20 +163,10 @@ async fn roles_count_at_once_and_an_administrator_is_left() {
     gateway.stop().await;
 }
 
-/// A transport that sends every mail to a channel.
-struct Letters(mpsc::UnboundedSender<Letter>);
-
-#[async_trait]
-impl Postman for Letters {
-    async fn send(&self, letter: &Letter) -> Result<(), PostError> {
-        self.0.send(letter.clone()).map_err(|error| PostError::Refused(error.to_string()))
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_forgotten_password_is_mailed_about_and_nobody_learns_who_has_an_account() {
     let (letters, mut sent) = mpsc::unbounded_channel();
-    let post = Post::new(Some("https://vote.example.org".to_owned()), Some(Arc::new(Letters(letters))), 1_000);
+    let post = Post::new(Some("https://vote.example.org".to_owned()), Some(Arc::new(Mailbox(letters))), 1_000);
     let gateway = Gateway::with_post(roomy(), post, |_| {}).await;
     let forgotten = async |email: &str| gateway.post("/auth/forgotten", None, json!({"email": email})).await;
     assert_eq!(forgotten("nobody@example.com").await, (204, Value::Null));

@@ -2,15 +2,14 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use serde_json::{Value, json};
 use voting_core::election::{Trustee, Trustees};
 use voting_gateway::Config;
 use voting_gateway::api::PollVoters;
-use voting_gateway::mail::{Letter, Post, PostError, Postman};
+use voting_gateway::mail::Post;
 use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
-use crate::support::site::{ORIGIN, Site, text};
+use crate::support::site::{Mailbox, ORIGIN, Site, text};
 use crate::support::{Gateway, key_of, roomy};
 
 fn poll(answers: &[&str], voters: &str) -> Value {
@@ -148,18 +147,10 @@ async fn a_slow_start_becomes_a_job() {
     gateway.stop().await;
 }
 
-struct Bin;
-
-#[async_trait]
-impl Postman for Bin {
-    async fn send(&self, _: &Letter) -> Result<(), PostError> {
-        Ok(())
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_failed_mailing_names_the_election_and_a_repetition_finishes_it() {
-    let post = Post::new(Some(ORIGIN.to_owned()), Some(Arc::new(Bin)), 60_000);
+    let (letters, _sent) = tokio::sync::mpsc::unbounded_channel();
+    let post = Post::new(Some(ORIGIN.to_owned()), Some(Arc::new(Mailbox(letters))), 60_000);
     let mut store = None;
     let gateway = Gateway::with_post(roomy(), post, |backend| {
         backend.store = store.insert(FaultyStore::new(Arc::clone(&backend.store))).clone();
