@@ -5,8 +5,8 @@ use voting_api::codes::Code;
 use voting_core::election::{Phase, Question};
 use voting_core::state::{ElectionState, Record};
 use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::disclosure::is_held;
 
-use super::held::is_held;
 use super::service::Meetings;
 use super::warnings::{motion, warning, warning_before};
 use super::withheld;

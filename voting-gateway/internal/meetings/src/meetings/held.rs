@@ -9,15 +9,8 @@
 //! tallied, and its meeting stays closed. The announcement is a [`Record`], so that it outlives the store.
 
 use voting_api::{AnnouncedVerdict, ResultAccount, Scale};
-use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState, Record};
-use voting_gateway_elections::elections::disclosure::Disclosure;
-
-/// Whether a vote or an election is counted, and waits for the chair or the organiser.
-pub fn is_held(vote: &ElectionState) -> bool {
-    vote.phase() == Phase::Tallied && Disclosure::of(vote).is_some()
-}
 
 /// Returns the height at which the chair announced a vote's verdict.
 pub(crate) fn announced_at(state: &LedgerState, vote: ElectionId) -> Option<Height> {

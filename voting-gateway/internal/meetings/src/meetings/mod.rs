@@ -41,7 +41,6 @@ pub use disclosure::Planned;
 pub use feed::Interest;
 #[cfg(feature = "minutes")]
 pub(crate) use held::announced_at;
-pub use held::is_held;
 pub use names::NamedVote;
 pub use notice::needs_proceedings;
 pub use service::Meetings;

@@ -9,8 +9,8 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::derive::{Derived, Start, derive, standing};
+use voting_gateway_elections::elections::disclosure::is_held;
 
-use super::held::is_held;
 use super::service::Meetings;
 use super::since::{all_corrections, check_is_current, undone_by_repeat, unsettled_seat_names, with_all_withdrawals};
 

@@ -10,9 +10,8 @@ use voting_gateway_elections::agenda::{Business, Outline, office_holders_on};
 use voting_gateway_elections::elections::derive::{
     carried_corrections, carry_corrections, difference, in_every_language, listed, number_of,
 };
+use voting_gateway_elections::elections::disclosure::is_held;
 use voting_gateway_rolls::current_charter::is_withdrawn_for_office;
-
-use super::held::is_held;
 
 /// Refuses to go on from a round that the meeting has left behind. That would bring back the winners and the seats of that time.
 pub(super) fn check_is_current(outline: &Outline<'_>, earlier: &ElectionState) -> Result<(), Problem> {

@@ -8,9 +8,10 @@ use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{Call, ElectionState, LedgerState, VoteState};
 use voting_gateway_elections::agenda::{self, quorum_status};
 use voting_gateway_elections::elections::corrections::corrections;
+use voting_gateway_elections::elections::disclosure::is_held;
 use voting_gateway_ledger::ledger::visibility::{counted_voters, is_visible};
 
-use super::held::{announced_at, is_held, verdicts};
+use super::held::{announced_at, verdicts};
 use super::own_quorum::missed_quorum;
 use super::warnings::warning;
 

@@ -8,12 +8,13 @@ use voting_core::election::{Phase, Secrecy};
 use voting_core::ids::ElectionId;
 use voting_core::state::{Call, ElectionState, LedgerState};
 use voting_gateway_elections::agenda;
+use voting_gateway_elections::elections::disclosure::is_held;
 use voting_gateway_ledger::ledger::visibility::is_visible;
 use voting_gateway_mail::template::with_corrected_titles;
 use voting_minutes::{End, Headcount, HeldVote, Meeting, NamedBallot, Vote};
 
 use super::{Reader, headcount, quorum, roll, secrecy};
-use crate::meetings::{NamedVote, announced_at, is_held, vote_model};
+use crate::meetings::{NamedVote, announced_at, vote_model};
 
 /// How each member voted, for the votes in which the minutes name them.
 pub(crate) type RollCalls = BTreeMap<ElectionId, Vec<NamedVote>>;

@@ -7,9 +7,9 @@ use voting_core::election::{Phase, Timing};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 use voting_gateway_elections::agenda::venue;
+use voting_gateway_elections::elections::disclosure::is_held;
 use voting_gateway_elections::elections::few_people::question_with_too_few_people;
 use voting_gateway_elections::elections::partnered::is_guarded_by_people;
-use voting_gateway_meetings::meetings::is_held;
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// A meeting needs its last preparations this long before it begins.

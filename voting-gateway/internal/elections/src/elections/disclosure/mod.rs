@@ -26,7 +26,7 @@ use voting_gateway_rolls::weights::MIN_PEOPLE;
 pub use forecast::{forecast, warn_of_difference};
 pub use memo::Memo;
 pub use public::{has_public_sealed_ballots, has_unpublished_result, why_hidden};
-pub use result::{Disclosure, has_unexamined_figures};
+pub use result::{Disclosure, has_unexamined_figures, is_held};
 
 /// With fewer people than this, each learns much about the others.
 pub const MIN_ANONYMOUS_BALLOTS: u64 = 10;

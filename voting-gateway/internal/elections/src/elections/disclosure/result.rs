@@ -36,6 +36,11 @@ pub struct Disclosure {
     pub groups: Vec<GroupDisclosure>,
 }
 
+/// Whether an election or a vote is counted, and waits for its organiser or the chair.
+pub fn is_held(election: &ElectionState) -> bool {
+    election.phase() == Phase::Tallied && Disclosure::of(election).is_some()
+}
+
 impl Disclosure {
     /// Examines a sealed election or vote between decryption and publication. Returns `None` at other times, or if nothing is
     /// revealed. Otherwise the result is *held*: only those who run the election may see it, or anything that gives it away.
