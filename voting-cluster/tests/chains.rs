@@ -6,22 +6,20 @@ use std::time::Duration;
 use voting_cluster::boards::Boards;
 use voting_cluster::chains::MainChain;
 use voting_cluster::clock::SystemClock;
-use voting_cluster::embedded::QUEUE_CAPACITY;
 use voting_cluster::ledger::MemoryLedger;
-use voting_cluster::node::{NoHooks, NodeError};
-use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{Committed, Embedded, EmbeddedConfig, EntryStatus, Node, NodeConfig, NodeSeams, Replica};
+use voting_cluster::node::NodeError;
+use voting_cluster::{Committed, Embedded, EmbeddedConfig, EntryStatus, Node, NodeConfig, Replica};
 use voting_core::election::ElectionDefinition;
 use voting_core::entry::{Act, Entry, OfficerAct};
 use voting_core::epoch::change::Epochs;
 use voting_core::ids::{ElectionId, PartitionId};
-use voting_core::seams::{BallotQueue as _, Ledger, LedgerBatch, NodeName};
+use voting_core::seams::{Ledger, LedgerBatch, NodeName};
 use voting_core::testing::chain::authority_key;
 use voting_core::testing::{TestChain, definition};
 
-/// A wait that reaches this timeout indicates a stall.
-const PATIENCE: Duration = Duration::from_secs(60);
+use crate::support::PATIENCE;
+use crate::support::wiring::Wiring;
+
 const ADDED: PartitionId = PartitionId(1);
 
 fn election_on(partition: PartitionId, number: u8) -> ElectionDefinition {
@@ -56,8 +54,7 @@ impl MainCopy {
 /// Real nodes `a0`, `a1`, … on an added chain, under a main chain that the test builds.
 struct AddedChain {
     main: TestChain,
-    net: MemoryNetwork,
-    queue: Arc<MemoryQueue>,
+    wiring: Wiring,
     copies: Vec<MainCopy>,
     ledgers: Vec<Arc<dyn Ledger>>,
     nodes: Vec<Node>,
@@ -66,9 +63,9 @@ struct AddedChain {
 impl AddedChain {
     async fn start(mut main: TestChain, nodes: usize) -> Self {
         main.add_chain();
-        let queue = Arc::new(MemoryQueue::new(QUEUE_CAPACITY, Arc::new(SystemClock::new())));
+        let wiring = Wiring::new(Arc::new(SystemClock::new()));
         let ledgers = (0..nodes).map(|_| Arc::new(MemoryLedger::new()) as _).collect();
-        let mut chain = Self { main, net: MemoryNetwork::new(), queue, copies: Vec::new(), ledgers, nodes: Vec::new() };
+        let mut chain = Self { main, wiring, copies: Vec::new(), ledgers, nodes: Vec::new() };
         for _ in 0..nodes {
             chain.copies.push(MainCopy::of(&chain.main).await);
         }
@@ -77,13 +74,7 @@ impl AddedChain {
     }
 
     async fn start_node(&self, number: usize, partition: PartitionId) -> Result<Node, NodeError> {
-        let seams = NodeSeams {
-            ledger: Arc::clone(&self.ledgers[number]),
-            queue: Arc::clone(&self.queue) as _,
-            transport: Arc::new(self.net.join(NodeName(format!("a{number}")))),
-            clock: Arc::new(SystemClock::new()),
-            hooks: Arc::new(NoHooks),
-        };
+        let seams = self.wiring.join(NodeName(format!("a{number}")), Arc::clone(&self.ledgers[number]));
         let config = NodeConfig::new(Arc::new(self.main.genesis.clone()), authority_key(number as u64));
         Node::start_added(NodeConfig { partition, first_start: true, ..config }, seams, self.copies[number].main()).await
     }
@@ -110,9 +101,7 @@ impl AddedChain {
 
     /// Submits an entry, and waits for the outcome that the last node learns.
     async fn submit(&self, entry: &Entry) -> EntryStatus {
-        let waiter = self.nodes.last().unwrap().replica().watch(entry.to_bytes().hash());
-        self.queue.submit(entry.to_bytes()).await.unwrap();
-        waiter.wait(PATIENCE).await
+        self.wiring.submit(self.nodes.last().unwrap(), entry).await
     }
 
     /// Asserts that the chain records an entry.

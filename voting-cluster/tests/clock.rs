@@ -2,24 +2,24 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use voting_cluster::clock::{ClockAlarm, ClockConfig, ClockReport, ClockState, OffsetClock, SyncedClock, SystemClock};
+use voting_cluster::clock::{ClockAlarm, ClockConfig, ClockReport, ClockState, OffsetClock, SystemClock};
 use voting_cluster::embedded::Identity;
 use voting_cluster::ledger::MemoryLedger;
 use voting_cluster::membership::Member;
-use voting_cluster::node::NoHooks;
-use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{EmbeddedConfig, EntryStatus, Follower, FollowerConfig, FollowerSeams, Node, NodeConfig, NodeSeams};
+use voting_cluster::{EmbeddedConfig, Follower, FollowerConfig, FollowerSeams, Node, NodeConfig};
 use voting_core::election::{ElectionDefinition, Phase, Timing};
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, OfficerAct};
-use voting_core::epoch::{Genesis, LeaderPolicy};
+use voting_core::entry::{Act, Entry};
+use voting_core::epoch::LeaderPolicy;
 use voting_core::ids::{AuthorityIndex, Height, PartitionId};
-use voting_core::seams::{BallotQueue, Clock, Ledger, NodeName};
-use voting_core::testing::{ballot, chain::pseudonym, definition, key};
+use voting_core::seams::{Clock, Ledger as _};
+use voting_core::testing::{ballot, key};
 use voting_core::time::Timestamp;
 
-/// Far above the time to finality: reaching this timeout indicates a stall.
-const PATIENCE: Duration = Duration::from_secs(60);
+use crate::support::clock::until_reported;
+use crate::support::entries::{certification, election_for, numbered_act};
+use crate::support::wiring::{Wiring, authority, follower_of, founder};
+use crate::support::{PATIENCE, until};
+
 /// The largest accepted difference between a block's timestamp and an authority's clock.
 const PRECISION_MS: i64 = 500;
 const MINUTE_MS: i64 = 60_000;
@@ -36,11 +36,9 @@ const FAST_POLLING: ClockConfig = ClockConfig {
 
 /// Authorities with separate simulated clocks.
 struct Network {
-    genesis: Arc<Genesis>,
     identity: Identity,
-    net: MemoryNetwork,
-    queue: Arc<MemoryQueue>,
-    truth: Arc<dyn Clock>,
+    /// Its clock shows the true time.
+    wiring: Wiring,
     machines: Vec<Arc<OffsetClock>>,
     ledgers: Vec<Arc<MemoryLedger>>,
     nodes: Vec<Node>,
@@ -54,27 +52,17 @@ impl Network {
         let config = EmbeddedConfig { leader, authorities: Some(offsets_ms.len()), ..EmbeddedConfig::default() };
         let identity = Identity::generate(&config, truth.as_ref()).unwrap();
         let mut network = Self {
-            genesis: Arc::new(identity.genesis.clone()),
             identity,
-            net: MemoryNetwork::new(),
-            queue: Arc::new(MemoryQueue::new(10_000, Arc::clone(&truth))),
             machines: offsets_ms.iter().map(|by| Arc::new(OffsetClock::new(Arc::clone(&truth), *by))).collect(),
             ledgers: offsets_ms.iter().map(|_| Arc::new(MemoryLedger::new())).collect(),
             nodes: Vec::new(),
-            truth,
+            wiring: Wiring::new(truth),
             acts: 0,
         };
         for index in 0..offsets_ms.len() {
-            let seams = NodeSeams {
-                ledger: Arc::clone(&network.ledgers[index]) as Arc<dyn Ledger>,
-                queue: Arc::clone(&network.queue) as Arc<dyn BallotQueue>,
-                transport: Arc::new(network.net.join(NodeName(network.genesis.epoch.authorities[index].name.clone()))),
-                clock: Arc::clone(&network.machines[index]) as Arc<dyn Clock>,
-                hooks: Arc::new(NoHooks),
-            };
-            let key = network.identity.authorities[index].clone();
-            let config =
-                NodeConfig { first_start: true, clock: FAST_POLLING, ..NodeConfig::new(Arc::clone(&network.genesis), key) };
+            let mut seams = network.wiring.join(authority(index), network.ledgers[index].clone());
+            seams.clock = network.machines[index].clone();
+            let config = NodeConfig { clock: FAST_POLLING, ..founder(&network.identity, index) };
             network.nodes.push(Node::start(config, seams).await.unwrap());
         }
         network
@@ -82,55 +70,30 @@ impl Network {
 
     /// Returns a clock's error in milliseconds, less the time that reading it took.
     fn off_ms(&self, clock: &dyn Clock) -> i64 {
-        let before = self.truth.now().as_millis() as i64;
+        let before = self.wiring.clock.now().as_millis() as i64;
         let shown = clock.now().as_millis() as i64;
-        let after = self.truth.now().as_millis() as i64;
+        let after = self.wiring.clock.now().as_millis() as i64;
         shown - shown.clamp(before, after)
-    }
-
-    async fn until(&self, what: &str, clock: &SyncedClock, is: impl Fn(&ClockReport) -> bool) {
-        let reached = async {
-            let mut look = tokio::time::interval(Duration::from_millis(50));
-            while !is(&clock.report()) {
-                look.tick().await;
-            }
-        };
-        let reached = tokio::time::timeout(PATIENCE, reached).await;
-        assert!(reached.is_ok(), "waited in vain for {what}: {:#?}", clock.report());
     }
 
     async fn until_all(&self, what: &str, is: impl Fn(usize, &ClockReport) -> bool) {
         for (index, node) in self.nodes.iter().enumerate() {
-            self.until(&format!("{what} at {index}"), node.clock(), |report| is(index, report)).await;
+            until_reported(&format!("{what} at {index}"), node.clock(), |report| is(index, report)).await;
         }
-    }
-
-    async fn submit(&self, entry: &Entry) -> EntryStatus {
-        let bytes = entry.to_bytes();
-        let waiter = self.nodes[0].replica().watch(bytes.hash());
-        self.queue.submit(bytes).await.unwrap();
-        waiter.wait(PATIENCE).await
     }
 
     async fn must(&self, entry: &Entry) -> Height {
-        match self.submit(entry).await {
-            EntryStatus::Final(at) => at.height,
-            other => panic!("{other:?}"),
-        }
+        self.wiring.record(&self.nodes[0], entry).await.height
     }
 
     fn act(&mut self, election: &ElectionDefinition, act: Act) -> Entry {
         self.acts += 1;
-        let (chain, officer) = (self.genesis.chain_id(PartitionId(0)), &self.identity.officer);
-        let act = OfficerAct { chain, election: election.id, sequence: self.acts, act, officer: officer.public() };
-        Entry::act(act, officer)
+        numbered_act(&self.identity, election.id, self.acts, act)
     }
 
     /// Schedules an election with fixed times and `voters` certified voters.
     async fn schedule(&mut self, opens_at: Timestamp, closes_at: Timestamp, voters: u64) -> ElectionDefinition {
-        let registrar = self.identity.registrar.clone();
-        let election = definition(1, &["Ada", "Bob"]);
-        let election = ElectionDefinition { registrar: registrar.public(), opens_at, closes_at, timing: Timing::Fixed, ..election };
+        let election = ElectionDefinition { opens_at, closes_at, timing: Timing::Fixed, ..election_for(&self.identity) };
         let acts = [
             Act::Define(election.clone()),
             Act::SetRoll { size: voters },
@@ -141,19 +104,8 @@ impl Network {
             let act = self.act(&election, act);
             self.must(&act).await;
         }
-        let voters = (0..voters).map(|n| CertifiedVoter { pseudonym: pseudonym(n), key: key(n).public(), weight: 1 }).collect();
-        let chain = self.genesis.chain_id(PartitionId(0));
-        let certification = Certification { chain, election: election.id, voters, registrar: registrar.public() };
-        self.must(&Entry::certify(certification, &registrar)).await;
+        self.must(&certification(&self.identity, election.id, 0..voters)).await;
         election
-    }
-
-    /// Waits until a clock reaches `at`.
-    async fn until_shown(&self, clock: &dyn Clock, at: Timestamp) {
-        let mut look = tokio::time::interval(Duration::from_millis(5));
-        while clock.now() < at {
-            look.tick().await;
-        }
     }
 
     async fn block_time(&self, at: usize, height: Height) -> Timestamp {
@@ -192,19 +144,16 @@ async fn an_election_keeps_its_times(offsets_ms: &[i64], state: ClockState) {
     // Open and close by the clocks of the two machines that are furthest apart.
     let by = |extreme: &i64| Arc::clone(network.nodes[offsets_ms.iter().position(|by| by == extreme).unwrap()].clock());
     let (fast, slow) = (by(offsets_ms.iter().max().unwrap()), by(offsets_ms.iter().min().unwrap()));
-    network.until_shown(fast.as_ref(), opens_at.saturating_add(Duration::from_millis(200))).await;
+    until("the opening", || fast.now() >= opens_at.saturating_add(Duration::from_millis(200))).await;
     let open = network.act(&election, Act::Advance { to: Phase::Open });
     let opened = network.must(&open).await;
-    let chain = network.genesis.chain_id(PartitionId(0));
-    let (mut receipts, mut last) = (0u64, opened);
+    let chain = network.identity.genesis.chain_id(PartitionId(0));
+    let mut last = opened;
     for voter in 0..40 {
         let vote = Entry::Cast(ballot(chain, &election, &key(voter), &[0]));
-        match network.submit(&vote).await {
-            EntryStatus::Final(at) => (receipts, last) = (receipts + 1, last.max(at.height)),
-            other => panic!("{other:?}"),
-        }
+        last = last.max(network.must(&vote).await);
     }
-    network.until_shown(slow.as_ref(), closes_at.saturating_add(Duration::from_millis(200))).await;
+    until("the close", || slow.now() >= closes_at.saturating_add(Duration::from_millis(200))).await;
     let close = network.act(&election, Act::Advance { to: Phase::Closed });
     let closed = network.must(&close).await;
     assert!(opened < last && last < closed);
@@ -214,10 +163,10 @@ async fn an_election_keeps_its_times(offsets_ms: &[i64], state: ClockState) {
         assert_eq!((network.block_time(index, opened).await, network.block_time(index, closed).await), times);
         let state = network.nodes[index].replica().state();
         let election = state.election(election.id).unwrap();
-        assert_eq!((election.closed_height(), election.voted()), (Some(closed), receipts), "at {index}");
+        assert_eq!((election.closed_height(), election.voted()), (Some(closed), 40), "at {index}");
     }
     // Every authority led: none was skipped because of its clock.
-    let epoch = &network.genesis.epoch;
+    let epoch = &network.identity.genesis.epoch;
     let mut leaders: Vec<usize> = Vec::new();
     for finalized in network.ledgers[0].blocks(Height(1), 1_000).await.unwrap() {
         let view = finalized.block.header.view.0;
@@ -280,15 +229,15 @@ async fn a_master_whose_clock_lies_is_named_and_not_followed() {
 async fn one_who_only_follows_goes_by_the_authorities_clocks() {
     let network = Network::start(LeaderPolicy::Fixed, &[0, 10, -MINUTE_MS, -10]).await;
     network.until_all("a time", |_, report| report.state == ClockState::Synced).await;
-    let machine = Arc::new(OffsetClock::new(Arc::clone(&network.truth), -5 * MINUTE_MS));
-    let config = FollowerConfig { genesis: Arc::clone(&network.genesis), partition: PartitionId(0), clock: FAST_POLLING };
+    let machine = Arc::new(OffsetClock::new(Arc::clone(&network.wiring.clock), -5 * MINUTE_MS));
+    let config = FollowerConfig { clock: FAST_POLLING, ..follower_of(&network.identity.genesis) };
     let seams = FollowerSeams {
         ledger: Arc::new(MemoryLedger::new()),
-        transport: Arc::new(network.net.join("gateway".into())),
+        transport: Arc::new(network.wiring.links.join("gateway".into())),
         clock: Arc::clone(&machine) as Arc<dyn Clock>,
     };
     let follower = Follower::start(config, seams).await.unwrap();
-    network.until("the follower to know the time", follower.clock(), |report| report.state == ClockState::Synced).await;
+    until_reported("the follower to know the time", follower.clock(), |report| report.state == ClockState::Synced).await;
     let (wrong, right) = (network.off_ms(machine.as_ref()), network.off_ms(follower.clock().as_ref()));
     println!("the follower's machine is off by {wrong} ms, its corrected time by {right} ms");
     assert!(wrong < -299_000 && right.abs() <= PRECISION_MS, "{wrong} ms, {right} ms");

@@ -8,7 +8,6 @@ use std::time::Duration;
 use async_trait::async_trait;
 use tempfile::TempDir;
 use tokio::task::JoinSet;
-use tokio::time::Instant;
 use voting_cluster::clock::SystemClock;
 use voting_cluster::ledger::{MemoryLedger, RedbLedger};
 use voting_cluster::lock::MemoryLocks;
@@ -29,67 +28,16 @@ use voting_core::testing::conformance::transport::TransportBuilder;
 use voting_core::testing::conformance::{Runtime, Task, clock, ledger, lock, queue, scratch, store, transport};
 use voting_core::testing::{MemoryScratch, TestChain};
 
-use crate::support::clock::TokioClock;
+use crate::support::runtime::OnTokio;
 
 /// The capacity of a test inbox, in messages.
 const INBOX: usize = 16;
 
-/// The runtime for the suites, with one clock for all backends.
-struct Tokio(Arc<dyn Clock>);
-
-impl Tokio {
-    fn new() -> Self {
-        Self(Arc::new(TokioClock(Instant::now())))
-    }
-
-    fn clock(&self) -> Arc<dyn Clock> {
-        Arc::clone(&self.0)
-    }
-}
+struct Memory;
+struct Redb;
 
 #[async_trait]
-impl Runtime for Tokio {
-    async fn pass(&self, time: Duration) {
-        tokio::time::sleep(time).await;
-    }
-
-    async fn together(&self, tasks: Vec<Task>) {
-        let mut running: JoinSet<()> = tasks.into_iter().collect();
-        while let Some(ended) = running.join_next().await {
-            if let Err(error) = ended {
-                std::panic::resume_unwind(error.into_panic());
-            }
-        }
-    }
-}
-
-/// Declares one suite builder per backend.
-macro_rules! builders {
-    ($($name:ident),+) => {$(
-        struct $name(Tokio);
-
-        impl $name {
-            fn new() -> Self {
-                Self(Tokio::new())
-            }
-        }
-
-        #[async_trait]
-        impl Runtime for $name {
-            async fn pass(&self, time: Duration) {
-                self.0.pass(time).await;
-            }
-
-            async fn together(&self, tasks: Vec<Task>) {
-                self.0.together(tasks).await;
-            }
-        }
-    )+};
-}
-builders!(Memory, Redb);
-
-#[async_trait]
-impl LedgerBuilder for Memory {
+impl LedgerBuilder for OnTokio<Memory> {
     type Guard = ();
 
     async fn build(&self, _chain: ChainId) -> ((), Arc<dyn Ledger>) {
@@ -105,14 +53,14 @@ fn open_ledger(folder: &TempDir, chain: ChainId) -> Result<Arc<dyn Ledger>, Ledg
     Ok(Arc::new(RedbLedger::open(folder.path().join("ledger.redb"), chain, "a0")?))
 }
 
-impl Redb {
+impl OnTokio<Redb> {
     fn open_store(&self, folder: &TempDir) -> Result<Arc<dyn Store>, StoreError> {
-        Ok(Arc::new(RedbStore::open(folder.path().join("store.redb"), self.0.clock())?))
+        Ok(Arc::new(RedbStore::open(folder.path().join("store.redb"), Arc::clone(&self.clock))?))
     }
 }
 
 #[async_trait]
-impl LedgerBuilder for Redb {
+impl LedgerBuilder for OnTokio<Redb> {
     type Guard = TempDir;
 
     async fn build(&self, chain: ChainId) -> (TempDir, Arc<dyn Ledger>) {
@@ -127,11 +75,11 @@ impl LedgerBuilder for Redb {
 }
 
 #[async_trait]
-impl StoreBuilder for Memory {
+impl StoreBuilder for OnTokio<Memory> {
     type Guard = ();
 
     async fn build(&self) -> ((), Arc<dyn Store>) {
-        ((), Arc::new(MemoryStore::new(self.0.clock())))
+        ((), Arc::new(MemoryStore::new(Arc::clone(&self.clock))))
     }
 
     async fn open(&self, _guard: &()) -> Option<Result<Arc<dyn Store>, StoreError>> {
@@ -140,7 +88,7 @@ impl StoreBuilder for Memory {
 }
 
 #[async_trait]
-impl StoreBuilder for Redb {
+impl StoreBuilder for OnTokio<Redb> {
     type Guard = TempDir;
 
     async fn build(&self) -> (TempDir, Arc<dyn Store>) {
@@ -155,16 +103,16 @@ impl StoreBuilder for Redb {
 }
 
 #[async_trait]
-impl QueueBuilder for Memory {
+impl QueueBuilder for OnTokio<Memory> {
     type Guard = ();
 
     async fn build(&self, capacity: usize) -> ((), Arc<dyn BallotQueue>) {
-        ((), Arc::new(MemoryQueue::new(capacity, self.0.clock())))
+        ((), Arc::new(MemoryQueue::new(capacity, Arc::clone(&self.clock))))
     }
 }
 
 #[async_trait]
-impl TransportBuilder for Memory {
+impl TransportBuilder for OnTokio<Memory> {
     type Guard = MemoryNetwork;
 
     async fn build(&self, nodes: usize) -> (MemoryNetwork, Vec<Arc<dyn Transport>>) {
@@ -183,11 +131,11 @@ impl TransportBuilder for Memory {
 }
 
 #[async_trait]
-impl LockBuilder for Memory {
+impl LockBuilder for OnTokio<Memory> {
     type Guard = ();
 
     async fn build(&self) -> ((), Arc<dyn LockManager>) {
-        ((), Arc::new(MemoryLocks::new(self.0.clock())))
+        ((), Arc::new(MemoryLocks::new(Arc::clone(&self.clock))))
     }
 }
 
@@ -207,7 +155,7 @@ impl Runtime for Clocks {
     }
 
     async fn together(&self, tasks: Vec<Task>) {
-        Tokio::new().together(tasks).await;
+        JoinSet::from_iter(tasks).join_all().await;
     }
 }
 
@@ -222,29 +170,29 @@ impl ClockBuilder for Clocks {
 
 #[tokio::test(start_paused = true)]
 async fn the_memory_ledger_conforms() {
-    ledger::run_all(&Memory::new()).await;
+    ledger::run_all(&OnTokio::new(Memory)).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_redb_ledger_conforms() {
-    ledger::run_all(&Redb::new()).await;
+    ledger::run_all(&OnTokio::new(Redb)).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_memory_store_conforms() {
-    store::run_all(&Memory::new()).await;
+    store::run_all(&OnTokio::new(Memory)).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_redb_store_conforms() {
-    store::run_all(&Redb::new()).await;
+    store::run_all(&OnTokio::new(Redb)).await;
 }
 
 /// The suite lets a backend go without them.
 #[tokio::test]
 async fn the_stores_of_one_process_offer_snapshots() {
-    let ((), memory) = StoreBuilder::build(&Memory::new()).await;
-    let (_folder, redb) = StoreBuilder::build(&Redb::new()).await;
+    let ((), memory) = StoreBuilder::build(&OnTokio::new(Memory)).await;
+    let (_folder, redb) = StoreBuilder::build(&OnTokio::new(Redb)).await;
     for store in [memory, redb] {
         assert!(store.snapshot().await.unwrap().is_some());
     }
@@ -252,18 +200,18 @@ async fn the_stores_of_one_process_offer_snapshots() {
 
 #[tokio::test(start_paused = true)]
 async fn the_memory_queue_conforms() {
-    queue::run_all(&Memory::new()).await;
-    queue::entries_keep_their_heights(&Memory::new()).await;
+    queue::run_all(&OnTokio::new(Memory)).await;
+    queue::entries_keep_their_heights(&OnTokio::new(Memory)).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_memory_transport_conforms() {
-    transport::run_all(&Memory::new()).await;
+    transport::run_all(&OnTokio::new(Memory)).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_memory_locks_conform() {
-    lock::run_all(&Memory::new()).await;
+    lock::run_all(&OnTokio::new(Memory)).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -274,8 +222,8 @@ async fn clocks_conform() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn ledgers_conform_on_several_threads() {
-    ledger::run_all(&Memory::new()).await;
-    ledger::run_all(&Redb::new()).await;
+    ledger::run_all(&OnTokio::new(Memory)).await;
+    ledger::run_all(&OnTokio::new(Redb)).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -285,13 +233,13 @@ async fn stores_conform_on_several_threads() {
         store::only_one_creates(builder).await;
         store::batches_are_seen_whole(builder).await;
     }
-    races(&Memory::new()).await;
-    races(&Redb::new()).await;
+    races(&OnTokio::new(Memory)).await;
+    races(&OnTokio::new(Redb)).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn queue_transport_and_locks_conform_on_several_threads() {
-    let memory = Memory::new();
+    let memory = OnTokio::new(Memory);
     queue::many_who_submit_the_same_entry_queue_it_once(&memory).await;
     queue::every_waiting_consumer_is_woken(&memory).await;
     queue::an_entry_goes_to_one_consumer(&memory).await;

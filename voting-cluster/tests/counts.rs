@@ -9,7 +9,8 @@ use voting_core::entry::Act;
 use voting_core::ids::ElectionId;
 use voting_core::testing::{HeldCount, key};
 
-use crate::support::{PATIENCE, act, election_for, must, open, open_as, vote};
+use crate::support::entries::election_for;
+use crate::support::{PATIENCE, act, must, open, open_as, vote};
 
 /// A lone authority takes entries in the order of the queue, so it has judged the tally before it sees the ballots.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -25,7 +26,7 @@ async fn four_authorities_record_ballots_during_a_count() {
 async fn records_ballots_during_a_count(authorities: usize, id: ElectionId) {
     let network = Embedded::start(EmbeddedConfig { authorities: Some(authorities), ..EmbeddedConfig::default() }).await.unwrap();
     let other = open(&network, 3).await;
-    let counted = open_as(&network, ElectionDefinition { id, ..election_for(&network) }, 1).await;
+    let counted = open_as(&network, ElectionDefinition { id, ..election_for(network.identity()) }, 1).await;
     must(&network, &vote(&network, &counted, &key(0), 1)).await;
 
     let held = HeldCount::of(id);

@@ -2,21 +2,20 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::time::Duration;
 
 use async_trait::async_trait;
 use bytes::Bytes;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Notify;
-use tokio::task::JoinSet;
 use voting_cluster::transport::{DirectConfig, DirectError, DirectPeer, DirectTransport};
 use voting_core::crypto::SigningKey;
 use voting_core::seams::{MessageKind, NodeName, Transport, TransportError};
+use voting_core::testing::conformance::transport;
 use voting_core::testing::conformance::transport::TransportBuilder;
-use voting_core::testing::conformance::{Runtime, Task, transport};
 use voting_core::testing::key;
 
+use crate::support::runtime::OnTokio;
 use crate::support::{PATIENCE, until};
 
 fn name(n: u64) -> NodeName {
@@ -63,30 +62,16 @@ fn connections(end: &DirectTransport, to: u64) -> u64 {
     end.links().iter().find(|link| link.peer == name(to)).map_or(0, |link| link.connections)
 }
 
-async fn tell(from: &DirectTransport, to: u64, text: &'static str) {
-    from.send_acknowledged(&name(to), MessageKind::Consensus, Bytes::from_static(text.as_bytes()), PATIENCE).await.unwrap();
+/// Sends and receives concurrently, because a message is acknowledged only once it is received.
+async fn tell(from: &DirectTransport, to: &DirectTransport, text: &'static str) {
+    let sending = from.send_acknowledged(to.name(), MessageKind::Consensus, Bytes::from_static(text.as_bytes()), PATIENCE);
+    tokio::try_join!(sending, to.receive()).unwrap();
 }
 
 struct Links;
 
 #[async_trait]
-impl Runtime for Links {
-    async fn pass(&self, time: Duration) {
-        tokio::time::sleep(time).await;
-    }
-
-    async fn together(&self, tasks: Vec<Task>) {
-        let mut running: JoinSet<()> = tasks.into_iter().collect();
-        while let Some(ended) = running.join_next().await {
-            if let Err(error) = ended {
-                std::panic::resume_unwind(error.into_panic());
-            }
-        }
-    }
-}
-
-#[async_trait]
-impl TransportBuilder for Links {
+impl TransportBuilder for OnTokio<Links> {
     type Guard = Vec<Arc<DirectTransport>>;
 
     async fn build(&self, nodes: usize) -> (Self::Guard, Vec<Arc<dyn Transport>>) {
@@ -108,7 +93,7 @@ impl TransportBuilder for Links {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn direct_links_conform() {
-    transport::run_all(&Links).await;
+    transport::run_all(&OnTokio::new(Links)).await;
 }
 
 /// The queue of an absent peer is bounded, and the sender gets an error.
@@ -137,7 +122,7 @@ async fn a_node_that_restarts_is_reached_again_whoever_dials() {
         async move { DirectTransport::start(config(n, Some(own), vec![peer(1 - n, Some(other))])).await.unwrap() }
     };
     let mut ends = [start(0).await, start(1).await];
-    tell(&ends[0], 1, "first").await_and_receive(&ends[1]).await;
+    tell(&ends[0], &ends[1], "first").await;
     for restarted in [0, 1, 0, 1] {
         let stays = 1 - restarted;
         let before = connections(&ends[stays], restarted as u64);
@@ -147,28 +132,18 @@ async fn a_node_that_restarts_is_reached_again_whoever_dials() {
             connections(&ends[stays], restarted as u64) > before && is_linked(&ends[stays], restarted as u64)
         })
         .await;
-        tell(&ends[stays], restarted as u64, "to it").await_and_receive(&ends[restarted]).await;
-        tell(&ends[restarted], stays as u64, "from it").await_and_receive(&ends[stays]).await;
+        tell(&ends[stays], &ends[restarted], "to it").await;
+        tell(&ends[restarted], &ends[stays], "from it").await;
     }
 }
-
-/// Sends and receives concurrently, because a message is acknowledged only once it is received.
-trait AndReceive: Future<Output = ()> + Sized {
-    async fn await_and_receive(self, at: &DirectTransport) {
-        let (_, received) = tokio::join!(self, at.receive());
-        received.unwrap();
-    }
-}
-
-impl<F: Future<Output = ()>> AndReceive for F {}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_without_an_address_dials_and_is_answered() {
     let address = addresses(1).await[0];
     let server = DirectTransport::start(config(0, Some(address), vec![peer(1, None)])).await.unwrap();
     let gateway = DirectTransport::start(config(1, None, vec![peer(0, Some(address))])).await.unwrap();
-    tell(&gateway, 0, "a question").await_and_receive(&server).await;
-    tell(&server, 1, "the answer").await_and_receive(&gateway).await;
+    tell(&gateway, &server, "a question").await;
+    tell(&server, &gateway, "the answer").await;
     until("a ping to come back", || gateway.links()[0].round_trip.is_some()).await;
 }
 
@@ -189,19 +164,19 @@ async fn strangers_get_no_connection_on_either_side() {
         until("a refusal", || end.links()[0].last_error.is_some()).await;
     }
     let friend = with_key(key(1), 0).await.unwrap();
-    tell(&friend, 0, "hello").await_and_receive(&server).await;
+    tell(&friend, &server, "hello").await;
     assert!(!is_linked(&deceived, 0));
     assert_eq!(connections(&stranger, 0), 0, "who is refused does not take that for a link");
     assert_eq!(connections(&server, 1), 1, "only the friend's connection counts");
     // The stranger's message never arrives: only the friend's does.
-    tell(&friend, 0, "again").await_and_receive(&server).await;
+    tell(&friend, &server, "again").await;
 }
 
 /// Covers garbage instead of a handshake, a missing handshake, and garbage on an established connection.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn noise_ends_its_connection_and_no_other() {
     let ends = network(2).await;
-    tell(&ends[0], 1, "before").await_and_receive(&ends[1]).await;
+    tell(&ends[0], &ends[1], "before").await;
     let listening = ends[1].local_addr().unwrap();
     let mut silent = Vec::new();
     for _ in 0..100 {
@@ -213,7 +188,7 @@ async fn noise_ends_its_connection_and_no_other() {
         let mut answer = Vec::new();
         let _ = tokio::time::timeout(PATIENCE, stream.read_to_end(&mut answer)).await.expect("noise is not listened to for long");
     }
-    tell(&ends[0], 1, "after").await_and_receive(&ends[1]).await;
+    tell(&ends[0], &ends[1], "after").await;
     assert_eq!(connections(&ends[1], 0), 1);
 }
 
@@ -275,7 +250,7 @@ async fn a_connection_that_only_looks_open_is_noticed_and_replaced() {
     let server = DirectTransport::start(config(1, Some(address), vec![peer(0, None)])).await.unwrap();
     let proxy = Proxy::to(address).await;
     let client = DirectTransport::start(config(0, None, vec![peer(1, Some(proxy.address))])).await.unwrap();
-    tell(&client, 1, "before").await_and_receive(&server).await;
+    tell(&client, &server, "before").await;
     let carried = proxy.carried.load(Ordering::SeqCst);
     assert!(carried > 0, "the link goes through the proxy");
 
@@ -284,7 +259,7 @@ async fn a_connection_that_only_looks_open_is_noticed_and_replaced() {
     assert!(client.links()[0].last_error.as_ref().is_some_and(|error| error.contains("nothing")), "{:?}", client.links());
     proxy.resume();
     until("a new connection", || is_linked(&client, 1) && is_linked(&server, 0)).await;
-    tell(&client, 1, "after").await_and_receive(&server).await;
+    tell(&client, &server, "after").await;
     assert!(connections(&client, 1) >= 2);
 }
 

@@ -3,13 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use voting_cluster::clock::{ClockConfig, ClockState, SystemClock};
-use voting_cluster::embedded::QUEUE_CAPACITY;
+use voting_cluster::clock::{ClockState, SystemClock};
 use voting_cluster::ledger::MemoryLedger;
-use voting_cluster::node::{NoHooks, Node, NodeConfig, NodeSeams};
-use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{EntryStatus, Follower, FollowerConfig, FollowerSeams};
+use voting_cluster::node::{Node, NodeConfig};
+use voting_cluster::{EntryStatus, Follower, FollowerSeams};
 use voting_consensus::Message;
 use voting_core::Canonical;
 use voting_core::certificate::{Statement, Vote};
@@ -19,20 +16,20 @@ use voting_core::epoch::change::{ApprovedChange, EpochChange, Epochs, Handover};
 use voting_core::epoch::{Authority, Epoch, QuorumRule};
 use voting_core::ids::{AuthorityIndex, BlockHash, Height, PartitionId};
 use voting_core::mempool::MAX_HOLD_TIME;
-use voting_core::seams::{BallotQueue, Clock, Ledger, MessageKind, NodeName, Transport};
+use voting_core::seams::{BallotQueue as _, Ledger, MessageKind, NodeName, Transport};
 use voting_core::testing::chain::authority_key;
 use voting_core::testing::{TestChain, ballot, definition, key};
 
-/// A wait that reaches this timeout indicates a stall.
-const PATIENCE: Duration = Duration::from_secs(60);
+use crate::support::PATIENCE;
+use crate::support::clock::until_reported;
+use crate::support::wiring::{Wiring, follower_of};
+
 const VOTERS: u64 = 12;
 
 /// Four founding authorities and the nodes that join later.
 struct Network {
     founding: TestChain,
-    net: MemoryNetwork,
-    queue: Arc<dyn BallotQueue>,
-    clock: Arc<dyn Clock>,
+    wiring: Wiring,
     nodes: Vec<Option<Node>>,
     ledgers: Vec<Arc<dyn Ledger>>,
     acts: u32,
@@ -41,11 +38,8 @@ struct Network {
 
 impl Network {
     async fn start() -> Self {
-        let clock: Arc<dyn Clock> = Arc::new(SystemClock::new());
-        let queue: Arc<dyn BallotQueue> = Arc::new(MemoryQueue::new(QUEUE_CAPACITY, Arc::clone(&clock)));
-        let founding = TestChain::new(4);
-        let mut network =
-            Self { founding, net: MemoryNetwork::new(), queue, clock, nodes: Vec::new(), ledgers: Vec::new(), acts: 0, voted: 0 };
+        let wiring = Wiring::new(Arc::new(SystemClock::new()));
+        let mut network = Self { founding: TestChain::new(4), wiring, nodes: Vec::new(), ledgers: Vec::new(), acts: 0, voted: 0 };
         for number in 0..4 {
             network.join(vec![authority_key(number)]).await;
         }
@@ -71,13 +65,7 @@ impl Network {
     }
 
     async fn start_with(&mut self, number: usize, config: NodeConfig) {
-        let seams = NodeSeams {
-            ledger: Arc::clone(&self.ledgers[number]),
-            queue: Arc::clone(&self.queue),
-            transport: Arc::new(self.net.join(NodeName(format!("a{number}")))),
-            clock: Arc::clone(&self.clock),
-            hooks: Arc::new(NoHooks),
-        };
+        let seams = self.wiring.join(NodeName(format!("a{number}")), Arc::clone(&self.ledgers[number]));
         self.nodes[number] = Some(Node::start(config, seams).await.unwrap());
     }
 
@@ -91,7 +79,7 @@ impl Network {
 
     async fn stop(&mut self, number: usize) {
         self.nodes[number].take().unwrap().shutdown().await.unwrap();
-        self.net.close(&NodeName(format!("a{number}")));
+        self.wiring.links.close(&NodeName(format!("a{number}")));
     }
 
     fn node(&self, number: usize) -> &Node {
@@ -105,13 +93,7 @@ impl Network {
 
     /// Submits an entry and waits until it is final.
     async fn submit(&self, entry: &Entry) -> Height {
-        let bytes = entry.to_bytes();
-        let waiter = self.first().replica().watch(bytes.hash());
-        self.queue.submit(bytes).await.unwrap();
-        match waiter.wait(PATIENCE).await {
-            EntryStatus::Final(position) => position.height,
-            status => panic!("{status:?}: {entry:?}"),
-        }
+        self.wiring.record(self.first(), entry).await.height
     }
 
     async fn act(&mut self, act: Act) {
@@ -205,18 +187,10 @@ async fn until(node: &Node, wanted: impl Fn(&voting_cluster::NodeStatus) -> bool
 /// Waits until a node's clock is synchronised with these authorities.
 async fn until_timed_by(node: &Node, numbers: &[u64]) {
     let names: Vec<String> = numbers.iter().map(|number| format!("a{number}")).collect();
-    let timed = async {
-        let mut look = tokio::time::interval(Duration::from_millis(50));
-        loop {
-            let report = node.clock().report();
-            if report.state == ClockState::Synced && report.sources.iter().map(|source| &source.name).eq(&names) {
-                return;
-            }
-            look.tick().await;
-        }
-    };
-    let reached = tokio::time::timeout(PATIENCE, timed).await;
-    assert!(reached.is_ok(), "{:#?}", node.clock().report());
+    until_reported("its sources", node.clock(), |report| {
+        report.state == ClockState::Synced && report.sources.iter().map(|source| &source.name).eq(&names)
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -304,14 +278,9 @@ async fn one_that_starts_with_nothing_finds_the_epoch_in_force() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn followers_follow_whoever_is_in_force() {
     let mut network = Network::start().await;
-    let transport = Arc::new(network.net.join(NodeName("gateway".to_owned())));
-    let seams = FollowerSeams { ledger: Arc::new(MemoryLedger::new()), transport, clock: Arc::clone(&network.clock) };
-    let config = FollowerConfig {
-        genesis: Arc::new(network.founding.genesis.clone()),
-        partition: PartitionId(0),
-        clock: ClockConfig::default(),
-    };
-    let follower = Follower::start(config, seams).await.unwrap();
+    let transport = Arc::new(network.wiring.links.join(NodeName("gateway".to_owned())));
+    let seams = FollowerSeams { ledger: Arc::new(MemoryLedger::new()), transport, clock: Arc::clone(&network.wiring.clock) };
+    let follower = Follower::start(follower_of(&network.founding.genesis), seams).await.unwrap();
     for number in 4..8 {
         network.join(keys(&[number])).await;
     }
@@ -348,7 +317,7 @@ async fn who_has_lost_its_disk_votes_again_when_a_quorum_of_the_others_has_said_
     let election = definition(1, &["Ada", "Bob"]);
     let cast = Entry::Cast(ballot(network.founding.chain(), &election, &key(network.voted), &[1])).to_bytes();
     let [waiter, in_the_end] = [(); 2].map(|()| network.first().replica().watch(cast.hash()));
-    network.queue.submit(cast).await.unwrap();
+    network.wiring.queue.submit(cast).await.unwrap();
     assert_eq!(waiter.wait(Duration::from_millis(1_500)).await, EntryStatus::Pending, "two of four votes");
     assert!(status.borrow().learning);
     assert_eq!(network.node(0).replica().state().height(), before);
@@ -389,7 +358,7 @@ async fn an_authority_with_a_new_disk_leaves_ballots_to_those_who_know_the_elect
     network.lose(1).await;
     let cast = Entry::Cast(ballot(network.founding.chain(), &definition(1, &["Ada", "Bob"]), &key(0), &[1])).to_bytes();
     let (hash, alone) = (cast.hash(), network.node(1).replica().watch(cast.hash()));
-    network.queue.submit(cast).await.unwrap();
+    network.wiring.queue.submit(cast).await.unwrap();
     assert_eq!(alone.wait(2 * MAX_HOLD_TIME).await, EntryStatus::Pending);
     network.restart(0, keys(&[0])).await;
     let together = network.node(0).replica().watch(hash);
@@ -406,7 +375,7 @@ async fn an_authority_that_contradicts_itself_stands_accused_in_every_ledger() {
     network.agree().await;
     // A faulty a3 sends one authority two conflicting votes for a view.
     network.stop(3).await;
-    let liar = network.net.join(NodeName("a3".to_owned()));
+    let liar = network.wiring.links.join(NodeName("a3".to_owned()));
     let mut status = network.node(0).status();
     let written = async {
         // Votes too far ahead are ignored, so repeat them as the view advances.

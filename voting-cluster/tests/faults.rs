@@ -1,6 +1,5 @@
 //! The network continues while single authorities stop, restart, or have failing, hung or full disks.
 mod behind;
-mod filter;
 mod proposals;
 mod simulation;
 
@@ -10,34 +9,31 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use tokio::sync::watch;
-use voting_cluster::clock::SystemClock;
+use voting_cluster::clock::{OffsetClock, SystemClock};
 use voting_cluster::embedded::Identity;
 use voting_cluster::leadership::Leading;
 use voting_cluster::ledger::MemoryLedger;
 use voting_cluster::membership::Member;
 use voting_cluster::node::{NodeError, NodeHooks};
-use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::MemoryNetwork;
 use voting_cluster::{Committed, EmbeddedConfig, EntryStatus, Node, NodeConfig, NodeSeams};
 use voting_core::block::{EntryBytes, FinalizedBlock};
 use voting_core::codec::Canonical;
-use voting_core::election::{ElectionDefinition, Phase};
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, OfficerAct};
-use voting_core::epoch::{Genesis, LeaderPolicy, QuorumRule};
+use voting_core::election::ElectionDefinition;
+use voting_core::entry::Entry;
+use voting_core::epoch::{LeaderPolicy, QuorumRule};
 use voting_core::ids::{AuthorityIndex, Height, PartitionId};
 use voting_core::preference::{PREFERENCE_SPACING, Preference};
 use voting_core::seams::{
-    BallotQueue, Clock, ClockReading, FencingToken, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, NodeName, Scratch,
-    Transport,
+    BallotQueue as _, Clock, FencingToken, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, Scratch,
 };
-use voting_core::testing::{ballot, chain::pseudonym, definition, key};
+use voting_core::testing::{ballot, key};
 use voting_core::time::Timestamp;
 
+use crate::support::entries::{election_for, opening};
+use crate::support::filter::{Filter, Filtered};
 use crate::support::scratch::FaultyScratch;
-use crate::support::until;
-
-/// Far above the time to finality: reaching this timeout indicates a stall.
-const PATIENCE: Duration = Duration::from_secs(60);
+use crate::support::wiring::{Wiring, authority, founder};
+use crate::support::{PATIENCE, until};
 
 /// How a disk handles the next write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -110,30 +106,6 @@ impl Ledger for FaultyLedger {
     }
 }
 
-/// A clock that is ahead of another, and may jump.
-struct AheadClock {
-    of: Arc<dyn Clock>,
-    by_ms: AtomicU64,
-}
-
-impl AheadClock {
-    fn new(of: &Arc<dyn Clock>, by: Duration) -> Arc<Self> {
-        Arc::new(Self { of: Arc::clone(of), by_ms: AtomicU64::new(by.as_millis() as u64) })
-    }
-}
-
-impl Clock for AheadClock {
-    fn read(&self) -> ClockReading {
-        let ClockReading { now, error_bound } = self.of.read();
-        let by = Duration::from_millis(self.by_ms.load(Ordering::SeqCst));
-        ClockReading { now: now.saturating_add(by), error_bound }
-    }
-
-    fn monotonic(&self) -> Duration {
-        self.of.monotonic()
-    }
-}
-
 /// Hooks that record their calls.
 #[derive(Default)]
 struct Recorder {
@@ -154,10 +126,7 @@ impl NodeHooks for Recorder {
 /// Authorities that can be stopped and started one by one.
 struct Cluster {
     identity: Identity,
-    genesis: Arc<Genesis>,
-    network: MemoryNetwork,
-    queue: Arc<MemoryQueue>,
-    clock: Arc<dyn Clock>,
+    wiring: Wiring,
     ledgers: Vec<Arc<FaultyLedger>>,
     hooks: Vec<Arc<Recorder>>,
     nodes: Vec<Option<Node>>,
@@ -174,13 +143,10 @@ impl Cluster {
         let config = EmbeddedConfig { leader, quorum: Some(quorum), ..EmbeddedConfig::default() };
         let identity = Identity::generate(&config, clock.as_ref()).unwrap();
         let n = identity.authorities.len();
-        let election = ElectionDefinition { registrar: identity.registrar.public(), ..definition(1, &["Ada", "Bob"]) };
+        let election = election_for(&identity);
         let mut cluster = Self {
-            genesis: Arc::new(identity.genesis.clone()),
             identity,
-            network: MemoryNetwork::new(),
-            queue: Arc::new(MemoryQueue::new(10_000, Arc::clone(&clock))),
-            clock,
+            wiring: Wiring::new(clock),
             ledgers: (0..n).map(|_| FaultyLedger::new()).collect(),
             hooks: (0..n).map(|_| Arc::default()).collect(),
             nodes: (0..n).map(|_| None).collect(),
@@ -193,31 +159,24 @@ impl Cluster {
         cluster
     }
 
+    /// Connects an authority, with its ledger and its hooks.
+    fn join(&self, index: usize) -> NodeSeams {
+        NodeSeams { hooks: self.hooks[index].clone(), ..self.wiring.join(authority(index), self.ledgers[index].clone()) }
+    }
+
     async fn start_node(&mut self, index: usize) {
-        self.start_node_with(index, Arc::clone(&self.clock)).await;
+        self.start_node_with(index, self.join(index)).await;
     }
 
-    async fn start_node_with(&mut self, index: usize, clock: Arc<dyn Clock>) {
-        self.start_node_on(index, clock, Arc::new(self.network.join(self.name(index)))).await;
+    async fn start_node_with(&mut self, index: usize, seams: NodeSeams) {
+        self.nodes[index] = Some(Node::start(founder(&self.identity, index), seams).await.unwrap());
     }
 
-    async fn start_node_on(&mut self, index: usize, clock: Arc<dyn Clock>, transport: Arc<dyn Transport>) {
-        let seams = NodeSeams {
-            ledger: Arc::clone(&self.ledgers[index]) as Arc<dyn Ledger>,
-            queue: Arc::clone(&self.queue) as Arc<dyn BallotQueue>,
-            transport,
-            clock,
-            hooks: Arc::clone(&self.hooks[index]) as Arc<dyn NodeHooks>,
-        };
-        let config = NodeConfig {
-            first_start: true,
-            ..NodeConfig::new(Arc::clone(&self.genesis), self.identity.authorities[index].clone())
-        };
-        self.nodes[index] = Some(Node::start(config, seams).await.unwrap());
-    }
-
-    fn name(&self, index: usize) -> NodeName {
-        NodeName(self.genesis.epoch.authorities[index].name.clone())
+    async fn restart_filtered(&mut self, index: usize, filter: Arc<dyn Filter>) {
+        self.stop(index).await;
+        let mut seams = self.join(index);
+        seams.transport = Arc::new(Filtered { inner: seams.transport, filter });
+        self.start_node_with(index, seams).await;
     }
 
     fn node(&self, index: usize) -> &Node {
@@ -234,7 +193,7 @@ impl Cluster {
         for entry in entries {
             let bytes = entry.to_bytes();
             waiters.push(self.node(at).replica().watch(bytes.hash()));
-            self.queue.submit(bytes).await.unwrap();
+            self.wiring.queue.submit(bytes).await.unwrap();
         }
         let mut fates = Vec::new();
         for waiter in waiters {
@@ -250,26 +209,13 @@ impl Cluster {
     }
 
     async fn open(&self, voters: u64) {
-        let chain = self.genesis.chain_id(PartitionId(0));
-        let (officer, registrar) = (&self.identity.officer, &self.identity.registrar);
-        let acts = [
-            Act::Define(self.election.clone()),
-            Act::SetRoll { size: voters },
-            Act::Advance { to: Phase::Ready },
-            Act::Advance { to: Phase::Scheduled },
-            Act::Advance { to: Phase::Open },
-        ];
-        for (sequence, act) in (1..).zip(acts) {
-            let act = OfficerAct { chain, election: self.election.id, sequence, act, officer: officer.public() };
-            self.must(0, &[Entry::act(act, officer)]).await;
+        for entry in opening(&self.identity, &self.election, voters) {
+            self.must(0, &[entry]).await;
         }
-        let voters = (0..voters).map(|n| CertifiedVoter { pseudonym: pseudonym(n), key: key(n).public(), weight: 1 }).collect();
-        let certification = Certification { chain, election: self.election.id, voters, registrar: registrar.public() };
-        self.must(0, &[Entry::certify(certification, registrar)]).await;
     }
 
     fn votes(&self, voters: std::ops::Range<u64>) -> Vec<Entry> {
-        let chain = self.genesis.chain_id(PartitionId(0));
+        let chain = self.identity.genesis.chain_id(PartitionId(0));
         voters.map(|n| Entry::Cast(ballot(chain, &self.election, &key(n), &[0]))).collect()
     }
 
@@ -359,7 +305,7 @@ async fn an_idle_network_stops_making_blocks() {
     let replica = cluster.node(0).replica();
     for _ in 0..10 {
         let next = replica.reached(replica.state().height().next());
-        if tokio::time::timeout(cluster.genesis.epoch.leader_timeout() * 2, next).await.is_err() {
+        if tokio::time::timeout(cluster.identity.genesis.epoch.leader_timeout() * 2, next).await.is_err() {
             return;
         }
     }
@@ -377,7 +323,7 @@ async fn without_a_quorum_nothing_becomes_final_and_nothing_is_lost() {
     let waiting = cluster.votes(10..20);
     let waiters: Vec<_> = waiting.iter().map(|vote| cluster.node(0).replica().watch(vote.to_bytes().hash())).collect();
     for vote in &waiting {
-        cluster.queue.submit(vote.to_bytes()).await.unwrap();
+        cluster.wiring.queue.submit(vote.to_bytes()).await.unwrap();
     }
     // Two of four must keep skipping views and finalize nothing.
     let mut status = cluster.node(0).status();
@@ -400,8 +346,8 @@ async fn without_a_quorum_nothing_becomes_final_and_nothing_is_lost() {
 async fn each_quorum_rule_bears_as_many_stopped_authorities_as_it_says() {
     for (rule, quorum) in [(QuorumRule::Majority, 3), (QuorumRule::Byzantine, 3), (QuorumRule::Number(4), 4)] {
         let mut cluster = Cluster::start(LeaderPolicy::Fixed, rule, 10).await;
-        assert_eq!(cluster.genesis.epoch.quorum, quorum);
-        for index in (0..cluster.genesis.epoch.down_tolerated()).rev() {
+        assert_eq!(cluster.identity.genesis.epoch.quorum, quorum);
+        for index in (0..cluster.identity.genesis.epoch.down_tolerated()).rev() {
             cluster.stop(index).await; // the leader first
         }
         cluster.must(3, &cluster.votes(0..10)).await;
@@ -431,20 +377,20 @@ async fn hooks_hear_of_every_block_in_order_and_again_after_a_restart() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_wrong_clock_does_not_set_the_time_of_any_block() {
-    let ahead_by = |clock: &Arc<dyn Clock>, by| AheadClock::new(clock, by) as Arc<dyn Clock>;
-    let minute = Duration::from_secs(60);
-    for (first, others) in [(minute, Duration::ZERO), (Duration::ZERO, minute)] {
+    let ahead_by = |clock: &Arc<dyn Clock>, by_ms| Arc::new(OffsetClock::new(Arc::clone(clock), by_ms)) as Arc<dyn Clock>;
+    for (first, others) in [(60_000, 0), (0, 60_000)] {
         for policy in POLICIES {
             let mut cluster = Cluster::start(policy, QuorumRule::Byzantine, 30).await;
             let height = cluster.node(1).replica().state().height();
             for index in 0..4 {
                 cluster.stop(index).await;
             }
-            let right = ahead_by(&cluster.clock, others);
+            let right = ahead_by(&cluster.wiring.clock, others);
             let from = right.now();
-            cluster.start_node_with(0, ahead_by(&cluster.clock, first)).await;
-            for index in 1..4 {
-                cluster.start_node_with(index, Arc::clone(&right)).await;
+            for index in 0..4 {
+                let clock = if index == 0 { ahead_by(&cluster.wiring.clock, first) } else { Arc::clone(&right) };
+                let seams = NodeSeams { clock, ..cluster.join(index) };
+                cluster.start_node_with(index, seams).await;
             }
             for voters in 0..6 {
                 cluster.must(1, &cluster.votes(voters * 5..voters * 5 + 5)).await;
@@ -490,13 +436,7 @@ impl Cluster {
 
     /// Waits until the synchronised clocks of all running authorities have reached `time`.
     async fn until_shown(&self, time: Timestamp) {
-        let shown = async {
-            let mut look = tokio::time::interval(Duration::from_millis(20));
-            while self.nodes.iter().flatten().any(|node| node.clock().now() < time) {
-                look.tick().await;
-            }
-        };
-        tokio::time::timeout(PATIENCE, shown).await.expect("clocks that are set forward are followed");
+        until("the clocks to follow", || self.nodes.iter().flatten().all(|node| node.clock().now() >= time)).await;
     }
 
     /// Waits until all running authorities agree on the leader, casting ballots to advance the views.
@@ -512,8 +452,7 @@ impl Cluster {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn whoever_coordinates_leads_until_it_fails_and_so_does_its_successor() {
-    let system: Arc<dyn Clock> = Arc::new(SystemClock::new());
-    let clock = AheadClock::new(&system, Duration::ZERO);
+    let clock = Arc::new(OffsetClock::new(Arc::new(SystemClock::new()), 0));
     let mut cluster = Cluster::start_at(Arc::clone(&clock) as _, LeaderPolicy::Elected, QuorumRule::Byzantine, 90).await;
     let coordinates = |token| Leading { token: Some(FencingToken(token)) };
     let preference = |cluster: &Cluster| cluster.node(0).replica().state().preference();
@@ -541,7 +480,7 @@ async fn whoever_coordinates_leads_until_it_fails_and_so_does_its_successor() {
     let campaign = tokio::spawn(cluster.node(0).campaign(leading));
     cluster.must(0, &cluster.votes(50..60)).await;
     assert_eq!(preference(&cluster), Some(first), "too soon after the last");
-    clock.by_ms.fetch_add(PREFERENCE_SPACING.as_millis() as u64, Ordering::SeqCst);
+    clock.shift(PREFERENCE_SPACING.as_millis() as i64);
     cluster.until_shown(clock.now()).await;
     cluster.must(0, &cluster.votes(60..70)).await;
     assert_eq!(cluster.until_preferred(2).await.leader, AuthorityIndex(0));
@@ -573,14 +512,7 @@ async fn a_node_refuses_a_ledger_that_is_not_its_own_or_not_whole() {
     chain.truncate(5);
     forged.write(LedgerBatch { blocks: chain, ..LedgerBatch::default() }).await.unwrap();
     cluster.ledgers[0] = forged;
-    let seams = NodeSeams {
-        ledger: Arc::clone(&cluster.ledgers[0]) as Arc<dyn Ledger>,
-        queue: Arc::clone(&cluster.queue) as Arc<dyn BallotQueue>,
-        transport: Arc::new(cluster.network.join(cluster.name(0))),
-        clock: Arc::clone(&cluster.clock),
-        hooks: Arc::clone(&cluster.hooks[0]) as Arc<dyn NodeHooks>,
-    };
-    let config = NodeConfig::new(Arc::clone(&cluster.genesis), cluster.identity.authorities[0].clone());
-    let error = Node::start(config, seams).await.unwrap_err();
+    let config = NodeConfig { first_start: false, ..founder(&cluster.identity, 0) };
+    let error = Node::start(config, cluster.join(0)).await.unwrap_err();
     assert!(matches!(&error, NodeError::Ledger(LedgerError::Damaged(what)) if what.starts_with("block 5")), "{error}");
 }

@@ -3,25 +3,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use voting_cluster::clock::{ClockConfig, SystemClock};
+use voting_cluster::clock::SystemClock;
 use voting_cluster::follow::FollowerError;
 use voting_cluster::ledger::{MemoryLedger, RedbLedger};
 use voting_cluster::membership::Health;
-use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus, Follower, FollowerConfig, FollowerSeams};
+use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus, Follower, FollowerSeams};
 use voting_core::entry::Act;
-use voting_core::ids::{Height, PartitionId};
+use voting_core::ids::Height;
 use voting_core::seams::{Ledger, MessageKind, NodeName, Transport};
 use voting_core::testing::key;
 
-use crate::support;
+use crate::support::entries::election_for;
+use crate::support::wiring::follower_of;
 use crate::support::{PATIENCE, act, must, open, submit, vote};
 
 async fn follow(network: &Embedded, name: &str, ledger: Arc<dyn Ledger>) -> Follower {
-    let config = FollowerConfig {
-        genesis: Arc::new(network.identity().genesis.clone()),
-        partition: PartitionId(0),
-        clock: ClockConfig::default(),
-    };
+    let config = follower_of(&network.identity().genesis);
     let transport = Arc::new(network.network().join(NodeName::from(name)));
     let seams = FollowerSeams { ledger, transport, clock: Arc::new(SystemClock::new()) };
     Follower::start(config, seams).await.unwrap()
@@ -162,16 +159,11 @@ async fn a_late_refusal_does_not_undo_a_recorded_entry() {
 async fn a_follower_believes_certificates_only() {
     let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
     let liar_network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
-    must(
-        &liar_network,
-        &act(&liar_network, voting_core::ids::ElectionId([1; 16]), Act::Define(support::election_for(&liar_network))),
-    )
-    .await;
+    let election = election_for(liar_network.identity());
+    must(&liar_network, &act(&liar_network, election.id, Act::Define(election))).await;
 
     // The liar sends the follower a genuine response from the other network, and garbage.
-    let stolen = liar_network.network().join(NodeName::from("thief"));
     let asking = liar_network.network().join(NodeName::from("asker"));
-    drop(stolen);
     // The queried authority may be slightly behind, and sends no blocks until it catches up.
     let asked = Bytes::from(borsh::to_vec(&1u64).unwrap());
     let tells = async {

@@ -7,20 +7,18 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use tempfile::TempDir;
 use voting_cluster::clock::SystemClock;
-use voting_cluster::embedded::{EmbeddedError, FIRST_START, Identity, QUEUE_CAPACITY};
+use voting_cluster::embedded::{EmbeddedError, FIRST_START, Identity};
 use voting_cluster::ledger::RedbLedger;
-use voting_cluster::node::NoHooks;
-use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus, Node, NodeConfig, NodeSeams};
+use voting_cluster::{Embedded, EmbeddedConfig, Node, NodeConfig};
 use voting_core::block::FinalizedBlock;
 use voting_core::election::ElectionDefinition;
 use voting_core::entry::Entry;
 use voting_core::ids::{Height, PartitionId};
-use voting_core::seams::{BallotQueue as _, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, NodeName};
+use voting_core::seams::{JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead};
 use voting_core::testing::{ballot, key};
 
-use crate::support::{PATIENCE, must, open, vote};
+use crate::support::wiring::{Wiring, authority};
+use crate::support::{must, open, vote};
 
 /// A data folder whose network is not running.
 struct Folder(TempDir);
@@ -113,7 +111,7 @@ async fn a_damaged_ledger_is_kept_aside_and_its_authority_votes_again() {
     let journal = network.ledgers()[0].journal().await.unwrap();
     assert!(!journal.contains(&voting_consensus::first_record()), "it must not claim that it has never voted");
     // Without the fourth authority, the quorum needs the rebuilt one.
-    network.network().isolate(&NodeName("authority-3".to_owned()));
+    network.network().isolate(&authority(3));
     must(&network, &vote(&network, &election, &key(2), 0)).await;
     network.shutdown().await.unwrap();
 }
@@ -143,23 +141,19 @@ impl Ledger for VotesOnly {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_that_was_final_only_in_the_lost_ledger_is_there_at_the_start() {
     let (folder, election) = Folder::with_two_ballots().await;
-    let (identity, clock) = (Identity::load(folder.0.path()).unwrap(), Arc::new(SystemClock::new()));
-    let (genesis, links) = (Arc::new(identity.genesis), MemoryNetwork::new());
-    let queue = Arc::new(MemoryQueue::new(QUEUE_CAPACITY, Arc::clone(&clock) as _));
+    let identity = Identity::load(folder.0.path()).unwrap();
+    let genesis = Arc::new(identity.genesis);
+    let wiring = Wiring::new(Arc::new(SystemClock::new()));
     let (mut nodes, mut ledgers) = (Vec::new(), Vec::new());
     for (number, key) in identity.authorities.into_iter().enumerate() {
         let ledger = Arc::new(VotesOnly(folder.ledger(number)));
-        let transport = Arc::new(links.join(NodeName(format!("authority-{number}"))));
-        let (queue, clock) = (Arc::clone(&queue) as _, Arc::clone(&clock) as _);
-        let seams = NodeSeams { ledger: Arc::clone(&ledger) as _, queue, transport, clock, hooks: Arc::new(NoHooks) };
+        let seams = wiring.join(authority(number), ledger.clone());
         nodes.push(Node::start(NodeConfig::new(Arc::clone(&genesis), key), seams).await.unwrap());
         ledgers.push(ledger);
     }
     let cast = ballot(genesis.chain_id(PartitionId::MAIN), &election, &key(2), &[0]);
-    let (hash, entry) = (cast.hash(), Entry::Cast(cast).to_bytes());
-    let waiter = nodes[0].replica().watch(entry.hash());
-    queue.submit(entry).await.unwrap();
-    let EntryStatus::Final(position) = waiter.wait(PATIENCE).await else { panic!("the ballot gets no receipt") };
+    let hash = cast.hash();
+    let position = wiring.record(&nodes[0], &Entry::Cast(cast)).await;
     for (node, ledger) in nodes.into_iter().zip(ledgers) {
         node.shutdown().await.unwrap();
         assert!(ledger.head().await.unwrap().unwrap().height < position.height);

@@ -13,10 +13,9 @@ use voting_cluster::redis::RedisBackends;
 use voting_cluster::testing::RedisServers;
 use voting_core::seams::{FencingToken, Lease, LockError, LockManager};
 
+use crate::support::PATIENCE;
 use crate::support::wire::{ARRIVAL_DELAY, BUSY_SECONDS, TRIES, Wire, lose_the_reply, scripts_run};
 
-/// A wait that reaches this timeout indicates a stall.
-const PATIENCE: Duration = Duration::from_secs(60);
 /// A lease that outlasts the guarded work.
 const LONG: Duration = Duration::from_secs(30);
 /// A lease that expires during a test.

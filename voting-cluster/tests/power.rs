@@ -8,25 +8,23 @@ use std::sync::{Arc, Mutex};
 
 use futures_util::future::join_all;
 use voting_cluster::clock::SystemClock;
-use voting_cluster::embedded::{Identity, QUEUE_CAPACITY};
+use voting_cluster::embedded::Identity;
 use voting_cluster::ledger::RedbLedger;
-use voting_cluster::node::NoHooks;
-use voting_cluster::queue::MemoryQueue;
 use voting_cluster::replica::Submitted;
 use voting_cluster::store::RedbStore;
 use voting_cluster::testing::disk::{Flush, SimulatedDisk};
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{EmbeddedConfig, EntryStatus, Node, NodeConfig, NodeSeams};
+use voting_cluster::{EmbeddedConfig, EntryStatus, Node, NodeConfig};
 use voting_core::block::FinalizedBlock;
-use voting_core::election::{ElectionDefinition, Phase};
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, OfficerAct};
+use voting_core::election::ElectionDefinition;
+use voting_core::entry::Entry;
 use voting_core::ids::{BallotHash, Height, PartitionId, View};
-use voting_core::seams::{Clock, Condition, JournalRecord, KeyClass, Ledger as _, LedgerBatch, NodeName, Op, Store as _, StoreKey};
+use voting_core::seams::{Clock, Condition, JournalRecord, KeyClass, Ledger as _, LedgerBatch, Op, Store as _, StoreKey};
 use voting_core::state::Position;
-use voting_core::testing::chain::pseudonym;
 use voting_core::testing::conformance::ledger::{CHAIN, blocks};
-use voting_core::testing::{ballot, definition, key};
+use voting_core::testing::{ballot, key};
 
+use crate::support::entries::{certification, election_for, opening_acts};
+use crate::support::wiring::{Wiring, authority, founder};
 use crate::support::{PATIENCE, until};
 
 /// The seeds of one run. Each is cheap for the files alone.
@@ -187,30 +185,24 @@ async fn without_any_one_of_the_flushes_something_is_lost() {
 /// Four authorities and a store on one disk, as in `voting serve`, but without anything that could heal a ledger.
 struct Server {
     nodes: Vec<Node>,
-    queue: Arc<MemoryQueue>,
+    wiring: Wiring,
     store: RedbStore,
 }
 
 impl Server {
     async fn start(disk: &SimulatedDisk, identity: &Identity, first_start: bool) -> Self {
-        let (genesis, network) = (Arc::new(identity.genesis.clone()), MemoryNetwork::new());
-        let (queue, mut nodes) = (Arc::new(MemoryQueue::new(QUEUE_CAPACITY, clock())), Vec::new());
-        for (authority, key) in genesis.epoch.authorities.iter().zip(&identity.authorities) {
-            let seams = NodeSeams {
-                ledger: Arc::new(disk.open_ledger(genesis.chain_id(PartitionId::MAIN), &authority.name).unwrap()),
-                queue: Arc::clone(&queue) as _,
-                transport: Arc::new(network.join(NodeName(authority.name.clone()))),
-                clock: clock(),
-                hooks: Arc::new(NoHooks),
-            };
-            let config = NodeConfig { first_start, ..NodeConfig::new(Arc::clone(&genesis), key.clone()) };
-            nodes.push(Node::start(config, seams).await.unwrap());
+        let wiring = Wiring::new(clock());
+        let mut nodes = Vec::new();
+        for index in 0..identity.authorities.len() {
+            let ledger = disk.open_ledger(identity.genesis.chain_id(PartitionId::MAIN), &authority(index).0).unwrap();
+            let config = NodeConfig { first_start, ..founder(identity, index) };
+            nodes.push(Node::start(config, wiring.join(authority(index), Arc::new(ledger))).await.unwrap());
         }
-        Self { nodes, queue, store: disk.open_store(clock()).unwrap() }
+        Self { nodes, wiring, store: disk.open_store(clock()).unwrap() }
     }
 
     async fn record(&self, entry: Entry) -> Position {
-        let status = match self.nodes[0].replica().submit(self.queue.as_ref(), entry.to_bytes()).await.unwrap() {
+        let status = match self.nodes[0].replica().submit(self.wiring.queue.as_ref(), entry.to_bytes()).await.unwrap() {
             Submitted::Decided(status) => status,
             Submitted::Waiting(waiter) => waiter.wait(PATIENCE).await,
         };
@@ -232,24 +224,18 @@ impl Meeting {
     const VOTERS_AT_ONCE: u64 = 4;
 
     async fn open(&self, server: &Server) {
-        let (chain, officer) = (self.identity.genesis.chain_id(PartitionId::MAIN), &self.identity.officer);
-        let phases = [Phase::Ready, Phase::Scheduled, Phase::Open].map(|to| Act::Advance { to });
-        let acts = [Act::Define(self.election.clone()), Act::SetRoll { size: 10 * Self::VOTERS_PER_ROUND }];
-        for (sequence, act) in (1..).zip(acts.into_iter().chain(phases)) {
-            let act = OfficerAct { chain, election: self.election.id, sequence, act, officer: officer.public() };
-            server.record(Entry::act(act, officer)).await;
+        for entry in opening_acts(&self.identity, &self.election, 10 * Self::VOTERS_PER_ROUND) {
+            server.record(entry).await;
         }
     }
 
     /// Puts voters on the roll and has them vote, one after another, until the store fails.
     async fn vote(&self, server: &Server, voters: impl Iterator<Item = u64>) {
-        let (chain, registrar) = (self.identity.genesis.chain_id(PartitionId::MAIN), &self.identity.registrar);
+        let chain = self.identity.genesis.chain_id(PartitionId::MAIN);
         for voter in voters {
             let Ok(()) = server.store.batch(vec![put(voter)]).await else { return };
             self.enrolled.lock().unwrap().push(voter);
-            let voters = vec![CertifiedVoter { pseudonym: pseudonym(voter), key: key(voter).public(), weight: 1 }];
-            let certification = Certification { chain, election: self.election.id, voters, registrar: registrar.public() };
-            server.record(Entry::certify(certification, registrar)).await;
+            server.record(certification(&self.identity, self.election.id, [voter])).await;
             let ballot = ballot(chain, &self.election, &key(voter), &[0]);
             let receipt = (ballot.hash(), server.record(Entry::Cast(ballot)).await);
             self.receipts.lock().unwrap().push(receipt);
@@ -273,7 +259,7 @@ async fn an_election_keeps_every_acknowledged_ballot_and_voter() {
     for seed in seeds().step_by(SEEDS_PER_ELECTION) {
         println!("seed {seed}");
         let identity = Identity::generate(&EmbeddedConfig::default(), clock().as_ref()).unwrap();
-        let election = ElectionDefinition { registrar: identity.registrar.public(), ..definition(1, &["Ada", "Bob"]) };
+        let election = election_for(&identity);
         let meeting = Meeting { identity, election, enrolled: Mutex::default(), receipts: Mutex::default() };
         let mut disk = SimulatedDisk::new(seed);
         let mut server = Server::start(&disk, &meeting.identity, true).await;

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use ::redis::cmd;
 use async_trait::async_trait;
-use tokio::task::JoinSet;
 use voting_cluster::queue::{QueueLayout, RedisQueue};
 use voting_cluster::redis::RedisBackends;
 use voting_cluster::testing::RedisServers;
@@ -18,8 +17,9 @@ use voting_core::testing::conformance::lock::LockBuilder;
 use voting_core::testing::conformance::queue::QueueBuilder;
 use voting_core::testing::conformance::store::StoreBuilder;
 use voting_core::testing::conformance::transport::TransportBuilder;
-use voting_core::testing::conformance::{Runtime, Task, lock, queue, store, transport};
+use voting_core::testing::conformance::{lock, queue, store, transport};
 
+use crate::support::runtime::OnTokio;
 use crate::support::wire::{TRIES, Wire, calls_of, lose_the_reply, scripts_run};
 use crate::support::{PATIENCE, until};
 
@@ -31,8 +31,8 @@ struct Redis {
 }
 
 impl Redis {
-    fn on(servers: RedisServers) -> Self {
-        Self { servers, buckets: 1, built: AtomicU32::new(0) }
+    fn on(servers: RedisServers) -> OnTokio<Self> {
+        OnTokio::new(Self { servers, buckets: 1, built: AtomicU32::new(0) })
     }
 
     async fn backends(&self) -> RedisBackends {
@@ -42,27 +42,11 @@ impl Redis {
 }
 
 #[async_trait]
-impl Runtime for Redis {
-    async fn pass(&self, time: Duration) {
-        tokio::time::sleep(time).await;
-    }
-
-    async fn together(&self, tasks: Vec<Task>) {
-        let mut running: JoinSet<()> = tasks.into_iter().collect();
-        while let Some(ended) = running.join_next().await {
-            if let Err(error) = ended {
-                std::panic::resume_unwind(error.into_panic());
-            }
-        }
-    }
-}
-
-#[async_trait]
-impl StoreBuilder for Redis {
+impl StoreBuilder for OnTokio<Redis> {
     type Guard = RedisBackends;
 
     async fn build(&self) -> (RedisBackends, Arc<dyn Store>) {
-        let backends = self.backends().await;
+        let backends = self.backend.backends().await;
         let store = Arc::new(backends.store());
         (backends, store)
     }
@@ -73,34 +57,34 @@ impl StoreBuilder for Redis {
 }
 
 #[async_trait]
-impl QueueBuilder for Redis {
+impl QueueBuilder for OnTokio<Redis> {
     type Guard = RedisBackends;
 
     async fn build(&self, capacity: usize) -> (RedisBackends, Arc<dyn BallotQueue>) {
-        let backends = self.backends().await;
-        let layout = QueueLayout { partition: PartitionId(0), buckets: self.buckets, capacity };
+        let backends = self.backend.backends().await;
+        let layout = QueueLayout { partition: PartitionId(0), buckets: self.backend.buckets, capacity };
         let queue: RedisQueue = backends.queue(layout, None);
         (backends, Arc::new(queue))
     }
 }
 
 #[async_trait]
-impl LockBuilder for Redis {
+impl LockBuilder for OnTokio<Redis> {
     type Guard = RedisBackends;
 
     async fn build(&self) -> (RedisBackends, Arc<dyn LockManager>) {
-        let backends = self.backends().await;
+        let backends = self.backend.backends().await;
         let locks = backends.locks().expect("randomness");
         (backends, Arc::new(locks))
     }
 }
 
 #[async_trait]
-impl TransportBuilder for Redis {
+impl TransportBuilder for OnTokio<Redis> {
     type Guard = Vec<Arc<RedisTransport>>;
 
     async fn build(&self, nodes: usize) -> (Self::Guard, Vec<Arc<dyn Transport>>) {
-        let backends = self.backends().await;
+        let backends = self.backend.backends().await;
         let mut ends = Vec::new();
         for n in 0..nodes {
             // Give each node its own connection, as separate processes would have.
@@ -125,7 +109,7 @@ impl TransportBuilder for Redis {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn the_backends_on_a_cluster_conform() {
     let redis = Redis::on(RedisServers::cluster(3));
-    assert_eq!(redis.servers.masters().len(), 3);
+    assert_eq!(redis.backend.servers.masters().len(), 3);
     tokio::join!(store::run_all(&redis), queue::run_all(&redis), lock::run_all(&redis), transport::run_all(&redis));
     queue::entries_keep_their_heights(&redis).await;
 }
@@ -140,7 +124,8 @@ async fn the_backends_on_a_single_server_conform() {
 /// The cases that hold for any number of buckets. Order and capacity apply only per bucket.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_queue_of_several_buckets_conforms_but_for_its_order() {
-    let redis = Redis { buckets: 8, ..Redis::on(RedisServers::cluster(3)) };
+    let mut redis = Redis::on(RedisServers::cluster(3));
+    redis.backend.buckets = 8;
     queue::what_is_there_is_taken_at_once(&redis).await;
     queue::an_entry_is_queued_once(&redis).await;
     queue::many_who_submit_the_same_entry_queue_it_once(&redis).await;
@@ -164,15 +149,15 @@ async fn entries_whose_delivery_is_lost_on_the_way_are_delivered_by_the_same_cal
         for entry in &entries {
             assert_eq!(queue.submit(entry.clone()).await, Ok(SubmitOutcome::Queued));
         }
-        redis.servers.ask::<()>(SERVER, cmd("CONFIG").arg("RESETSTAT"));
-        let (mut sleeper, mut cutter) = (Wire::to(&redis.servers, SERVER), Wire::to(&redis.servers, SERVER));
+        redis.backend.servers.ask::<()>(SERVER, cmd("CONFIG").arg("RESETSTAT"));
+        let (mut sleeper, mut cutter) = (Wire::to(&redis.backend.servers, SERVER), Wire::to(&redis.backend.servers, SERVER));
         let (taking, queue_too) = (&mut None, Arc::clone(&queue));
         lose_the_reply(&mut sleeper, &mut cutter, || {
             *taking = Some(tokio::spawn(async move { queue_too.take("a consumer", 10, Duration::ZERO).await }));
         })
         .await;
         let taken = taking.take().unwrap().await.unwrap().expect("the queue can be read");
-        let runs = scripts_run(&redis.servers, SERVER);
+        let runs = scripts_run(&redis.backend.servers, SERVER);
         assert_eq!(taken.iter().map(|delivery| delivery.entry.clone()).collect::<Vec<_>>(), entries);
         assert!(taken.iter().all(|delivery| delivery.attempt == 1));
         queue.acknowledge(&taken.iter().map(|delivery| delivery.hash).collect::<Vec<_>>()).await.unwrap();
@@ -191,12 +176,12 @@ async fn a_transport_outlives_its_backends_and_unsubscribes_when_it_is_dropped()
     let redis = Redis::on(RedisServers::single());
     let (guard, ends) = TransportBuilder::build(&redis, 2).await;
     // Each of the four subscriptions tests itself once a second, for as long as it lives.
-    redis.servers.ask::<()>(SERVER, cmd("CONFIG").arg("RESETSTAT"));
-    until("two rounds of echoes", || calls_of(&redis.servers, SERVER, "spublish") >= 8).await;
+    redis.backend.servers.ask::<()>(SERVER, cmd("CONFIG").arg("RESETSTAT"));
+    until("two rounds of echoes", || calls_of(&redis.backend.servers, SERVER, "spublish") >= 8).await;
     ends[0].send(ends[1].name(), MessageKind::Status, "hello".into()).await.unwrap();
     assert_eq!(tokio::time::timeout(PATIENCE, ends[1].receive()).await.unwrap().unwrap().bytes, "hello");
 
     drop((guard, ends));
-    let channels = || redis.servers.ask::<Vec<String>>(SERVER, cmd("PUBSUB").arg("SHARDCHANNELS"));
+    let channels = || redis.backend.servers.ask::<Vec<String>>(SERVER, cmd("PUBSUB").arg("SHARDCHANNELS"));
     until("the subscriptions to end", || channels().is_empty()).await;
 }

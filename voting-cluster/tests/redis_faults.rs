@@ -21,14 +21,17 @@ use voting_cluster::redis::{RedisBackends, RedisConfig, slot_of};
 use voting_cluster::testing::history::{Notes, Record, check};
 use voting_cluster::testing::{NODE_TIMEOUT, RedisServers};
 use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{EmbeddedConfig, EntryStatus, Node, NodeConfig, NodeSeams};
+use voting_cluster::{EmbeddedConfig, EntryStatus, Node, NodeSeams};
 use voting_core::block::EntryBytes;
-use voting_core::election::{ElectionDefinition, Phase};
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, MAX_CERTIFIED_PER_ENTRY, OfficerAct, VerifiedEntry};
+use voting_core::election::ElectionDefinition;
+use voting_core::entry::{Entry, VerifiedEntry};
 use voting_core::ids::{Height, PartitionId};
-use voting_core::seams::{BallotQueue, Clock, Ledger, NodeName, QueueError, Store};
+use voting_core::seams::{BallotQueue, Clock, Ledger, QueueError, Store};
 use voting_core::state::Position;
-use voting_core::testing::{ballot, chain::pseudonym, definition, key};
+use voting_core::testing::{ballot, key};
+
+use crate::support::entries::{election_for, opening};
+use crate::support::wiring;
 
 /// Far above every recovery time: reaching this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -74,22 +77,19 @@ impl Scene {
         let config = servers.config("faults");
         let clock: Arc<dyn Clock> = Arc::new(SystemClock::new());
         let identity = Identity::generate(&EmbeddedConfig::default(), clock.as_ref()).unwrap();
-        let genesis = Arc::new(identity.genesis.clone());
         let network = MemoryNetwork::new();
         let mut authorities = Vec::new();
-        for (index, key) in identity.authorities.iter().enumerate() {
+        for index in 0..identity.authorities.len() {
             let redis = RedisBackends::connect(config.clone()).await.unwrap();
             let ledger = Arc::new(MemoryLedger::new());
             let seams = NodeSeams {
                 ledger: Arc::clone(&ledger) as _,
                 queue: Arc::new(redis.queue(QUEUE, Some(Share { index, of: identity.authorities.len() }))),
-                transport: Arc::new(network.join(NodeName(genesis.epoch.authorities[index].name.clone()))),
+                transport: Arc::new(network.join(wiring::authority(index))),
                 clock: Arc::clone(&clock),
                 hooks: Arc::new(NoHooks),
             };
-            let node = Node::start(NodeConfig { first_start: true, ..NodeConfig::new(Arc::clone(&genesis), key.clone()) }, seams)
-                .await
-                .unwrap();
+            let node = Node::start(wiring::founder(&identity, index), seams).await.unwrap();
             let (fitness, fit) = watch::channel(true);
             let leadership = Leadership::run_for(Arc::new(redis.locks().unwrap()), "coordinator", DEFAULT_LEASE, fit);
             let mut beside = JoinSet::new();
@@ -98,8 +98,8 @@ impl Scene {
             authorities.push(Authority { node, ledger, _leadership: leadership, _fitness: fitness, beside });
         }
         let redis = RedisBackends::connect(config.clone()).await.unwrap();
-        let election = ElectionDefinition { registrar: identity.registrar.public(), ..definition(1, &["Ada", "Bob"]) };
-        let chain = genesis.chain_id(PARTITION);
+        let election = election_for(&identity);
+        let chain = identity.genesis.chain_id(PARTITION);
         let voters = most_ballots;
         let signed = tokio::task::spawn_blocking({
             let election = election.clone();
@@ -107,7 +107,7 @@ impl Scene {
                 (0..voters as u64).map(|n| Entry::Cast(ballot(chain, &election, &key(n), &[(n % 2) as u16])).to_bytes()).collect()
             }
         });
-        let mut scene = Self {
+        let scene = Self {
             servers,
             config,
             identity,
@@ -118,7 +118,9 @@ impl Scene {
             ballots: signed.await.unwrap(),
             acknowledged: Notes::new(),
         };
-        scene.open(voters as u64).await;
+        for entry in opening(&scene.identity, &scene.election, voters as u64) {
+            scene.must(&entry).await;
+        }
         scene
     }
 
@@ -128,29 +130,6 @@ impl Scene {
         self.queue.submit(bytes).await.unwrap();
         let status = waiter.wait(PATIENCE).await;
         assert!(matches!(status, EntryStatus::Final(_)), "{status:?}");
-    }
-
-    async fn open(&mut self, voters: u64) {
-        let acts = [
-            Act::Define(self.election.clone()),
-            Act::SetRoll { size: voters },
-            Act::Advance { to: Phase::Ready },
-            Act::Advance { to: Phase::Scheduled },
-            Act::Advance { to: Phase::Open },
-        ];
-        let officer = self.identity.officer.clone();
-        let chain = self.identity.genesis.chain_id(PARTITION);
-        for (act, sequence) in acts.into_iter().zip(1..) {
-            let act = OfficerAct { chain, election: self.election.id, sequence, act, officer: officer.public() };
-            self.must(&Entry::act(act, &officer)).await;
-        }
-        let registrar = self.identity.registrar.clone();
-        for some in (0..voters).collect::<Vec<_>>().chunks(MAX_CERTIFIED_PER_ENTRY) {
-            let voters =
-                some.iter().map(|n| CertifiedVoter { pseudonym: pseudonym(*n), key: key(*n).public(), weight: 1 }).collect();
-            let certification = Certification { chain, election: self.election.id, voters, registrar: registrar.public() };
-            self.must(&Entry::certify(certification, &registrar)).await;
-        }
     }
 
     /// Injects a fault during one round of ballots, and waits until all are acknowledged. `fault` returns a closure that runs

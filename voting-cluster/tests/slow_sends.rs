@@ -9,19 +9,17 @@ use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
 use voting_cluster::clock::ClockState;
 use voting_cluster::embedded::Identity;
 use voting_cluster::ledger::MemoryLedger;
-use voting_cluster::node::NoHooks;
-use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{EmbeddedConfig, EntryStatus, Follower, FollowerConfig, FollowerSeams, Node, NodeConfig, NodeSeams};
+use voting_cluster::{EmbeddedConfig, Follower, FollowerSeams, Node, NodeSeams};
 use voting_core::election::ElectionDefinition;
-use voting_core::entry::{Act, Entry, OfficerAct};
-use voting_core::ids::PartitionId;
-use voting_core::seams::{BallotQueue, Clock, MessageKind, NodeName, Transport};
+use voting_core::entry::Act;
+use voting_core::seams::{MessageKind, NodeName, Transport};
 use voting_core::testing::definition;
 
 use crate::support::PATIENCE;
 use crate::support::clock::TokioClock;
+use crate::support::entries::numbered_act;
 use crate::support::filter::{Filter, Filtered};
+use crate::support::wiring::{Wiring, authority, follower_of, founder};
 
 /// The longest that a send over Redis waits for its reply.
 const SEND_TIME: Duration = Duration::from_millis(50);
@@ -46,52 +44,40 @@ impl Filter for Slow {
 
 struct Network {
     identity: Identity,
-    links: MemoryNetwork,
-    queue: Arc<MemoryQueue>,
+    wiring: Wiring,
     nodes: Vec<Node>,
     gateways: Vec<Follower>,
 }
 
 impl Network {
     async fn start(gateway_count: usize, stall: Duration) -> Self {
-        let clock: Arc<dyn Clock> = Arc::new(TokioClock(Instant::now()));
-        let identity = Identity::generate(&EmbeddedConfig::default(), clock.as_ref()).unwrap();
-        let (genesis, links) = (Arc::new(identity.genesis.clone()), MemoryNetwork::new());
-        let queue = Arc::new(MemoryQueue::new(10, Arc::clone(&clock)));
+        let wiring = Wiring::new(Arc::new(TokioClock(Instant::now())));
+        let identity = Identity::generate(&EmbeddedConfig::default(), wiring.clock.as_ref()).unwrap();
         let stalled_until = Instant::now() + stall;
-        let join = |name: &str| Arc::new(Filtered { inner: links.join(name.into()), filter: Arc::new(Slow { stalled_until }) });
+        let join = |name| {
+            let mut seams = wiring.join(name, Arc::new(MemoryLedger::new()));
+            seams.transport = Arc::new(Filtered { inner: seams.transport, filter: Arc::new(Slow { stalled_until }) });
+            seams
+        };
 
         let mut nodes = Vec::new();
-        for (authority, key) in genesis.epoch.authorities.iter().zip(&identity.authorities) {
-            let seams = NodeSeams {
-                ledger: Arc::new(MemoryLedger::new()),
-                queue: Arc::clone(&queue) as _,
-                transport: join(&authority.name),
-                clock: Arc::clone(&clock),
-                hooks: Arc::new(NoHooks),
-            };
-            let config = NodeConfig { first_start: true, ..NodeConfig::new(Arc::clone(&genesis), key.clone()) };
-            nodes.push(Node::start(config, seams).await.unwrap());
+        for index in 0..identity.authorities.len() {
+            nodes.push(Node::start(founder(&identity, index), join(authority(index))).await.unwrap());
         }
         let mut gateways = Vec::new();
-        for name in (0..gateway_count).map(|number| format!("gateway-{number}")) {
-            let config = FollowerConfig { genesis: Arc::clone(&genesis), partition: PartitionId::MAIN, clock: Default::default() };
-            let seams = FollowerSeams { ledger: Arc::new(MemoryLedger::new()), transport: join(&name), clock: Arc::clone(&clock) };
-            gateways.push(Follower::start(config, seams).await.unwrap());
+        for number in 0..gateway_count {
+            let NodeSeams { ledger, transport, clock, .. } = join(NodeName(format!("gateway-{number}")));
+            let seams = FollowerSeams { ledger, transport, clock };
+            gateways.push(Follower::start(follower_of(&identity.genesis), seams).await.unwrap());
         }
-        Self { identity, links, queue, nodes, gateways }
+        Self { identity, wiring, nodes, gateways }
     }
 
     /// Records a new election, and returns how much later than the last authority the last gateway has it.
     async fn lag_of_gateways(&self, election: u8) -> Duration {
-        let (officer, replica) = (&self.identity.officer, self.nodes[0].replica());
         let draft = ElectionDefinition { registrar: self.identity.registrar.public(), ..definition(election, &["Ada", "Bob"]) };
-        let chain = replica.state().chain();
-        let act = OfficerAct { chain, election: draft.id, sequence: 1, act: Act::Define(draft), officer: officer.public() };
-        let entry = Entry::act(act, officer).to_bytes();
-        let waiter = replica.watch(entry.hash());
-        self.queue.submit(entry).await.unwrap();
-        let EntryStatus::Final(position) = waiter.wait(PATIENCE).await else { panic!("the election was not recorded") };
+        let entry = numbered_act(&self.identity, draft.id, 1, Act::Define(draft));
+        let position = self.wiring.record(&self.nodes[0], &entry).await;
         timeout(PATIENCE, join_all(self.nodes.iter().map(|node| node.replica().reached(position.height)))).await.unwrap();
         let recorded = Instant::now();
         timeout(PATIENCE, join_all(self.gateways.iter().map(|gateway| gateway.replica().reached(position.height)))).await.unwrap();
@@ -100,12 +86,11 @@ impl Network {
 
     /// Has 40 peers ask one authority 25 times each. Counts its answers before its first send returns, and after.
     async fn flood(&self, kind: MessageKind, question: &'static [u8], answer: MessageKind) -> [usize; 2] {
-        let peers: Vec<_> = (0..40).map(|number| self.links.join(NodeName(format!("peer-{number}")))).collect();
+        let peers: Vec<_> = (0..40).map(|number| self.wiring.links.join(NodeName(format!("peer-{number}")))).collect();
         let start = Instant::now();
-        let authority = NodeName(self.identity.genesis.epoch.authorities[0].name.clone());
         for _ in 0..25 {
             for peer in &peers {
-                peer.send(&authority, kind, question.into()).await.unwrap();
+                peer.send(&authority(0), kind, question.into()).await.unwrap();
             }
             sleep(Duration::from_millis(1)).await;
         }

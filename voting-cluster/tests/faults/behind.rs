@@ -7,16 +7,18 @@ use tokio::time::Instant;
 use voting_cluster::EntryStatus;
 use voting_cluster::membership::{DOWN_AFTER, Health};
 use voting_cluster::queue::MemoryQueue;
-use voting_core::entry::{Act, Entry, OfficerAct};
+use voting_core::entry::{Act, Entry};
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
-use voting_core::ids::{ElectionId, Height, PartitionId};
+use voting_core::ids::{ElectionId, Height};
 use voting_core::mempool::MAX_HOLD_TIME;
 use voting_core::seams::{BallotQueue as _, Clock, Envelope, ManualClock, MessageKind, NodeName, Transport as _};
 use voting_core::testing::TestChain;
 
 use super::{Cluster, Disk, PATIENCE};
 use crate::support::clock::TokioClock;
+use crate::support::entries::numbered_act;
 use crate::support::filter::Filter;
+use crate::support::wiring::authority;
 
 const BEHIND: usize = 3;
 
@@ -37,11 +39,11 @@ async fn start() -> Cluster {
 /// Restarts the authority without consensus messages, and returns a queue that it alone reads.
 async fn restart_apart(cluster: &mut Cluster, queue_clock: Arc<dyn Clock>) -> Arc<MemoryQueue> {
     let own = Arc::new(MemoryQueue::new(10, queue_clock));
-    let common = std::mem::replace(&mut cluster.queue, own);
+    let common = std::mem::replace(&mut cluster.wiring.queue, own);
     cluster.restart_filtered(BEHIND, Arc::new(HeartbeatsOnly)).await;
     let mut members = cluster.node(BEHIND).members();
     members.wait_for(|members| members.iter().all(|member| member.health == Health::Alive)).await.unwrap();
-    std::mem::replace(&mut cluster.queue, common)
+    std::mem::replace(&mut cluster.wiring.queue, common)
 }
 
 async fn ballots_of_a_new_election(cluster: &mut Cluster) -> Vec<Entry> {
@@ -52,9 +54,7 @@ async fn ballots_of_a_new_election(cluster: &mut Cluster) -> Vec<Entry> {
 
 /// Returns an act whose number is taken.
 fn overtaken_act(cluster: &Cluster) -> Entry {
-    let (chain, officer) = (cluster.genesis.chain_id(PartitionId(0)), &cluster.identity.officer);
-    let act = Act::SetRoll { size: 99 };
-    Entry::act(OfficerAct { chain, election: cluster.election.id, sequence: 2, act, officer: officer.public() }, officer)
+    numbered_act(&cluster.identity, cluster.election.id, 2, Act::SetRoll { size: 99 })
 }
 
 /// Asserts that the authority neither judges the entry nor keeps it. Returns the queue's numbers of waiting and taken entries.
@@ -82,9 +82,9 @@ async fn an_authority_that_is_cut_off_leaves_an_early_entry_although_it_has_the_
 async fn cut_off_with(named: fn(Height) -> Height) {
     let mut cluster = start().await;
     let height = named(cluster.node(BEHIND).replica().state().height());
-    let clock = Arc::clone(&cluster.clock);
+    let clock = Arc::clone(&cluster.wiring.clock);
     let queue = restart_apart(&mut cluster, clock).await;
-    cluster.network.isolate(&cluster.name(BEHIND));
+    cluster.wiring.links.isolate(&authority(BEHIND));
     let ballots = ballots_of_a_new_election(&mut cluster).await;
     assert_eq!(left_undecided(&cluster, &queue, &ballots[0], height).await, (0, 1), "it takes one before it misses its peers");
     assert_eq!(left_undecided(&cluster, &queue, &ballots[1], height).await, (1, 1), "and none afterwards");
@@ -92,7 +92,7 @@ async fn cut_off_with(named: fn(Height) -> Height) {
     // Nobody sends the ballots again. Another authority finds them in that queue.
     let waiters: Vec<_> = ballots.iter().map(|ballot| cluster.node(0).replica().watch(ballot.to_bytes().hash())).collect();
     cluster.stop(1).await;
-    cluster.queue = queue;
+    cluster.wiring.queue = queue;
     cluster.start_node(1).await;
     for waiter in waiters {
         let outcome = waiter.wait(PATIENCE).await;
@@ -126,9 +126,9 @@ async fn an_authority_gives_no_verdict_below_the_senders_height_and_does_not_wai
 #[tokio::test(start_paused = true)]
 async fn an_authority_shares_nothing_that_it_refuses_but_its_peers_hear_of_it() {
     let cluster = start().await;
-    let (entry, peer) = (overtaken_act(&cluster).to_bytes(), cluster.network.join(NodeName::from("peer")));
+    let (entry, peer) = (overtaken_act(&cluster).to_bytes(), cluster.wiring.links.join(NodeName::from("peer")));
     let waiters: Vec<_> = (0..4).map(|index| cluster.node(index).replica().watch(entry.hash())).collect();
-    cluster.queue.submit_at(entry, cluster.node(0).replica().state().height()).await.unwrap();
+    cluster.wiring.queue.submit_at(entry, cluster.node(0).replica().state().height()).await.unwrap();
     for waiter in waiters {
         let outcome = waiter.wait(PATIENCE).await;
         assert!(matches!(&outcome, EntryStatus::Refused { code, .. } if code == "act_sequence"), "{outcome:?}");
@@ -145,13 +145,13 @@ async fn an_entry_stays_refused_if_its_acknowledgement_is_lost() {
     let cluster = start().await;
     let (ballot, height) = (cluster.votes(0..1).remove(0).to_bytes(), cluster.node(0).replica().state().height());
     // The test takes the entry before any authority runs, and refuses it as if it had been invalid then.
-    cluster.queue.submit_at(ballot.clone(), height).await.unwrap();
-    assert_eq!(cluster.queue.take("test", 1, Duration::ZERO).await.unwrap().len(), 1);
+    cluster.wiring.queue.submit_at(ballot.clone(), height).await.unwrap();
+    assert_eq!(cluster.wiring.queue.take("test", 1, Duration::ZERO).await.unwrap().len(), 1);
     for index in 0..4 {
         cluster.node(index).replica().note_refused_at(ballot.hash(), height, "not_present", "absent".to_owned());
     }
     tokio::time::sleep(Duration::from_secs(8)).await; // the queue hands it out again after three seconds
-    assert_eq!((cluster.voted(0), cluster.queue.depth().await.unwrap().taken), (0, 0));
+    assert_eq!((cluster.voted(0), cluster.wiring.queue.depth().await.unwrap().taken), (0, 0));
 }
 
 #[tokio::test(start_paused = true)]
@@ -160,10 +160,10 @@ async fn a_refusal_that_nobody_announced_is_not_repeated() {
     cluster.election.id = ElectionId([9; 16]);
     let (ballot, height) = (cluster.votes(0..1).remove(0).to_bytes(), cluster.node(0).replica().state().height());
     // The test plays an authority that takes an early ballot, shares it, and dies.
-    cluster.queue.submit_at(ballot.clone(), height).await.unwrap();
-    assert_eq!(cluster.queue.take("test", 1, Duration::ZERO).await.unwrap().len(), 1);
+    cluster.wiring.queue.submit_at(ballot.clone(), height).await.unwrap();
+    assert_eq!(cluster.wiring.queue.take("test", 1, Duration::ZERO).await.unwrap().len(), 1);
     let waiters: Vec<_> = (0..4).map(|index| cluster.node(index).replica().watch(ballot.hash())).collect();
-    let (peer, shared) = (cluster.network.join(NodeName::from("peer")), borsh::to_vec(&vec![ballot.clone()]).unwrap());
+    let (peer, shared) = (cluster.wiring.links.join(NodeName::from("peer")), borsh::to_vec(&vec![ballot.clone()]).unwrap());
     peer.broadcast(MessageKind::Entries, shared.into()).await.unwrap();
     for waiter in waiters {
         let outcome = waiter.wait(PATIENCE).await;
@@ -187,7 +187,7 @@ async fn an_authority_that_catches_up_judges_by_the_last_block() {
     let (ahead, mut outcomes) = (cluster.node(0).replica(), Vec::new());
     for entry in [ballot, stranger] {
         let waiter = ahead.watch(entry.to_bytes().hash());
-        cluster.queue.submit_at(entry.to_bytes(), ahead.state().height()).await.unwrap();
+        cluster.wiring.queue.submit_at(entry.to_bytes(), ahead.state().height()).await.unwrap();
         outcomes.push(waiter.wait(PATIENCE).await);
     }
     assert!(matches!(outcomes[..], [EntryStatus::Final(_), EntryStatus::Refused { .. }]), "{outcomes:?}");

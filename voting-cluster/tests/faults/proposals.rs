@@ -9,13 +9,13 @@ use voting_consensus::Message;
 use voting_core::block::BlockHeader;
 use voting_core::codec::Canonical as _;
 use voting_core::election::ElectionDefinition;
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, OfficerAct};
+use voting_core::entry::Act;
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 use voting_core::ids::{BlockHash, ElectionId};
 use voting_core::seams::{Envelope, Ledger as _, MessageKind};
-use voting_core::testing::{chain::pseudonym, key};
 
 use super::Cluster;
+use crate::support::entries::{certification, numbered_act};
 use crate::support::filter::Filter;
 
 /// The first bytes of a short proposal and of its answer.
@@ -89,11 +89,10 @@ impl Filter for Tap {
 async fn blocks_travel_as_hashes_and_whole_only_to_older_authorities() {
     // Every block needs the vote of every authority, so each must have completed its proposal.
     let mut cluster = Cluster::start(LeaderPolicy::RoundRobin { term: 1 }, QuorumRule::Number(4), 1).await;
-    let (chain, election) = (cluster.node(0).replica().state().chain(), ElectionId([9; 16]));
-    let (officer, registrar) = (cluster.identity.officer.clone(), cluster.identity.registrar.clone());
+    let election = ElectionId([9; 16]);
     let definition = ElectionDefinition { id: election, ..cluster.election.clone() };
     for (sequence, act) in (1..).zip([Act::Define(definition), Act::SetRoll { size: MAX_ROUNDS * ROUND }]) {
-        cluster.must(0, &[Entry::act(OfficerAct { chain, election, sequence, act, officer: officer.public() }, &officer)]).await;
+        cluster.must(0, &[numbered_act(&cluster.identity, election, sequence, act)]).await;
     }
     let mut taps = Vec::new();
     for (index, flaw) in [Flaw::None, Flaw::None, Flaw::Older, Flaw::MissesSharing].into_iter().enumerate() {
@@ -104,9 +103,7 @@ async fn blocks_travel_as_hashes_and_whole_only_to_older_authorities() {
 
     let (mut only_short, mut after_asking) = (false, false);
     for round in 0..MAX_ROUNDS {
-        let voter = |n| CertifiedVoter { pseudonym: pseudonym(n), key: key(n).public(), weight: 1 };
-        let voters = (round * ROUND..(round + 1) * ROUND).map(voter).collect();
-        let entry = Entry::certify(Certification { chain, election, voters, registrar: registrar.public() }, &registrar);
+        let entry = certification(&cluster.identity, election, round * ROUND..(round + 1) * ROUND);
         let [EntryStatus::Final(position)] = cluster.submit(0, &[entry]).await[..] else { panic!("round {round} is not final") };
         let block = cluster.ledgers[0].block(position.height).await.unwrap().unwrap().block.hash();
         let (plain, missing) = (taps[0].seen.lock().unwrap(), taps[3].seen.lock().unwrap());

@@ -14,10 +14,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use tokio::time::{Instant, sleep, timeout};
 use voting_cluster::chains::MainChain;
-use voting_cluster::node::NoHooks;
-use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::{MemoryNetwork, MemoryTransport};
-use voting_cluster::{Node, NodeConfig, NodeSeams};
+use voting_cluster::{Node, NodeConfig};
 use voting_core::crypto::batch::MIN_BATCH;
 use voting_core::election::ElectionDefinition;
 use voting_core::entry::{Entry, VerifiedEntry};
@@ -31,6 +28,7 @@ use voting_core::testing::{Draws, TestChain, ballot, definition, key};
 use super::proposals::{SHORT, WANTED};
 use super::{Disk, FaultyLedger};
 use crate::support::clock::TokioClock;
+use crate::support::wiring::Wiring;
 
 const MACHINES: usize = 5;
 /// The first change is one of two that a quorum has approved.
@@ -60,7 +58,7 @@ impl Fate {
     }
 }
 
-struct LossyLinks(Arc<MemoryTransport>, Arc<Fate>);
+struct LossyLinks(Arc<dyn Transport>, Arc<Fate>);
 
 #[async_trait]
 impl Transport for LossyLinks {
@@ -122,8 +120,7 @@ struct SimulatedChain {
     /// Its blocks before the nodes start.
     prepared: TestChain,
     election: ElectionDefinition,
-    network: MemoryNetwork,
-    queue: Arc<MemoryQueue>,
+    wiring: Wiring,
     ledgers: Vec<Arc<FaultyLedger>>,
     nodes: [Option<Node>; MACHINES],
 }
@@ -138,8 +135,7 @@ impl SimulatedChain {
             let journal = vec![voting_consensus::first_record()];
             ledger.write(LedgerBatch { journal, blocks: prepared.blocks.clone(), prune_below: None }).await.unwrap();
         }
-        let queue = Arc::new(MemoryQueue::new(10_000, Arc::clone(clock)));
-        Self { prepared, election, network: MemoryNetwork::new(), queue, ledgers, nodes: Default::default() }
+        Self { prepared, election, wiring: Wiring::new(Arc::clone(clock)), ledgers, nodes: Default::default() }
     }
 
     fn node(&self, machine: usize) -> &Node {
@@ -159,7 +155,7 @@ impl SimulatedChain {
         let mut ballots: Vec<_> = voters.clone().map(|voter| signed(voter, 0)).chain([signed(voters.start + 1, 1)]).collect();
         ballots[0].signature = ballots[1].signature;
         for ballot in ballots {
-            self.queue.submit(Entry::Cast(ballot).to_bytes()).await.unwrap();
+            self.wiring.queue.submit(Entry::Cast(ballot).to_bytes()).await.unwrap();
         }
     }
 
@@ -189,7 +185,6 @@ impl SimulatedChain {
 }
 
 struct Simulation {
-    clock: Arc<dyn Clock>,
     fate: Arc<Fate>,
     /// The main chain and an added one.
     chains: [SimulatedChain; 2],
@@ -201,7 +196,7 @@ impl Simulation {
         let chains = [SimulatedChain::prepare(main, &clock).await, SimulatedChain::prepare(added, &clock).await];
         sleep(Duration::from_secs(60)).await; // until the prepared blocks are in the past
         let fate = Arc::new(Fate { draws: Mutex::new(Draws::new(&seed.to_string())), seen: Mutex::default() });
-        Self { clock, fate, chains }
+        Self { fate, chains }
     }
 
     async fn run(seed: u64) -> BTreeSet<&'static str> {
@@ -259,7 +254,7 @@ impl Simulation {
         loop {
             let first = self.fate.below(2) as usize;
             for (chain, change) in [(0, first), (1, 1 - first), (0, 1 - first), (1, first)] {
-                self.chains[chain].queue.submit(changes[change].clone()).await.unwrap();
+                self.chains[chain].wiring.queue.submit(changes[change].clone()).await.unwrap();
             }
             if timeout(Duration::from_secs(5), epochs.wait_for(|epoch| epoch.number == number)).await.is_ok() {
                 return;
@@ -273,13 +268,8 @@ impl Simulation {
         for chain in &mut self.chains {
             let ledger = Arc::clone(&chain.ledgers[machine]);
             ledger.disk.send_replace(Disk::Slow);
-            let seams = NodeSeams {
-                ledger: Arc::clone(&ledger) as _,
-                queue: Arc::clone(&chain.queue) as _,
-                transport: Arc::new(LossyLinks(Arc::new(chain.network.join(name(machine))), Arc::clone(&self.fate))),
-                clock: Arc::clone(&self.clock),
-                hooks: Arc::new(NoHooks),
-            };
+            let mut seams = chain.wiring.join(name(machine), ledger.clone());
+            seams.transport = Arc::new(LossyLinks(seams.transport, Arc::clone(&self.fate)));
             let config = NodeConfig::new(Arc::new(chain.prepared.genesis.clone()), authority_key(machine as u64));
             let node = match main {
                 None => Node::start(config, seams).await.unwrap(),
@@ -296,7 +286,7 @@ impl Simulation {
         for machine in machines {
             for chain in &mut self.chains {
                 assert!(!chain.node(*machine).is_finished(), "{:?}", chain.nodes[*machine].take().unwrap().stopped().await);
-                chain.network.close(&name(*machine));
+                chain.wiring.links.close(&name(*machine));
                 chain.ledgers[*machine].disk.send_replace(Disk::Fails);
                 nodes.extend(chain.nodes[*machine].take());
             }

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use bytes::Bytes;
-use voting_cluster::transport::MemoryTransport;
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
 #[async_trait]
@@ -26,7 +25,7 @@ pub(crate) trait Filter: Send + Sync {
 }
 
 pub(crate) struct Filtered {
-    pub(crate) inner: MemoryTransport,
+    pub(crate) inner: Arc<dyn Transport>,
     pub(crate) filter: Arc<dyn Filter>,
 }
 

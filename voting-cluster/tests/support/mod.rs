@@ -1,18 +1,20 @@
 //! Helpers that run an election on an embedded network.
 pub(crate) mod clock;
+pub(crate) mod entries;
 pub(crate) mod filter;
 pub(crate) mod replay;
+pub(crate) mod runtime;
 pub(crate) mod scratch;
 pub(crate) mod wire;
+pub(crate) mod wiring;
 
 use std::time::Duration;
 
 use voting_cluster::{Embedded, EntryStatus};
 use voting_core::crypto::SigningKey;
-use voting_core::election::{ElectionDefinition, Phase};
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, MAX_CERTIFIED_PER_ENTRY, OfficerAct};
+use voting_core::election::ElectionDefinition;
+use voting_core::entry::{Act, Entry};
 use voting_core::ids::ElectionId;
-use voting_core::testing::{chain::pseudonym, definition, key};
 
 /// Far above the time to finality: reaching this timeout indicates a stall.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
@@ -34,38 +36,17 @@ pub(crate) async fn must(network: &Embedded, entry: &Entry) {
 }
 
 pub(crate) fn act(network: &Embedded, election: ElectionId, act: Act) -> Entry {
-    let state = network.replica().state();
-    let officer = &network.identity().officer;
-    let sequence = state.election(election).map_or(0, |election| election.acts().len()) as u32 + 1;
-    Entry::act(OfficerAct { chain: state.chain(), election, sequence, act, officer: officer.public() }, officer)
-}
-
-pub(crate) fn election_for(network: &Embedded) -> ElectionDefinition {
-    ElectionDefinition { registrar: network.identity().registrar.public(), ..definition(1, &["Ada", "Bob"]) }
+    let earlier = network.replica().state().election(election).map_or(0, |election| election.acts().len());
+    entries::numbered_act(network.identity(), election, earlier as u32 + 1, act)
 }
 
 pub(crate) async fn open(network: &Embedded, voters: u64) -> ElectionDefinition {
-    open_as(network, election_for(network), voters).await
+    open_as(network, entries::election_for(network.identity()), voters).await
 }
 
 pub(crate) async fn open_as(network: &Embedded, election: ElectionDefinition, voters: u64) -> ElectionDefinition {
-    let acts = [
-        Act::Define(election.clone()),
-        Act::SetRoll { size: voters },
-        Act::Advance { to: Phase::Ready },
-        Act::Advance { to: Phase::Scheduled },
-        Act::Advance { to: Phase::Open },
-    ];
-    for next in acts {
-        must(network, &act(network, election.id, next)).await;
-    }
-    let registrar = &network.identity().registrar;
-    let numbers: Vec<u64> = (0..voters).collect();
-    for some in numbers.chunks(MAX_CERTIFIED_PER_ENTRY) {
-        let voters = some.iter().map(|n| CertifiedVoter { pseudonym: pseudonym(*n), key: key(*n).public(), weight: 1 }).collect();
-        let chain = network.replica().state().chain();
-        let certification = Certification { chain, election: election.id, voters, registrar: registrar.public() };
-        must(network, &Entry::certify(certification, registrar)).await;
+    for entry in entries::opening(network.identity(), &election, voters) {
+        must(network, &entry).await;
     }
     election
 }

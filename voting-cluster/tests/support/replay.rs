@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use voting_cluster::clock::{ClockConfig, SystemClock};
+use voting_cluster::clock::SystemClock;
 use voting_cluster::follow::FollowerError;
 use voting_cluster::ledger::RedbLedger;
 use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{Follower, FollowerConfig, FollowerSeams, Replica};
+use voting_cluster::{Follower, FollowerSeams, Replica};
 use voting_core::entry::VerifiedEntry;
-use voting_core::ids::PartitionId;
 use voting_core::seams::{Ledger as _, LedgerBatch, MessageKind, NodeName, Transport as _};
 use voting_core::testing::TestChain;
 
 use super::PATIENCE;
+use super::wiring::follower_of;
 
 /// Writes a chain's blocks to an empty ledger, and starts an isolated follower from it.
 pub(crate) async fn follow(chain: &TestChain, ledger: RedbLedger) -> Result<Follower, FollowerError> {
@@ -32,8 +32,7 @@ pub(crate) async fn catch_up(chain: &TestChain, ledger: RedbLedger) -> Follower 
 }
 
 async fn start(chain: &TestChain, ledger: RedbLedger, network: &MemoryNetwork) -> Result<Follower, FollowerError> {
-    let config =
-        FollowerConfig { genesis: Arc::new(chain.genesis.clone()), partition: PartitionId(0), clock: ClockConfig::default() };
+    let config = follower_of(&chain.genesis);
     let transport = Arc::new(network.join(NodeName::from("g")));
     Follower::start(config, FollowerSeams { ledger: Arc::new(ledger), transport, clock: Arc::new(SystemClock::new()) }).await
 }
