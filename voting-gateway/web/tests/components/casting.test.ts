@@ -2,7 +2,6 @@
 import { fireEvent } from '@testing-library/dom';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
-import type { Meeting } from '../../src/pages/meeting/api';
 import { apiOf } from '../../src/pages/vote/station';
 import { lastReceipts } from '../../src/services/receipts';
 import { session } from '../../src/session';
@@ -13,9 +12,9 @@ import {
   answer,
   api,
   arrivesAt,
-  cast,
   closeElection,
   dialogCloses,
+  draftMeeting,
   emailOf,
   eventually,
   field,
@@ -23,9 +22,11 @@ import {
   find,
   follow,
   gone,
+  goOffline,
   heading,
   intercept,
   isShown,
+  lost,
   openBallot,
   openElection,
   openLink,
@@ -45,8 +46,10 @@ import {
   user,
   VOTERS,
   visit,
+  voteFor,
   voting,
   votingLink,
+  warnsOnClosing,
 } from './kit';
 
 const ROLL = VOTERS.map((name) => ({ email: emailOf(name), name: name.toUpperCase() }));
@@ -57,9 +60,7 @@ const REFUSED = 'This ballot was not recorded';
 
 /** Opens a meeting in which Alice is present. */
 async function sitting() {
-  const { id } = await api<Meeting>('POST', '/meetings', { title: 'Club night', proxies: { most_held: 1 } });
-  const post = (path: string, body = {}) => api<{ id: string }>('POST', `/meetings/${id}${path}`, body);
-  await api('POST', `/elections/${id}/voters`, { voters: ROLL });
+  const { id, post } = await draftMeeting({ title: 'Club night', proxies: { most_held: 1 } }, ROLL);
   await post('/open');
   await post('/check-in', { label: emailOf('alice') });
   const put = async (contest: object, rules = {}) => (await post('/votes', { secret: false, contests: [contest], ...rules })).id;
@@ -79,23 +80,17 @@ async function codeOfAlice(id: string): Promise<string> {
   return (await api<Schemas['VotingLink']>('POST', `/elections/${id}/links/hand-out`, { label: emailOf('alice') })).code;
 }
 
-const lost = (): Promise<never> => Promise.reject(new TypeError('Failed to fetch'));
-
 /** Fails the requests that sign and send a ballot, and returns what ends that. The meeting's news still arrive. */
-function cutOff(paths = /^\/(votes|ballots)\/|\/proof$/): () => void {
-  const isOnline = vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false);
-  onTestFinished(() => isOnline.mockRestore());
-  const stops = ['GET', 'PUT'].map((method) => intercept(method, paths, lost));
-  dispatchEvent(new Event('offline'));
-  return () => {
-    for (const stop of stops) stop();
-    isOnline.mockRestore();
-    dispatchEvent(new Event('online'));
-  };
-}
+const cutOff = (): (() => void) => goOffline(['GET', 'PUT'], /^\/(votes|ballots)\/|\/proof$/);
 
-const warnsOnClosing = (): boolean => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
 const votesIn = async (id: string): Promise<number> => (await stored(id)).voted;
+
+/** Takes Alice to the review of a ballot for Ada. */
+async function reviewAda(id: string): Promise<void> {
+  await openBallot('alice', id);
+  await tick('Ada');
+  await review();
+}
 
 async function castFor(choice: string): Promise<void> {
   await tick(choice);
@@ -147,9 +142,7 @@ it('takes the abstentions that a ballot shows for an answer, after asking', asyn
 
 it('says that a ballot has not left, warns before the page is left, and sends it when it can', async () => {
   const id = await openElection('In a tunnel');
-  await openBallot('alice', id);
-  await tick('Ada');
-  await review();
+  await reviewAda(id);
   await find('button', 'Cast my vote');
   await eventually(() => expect(all('main button[aria-disabled]')).toEqual([]));
   const reconnect = cutOff();
@@ -172,9 +165,7 @@ it('says that a ballot has not left, warns before the page is left, and sends it
 
 it('keeps an election’s refusal on the page until it is dismissed', async () => {
   const id = await openElection('Just too late');
-  await openBallot('alice', id);
-  await tick('Ada');
-  await review();
+  await reviewAda(id);
   await eventually(() => expect(all('main button[aria-disabled]')).toEqual([]));
   await closeElection(id);
   await press('Cast my vote');
@@ -195,9 +186,7 @@ it('keeps an election’s refusal on the page until it is dismissed', async () =
 it('does not let an earlier receipt pass for that of a change that never arrived', async () => {
   const id = await openElection('Second thoughts', { revote: 'last-counts' });
   await openBallot('alice', id);
-  await tick('Ada');
-  await review();
-  await cast();
+  await voteFor('Ada');
   await follow('Vote again');
   await tick('Bob');
   await review();
@@ -235,9 +224,7 @@ it('does not ask a holder for a ballot that is under way', async () => {
   const id = await openElection('For two', { proxies: { most_held: 1 } }, ROLL);
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });
   await openBallot('alice', id);
-  await tick('Ada');
-  await review();
-  await cast();
+  await voteFor('Ada');
   await sees('You have yet to vote for BOB');
   intercept('PUT', /^\/votes\//, lost);
   await castFor('Ada');
@@ -352,9 +339,7 @@ it('warns above an early ballot that a sum could give the member away', async ()
 
 it('stops doubting a ballot once the receipt’s page has fetched its receipt', async () => {
   const id = await openElection('Left too soon');
-  await openBallot('alice', id);
-  await tick('Ada');
-  await review();
+  await reviewAda(id);
   const stop = intercept('GET', /^\/ballots\//, lost);
   intercept('PUT', /^\/votes\//, (request, send) => send(request).then(lost));
   await press('Cast my vote');
@@ -372,9 +357,7 @@ it('stops doubting a ballot once the receipt’s page has fetched its receipt', 
 
 it('goes on doubting a ballot if the receipt that its page fetches proves nothing', async () => {
   const id = await openElection('Forged later');
-  await openBallot('alice', id);
-  await tick('Ada');
-  await review();
+  await reviewAda(id);
   const stop = intercept('GET', /^\/ballots\//, lost);
   intercept('PUT', /^\/votes\//, (request, send) => send(request).then(lost));
   await press('Cast my vote');
@@ -394,9 +377,7 @@ it('goes on doubting a ballot if the receipt that its page fetches proves nothin
 
 it('shows no success on an election’s page for a receipt that proves nothing', async () => {
   const id = await openElection('Forged');
-  await openBallot('alice', id);
-  await tick('Ada');
-  await review();
+  await reviewAda(id);
   intercept('GET', /^\/ballots\//, lost);
   intercept('PUT', /^\/votes\//, async (request, send) =>
     Response.json({ ...(await (await send(request)).json()), proof: 'AAAA' }),
@@ -415,9 +396,7 @@ it('numbers a ballot after one that another tab has cast, and tells of the first
   const id = await openElection('Two tabs', { revote: 'last-counts' });
   const link = await votingLink(id);
   await openLink(link);
-  await tick('Ada');
-  await review();
-  await cast();
+  await voteFor('Ada');
   await follow('Vote again');
   await tick('Ada');
   await review();
@@ -428,9 +407,7 @@ it('numbers a ballot after one that another tab has cast, and tells of the first
   await follow('Back');
   await sees('Your ballot was replaced from another device');
   // Without a new choice, so quick a press would count as a double tap.
-  await tick('Bob');
-  await review();
-  await cast();
+  await voteFor('Bob');
 });
 
 it('neither shows nor sends a ballot once another person has signed in', async () => {

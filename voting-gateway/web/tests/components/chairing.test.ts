@@ -9,6 +9,7 @@ import {
   answer,
   api,
   dialogCloses,
+  draftMeeting,
   eventually,
   field,
   fill,
@@ -35,9 +36,8 @@ const FEE = { title: 'Fees', motion: true, text: 'The fee is 60 euros a year.' }
 
 /** Announces a meeting of four. A text on its agenda is a topic, and anything else the question of a vote by name. */
 async function announced(agenda: (string | object)[], rules: object = {}) {
-  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Rowers', ...rules });
-  const post = <T = { id: string }>(path: string, body: object = {}) => api<T>('POST', `/meetings/${id}${path}`, body);
-  await api('POST', `/elections/${id}/voters`, { voters: MEMBERS.map((email) => ({ email })) });
+  const roll = MEMBERS.map((email) => ({ email }));
+  const { id, post } = await draftMeeting({ title: 'Rowers', ...rules }, roll);
   const items: string[] = [];
   for (const item of agenda) {
     const added =

@@ -1,19 +1,18 @@
 // An election that is opened and closed by hand.
 import { expect, it } from 'vitest';
 import {
-  cast,
   closeElection,
   field,
   finalResult,
   find,
   openElection,
-  review,
   sees,
   signIn,
   textOf,
   tick,
   toggle,
   visit,
+  voteFor,
   votingLink,
 } from './kit';
 
@@ -35,9 +34,7 @@ it.each([
   await visit('/app/elections');
   await expectNoDate(title);
   await visit(link);
-  await tick('Ada');
-  await review();
-  await cast();
+  await voteFor('Ada');
   await expectNoDate('You can see the result once it is published.');
   await visit('/app/results');
   await expectNoDate(title);

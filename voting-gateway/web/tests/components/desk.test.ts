@@ -12,6 +12,7 @@ import {
   chooseMore,
   closeElection,
   draft,
+  draftMeeting,
   emailOf,
   fill,
   find,
@@ -38,9 +39,9 @@ beforeEach(() => signIn('admin'));
 const linksIn = (selector: string): string[] => all(`${selector} a`).map(textOf);
 
 async function meeting(title: string, ...steps: string[]): Promise<string> {
-  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title, secrecy: 'open', proxies: { most_held: 1 } });
-  await api('POST', `/elections/${id}/voters`, 'number,name\n1,Una Pell\n2,Ivo Marsh\n');
-  for (const step of steps) await api('POST', `/meetings/${id}/${step}`, {});
+  const roll = 'number,name\n1,Una Pell\n2,Ivo Marsh\n';
+  const { id, post } = await draftMeeting({ title, secrecy: 'open', proxies: { most_held: 1 } }, roll);
+  for (const step of steps) await post(`/${step}`);
   return id;
 }
 

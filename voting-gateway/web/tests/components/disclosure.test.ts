@@ -4,6 +4,7 @@ import type { Schemas } from 'voting-sdk/api/types';
 import {
   allByText,
   api,
+  draftMeeting,
   fill,
   find,
   follow,
@@ -17,15 +18,15 @@ import {
   toggle,
   visit,
   voting,
+  votingLink,
 } from './kit';
 
 const labelOf = (member: number): string => `owner${member}@example.org`;
 
 /** Opens a meeting of owners with these weights, at which all but the last are present. */
 async function inSession(weights: number[]) {
-  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Owners' });
-  const post = <T>(path: string, body: object = {}) => api<T>('POST', `/meetings/${id}${path}`, body);
-  await api('POST', `/elections/${id}/voters`, { voters: weights.map((weight, at) => ({ email: labelOf(at), weight })) });
+  const roll = weights.map((weight, at) => ({ email: labelOf(at), weight }));
+  const { id, post } = await draftMeeting({ title: 'Owners' }, roll);
   await post('/open');
   for (const at of weights.slice(1).keys()) await post('/check-in', { label: labelOf(at) });
   return { id, post };
@@ -55,8 +56,7 @@ it('warns the chair before a vote, and offers to count it by head', async () => 
 it('lets the chair announce only the outcome, and publish the figures later', async () => {
   const { id, post } = await inSession([1, 1, 1, 1]);
   const vote = await post<Schemas['MeetingVote']>('/votes', { contests: [{ title: 'Roof', motion: true }] });
-  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
-  voting(['vote', links.find(({ label }) => label === labelOf(0))?.url ?? '', '--choice', 'For']);
+  voting(['vote', await votingLink(id, labelOf(0)), '--choice', 'For']);
   await post(`/votes/${vote.id}/close`);
   const project = async (text: string): Promise<void> => {
     signOut();
@@ -96,8 +96,7 @@ it('lets the chair announce only the outcome, and publish the figures later', as
 it('lets the chair mail the results of a closed meeting, also while a vote is held', async () => {
   const { id, post } = await inSession([1, 1, 1, 1]);
   const vote = await post<Schemas['MeetingVote']>('/votes', { contests: [{ title: 'Roof', motion: true }] });
-  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
-  voting(['vote', links.find(({ label }) => label === labelOf(0))?.url ?? '', '--choice', 'For']);
+  voting(['vote', await votingLink(id, labelOf(0)), '--choice', 'For']);
   await post(`/votes/${vote.id}/close`);
   expect((await post<Schemas['Meeting']>('/close')).phase).toBe('closed');
   await signIn('admin');

@@ -9,6 +9,7 @@ import {
   answer,
   api,
   dialogCloses,
+  draftMeeting,
   eventually,
   field,
   fill,
@@ -32,9 +33,7 @@ const SEARCH = 'Search by name, number or email';
 
 /** Opens a meeting, and its door. */
 async function atDoor(rules: object = {}, roll = ROLL) {
-  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Spring', secrecy: 'open', ...rules });
-  const post = <T>(path: string, body: object = {}) => api<T>('POST', `/meetings/${id}${path}`, body);
-  await api('POST', `/elections/${id}/voters`, roll);
+  const { id, post } = await draftMeeting({ title: 'Spring', secrecy: 'open', ...rules }, roll);
   await post('/open');
   await signIn('admin');
   await visit(`/app/admin/meetings/${id}/door`);

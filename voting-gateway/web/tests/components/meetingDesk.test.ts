@@ -10,6 +10,7 @@ import {
   choose,
   chooseMore,
   dialogCloses,
+  draftMeeting,
   eventually,
   field,
   fill,
@@ -18,6 +19,7 @@ import {
   gone,
   heading,
   intercept,
+  lost,
   press,
   sees,
   shownText,
@@ -39,10 +41,8 @@ const motion = (title: string, more: object = {}) => ({ contests: [{ title, moti
 
 /** Creates a meeting with four members, and signs in as its organiser. */
 async function plan(title: string, details: object = {}) {
-  const { id } = await api<Meeting>('POST', '/meetings', { title, secrecy: 'open', ...details });
-  await api('POST', `/elections/${id}/voters`, ROLL);
+  const { id, post } = await draftMeeting({ title, secrecy: 'open', ...details }, ROLL);
   await signIn('admin');
-  const post = <T = { id: string }>(path: string, body: object = {}) => api<T>('POST', `/meetings/${id}${path}`, body);
   return { id, post, get: <T = Meeting>(path = '') => api<T>('GET', `/meetings/${id}${path}`), page: `/app/admin/meetings/${id}` };
 }
 
@@ -189,7 +189,7 @@ it('loses none of the secretary’s text to a colleague, a failure or a link', a
   await press('Keep both');
   await sees('Everything is saved.');
 
-  const mend = intercept('PUT', /minutes-text$/, () => Promise.reject(new TypeError('offline')));
+  const mend = intercept('PUT', /minutes-text$/, lost);
   await fill('Chair', 'Ann');
   await follow('Minuted');
   await sees('Your last changes are not saved');

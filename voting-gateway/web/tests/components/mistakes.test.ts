@@ -1,7 +1,7 @@
 // Correcting a typo, replacing an election, and links that no longer work.
 import { waitFor } from '@testing-library/dom';
 import { describe, expect, it } from 'vitest';
-import type { Election, Schemas } from 'voting-sdk/api/types';
+import type { Election } from 'voting-sdk/api/types';
 import {
   allByRole,
   answer,
@@ -14,6 +14,7 @@ import {
   dialogCloses,
   draft,
   draftId,
+  draftMeeting,
   emailOf,
   fill,
   finalResult,
@@ -22,12 +23,12 @@ import {
   heading,
   openBallot,
   openElection,
+  openLink,
   press,
   review,
   saveAndReach,
   sees,
   signIn,
-  signOut,
   stored,
   user,
   visit,
@@ -53,12 +54,6 @@ async function replace(id: string, options: object = {}): Promise<string> {
   const { id: next } = await api<Election>('POST', `/elections/${id}/replacement`, { reason: REASON, ...options });
   await announceAndOpen(next);
   return next;
-}
-
-async function openLink(link: string): Promise<void> {
-  const { pathname, hash } = new URL(link);
-  signOut();
-  await visit(pathname + hash);
 }
 
 describe('a correction', () => {
@@ -105,8 +100,7 @@ describe('a correction', () => {
   });
 
   it("of a meeting's vote is on the members' page", async () => {
-    const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Spring meeting', secrecy: 'open' });
-    await api('POST', `/elections/${id}/voters`, { voters: ANN });
+    const { id } = await draftMeeting({ title: 'Spring meeting', secrecy: 'open' }, ANN);
     await api('POST', `/meetings/${id}/votes`, { contests: [{ title: 'A new rouf', motion: true }], when: 'later' });
     await api('POST', `/elections/${id}/publish`, {});
     await signIn('admin');
@@ -165,9 +159,7 @@ describe('a replacement', () => {
     await sees(/that ballot does not count\. Please vote again\./);
     await sees(`Reason for the cancellation: ${REASON}`);
     await sees('Somebody may have seen the running totals before voting was stopped.');
-    await user.click(await find('radio', 'Bob'));
-    await review();
-    await cast();
+    await voteFor('Bob');
     expect((await stored(next)).voted).toBe(1);
   });
 

@@ -1,7 +1,7 @@
 // What an organiser sees while a network has no backup of what they have announced.
 import { it } from 'vitest';
 import type { Election } from 'voting-sdk/api/types';
-import { alter, api, emailOf, openElection, sees, signIn, visit } from './kit';
+import { alter, draftMeeting, emailOf, openElection, sees, signIn, visit } from './kit';
 
 const WARNING = 'This may not be backed up yet';
 
@@ -18,9 +18,8 @@ it('warns the organiser of an election', async () => {
 });
 
 it('warns the chair of a meeting', async () => {
-  const { id } = await api<{ id: string }>('POST', '/meetings', { title: 'Not backed up' });
-  await api('POST', `/elections/${id}/voters`, { voters: [{ email: emailOf('alice') }] });
-  await api('POST', `/meetings/${id}/open`, {});
+  const { id, post } = await draftMeeting({ title: 'Not backed up' }, [{ email: emailOf('alice') }]);
+  await post('/open');
   withoutBackup(id);
   await signIn('admin');
   await visit(`/app/admin/meetings/${id}`);

@@ -1,5 +1,5 @@
 // Calling for nominations, proposing, seconding, accepting, deciding and closing.
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Election, Schemas } from 'voting-sdk/api/types';
 import { session } from '../../src/session';
 import {
@@ -20,8 +20,10 @@ import {
   find,
   follow,
   gone,
+  goOffline,
   heading,
   intercept,
+  lost,
   openTab,
   options,
   type Person,
@@ -38,6 +40,7 @@ import {
   toggle,
   toStep,
   visit,
+  warnsOnClosing,
 } from './kit';
 
 type List = Schemas['NominationList'];
@@ -368,19 +371,7 @@ it('after the deadline, the task list asks for closing', async () => {
 });
 
 /** Takes the network away, and returns the function that brings it back. */
-function goOffline(): () => void {
-  const online = vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false);
-  onTestFinished(() => online.mockRestore());
-  const mends = ['POST', 'PUT'].map((method) => intercept(method, /nominations/, () => Promise.reject(new TypeError('offline'))));
-  dispatchEvent(new Event('offline'));
-  return () => {
-    online.mockReturnValue(true);
-    for (const mend of mends) mend();
-    dispatchEvent(new Event('online'));
-  };
-}
-
-const warnsOfClosing = (): boolean => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
+const cutOff = (): (() => void) => goOffline(['POST', 'PUT'], /nominations/);
 
 async function writeMotion(id: string): Promise<void> {
   await open('alice', id);
@@ -392,29 +383,29 @@ async function writeMotion(id: string): Promise<void> {
 it('a motion that is sent offline says so, warns before leaving, and goes when the network is back', async () => {
   const id = await called('Tunnel', { motions: true });
   await writeMotion(id);
-  const comeBack = goOffline();
+  const comeBack = cutOff();
   await press('Send the motion');
   await sees('This has not been sent yet');
-  expect(warnsOfClosing()).toBe(true);
+  expect(warnsOnClosing()).toBe(true);
   await follow('Nominations');
   await answer('Stay on this page');
   comeBack();
   await sees('Your motion has been sent.');
-  expect(warnsOfClosing()).toBe(false);
+  expect(warnsOnClosing()).toBe(false);
   expect((await listOf(id)).nominations).toHaveLength(1);
 });
 
 it('a motion that is given up offline is not sent when the network is back', async () => {
   const id = await called('Given up', { motions: true });
   await writeMotion(id);
-  const comeBack = goOffline();
+  const comeBack = cutOff();
   await press('Send the motion');
   await sees('This has not been sent yet');
   await follow('Nominations');
   await answer('Leave anyway');
   await dialogCloses();
   await sees('No motions so far.');
-  expect(warnsOfClosing()).toBe(false);
+  expect(warnsOnClosing()).toBe(false);
   comeBack();
   await follow('Propose a motion');
   await fill('Title of the motion', 'Boat');
@@ -426,7 +417,7 @@ it('a motion that is given up offline is not sent when the network is back', asy
 it('a motion whose answer was lost is not refused as a second one', async () => {
   const id = await called('Lost answer', { motions: true });
   await writeMotion(id);
-  const mend = intercept('POST', route(id), (request, send) => send(request).then(() => Promise.reject(new TypeError('lost'))));
+  const mend = intercept('POST', route(id), (request, send) => send(request).then(lost));
   await press('Send the motion');
   await sees('We don’t know yet whether this has arrived');
   mend();
@@ -439,7 +430,7 @@ it('support that waits for the network is for the wording that was read, and its
   const id = await called('Waiting', { motions: true, rules: { supporters: 2 } });
   const { number } = await propose(id, { name: 'Fees', text: 'Raise them to 60.' }, 'alice');
   await open('bob', id);
-  const comeBack = goOffline();
+  const comeBack = cutOff();
   await press('Second this motion: Fees');
   await sees('This has not been sent yet');
   await api('PUT', route(id, `/${number}`), { text: 'Raise them to 600.' }, 'alice');
@@ -460,7 +451,7 @@ it('what waits for the network is not sent in the name of the next person', asyn
   const id = await called('Next person', { motions: true });
   const code = await codeOfDora(id);
   await writeMotion(id);
-  const comeBack = goOffline();
+  const comeBack = cutOff();
   await press('Send the motion');
   await sees('This has not been sent yet');
   await session.enter({ code });
@@ -477,7 +468,7 @@ it('a change that fails offline promises nothing', async () => {
   const id = await called('No promise');
   await propose(id, { post: 1 }, 'alice');
   await open('admin', id);
-  goOffline();
+  cutOff();
   await press('Admit: Alice Archer');
   await sees('Try again when you are back online.');
   expect(allByText('It will load')).toEqual([]);

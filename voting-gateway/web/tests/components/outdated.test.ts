@@ -1,7 +1,7 @@
 // Pages say that the server has lost changes to a roll, and that it was repaired.
 import { expect, it } from 'vitest';
 import type { Election, Schemas } from 'voting-sdk/api/types';
-import { alter, api, emailOf, openElection, sees, signIn, visit } from './kit';
+import { alter, draftMeeting, emailOf, openElection, sees, signIn, visit } from './kit';
 
 it('tells everybody of an outdated roll and of its repairs, and only organisers of the command', async () => {
   const id = await openElection('Outdated roll');
@@ -34,9 +34,8 @@ it('warns on the page for letters', async () => {
 });
 
 it('tells the chair of a meeting', async () => {
-  const { id } = await api<{ id: string }>('POST', '/meetings', { title: 'Outdated roll' });
-  await api('POST', `/elections/${id}/voters`, { voters: [{ email: emailOf('alice') }] });
-  await api('POST', `/meetings/${id}/open`, {});
+  const { id, post } = await draftMeeting({ title: 'Outdated roll' }, [{ email: emailOf('alice') }]);
+  await post('/open');
   alter<Election>(`/elections/${id}`, (election) => ({ ...election, roll_outdated: true }));
   await signIn('admin');
   await visit(`/app/admin/meetings/${id}`);

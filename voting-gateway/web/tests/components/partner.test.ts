@@ -6,10 +6,10 @@ import {
   allByRole,
   alter,
   answer,
-  api,
   closeElection,
   dialogCloses,
   draft,
+  draftMeeting,
   emailOf,
   field,
   fill,
@@ -30,6 +30,7 @@ import {
   VOTERS,
   visit,
   voting,
+  votingLink,
 } from './kit';
 
 const AT = '2030-01-02T03:04:05Z';
@@ -213,9 +214,8 @@ it('names the partner to voters, waits for it, and puts its alarms and objection
 });
 
 it('warns the chair that counting will wait', async () => {
-  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Guarded meeting' });
-  await api('POST', `/elections/${id}/voters`, { voters: [{ email: 'a@example.com' }] });
-  await api('POST', `/meetings/${id}/open`, {});
+  const { id, post } = await draftMeeting({ title: 'Guarded meeting' }, [{ email: 'a@example.com' }]);
+  await post('/open');
   guard(id, {}, CALM, false);
   await signIn('admin');
   await visit(`/app/admin/meetings/${id}`);
@@ -287,8 +287,7 @@ it('warns in the editor of a group that proxies could leave to one or two people
 
 it('does not offer to close an election whose ballots come from too few people, unless the partner can accept that', async () => {
   const id = await openElection('Few hands', { secrecy: 'secret' });
-  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
-  voting(['vote', links[0]?.url ?? '', '--choice', 'Ada']);
+  voting(['vote', await votingLink(id), '--choice', 'Ada']);
   guard(id, { lacks_voters: true });
   await signIn('admin');
   await visit(`/app/admin/${id}`);
@@ -307,14 +306,11 @@ it('does not offer to close an election whose ballots come from too few people, 
 });
 
 it('warns the chair if too few people are behind the ballots, and offers to repeat a cancelled vote', async () => {
-  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Small meeting' });
-  const post = (path: string, body: object = {}) => api<{ id: string }>('POST', `/meetings/${id}${path}`, body);
-  await api('POST', `/elections/${id}/voters`, { voters: [{ email: 'a@example.com' }] });
+  const { id, post } = await draftMeeting({ title: 'Small meeting' }, [{ email: 'a@example.com' }]);
   await post('/open');
   await post('/check-in', { label: 'a@example.com' });
   const vote = await post('/votes', { contests: [{ title: 'Roof', motion: true }] });
-  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
-  voting(['vote', links[0]?.url ?? '', '--choice', 'For']);
+  voting(['vote', await votingLink(id), '--choice', 'For']);
   guard(vote.id, { lacks_voters: true });
   await signIn('admin');
   await visit(`/app/admin/meetings/${id}`);

@@ -2,13 +2,13 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
 import { queries } from '../../src/app/queries';
-import type { Meeting } from '../../src/pages/meeting/api';
 import { session } from '../../src/session';
 import {
   all,
   allByRole,
   allByText,
   api,
+  draftMeeting,
   emailOf,
   eventually,
   fill,
@@ -34,14 +34,8 @@ const ROLL = [
 ];
 
 async function announce(details: object = {}) {
-  const { id } = await api<Meeting>('POST', '/meetings', {
-    title: 'Annual meeting',
-    starts_at: '2040-05-04T17:00:00Z',
-    ...details,
-  });
+  const { id, post } = await draftMeeting({ title: 'Annual meeting', starts_at: '2040-05-04T17:00:00Z', ...details }, ROLL);
   const call = (method: string, path: string, body = {}) => api<{ id: string }>(method, `/meetings/${id}${path}`, body);
-  const post = (path: string, body = {}) => call('POST', path, body);
-  await api('POST', `/elections/${id}/voters`, { voters: ROLL });
   await post('/announce');
   const motion = async (title: string, when: string) =>
     (await post('/votes', { secret: false, when, contests: [{ title, text: `We buy a ${title}.`, motion: true }] })).id;

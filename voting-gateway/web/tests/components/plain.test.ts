@@ -6,20 +6,18 @@ import {
   allByRole,
   alter,
   api,
-  cast,
   closeElection,
   isShown,
   openBallot,
   openElection,
   options,
-  review,
   sees,
   shownText,
   signIn,
   switchLanguage,
   textOf,
-  tick,
   visit,
+  voteFor,
 } from './kit';
 
 const JARGON = {
@@ -70,9 +68,7 @@ it('from the question to the result', async () => {
   const id = await openElection('Treasurer', RULES);
   await openBallot('alice', id);
   await expectPlain();
-  await tick('Ada');
-  await review();
-  await cast();
+  await voteFor('Ada');
   await expectPlain();
   const [code] = all('main [data-code]').map(({ dataset }) => dataset.code);
   expect(code).toBeDefined();

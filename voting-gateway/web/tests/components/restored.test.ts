@@ -8,6 +8,7 @@ import {
   allByRole,
   alter,
   api,
+  draftMeeting,
   emailOf,
   eventually,
   find,
@@ -28,9 +29,7 @@ const ROLL = VOTERS.map((name) => ({ email: emailOf(name), name: name.toUpperCas
 
 /** Opens a meeting and a vote. Alice is present, and represents Bob. */
 async function inVote() {
-  const { id } = await api<Meeting>('POST', '/meetings', { title: 'Restored', proxies: { most_held: 1 } });
-  const post = (path: string, body = {}) => api<{ id: string }>('POST', `/meetings/${id}${path}`, body);
-  await api('POST', `/elections/${id}/voters`, { voters: ROLL });
+  const { id, post } = await draftMeeting({ title: 'Restored', proxies: { most_held: 1 } }, ROLL);
   await post('/open');
   await post('/check-in', { label: emailOf('alice') });
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });

@@ -23,6 +23,7 @@ import {
   toggle,
   VOTERS,
   visit,
+  voteFor,
   voting,
 } from './kit';
 
@@ -97,9 +98,7 @@ it('says that a tied motion has failed, and speaks of no lot', async () => {
     ['carol', 'No'],
   ] as const) {
     await openBallot(voter, id);
-    await tick(choice);
-    await review();
-    await cast();
+    await voteFor(choice);
   }
   signOut();
   await closeAndRead(id);

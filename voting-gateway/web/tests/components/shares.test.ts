@@ -4,7 +4,6 @@ import {
   all,
   answer,
   api,
-  cast,
   closeElection,
   draft,
   emailOf,
@@ -13,13 +12,12 @@ import {
   openBallot,
   options,
   press,
-  review,
   sees,
   signIn,
   stored,
   textOf,
-  tick,
   visit,
+  voteFor,
 } from './kit';
 
 const ROLL = `email;weight\n${emailOf('alice')};1312,5025\n${emailOf('bob')};200\n${emailOf('carol')};100\n`;
@@ -37,9 +35,7 @@ it('the ballot and the result have all four decimals', async () => {
   const id = await openMotion();
   await openBallot('alice', id);
   await sees('You have 1,312.5025 of the 1,612.5025 votes.');
-  await tick('For');
-  await review();
-  await cast();
+  await voteFor('For');
   await closeElection(id);
   await visit(`/app/elections/${id}/result`);
   await sees('1 ballot with a total weight of 1,312.5025');

@@ -2,32 +2,13 @@
 import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
 import { session } from '../../src/session';
-import {
-  allByRole,
-  allByText,
-  api,
-  closeElection,
-  emailOf,
-  find,
-  heading,
-  openElection,
-  sees,
-  signOut,
-  visit,
-  votingLink,
-} from './kit';
+import { allByRole, allByText, api, closeElection, emailOf, find, heading, openElection, openLink, sees, votingLink } from './kit';
 
 const THANKS = 'https://club.example/members/thanks';
 const voterIn = (id: string): string => `/elections/${id}/voters/${emailOf('alice')}`;
 
 async function shortLink(id: string, body: object = { return_to: THANKS }): Promise<string> {
   return (await api<Schemas['ShortLink']>('POST', `${voterIn(id)}/short-link`, body)).link;
-}
-
-async function open(link: string, query = ''): Promise<void> {
-  const { pathname, hash } = new URL(link);
-  signOut();
-  await visit(pathname + query + hash);
 }
 
 const wayBack = async (): Promise<string | null> => (await find('link', 'Back to club.example')).getAttribute('href');
@@ -37,7 +18,7 @@ it('offers the way back to a member who cannot vote, and to nobody else', async 
   const links = [await shortLink(id), await shortLink(id, {}), await votingLink(id)];
   await closeElection(id);
   for (const [place, link] of links.entries()) {
-    await open(link, '?return_to=https://other.example/');
+    await openLink(link, '?return_to=https://other.example/');
     await heading('Over already');
     if (place === 0) expect(await wayBack()).toBe(THANKS);
     else expect(allByRole('link', /^Back to \w+\.example/)).toEqual([]);
@@ -47,7 +28,7 @@ it('offers the way back to a member who cannot vote, and to nobody else', async 
 it('leads back when the session has ended, and when the link has', async () => {
   const id = await openElection('Too slow');
   const link = await shortLink(id);
-  await open(link);
+  await openLink(link);
   await find('radio', 'Ada');
   await api('POST', `${voterIn(id)}/link`, {});
   expect(await session.refresh(await session.token())).toBeNull();
@@ -55,10 +36,10 @@ it('leads back when the session has ended, and when the link has', async () => {
   expect(await wayBack()).toBe(THANKS);
   expect(allByText('newer link')).toEqual([]);
 
-  await open(link);
+  await openLink(link);
   await heading('This link has expired');
   expect(await wayBack()).toBe(THANKS);
-  await open(link.replace('#short.', '#short.A'));
+  await openLink(link.replace('#short.', '#short.A'));
   await heading('This link does not work');
   expect(allByRole('link', /^Back to/)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Mounts the real application. Its modules load once for all tests, so their state is reset here. */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { expect } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import { App } from '../../../src/App';
 import { watchHistory } from '../../../src/app/leavePrompt';
 import { LiveProvider } from '../../../src/app/live';
@@ -79,6 +79,24 @@ export function intercept(method: string, path: string | RegExp, handler: Handle
 /** Changes the JSON that the gateway returns for a path. */
 export const alter = <T,>(path: string, change: (body: T) => T): (() => void) =>
   intercept('GET', path, async (request, send) => Response.json(change(await (await send(request)).json())));
+
+/** Stands for a request that the network has lost. */
+export const lost = (): Promise<never> => Promise.reject(new TypeError('Failed to fetch'));
+
+/** Goes offline, and returns what ends that. Only the requests that match fail. */
+export function goOffline(methods: string[], paths: RegExp): () => void {
+  const isOnline = vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false);
+  onTestFinished(() => isOnline.mockRestore());
+  const stops = methods.map((method) => intercept(method, paths, lost));
+  dispatchEvent(new Event('offline'));
+  return () => {
+    for (const stop of stops) stop();
+    isOnline.mockRestore();
+    dispatchEvent(new Event('online'));
+  };
+}
+
+export const warnsOnClosing = (): boolean => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
 
 /** Undoes what a test did to the window, and returns the errors that its pages threw. */
 export function reset(): unknown[] {

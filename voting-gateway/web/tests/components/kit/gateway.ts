@@ -91,6 +91,14 @@ export async function openElection(title: string, rules: object = {}, voters: ob
   return id;
 }
 
+/** Creates a meeting with its roll. `post` takes one of its steps, such as `/open`. */
+export async function draftMeeting(details: object, roll: object[] | string) {
+  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', details);
+  await api('POST', `/elections/${id}/voters`, typeof roll === 'string' ? roll : { voters: roll });
+  const post = <T = { id: string }>(path: string, body: object = {}) => api<T>('POST', `/meetings/${id}${path}`, body);
+  return { id, post };
+}
+
 /** Waits for the certified result, as the public gets it. */
 export const finalResult = (id: string): Promise<ElectionResult> =>
   eventually(async () => {
@@ -101,10 +109,11 @@ export const finalResult = (id: string): Promise<ElectionResult> =>
 
 export const closeElection = (id: string): Promise<Election> => api('POST', `/elections/${id}/close`, {});
 
-/** Returns the voting link of the first voter. */
-export async function votingLink(id: string): Promise<string> {
+/** Returns the voting link of the voter with this label, or else of the first. */
+export async function votingLink(id: string, label?: string): Promise<string> {
   const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
-  return `${url}/vote/${id}#${links[0]?.code}`;
+  const link = label === undefined ? links[0] : links.find((one) => one.label === label);
+  return `${url}/vote/${id}#${link?.code}`;
 }
 
 /** Runs the command line, and returns its output. */

@@ -1,7 +1,7 @@
 /** Steps through the wizard, the organiser's frame and the ballot that many tests take. */
-import { signIn, visit } from './app';
+import { signIn, signOut, visit } from './app';
 import type { Person } from './gateway';
-import { allByRole, arrivesAt, find, follow, heading, press, sees, settled, shownText, user } from './page';
+import { allByRole, arrivesAt, find, follow, heading, press, sees, settled, shownText, tick, user } from './page';
 
 export async function toStep(name: string): Promise<void> {
   await press(new RegExp(name), await find('navigation', 'Setup steps'));
@@ -45,9 +45,10 @@ export async function openBallot(person: Person, id: string): Promise<void> {
   await visit(`/app/elections/${id}/vote`);
 }
 
-/** Opens a whole address, such as a voting link. */
+/** Signs out, and opens a whole address, such as a voting link. */
 export function openLink(link: string, query = ''): Promise<void> {
   const { pathname, hash } = new URL(link);
+  signOut();
   return visit(pathname + query + hash);
 }
 
@@ -69,7 +70,7 @@ export async function cast(): Promise<void> {
 
 /** Makes a choice on the open ballot, and casts it. */
 export async function voteFor(name: string): Promise<void> {
-  await user.click(await find('radio', name));
+  await tick(name);
   await review();
   await cast();
 }
