@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query';
-import { useState, type ReactNode } from 'react';
+import { type ChangeEvent, type ReactNode, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
@@ -53,4 +53,19 @@ export function ActionDialog<T = Election>({ title, action, run, onDone, onFaile
       {acting.error && <AdminProblem error={acting.error} />}
     </Dialog>
   );
+}
+
+/** A dialog's `Field` that must be filled in. `check` serves as `isReady`: it shows the error and focuses an empty field. */
+export function useRequiredText(error: string) {
+  const [value, setValue] = useState('');
+  const [isMissing, setIsMissing] = useState(false);
+  const inputRef = useRef<HTMLInputElement>(null);
+  const text = value.trim();
+  const check = (): boolean => {
+    setIsMissing(text === '');
+    if (text === '') inputRef.current?.focus();
+    return text !== '';
+  };
+  const onChange = ({ target }: ChangeEvent<HTMLInputElement>): void => setValue(target.value);
+  return { text, check, field: { value, inputRef, onChange, error: isMissing ? error : undefined } };
 }

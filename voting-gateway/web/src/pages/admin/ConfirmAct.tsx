@@ -1,6 +1,6 @@
 /** The confirmation dialog for each act of an organiser. */
 import { useQuery } from '@tanstack/react-query';
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import { partnerOf } from 'voting-sdk/api/partner';
@@ -13,7 +13,7 @@ import { Notice } from '../../ui/Notice';
 import { GroupRisks } from '../meeting/GroupRisks';
 import { partnerQuery } from '../partner/service';
 import { areFewBallots, hasTrustees } from '../sealed/sealing';
-import { ActionDialog } from './ActionDialog';
+import { ActionDialog, useRequiredText } from './ActionDialog';
 import { MomentField } from './MomentField';
 import { exactly, utcOf } from './moment';
 import { ShortfallNotice, useShortfall } from './Shortfall';
@@ -35,10 +35,8 @@ interface ConfirmActProps {
 
 export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmActProps) {
   const t = useTranslations('admin.overview');
-  const [reason, setReason] = useState('');
-  const [isMissing, setIsMissing] = useState(false);
+  const reason = useRequiredText(t('reasonMissing'));
   const [until, setUntil] = useState(exactly(election.closes_at));
-  const reasonInput = useRef<HTMLInputElement>(null);
   const { id, roll_size: roll } = election;
   const common = { ...rest, action: t(act), onDone: (answer: Election) => onDone(act, answer) };
   switch (act) {
@@ -92,27 +90,9 @@ export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmAct
       );
     case 'cancel':
       return (
-        <ActionDialog
-          {...common}
-          title={t('cancelTitle')}
-          run={() => cancelElection(id, reason.trim())}
-          isReady={() => {
-            const isThere = reason.trim() !== '';
-            setIsMissing(!isThere);
-            if (!isThere) reasonInput.current?.focus();
-            return isThere;
-          }}
-        >
+        <ActionDialog {...common} title={t('cancelTitle')} run={() => cancelElection(id, reason.text)} isReady={reason.check}>
           <p>{t('cancelBody')}</p>
-          <Field
-            label={t('reason')}
-            hint={t('reasonHint')}
-            error={isMissing ? t('reasonMissing') : undefined}
-            inputRef={reasonInput}
-            value={reason}
-            required
-            onChange={(event) => setReason(event.target.value)}
-          />
+          <Field {...reason.field} label={t('reason')} hint={t('reasonHint')} required />
         </ActionDialog>
       );
   }

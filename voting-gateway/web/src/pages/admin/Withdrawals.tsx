@@ -1,6 +1,6 @@
 /** Withdraws an option, or somebody on a closed list, after publication. One organiser requests it, and a second one approves. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useId, useRef, useState } from 'react';
+import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, WithdrawalRequest } from 'voting-sdk/api/types';
 import { currentContests } from 'voting-sdk/api/elections';
@@ -11,7 +11,7 @@ import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
-import { ActionDialog } from './ActionDialog';
+import { ActionDialog, useRequiredText } from './ActionDialog';
 import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
 import { Risks } from './Risks';
@@ -130,7 +130,6 @@ function PendingRequest({ election, request }: { election: Election; request: Wi
 function RequestDialog({ election, onLeave }: { election: Election; onLeave: () => void }) {
   const t = useTranslations('admin');
   const refresh = useRefresh(election.id);
-  const reasonInput = useRef<HTMLInputElement>(null);
   const standing = candidatesOf(election);
   const people = standing.filter(({ isList }) => !isList);
   const lists = standing.filter(({ isList }) => isList);
@@ -141,20 +140,17 @@ function RequestDialog({ election, onLeave }: { election: Election; onLeave: () 
   const menu = useId();
   const [chosen, setChosen] = useState('');
   const [wasSent, setWasSent] = useState(false);
-  const [reason, setReason] = useState('');
-  const [isMissing, setIsMissing] = useState(false);
+  const reason = useRequiredText(t('overview.reasonMissing'));
   const [contest = 0, option = 0] = chosen.split('-').map(Number);
   return (
     <ActionDialog
       title={t('withdrawals.askTitle')}
       action={t('withdrawals.send')}
-      run={() => requestWithdrawal(election.id, { contest, option, reason: reason.trim() })}
+      run={() => requestWithdrawal(election.id, { contest, option, reason: reason.text })}
       isReady={() => {
-        const isThere = reason.trim() !== '';
-        setIsMissing(!isThere);
+        const isThere = reason.check();
         setWasSent(true);
         if (chosen === '') document.getElementById(menu)?.focus();
-        else if (!isThere) reasonInput.current?.focus();
         return chosen !== '' && isThere;
       }}
       onDone={() => {
@@ -176,16 +172,7 @@ function RequestDialog({ election, onLeave }: { election: Election; onLeave: () 
         more={lists.length > 0 ? groups : []}
         onChange={setChosen}
       />
-      <Field
-        label={t('overview.reason')}
-        hint={t('overview.reasonHint')}
-        error={isMissing ? t('overview.reasonMissing') : undefined}
-        inputRef={reasonInput}
-        value={reason}
-        maxLength={300}
-        required
-        onChange={(event) => setReason(event.target.value)}
-      />
+      <Field {...reason.field} label={t('overview.reason')} hint={t('overview.reasonHint')} maxLength={300} required />
     </ActionDialog>
   );
 }

@@ -1,30 +1,22 @@
 /** Asks for the selected voters to be struck from the roll. */
 import { useQueryClient } from '@tanstack/react-query';
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { toast } from '../../../ui/toasts';
-import { ActionDialog } from '../ActionDialog';
+import { ActionDialog, useRequiredText } from '../ActionDialog';
 import { MAX_NAMED, type SelectionProps } from '../RollSelection';
 import { requestStrike } from './service';
 
 export default function StrikeBar({ election, selection, onChange }: SelectionProps & { election: string }): ReactNode {
   const t = useTranslations();
   const queries = useQueryClient();
-  const reasonInput = useRef<HTMLInputElement>(null);
   const [isAsking, setIsAsking] = useState(false);
-  const [reason, setReason] = useState('');
-  const [isMissing, setIsMissing] = useState(false);
+  const reason = useRequiredText(t('admin.overview.reasonMissing'));
   const count = selection.size;
   const names = [...selection.values()].slice(0, MAX_NAMED).join(', ');
   const refresh = (): void => void queries.invalidateQueries({ queryKey: ['strikes', election] });
-  const isReady = (): boolean => {
-    const isThere = reason.trim() !== '';
-    setIsMissing(!isThere);
-    if (!isThere) reasonInput.current?.focus();
-    return isThere;
-  };
   return (
     <div className="row">
       <Button aria-disabled={count === 0} onClick={() => setIsAsking(true)}>
@@ -37,8 +29,8 @@ export default function StrikeBar({ election, selection, onChange }: SelectionPr
         <ActionDialog
           title={t('decisions.strike.title', { count })}
           action={t('decisions.strike.send')}
-          isReady={isReady}
-          run={() => requestStrike(election, { voters: [...selection.keys()], reason: reason.trim() })}
+          isReady={reason.check}
+          run={() => requestStrike(election, { voters: [...selection.keys()], reason: reason.text })}
           onDone={() => {
             toast(t('decisions.strike.sent'));
             onChange(null);
@@ -51,15 +43,7 @@ export default function StrikeBar({ election, selection, onChange }: SelectionPr
           <p>
             {t('decisions.strike.leadsTo')} {t('decisions.strike.second')}
           </p>
-          <Field
-            label={t('decisions.strike.reason')}
-            hint={t('decisions.strike.reasonHint')}
-            error={isMissing ? t('admin.overview.reasonMissing') : undefined}
-            inputRef={reasonInput}
-            value={reason}
-            required
-            onChange={({ target }) => setReason(target.value)}
-          />
+          <Field {...reason.field} label={t('decisions.strike.reason')} hint={t('decisions.strike.reasonHint')} required />
         </ActionDialog>
       )}
     </div>

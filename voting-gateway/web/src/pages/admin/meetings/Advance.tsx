@@ -8,10 +8,10 @@ import { visibilityQuery } from '../../../services/visibility';
 import { Button, ButtonLink } from '../../../ui/Button';
 import { hasMinutes, type Meeting } from '../../meeting/api';
 import { hasAwaited, hasTrustees } from '../../sealed/sealing';
-import { ActionDialog } from '../ActionDialog';
 import { AddressWarnings } from '../AddressWarnings';
 import { EarlyStart } from './EarlyStart';
-import { announceMeeting, openMeeting, useRefresh } from './service';
+import { announceMeeting, openMeeting } from './service';
+import { Confirm } from './session/Confirm';
 
 /** The one main action of a meeting. */
 export function MeetingAction({ meeting, election }: { meeting: Meeting; election: Election }): ReactNode {
@@ -38,9 +38,7 @@ const REQUESTS = { ceremony: announceMeeting, announce: announceMeeting, open: o
 export function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeof REQUESTS }): ReactNode {
   const { id, phase, roll } = meeting;
   const t = useTranslations('chair.prepare');
-  const refresh = useRefresh(id);
   const [isAsking, setIsAsking] = useState(false);
-  const leave = (): void => setIsAsking(false);
   const visibility = useQuery({ ...visibilityQuery(id), enabled: step === 'announce' }).data;
   const effect =
     step === 'announce' ? visibility && t(visibility.members_only ? 'announce.forMembers' : 'announce.body') : t(`${step}.body`);
@@ -51,19 +49,18 @@ export function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeo
         {t(`${step}.action`)}
       </Button>
       {isAsking && (
-        <ActionDialog
+        <Confirm
+          id={id}
           title={t(`${step}.ask`)}
           action={t(`${step}.action`)}
-          run={() => REQUESTS[step](id).then(refresh)}
-          onDone={leave}
-          onFailed={refresh}
-          onLeave={leave}
+          run={() => REQUESTS[step](id)}
+          onLeave={() => setIsAsking(false)}
         >
           {step === 'open' && <EarlyStart meeting={meeting} />}
           {isDraft(phase) && <AddressWarnings id={id} />}
           {effect && <p>{effect}</p>}
           {step !== 'ceremony' && isDraft(phase) && <p>{t('rollFixed', { count: roll.voters })}</p>}
-        </ActionDialog>
+        </Confirm>
       )}
     </>
   );

@@ -3,10 +3,11 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import type { Meeting, MeetingVote } from '../../meeting/api';
-import { ActionDialog } from '../ActionDialog';
+import { useRequiredText } from '../ActionDialog';
 import { cancelElection } from '../service';
 import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
-import { cancelVote, useRefresh } from './service';
+import { cancelVote } from './service';
+import { Confirm } from './session/Confirm';
 
 function hasEarlierResult(meeting: Meeting, vote: MeetingVote): boolean {
   const earlier = meeting.votes.find(({ id }) => id === vote.follows);
@@ -42,12 +43,9 @@ interface CancelProps {
 
 function Cancel({ id, kind, title, run, children }: CancelProps) {
   const t = useTranslations('chair.cancel');
-  const refresh = useRefresh(id);
   const [isAsking, setIsAsking] = useState(false);
-  const [reason, setReason] = useState('');
-  const [isMissing, setIsMissing] = useState(false);
-  const given = kind === 'item' ? t('item.reason') : reason.trim();
-  const leave = (): void => setIsAsking(false);
+  const reason = useRequiredText(t('reasonMissing'));
+  const given = kind === 'item' ? t('item.reason') : reason.text;
   return (
     <>
       <Button
@@ -59,30 +57,18 @@ function Cancel({ id, kind, title, run, children }: CancelProps) {
         {t(`${kind}.action`)}
       </Button>
       {isAsking && (
-        <ActionDialog
+        <Confirm
+          id={id}
           title={t(`${kind}.ask`)}
           action={t(`${kind}.action`)}
-          run={() => run(given).then(refresh)}
-          isReady={() => {
-            setIsMissing(given === '');
-            return given !== '';
-          }}
-          onDone={leave}
-          onFailed={refresh}
-          onLeave={leave}
+          run={() => run(given)}
+          isReady={() => kind === 'item' || reason.check()}
+          onLeave={() => setIsAsking(false)}
         >
           <p>{t(`${kind}.body`, { title })}</p>
           {children}
-          {kind !== 'item' && (
-            <Field
-              label={t('reason')}
-              hint={t('reasonHint')}
-              error={isMissing ? t('reasonMissing') : undefined}
-              value={reason}
-              onChange={({ target }) => setReason(target.value)}
-            />
-          )}
-        </ActionDialog>
+          {kind !== 'item' && <Field {...reason.field} label={t('reason')} hint={t('reasonHint')} />}
+        </Confirm>
       )}
     </>
   );

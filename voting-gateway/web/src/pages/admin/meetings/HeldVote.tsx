@@ -18,7 +18,6 @@ import { VoteResult } from '../../meeting/VoteResult';
 import { PartnerNote } from '../../partner';
 import { SealingCard } from '../../sealed';
 import { pollInterval } from '../../sealed/sealing';
-import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
 import { DecisionDialog } from '../decisions';
 import { Fold } from '../fields';
@@ -27,8 +26,9 @@ import { isFinished } from './agenda';
 import { CancelVote } from './Cancel';
 import { Repeat } from './Repeat';
 import { HeldFigures, VoteWarning } from './Secrecy';
-import { closeVote, namesQuery, useAct, useRefresh } from './service';
+import { closeVote, namesQuery, useAct } from './service';
 import { Casting, castingsOn } from './session/Casting';
+import { Confirm } from './session/Confirm';
 import { lastAmendment } from './session/course';
 
 interface VoteProps {
@@ -121,10 +121,8 @@ function DecideTie({ election }: { election: Election }) {
 /** Closing again completes a count that was interrupted. */
 function Close({ id, vote, election }: { id: string; vote: MeetingVote; election: Election | undefined }) {
   const t = useTranslations('chair.vote');
-  const refresh = useRefresh(id);
   const closing = useAct(id, () => closeVote(id, vote.id));
   const [isAsking, setIsAsking] = useState(false);
-  const leave = (): void => setIsAsking(false);
   const missing = vote.phase === 'open' ? Math.max(0, (vote.entitled?.voters ?? 0) - vote.voted) : 0;
   const shortfall = useShortfall(election, vote.voted);
   const isRefused = shortfall?.outcome === 'refused';
@@ -136,18 +134,17 @@ function Close({ id, vote, election }: { id: string; vote: MeetingVote; election
       </Button>
       {closing.error && <AdminProblem error={closing.error} />}
       {isAsking && (
-        <ActionDialog
+        <Confirm
+          id={id}
           title={t('closeAsk')}
           action={t('close')}
           isRefused={isRefused}
-          run={() => closeVote(id, vote.id).then(refresh)}
-          onDone={leave}
-          onFailed={refresh}
-          onLeave={leave}
+          run={() => closeVote(id, vote.id)}
+          onLeave={() => setIsAsking(false)}
         >
           {!isRefused && <p>{t('closeBody', { count: missing })}</p>}
           {shortfall && <ShortfallNotice {...shortfall} />}
-        </ActionDialog>
+        </Confirm>
       )}
     </>
   );

@@ -11,12 +11,12 @@ import { HeldResult } from '../../meeting/HeldResult';
 import { OwnQuorum } from '../../meeting/OwnQuorum';
 import { SecrecyNotice } from '../../meeting/SecrecyNotice';
 import { VoteResult } from '../../meeting/VoteResult';
-import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
 import { Fold } from '../fields';
 import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
 import { LeftOut } from './LeftOut';
-import { announceVerdict, countByHead, publishVote, useAct, useRefresh } from './service';
+import { announceVerdict, countByHead, publishVote, useAct } from './service';
+import { Confirm } from './session/Confirm';
 import { useDifferences, VoteDifferences } from './VoteDifferences';
 
 interface VoteProps {
@@ -29,9 +29,7 @@ export function VoteWarning({ meeting, vote, warning }: VoteProps & { warning: S
   const { id } = meeting;
   const early = earlyBallotsIn(meeting, vote);
   const t = useTranslations('chair.secrecy');
-  const refresh = useRefresh(id);
   const asking = useDifferences(id, vote.id);
-  const leave = (): void => asking.reset();
   return (
     <>
       <OwnQuorum vote={vote} />
@@ -47,18 +45,17 @@ export function VoteWarning({ meeting, vote, warning }: VoteProps & { warning: S
       </SecrecyNotice>
       {asking.error && <AdminProblem error={asking.error} />}
       {asking.data && (
-        <ActionDialog
+        <Confirm
+          id={id}
           title={t('byHeadAsk')}
           action={t('byHead')}
-          run={() => countByHead(id, vote.id, early).then(refresh)}
-          onDone={leave}
-          onFailed={refresh}
-          onLeave={leave}
+          run={() => countByHead(id, vote.id, early)}
+          onLeave={() => asking.reset()}
         >
           <p>{t('byHeadBody', { count: vote.voted })}</p>
           <EarlyBallots count={early} vote={vote} />
           <VoteDifferences differences={asking.data} />
-        </ActionDialog>
+        </Confirm>
       )}
     </>
   );

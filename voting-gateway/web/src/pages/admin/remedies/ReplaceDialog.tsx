@@ -6,7 +6,7 @@ import type { Election } from 'voting-sdk/api/types';
 import { useLocation } from 'wouter';
 import { Field } from '../../../ui/Field';
 import { toast } from '../../../ui/toasts';
-import { ActionDialog } from '../ActionDialog';
+import { ActionDialog, useRequiredText } from '../ActionDialog';
 import { CheckField } from '../fields';
 import { replace } from './service';
 
@@ -16,8 +16,7 @@ export function ReplaceDialog({ election, onLeave }: { election: Election; onLea
   const [, navigate] = useLocation();
   // The fields stay if the first half of the request has cancelled the election.
   const [isStopped] = useState(isCancelled(election.phase));
-  const [reason, setReason] = useState('');
-  const [isMissing, setMissing] = useState(false);
+  const reason = useRequiredText(t('reasonMissing'));
   const [stop, setStop] = useState(false);
   const [newLinks, setNewLinks] = useState(false);
   const refresh = (): void => void queries.invalidateQueries();
@@ -25,12 +24,8 @@ export function ReplaceDialog({ election, onLeave }: { election: Election; onLea
     <ActionDialog
       title={t('title')}
       action={t('action')}
-      isReady={() => {
-        const isComplete = isStopped || reason.trim() !== '';
-        setMissing(!isComplete);
-        return isComplete;
-      }}
-      run={() => replace(election.id, { reason: reason.trim() || undefined, stop, new_links: newLinks })}
+      isReady={() => isStopped || reason.check()}
+      run={() => replace(election.id, { reason: reason.text || undefined, stop, new_links: newLinks })}
       onDone={({ id }) => {
         refresh();
         toast(t('done'));
@@ -43,14 +38,7 @@ export function ReplaceDialog({ election, onLeave }: { election: Election; onLea
       <p>{t(isStopped ? 'bodyCancelled' : 'body')}</p>
       {!isStopped && (
         <>
-          <Field
-            label={t('reason')}
-            hint={t('reasonHint')}
-            error={isMissing ? t('reasonMissing') : undefined}
-            value={reason}
-            required
-            onChange={({ target }) => setReason(target.value)}
-          />
+          <Field {...reason.field} label={t('reason')} hint={t('reasonHint')} required />
           <CheckField label={t('stop')} hint={t('stopHint')} checked={stop} onChange={setStop} />
         </>
       )}

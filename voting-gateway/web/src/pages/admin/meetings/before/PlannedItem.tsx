@@ -4,11 +4,11 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../../../ui/Button';
 import type { Meeting, MeetingVote } from '../../../meeting/api';
 import type { AgendaItem } from '../../../meeting/business';
-import { ActionDialog } from '../../ActionDialog';
 import { useIsNominating } from '../../nominations/summary';
 import { type NoticeItem, removeTopic } from '../agendaService';
 import { CancelVote } from '../Cancel';
-import { openVote, useRefresh } from '../service';
+import { openVote } from '../service';
+import { Confirm } from '../session/Confirm';
 import { SoleCandidates } from './SoleCandidate';
 
 interface ItemProps {
@@ -115,9 +115,7 @@ interface AskFirstProps {
 
 /** A button for an action on an item that cannot be undone. */
 function AskFirst({ id, item, action, question, isRemoval = false, run, children }: AskFirstProps) {
-  const refresh = useRefresh(id);
   const [isAsking, setIsAsking] = useState(false);
-  const leave = (): void => setIsAsking(false);
   return (
     <>
       <Button
@@ -128,16 +126,9 @@ function AskFirst({ id, item, action, question, isRemoval = false, run, children
         {action}
       </Button>
       {isAsking && (
-        <ActionDialog
-          title={question}
-          action={action}
-          run={() => run().then(refresh)}
-          onDone={leave}
-          onFailed={refresh}
-          onLeave={leave}
-        >
+        <Confirm id={id} title={question} action={action} run={run} onLeave={() => setIsAsking(false)}>
           <p>{children}</p>
-        </ActionDialog>
+        </Confirm>
       )}
     </>
   );

@@ -9,6 +9,7 @@ interface ConfirmProps {
   action: string;
   run: () => Promise<unknown>;
   isReady?: () => boolean;
+  isRefused?: boolean;
   onLeave: () => void;
   children: ReactNode;
 }
