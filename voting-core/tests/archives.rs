@@ -69,13 +69,18 @@ fn answers(chain: &TestChain, e: &ElectionState) -> Vec<String> {
 }
 
 /// The archive, its file, and how many faults it has reported.
-pub(crate) fn archived(chain: &TestChain, id: ElectionId) -> (Archive, Arc<MemoryArchives>, Arc<AtomicUsize>) {
+fn archived(chain: &TestChain, id: ElectionId) -> (Archive, Arc<MemoryArchives>, Arc<AtomicUsize>) {
     let (files, faults) = (Arc::new(MemoryArchives::default()), Arc::new(AtomicUsize::new(0)));
     chain.archive(id, files.as_ref()).unwrap();
     let counted = Arc::clone(&faults);
     let archive =
         Archive::open(files.clone(), chain.chain(), id, Arc::new(move |_, _| _ = counted.fetch_add(1, Ordering::Relaxed)));
     (archive.unwrap(), files, faults)
+}
+
+/// The state of a finished election, as its archive has it.
+pub(crate) fn from_archive(election: &SealedChain) -> Arc<ElectionState> {
+    Arc::clone(archived(&election.chain, election.id).0.election())
 }
 
 fn assert_answers_stay(chain: &TestChain, id: ElectionId) {

@@ -1,6 +1,5 @@
 //! Entries that no new block may contain, but that final blocks keep and verifiers point out.
 
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -23,14 +22,11 @@ use voting_core::testing::statutes::{self, SIZES, entitlement};
 use voting_core::testing::{TestChain, definition};
 use voting_core::{ElectionId, View};
 
+use crate::common::pinned::{pin, vector_path};
 use crate::peer::python;
 
 const FOR: u16 = 0;
 const AGAINST: u16 = 1;
-
-fn vector(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors").join(name)
-}
 
 fn verified(election: &SealedChain, entry: &Entry) -> Arc<VerifiedEntry> {
     Arc::new(VerifiedEntry::verify(entry.to_bytes(), election.chain.chain()).unwrap())
@@ -294,18 +290,15 @@ fn a_bundle_with_every_breach_holds_and_both_verifiers_list_them() {
     elect_as_a_repeat(&mut meeting, motion);
     draft_odd_votes(&mut meeting);
 
-    let (bundle, path) = (meeting.bundle(), vector("bundles/breaches.bundle"));
-    if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
-        std::fs::write(&path, &bundle).unwrap();
-    }
-    assert!(std::fs::read(&path).unwrap() == bundle, "{} has changed", path.display());
+    let bundle = meeting.bundle();
+    pin("bundles/breaches.bundle", &bundle);
     let breaches = voting_core::verify(&bundle).unwrap().breaches;
     let rules: Vec<_> = breaches.iter().map(|found| found.breach.rule()).collect();
     assert_eq!(
         rules.join(" "),
         "proxy_ballots answer_withdrawn audience_weight other_question impossible_figures translated_vote late_close"
     );
-    let peer = python("verify_bundle.py", &[path.to_str().unwrap()]);
+    let peer = python("verify_bundle.py", &[vector_path("bundles/breaches.bundle").to_str().unwrap()]);
     let said = String::from_utf8_lossy(&peer.stdout);
     let listed: Vec<_> = said.lines().filter_map(|line| line.strip_prefix("Breach: ")).collect();
     let expected: Vec<_> =

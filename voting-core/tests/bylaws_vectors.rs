@@ -8,6 +8,7 @@ use std::path::Path;
 use serde_json::Value;
 use voting_core::count::bylaws::FurtherMethod;
 
+use crate::common::pinned::{is_blessing, to_file, vector_path};
 use crate::peer::python;
 use crate::random_bylaws::case;
 
@@ -67,15 +68,11 @@ fn choose() -> Vec<Value> {
     chosen.into_iter().chain(unfit.into_iter().take(10)).collect()
 }
 
-pub(crate) fn to_file(cases: &[Value]) -> String {
-    format!("[\n{}\n]\n", cases.iter().map(Value::to_string).collect::<Vec<_>>().join(",\n"))
-}
-
 #[test]
 fn the_pinned_counts_are_what_the_library_makes_and_show_every_rule() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/bylaws.json");
+    let path = vector_path("bylaws.json");
     let read = || serde_json::from_slice::<Vec<Value>>(&std::fs::read(&path).unwrap()).unwrap();
-    if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
+    if is_blessing() {
         // Those beyond the candidates were added by hand, because a verifier with a known mistake passes all others.
         let added = read().into_iter().filter_map(|vector| vector["number"].as_u64()).filter(|number| *number >= CANDIDATES);
         let mut chosen = choose();

@@ -16,6 +16,8 @@ use voting_core::testing::chain::{authority_key, pseudonym};
 use voting_core::testing::{TestChain, ballot, definition, key};
 use voting_core::verify::{Check, Options, verify};
 
+use crate::common::bundles::bundle;
+
 /// The authorities change twice, and then two chains are added. The second holds an election, with a ballot before and after a
 /// third change, which all chains repeat.
 pub(crate) struct World {
@@ -104,12 +106,6 @@ pub(crate) fn id_hiding(random: [u8; 10], number: u64) -> ElectionId {
     let mask = Digest::of_parts("voting/election-chain/v1", &[&random]).0;
     let masked = number.to_be_bytes().into_iter().skip(2).zip(mask).map(|(byte, mask)| byte ^ mask);
     ElectionId(random.into_iter().chain(masked).collect::<Vec<_>>().try_into().unwrap())
-}
-
-pub(crate) fn bundle(chain: &TestChain, handovers: &[Handover], election: ElectionId) -> Vec<u8> {
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, chain.state.partition(), handovers, election).unwrap();
-    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    writer.finish(&chain.state).unwrap()
 }
 
 /// Returns the bundle of a dishonest quorum of chain `on`, which has defined an election of chain `of`.

@@ -1,23 +1,22 @@
 //! Format version 7: corrections of the wording, and the nominations' hash. `vectors/bundles/corrections.bundle` has both.
 
-use std::sync::Arc;
-
-use voting_core::archive::{Anchor, Archive};
 use voting_core::ballot::Selection;
-use voting_core::board::ElectionLog;
 use voting_core::count::MajorityBase;
 use voting_core::election::{Charter, MAX_DESCRIPTION_BYTES, MAX_TEXT_BYTES, MAX_TITLE_BYTES, Phase, Terms};
 use voting_core::entry::{Act, Correction, Entry, MAX_REASON_BYTES, OfficerAct, Wording};
-use voting_core::state::{CorrectionRefusal, ElectionState, MAX_CORRECTIONS, Record, RecordError, Recorder, Refusal};
+use voting_core::state::{CorrectionRefusal, MAX_CORRECTIONS, Record, RecordError, Recorder, Refusal};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::proceedings::{item, topic};
 use voting_core::testing::sealed::SealedChain;
-use voting_core::testing::{MemoryArchives, TestChain, definition};
+use voting_core::testing::{TestChain, definition};
 use voting_core::text::TextError;
 use voting_core::verify::Check;
 use voting_core::{Canonical as _, Digest};
 
-use crate::meetings::{cancel, code, pin, state};
+use crate::archives::from_archive;
+use crate::common::code;
+use crate::common::pinned::pin;
+use crate::meetings::{cancel, state};
 use crate::proceedings::plain_session;
 
 pub(crate) const NOMINATIONS: Digest = Digest([9; 32]);
@@ -131,14 +130,6 @@ pub(crate) fn whole_election() -> SealedChain {
     cast(&mut election, 2, 0);
     election.conclude(election.id).unwrap();
     election
-}
-
-/// The state of a finished election without ballots, as its archive has it.
-fn archived(election: &SealedChain) -> Arc<ElectionState> {
-    let (archives, chain) = (Arc::new(MemoryArchives::default()), election.chain.chain());
-    let anchor = Anchor::at(&election.chain.state, election.id).unwrap();
-    Archive::write(archives.as_ref(), election.election(), &ElectionLog::new(chain, election.id), &[], &anchor).unwrap();
-    Arc::clone(Archive::open(archives, chain, election.id, Arc::new(|_, _| {})).unwrap().election())
 }
 
 #[test]
@@ -270,7 +261,7 @@ fn one_bundle_proves_the_corrections_and_the_hash() {
     assert_eq!((verified.corrections.as_slice(), verified.nominations), (election.election().corrections(), Some(NOMINATIONS)));
     let report = verified.summary.report.unwrap();
     assert!(report.contests[0].options.iter().any(|line| line.name == "Bbo" && line.seats == 1));
-    pin("corrections.bundle", &bundle);
+    pin("bundles/corrections.bundle", &bundle);
 }
 
 #[test]
@@ -281,7 +272,7 @@ fn an_archive_keeps_corrections_with_and_without_proceedings() {
     let mut cancelled = opened(charter(Some(NOMINATIONS)));
     [correct(option(1), "Rob"), correct(option(1), "Bob"), cancel()].into_iter().for_each(|act| cancelled.act(act).unwrap());
     for (election, corrections) in [(cancelled, 2), (meeting, 1)] {
-        let (kept, live) = (archived(&election), election.election());
+        let (kept, live) = (from_archive(&election), election.election());
         assert_eq!((kept.format(), kept.corrections().len()), (7, corrections));
         assert_eq!((kept.corrections(), kept.terms(), kept.digest()), (live.corrections(), live.terms(), live.digest()));
         assert!(kept.proceedings().iter().eq(live.proceedings().iter()));

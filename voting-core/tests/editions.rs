@@ -9,12 +9,14 @@ use voting_core::count::bylaws::Bylaws;
 use voting_core::count::{Edition, MajorityBase, Role};
 use voting_core::election::{Charter, Contest, CountMethodId, Entitlement, Phase, Precedence, Question};
 use voting_core::entry::AttendanceChange::Arrive;
-use voting_core::entry::{Act, Correction, Determination, PaperStep, Wording};
+use voting_core::entry::{Act, Determination, PaperStep, Wording};
 use voting_core::state::ElectionState;
 use voting_core::tally::PaperFigures;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, meetings};
 
+use crate::archives::from_archive;
+use crate::corrections::correct;
 use crate::editions_vectors::{board, people};
 use crate::peer::agree;
 use crate::peer_bylaws::{charter, mark, marks, sealed, voter};
@@ -25,10 +27,6 @@ const NONE: &str = "None of the above";
 
 pub(crate) fn voters(number: usize) -> Vec<Entitlement> {
     vec![voter((1, 0)); number]
-}
-
-pub(crate) fn correct(place: Wording, corrected: &str) -> Act {
-    Correction::new(place, corrected.to_owned(), String::new()).into_act()
 }
 
 /// Corrects the name of somebody on the lists of [`chair_and_council`].
@@ -82,10 +80,6 @@ pub(crate) fn recounted(is_sealed: bool) -> SealedChain {
     let orders: [&[u16]; 6] = [&[0], &[0], &[0], &[1, 3], &[1, 3], &[2]];
     let ballots = orders.map(|order| vec![Selection::Ranking(Ranking::strict(order.iter().copied()))]);
     published(voted(&if is_sealed { sealed(plain) } else { plain }, Edition::Second, &voters(6), ballots.into()))
-}
-
-fn archived(election: &SealedChain) -> Arc<ElectionState> {
-    Arc::clone(crate::archives::archived(&election.chain, election.id).0.election())
 }
 
 fn refusal(election: &SealedChain, act: Act) -> Option<&'static str> {
@@ -157,7 +151,7 @@ fn those_who_voted_ahead_do_not_attend_even_in_an_archive() {
         assert_eq!((live.edition(), figures, live.outcomes()[0].seats[0]), (edition, attendance.to_vec(), seats));
         agree(&format!("attendance-{edition:?}"), &meeting.bundle(), None);
 
-        let kept = meeting.within(id, |vote| archived(vote));
+        let kept = meeting.within(id, |vote| from_archive(vote));
         assert_eq!((kept.edition(), kept.findings(0)), (edition, live.findings(0)));
         assert_eq!(kept.result(kept.lot_seed().unwrap()).as_ref(), live.report().map(Arc::as_ref));
     }
@@ -180,7 +174,7 @@ fn people_leave_closed_lists_and_are_corrected_under_either_edition() {
         let election = published(election);
         assert_eq!(refusal(&election, leave_list(1, 2)), Some("wrong_phase"));
         agree(&format!("closed-lists-{edition:?}"), &election.bundle(), None);
-        let kept = archived(&election);
+        let kept = from_archive(&election);
         for state in [election.election(), &*kept] {
             assert_eq!((state.format(), state.edition(), seated(state, 1)), (9, edition, vec!["Ann", "Bob", "Abe"]));
             assert_eq!(state.wording(&Wording::Person { question: 1, person: 1 }), Some("Anne"));
@@ -195,7 +189,7 @@ fn a_result_of_the_first_edition_says_where_the_second_differs() {
     let offices = charter(&[], vec![office("Chair", "Ada", json!({})), office("Treasurer", "Bob", json!({ "one_office": true }))]);
     let ballots: Vec<_> = (0..5).map(|voter| vec![marks(&[u16::from(voter > 0)]); 2]).collect();
     let first = published(voted(&offices, Edition::First, &voters(5), ballots.clone()));
-    let kept = archived(&first);
+    let kept = from_archive(&first);
     for state in [first.election(), &*kept] {
         assert_eq!((seated(state, 1), state.other_result(0)), (vec!["Bob"], None));
         let other = state.other_result(1).unwrap();
@@ -212,7 +206,7 @@ fn an_archive_gives_the_same_working() {
         let working = election.election().working(0).unwrap();
         assert_eq!(working.earlier.iter().map(|count| count.outcome.seats.clone()).collect::<Vec<_>>(), [[1, 1, 0, 0]]);
         assert_eq!((&working.left_out[..], seated(election.election(), 0)), (&[1][..], vec!["Ada", "Dan"]));
-        assert_eq!(archived(&election).working(0), Some(working));
+        assert_eq!(from_archive(&election).working(0), Some(working));
     }
 }
 

@@ -3,7 +3,6 @@
 //! `VOTING_BLESS=1` writes the situations anew, and the random elections whose numbers the file has.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
 use serde_json::{Value, json};
 use voting_core::Ranking;
@@ -11,9 +10,10 @@ use voting_core::ballot::Selection;
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase, Question};
 use voting_core::entry::Act;
 
-use crate::bylaws_vectors::{compare, shown, to_file};
+use crate::bylaws_vectors::{compare, shown};
+use crate::common::pinned::{hex, is_blessing, to_file, vector_path};
 use crate::peer_bylaws::{charter, voter};
-use crate::random_bylaws::{case_with_edition, conclude, draft, hex, open, second_edition};
+use crate::random_bylaws::{case_with_edition, conclude, draft, open, second_edition};
 
 const NONE: &str = "None of the above";
 
@@ -378,11 +378,11 @@ fn every_situation_has_its_right_winners() {
 
 #[test]
 fn the_pinned_counts_are_what_the_library_makes() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/editions.json");
+    let path = vector_path("editions.json");
     let read = || serde_json::from_slice::<Vec<Value>>(&std::fs::read(&path).unwrap()).unwrap();
     let mut made: Vec<_> = situations().flat_map(|situation| [situation.hold(1), situation.hold(2)]).collect();
     made.extend(read().iter().filter_map(|vector| case_with_edition(vector["number"].as_u64()?)));
-    if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
+    if is_blessing() {
         std::fs::write(&path, to_file(&made)).unwrap();
     }
     let pinned = read();

@@ -2,7 +2,6 @@
 
 use voting_core::ballot::SignedBallot;
 use voting_core::block::{BlockHeader, FinalizedBlock, MAX_TAIL, Parent, finalizes};
-use voting_core::bundle::BundleWriter;
 use voting_core::certificate::{Certificate, CertificateError, Statement, Vote};
 use voting_core::codec::Canonical;
 use voting_core::entry::{Entry, VerifiedEntry};
@@ -15,6 +14,8 @@ use voting_core::state::{ApplyError, LedgerState, Refusal};
 use voting_core::testing::chain::authority_key;
 use voting_core::testing::{TestChain, ballot, definition, key};
 use voting_core::verify::{Check, Options, verify};
+
+use crate::common::bundles::bundle;
 
 /// Three changes while an election is open, and a ballot in each of the four epochs: a4 joins; a1 leaves; a2 gets another
 /// key. The second change is made final by its tail.
@@ -52,12 +53,6 @@ fn world() -> World {
     }
     chain.finish_election(election.id).unwrap();
     World { chain, election: election.id, ballots }
-}
-
-fn bundle(chain: &TestChain, handovers: &[Handover], election: ElectionId) -> Vec<u8> {
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), handovers, election).unwrap();
-    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    writer.finish(&chain.state).unwrap()
 }
 
 fn receipt(world: &World, voter: usize) -> Receipt {

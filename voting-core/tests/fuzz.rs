@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::LazyLock;
 
+use data_encoding::HEXLOWER;
 use serde_json::Value;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::count::Amount;
@@ -39,7 +40,7 @@ fn vectors() -> Vec<Seed> {
             let number = seen.entry(tag.to_owned()).and_modify(|number| *number += 1).or_insert(1_usize);
             if *number <= OF_EACH_TYPE {
                 let short = tag.trim_start_matches("voting/").trim_end_matches("/v1");
-                let bytes = unhex(hex);
+                let bytes = HEXLOWER.decode(hex.as_bytes()).unwrap();
                 seeds.push(Seed::new("core_canonical", format!("{short}-{number}"), canonical_input(tag, &bytes).unwrap()));
             }
         }
@@ -47,10 +48,6 @@ fn vectors() -> Vec<Seed> {
     let epoch: &Epoch = fixture().chain.state.epoch();
     seeds.push(Seed::new("core_canonical", "epoch-1", canonical_input(Epoch::TAG, &epoch.to_canonical()).unwrap()));
     seeds
-}
-
-fn unhex(hex: &str) -> Vec<u8> {
-    (0..hex.len() / 2).map(|at| u8::from_str_radix(&hex[2 * at..2 * at + 2], 16).unwrap()).collect()
 }
 
 fn cast_ballot(chain: ChainId, election: &ElectionDefinition, voter: u64) -> Ballot {

@@ -9,6 +9,8 @@ use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, definition};
 use voting_core::verify::{Options, verify};
 
+use crate::common::pinned::pin;
+
 fn translation(language: &str, title: &str, options: [&str; 2]) -> Translation {
     let options = options.map(|name| ContestOption { name: name.to_owned(), description: String::new() }).into();
     let contests = vec![ContestTexts { options, ..ContestTexts::default() }];
@@ -78,5 +80,5 @@ fn the_bundle_of_a_translated_election_verifies() {
     let bundle = election.bundle();
     assert!(bundle.starts_with(b"voting/bundle/v4"));
     assert_eq!(verify(bundle.as_slice(), &Options::default()).failure, None);
-    crate::meetings::pin("languages.bundle", &bundle);
+    pin("bundles/languages.bundle", &bundle);
 }

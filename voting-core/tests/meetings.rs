@@ -1,13 +1,10 @@
 //! Meetings and proxies on the ledger: who is entitled, who is counted, and what a bundle proves.
 
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use proptest::prelude::*;
-use voting_core::archive::{Anchor, Archive};
 use voting_core::ballot::{Selection, proxy_sequence};
-use voting_core::board::ElectionLog;
 use voting_core::bundle::BundleWriter;
 use voting_core::count::{MajorityBase, RequiredMajority};
 use voting_core::election::{Charter, Headcount, Phase, Precedence, ProxyRules, Question, Quorum, RevoteRule, Terms, VoteOf};
@@ -19,16 +16,16 @@ use voting_core::state::{ElectionState, MAX_VOTES, Refusal};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::meetings::{self, PROXIES, grant, opening};
 use voting_core::testing::sealed::SealedChain;
-use voting_core::testing::{MemoryArchives, TestChain, definition, key, statutes};
+use voting_core::testing::{TestChain, definition, key, statutes};
 use voting_core::verify::{Check, Options, one_by_one, verify, verify_meeting};
 use voting_core::{Canonical as _, ElectionId, PartitionId, PublicKey};
 
+use crate::archives::from_archive;
+use crate::common::code;
+use crate::common::pinned::pin;
+
 pub(crate) const FOR: u16 = 0;
 pub(crate) const AGAINST: u16 = 1;
-
-pub(crate) fn code<T: std::fmt::Debug>(result: Result<T, Refusal>) -> &'static str {
-    result.unwrap_err().code()
-}
 
 fn announced() -> SealedChain {
     meetings::announce(TestChain::new(4), meetings::charter(1)).unwrap()
@@ -351,14 +348,6 @@ fn whole_meeting() -> (SealedChain, Vec<ElectionId>) {
     (meeting, vec![unused_id, ahead, youth, paper])
 }
 
-pub(crate) fn pin(name: &str, bundle: &[u8]) {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors/bundles").join(name);
-    if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
-        std::fs::write(&path, bundle).unwrap();
-    }
-    assert!(std::fs::read(&path).unwrap() == bundle, "{name} has changed");
-}
-
 #[test]
 fn one_bundle_proves_the_whole_meeting() {
     let (meeting, ids) = whole_meeting();
@@ -373,7 +362,7 @@ fn one_bundle_proves_the_whole_meeting() {
     let call = votes[1].vote().unwrap().call().unwrap();
     assert_eq!([call.present.voters, call.represented.voters, call.ahead.voters, votes[1].roll_size()], [5, 1, 2, 8]);
     assert_eq!(votes[2].entitled_in(0).voters, 4);
-    pin("meeting.bundle", &bundle);
+    pin("bundles/meeting.bundle", &bundle);
 
     let writer = BundleWriter::in_format(3, Vec::new(), &meeting.chain.genesis, PartitionId::MAIN, &[], meeting.id).unwrap();
     let mut without_one = writer.with_votes(&ids[..3]);
@@ -400,12 +389,9 @@ fn a_bundle_with_a_vote_that_lacked_its_quorum_fails() {
 #[test]
 fn an_archive_keeps_the_attendance() {
     let (meeting, ids) = whole_meeting();
-    let (archives, chain) = (Arc::new(MemoryArchives::default()), meeting.chain.chain());
-    let anchor = Anchor::at(&meeting.chain.state, meeting.id).unwrap();
-    Archive::write(archives.as_ref(), meeting.election(), &ElectionLog::new(chain, meeting.id), &[], &anchor).unwrap();
-    let archive = Archive::open(archives, chain, meeting.id, Arc::new(|_, _| {})).unwrap();
-    assert_eq!((archive.election().votes(), archive.election().summary().digest()), (ids.as_slice(), meeting.election().digest()));
-    assert!(archive.election().attendance().members().eq(meeting.election().attendance().members()));
+    let archived = from_archive(&meeting);
+    assert_eq!((archived.votes(), archived.summary().digest()), (ids.as_slice(), meeting.election().digest()));
+    assert!(archived.attendance().members().eq(meeting.election().attendance().members()));
 }
 
 #[test]
@@ -432,7 +418,7 @@ fn proxies_work_in_an_ordinary_election() {
     assert_eq!(outcome(&election.conclude(id).unwrap()), (2, 1, true));
     let bundle = election.bundle();
     assert_eq!(verify(bundle.as_slice(), &Options::default()).failure, None);
-    pin("proxies.bundle", &bundle);
+    pin("bundles/proxies.bundle", &bundle);
 }
 
 proptest! {

@@ -1,20 +1,19 @@
 //! Elections with secret rankings on a ledger, with honest, stalling and lying trustees.
 
-use std::sync::Arc;
-
-use voting_core::archive::Archive;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::election::{ElectionDefinition, Phase, Secrecy, Terms};
 use voting_core::entry::{Act, Entry, TrusteeStep};
 use voting_core::sealed::Point;
 use voting_core::sealed::mix::{MixPart, MixShares, MixStatement, MixStep};
-use voting_core::state::{Duty, Refusal};
+use voting_core::state::Duty;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::mixed::{answers, charter, open};
 use voting_core::testing::sealed::{SealedChain, trustees};
-use voting_core::testing::{MemoryArchives, TestChain, key};
+use voting_core::testing::{TestChain, key};
 use voting_core::verify::Check;
 
+use crate::archives::from_archive;
+use crate::common::code;
 use crate::mix_rows::points_with;
 
 fn choice(voter: u64) -> Vec<Selection> {
@@ -37,10 +36,6 @@ fn closed(voters: u64, candidates: u16) -> SealedChain {
 fn closed_with_two_parts() -> SealedChain {
     static CLOSED: std::sync::LazyLock<SealedChain> = std::sync::LazyLock::new(|| closed(138, 100));
     SealedChain { chain: CLOSED.chain.clone(), id: CLOSED.id, dealers: Vec::new() }
-}
-
-fn code(result: Result<impl Sized, Refusal>) -> &'static str {
-    result.err().expect("it is refused").code()
 }
 
 fn wait(sealed: &mut SealedChain, seconds: u8) {
@@ -295,12 +290,9 @@ fn an_archive_keeps_terms_mixers_and_rankings() {
     let mut sealed = closed(4, 4);
     sealed.work(&[2, 1, 1, 2]).unwrap();
     sealed.chain.certify_and_publish(sealed.id).unwrap();
-    let files = Arc::new(MemoryArchives::default());
-    sealed.chain.archive(sealed.id, files.as_ref()).unwrap();
-    let archive = Archive::open(files, sealed.chain.chain(), sealed.id, Arc::new(|_, _| {})).unwrap();
     let facts = |election: &voting_core::state::ElectionState| {
         let state = election.sealed().unwrap();
         (election.format(), election.charter(), election.tally().cloned(), state.mixes()[0].mixers().to_vec(), state.ballots_hash())
     };
-    assert_eq!(facts(archive.election()), facts(sealed.election()));
+    assert_eq!(facts(&from_archive(&sealed)), facts(sealed.election()));
 }

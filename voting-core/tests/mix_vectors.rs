@@ -6,9 +6,6 @@
 //! To change the format deliberately, regenerate the files:
 //! `VOTING_BLESS=1 cargo test -p voting-core-tests mix_vectors::`.
 
-use std::path::PathBuf;
-
-use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
 use voting_core::Ranking;
 use voting_core::ballot::Selection;
@@ -21,12 +18,9 @@ use voting_core::testing::mixed::{answers, charter, open};
 use voting_core::testing::sealed::{SealedChain, trustee_key};
 use voting_core::testing::{Draws, TestChain, key};
 
+use crate::common::pinned::{hex, pin, to_file};
 use crate::common::sealed::{encode, hash};
 use crate::mix_rows::points_with;
-
-fn hex(value: &impl borsh::BorshSerialize) -> String {
-    HEXLOWER.encode(&borsh::to_vec(value).unwrap())
-}
 
 fn charter_vector(name: &str, charter: &Charter) -> Value {
     let chain = TestChain::new(4).chain();
@@ -143,14 +137,8 @@ fn the_files_are_what_the_library_makes() {
         voting_core::verify(sealed.bundle()).unwrap();
         (format!("bundles/{name}.bundle"), sealed.bundle())
     });
-    let lines: Vec<String> = vectors.iter().map(Value::to_string).collect();
-    for (name, made) in
-        bundles.into_iter().chain([("mixed.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n")).into_bytes())])
-    {
-        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors").join(&name);
-        if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
-            std::fs::write(&path, &made).unwrap();
-        }
-        assert!(std::fs::read(&path).unwrap() == made, "{name} has changed");
+    for (name, made) in bundles {
+        pin(&name, made);
     }
+    pin("mixed.json", to_file(&vectors));
 }

@@ -1,26 +1,24 @@
 //! Format version 8 on a ledger: secret counts equal open ones, further sums, striking, and ties that a person decides.
 
-use std::sync::Arc;
-
 use serde_json::{Value, json};
 use voting_core::Canonical as _;
-use voting_core::archive::{Anchor, Archive};
 use voting_core::ballot::Selection;
-use voting_core::board::ElectionLog;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{
-    Charter, Contest, CountMethodId, ElectionDefinition, Entitlement, Headcount, Phase, Precedence, Question, Secrecy, Terms,
+    Charter, Contest, CountMethodId, ElectionDefinition, Entitlement, Phase, Precedence, Question, Secrecy, Terms,
 };
-use voting_core::entry::{Act, Determination, PaperMark, PaperStep, StruckVoter, VerifiedEntry};
+use voting_core::entry::{Act, Determination, PaperMark, PaperStep, StruckVoter};
 use voting_core::ranking::Ranking;
 use voting_core::sealed::ceremony::Dealer;
-use voting_core::state::ElectionState;
 use voting_core::tally::Decision;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::{SealedChain, trustee_key, trustees};
-use voting_core::testing::{Draws, MemoryArchives, TestChain, definition, key};
+use voting_core::testing::{Draws, TestChain, definition, key};
 
-use crate::meetings::code;
+use crate::archives::from_archive;
+use crate::common::code;
+use crate::peer_bylaws::marks;
+use crate::random_bylaws;
 
 const PEOPLE: [&str; 4] = ["Ada", "Bob", "Cyd", "Dan"];
 
@@ -44,19 +42,8 @@ fn voter(weight: u64, audiences: u32) -> Entitlement {
 /// Opens an election whose roll has these voters, with keys, and one more without.
 fn open(charter: Charter, voters: &[Entitlement]) -> SealedChain {
     charter.check().unwrap();
-    let mut election = SealedChain { chain: TestChain::new(1), id: charter.definition.id, dealers: Vec::new() };
-    let mut sizes = vec![Headcount::default(); charter.terms.audiences().len()];
-    for (audience, size) in sizes.iter_mut().enumerate() {
-        voters.iter().filter(|voter| voter.is_in(audience)).for_each(|voter| size.add_voter(voter.weight));
-    }
-    let roll = Act::WeighRoll { size: voters.len() as u64 + 1, weight: voters.iter().map(|voter| voter.weight).sum::<u64>() + 1 };
-    let acts = [charter.into_act(), roll].into_iter().chain((!sizes.is_empty()).then_some(Act::CountAudiences { sizes }));
-    acts.for_each(|act| election.act(act).unwrap());
-    election.advance(Phase::Ready).unwrap();
-    work(&mut election);
-    let certified = (0..).zip(voters).map(|(number, voter)| (pseudonym(number), voter.to_certified(), number));
-    election.chain.append(&[election.chain.certification(election.id, certified)]).unwrap();
-    election.advance(Phase::Scheduled).and_then(|()| election.advance(Phase::Open)).unwrap();
+    let mut election = random_bylaws::draft(&charter, &[voters, &[voter(1, 0)]].concat()).unwrap();
+    random_bylaws::open(&mut election, voters).unwrap();
     election
 }
 
@@ -76,20 +63,8 @@ fn publish(election: &mut SealedChain) {
     work(election);
     election.chain.certify_and_publish(election.id).unwrap();
     voting_core::verify(election.bundle()).unwrap();
-    let (now, stored) = (election.election(), archived(election));
+    let (now, stored) = (election.election(), from_archive(election));
     assert_eq!((stored.findings(0), stored.roll(), stored.tally()), (now.findings(0), now.roll(), now.tally()));
-}
-
-fn archived(election: &SealedChain) -> Arc<ElectionState> {
-    let (archives, chain) = (Arc::new(MemoryArchives::default()), election.chain.chain());
-    let (mut log, mut positions) = (ElectionLog::new(chain, election.id), Vec::new());
-    for bytes in election.chain.blocks.iter().flat_map(|block| &block.block.entries) {
-        let entry = VerifiedEntry::from_certified(bytes.clone()).unwrap();
-        positions.extend(log.push(&entry).and_then(|_| election.election().ballot_position(entry.ballot_hash()?)));
-    }
-    let anchor = Anchor::at(&election.chain.state, election.id).unwrap();
-    Archive::write(archives.as_ref(), election.election(), &log, &positions, &anchor).unwrap();
-    Arc::clone(Archive::open(archives, chain, election.id, Arc::new(|_, _| {})).unwrap().election())
 }
 
 fn hold(charter: Charter, voters: &[Entitlement], ballots: impl IntoIterator<Item = Vec<Selection>>) -> SealedChain {
@@ -102,10 +77,6 @@ fn hold(charter: Charter, voters: &[Entitlement], ballots: impl IntoIterator<Ite
 
 fn seated(election: &SealedChain, contest: usize) -> Vec<&str> {
     election.election().findings(contest).unwrap().seated.iter().map(|seated| seated.who.name.as_str()).collect()
-}
-
-fn marks(cells: &[u16]) -> Selection {
-    Selection::Marks(cells.to_vec())
 }
 
 fn strike(voters: &[u64]) -> Act {

@@ -1,9 +1,6 @@
 //! Paper ballots beside online ones that are too few to be decrypted.
 
-use std::sync::Arc;
-
 use voting_core::Ranking;
-use voting_core::archive::Archive;
 use voting_core::ballot::Selection;
 use voting_core::election::{BallotForm, Charter, Contest, CountMethodId, ElectionDefinition, Phase, Precedence, Question};
 use voting_core::entry::{Act, PaperStep};
@@ -11,10 +8,11 @@ use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
 use voting_core::tally::PaperFigures;
 use voting_core::tally::UnopenedEffect::{Decisive, Harmless, NotRuledOut};
+use voting_core::testing::TestChain;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::statutes::{answers, charter, marks, open};
-use voting_core::testing::{MemoryArchives, TestChain};
 
+use crate::archives::from_archive;
 use crate::peer::agree;
 use crate::peer_sealed::Trial;
 
@@ -63,10 +61,7 @@ fn one_online_ballot_does_not_void_a_groups_paper() {
     finish(&mut election, "group-on-paper");
     assert!(election.sealed().parts()[0].contests[1].is_empty() && election.sealed().mixes().iter().all(|mix| mix.contest() == 2));
 
-    let files = Arc::new(MemoryArchives::default());
-    election.chain.archive(election.id, files.as_ref()).unwrap();
-    let archive = Archive::open(files, election.chain.chain(), election.id, Arc::new(|_, _| {})).unwrap();
-    for state in [election.election(), archive.election()] {
+    for state in [election.election(), &*from_archive(&election)] {
         assert_eq!([0, 1, 2, 3].map(|at| state.unopened_effect(at)), [None, Some(Harmless), None, Some(Decisive)]);
         assert_eq!([1, 3].map(|at| (seats(state, at), state.is_withheld(at))), [(&[0, 1][..], false), (&[0, 0][..], true)]);
         assert_eq!(state.report().unwrap().contests[1].counts.ballots, 4, "the sealed ballot counts towards the quorum");

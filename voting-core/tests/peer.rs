@@ -5,19 +5,17 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
-use std::sync::OnceLock;
 use std::time::Duration;
 
 use voting_core::ballot::{Ballot, Selection};
-use voting_core::block::{Block, BlockHeader, EntryBytes, FinalizedBlock, Parent, payload_root};
-use voting_core::bundle::{BundleBlock, BundleItem, BundleWriter, Closing, Opening};
+use voting_core::bundle::{BundleBlock, BundleItem, Closing};
 use voting_core::certificate::Statement;
-use voting_core::codec::Canonical;
+use voting_core::codec::Canonical as _;
 use voting_core::count::{EarlierStages, Majority, QuorumOf, Settings, Thresholds, Ties, Unranked};
 use voting_core::crypto::{Signature, SigningKey};
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase, RevoteRule};
 use voting_core::entry::{Act, Challenge, Entry, KeyReplacement, OfficerAct, TrusteeAct, TrusteeStep};
-use voting_core::ids::{BlockHash, ChainId, Digest, EntryHash, Height, PartitionId, View};
+use voting_core::ids::{BlockHash, ChainId, Digest, EntryHash, Height, PartitionId};
 use voting_core::sealed::{BallotOpening, SealedSelection};
 use voting_core::tally::ElectionReport;
 use voting_core::testing::chain::pseudonym;
@@ -26,15 +24,10 @@ use voting_core::testing::{Numbers, TestChain, ballot, definition, key};
 use voting_core::verify::{KnownBlock, Options, verify};
 
 use crate::chains;
+use crate::common::bundles::{self, Collusion, MAGIC, Parts, closed_like, export, frames};
+use crate::common::pinned::vector_path;
 use crate::vectors::world;
 use crate::vectors::world::World;
-
-const MAGIC: usize = 16;
-
-fn world() -> &'static World {
-    static WORLD: OnceLock<World> = OnceLock::new();
-    WORLD.get_or_init(World::new)
-}
 
 pub(crate) fn python(script: &str, arguments: &[&str]) -> Output {
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("peer").join(script);
@@ -74,50 +67,7 @@ pub(crate) fn agree(name: &str, bundle: &[u8], expected: Option<&str>) {
     assert_eq!(peer_verdict(&file, &[]).as_deref(), expected, "{name}: the peer");
 }
 
-/// A decoded bundle that tests modify and re-encode.
-#[derive(Clone)]
-struct Parts {
-    opening: Opening,
-    blocks: Vec<BundleBlock>,
-    closing: Closing,
-}
-
-/// Returns the contents of the frames and the offset of the last frame.
-pub(crate) fn frames(bundle: &[u8]) -> (Vec<&[u8]>, usize) {
-    let (mut at, mut last, mut contents) = (MAGIC, MAGIC, Vec::new());
-    while at < bundle.len() {
-        let length = u32::from_le_bytes(bundle[at + 1..at + 5].try_into().unwrap()) as usize;
-        contents.push(&bundle[at + 5..at + 5 + length]);
-        last = at;
-        at += 5 + length;
-    }
-    (contents, last)
-}
-
 impl Parts {
-    fn take(bundle: &[u8]) -> Self {
-        let (frames, _) = frames(bundle);
-        let [first, blocks @ .., last] = frames.as_slice() else { panic!("a bundle has an opening and a closing") };
-        Self {
-            opening: Opening::from_canonical(first).unwrap(),
-            blocks: blocks.iter().map(|frame| BundleBlock::from_canonical(frame).unwrap()).collect(),
-            closing: Closing::from_canonical(last).unwrap(),
-        }
-    }
-
-    fn put(&self) -> Vec<u8> {
-        let mut bundle = b"voting/bundle/v1".to_vec();
-        let mut frame = |kind: u8, content: Vec<u8>| {
-            bundle.push(kind);
-            bundle.extend((content.len() as u32).to_le_bytes());
-            bundle.extend(content);
-        };
-        frame(0, self.opening.to_canonical());
-        self.blocks.iter().for_each(|block| frame(1, block.to_canonical()));
-        frame(2, self.closing.to_canonical());
-        bundle
-    }
-
     /// The block at a height.
     fn at(&mut self, height: u64) -> &mut BundleBlock {
         self.blocks.iter_mut().find(|block| block.header.height == Height(height)).unwrap()
@@ -128,10 +78,10 @@ impl Parts {
 fn whole_bundles_hold() {
     let World { chain, election, others, bundle, .. } = world();
     agree("whole", bundle, None);
-    let (unfinished, cancelled) = (world::export(chain, others[0].id), world::export(chain, others[1].id));
+    let (unfinished, cancelled) = (export(chain, others[0].id), export(chain, others[1].id));
     agree("unfinished", &unfinished, None);
     agree("cancelled", &cancelled, None);
-    let committed = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/election.bundle");
+    let committed = vector_path("election.bundle");
     assert_eq!(peer_verdict(&committed, &[]), None);
 
     let pins = [(chain.genesis.digest(), None), (Digest([1; 32]), Some("genesis"))];
@@ -305,7 +255,7 @@ fn counted_alike(
         .collect();
     chain.append(&ballots).unwrap();
     chain.finish_election(election.id).unwrap();
-    agree(name, &world::export(chain, election.id), None);
+    agree(name, &export(chain, election.id), None);
     ElectionReport::clone(chain.state.election(election.id).unwrap().report().unwrap())
 }
 
@@ -395,41 +345,10 @@ fn equal_victories_are_locked_alike() {
     assert!((40..120).contains(&lots), "with and without lots: {lots}");
 }
 
-/// Appends a rule-breaking block, certified by a colluding quorum, to an open or just closed election. Checks both verifiers.
+/// Asserts that both verifiers report `expected` for a [`Collusion`].
 #[track_caller]
-fn collude(name: &str, expected: &str, closed: bool, entries: impl FnOnce(&TestChain, &ElectionDefinition) -> Entry) {
-    let mut chain = TestChain::new(4);
-    let election = definition(1, &["Ada", "Bob"]);
-    chain.open_election(&election, 5).unwrap();
-    let first = Entry::Cast(ballot(chain.chain(), &election, &key(0), &[0]));
-    chain.append(&[first]).unwrap();
-    if closed {
-        let close = chain.act(election.id, Act::Advance { to: Phase::Closed });
-        chain.append(&[close]).unwrap();
-    }
-    let honest = world::export(&chain, election.id);
-    let entries: Vec<EntryBytes> = vec![entries(&chain, &election).to_bytes()];
-    let head = chain.head().unwrap();
-    let header = BlockHeader {
-        chain: chain.chain(),
-        epoch: 0,
-        view: View(head.view.0 + 1),
-        height: head.height.next(),
-        parent: Parent { view: head.view, hash: head.hash },
-        payload_root: payload_root(&[entries[0].hash()]),
-        entries: 1,
-        state_root: chain.state.root(),
-        timestamp: chain.state.timestamp().saturating_add(Duration::from_secs(1)),
-        preference: None,
-        successor: None,
-    };
-    let certificate = chain.certify(Statement::Finalize { view: header.view, block: header.hash() });
-    let forged = FinalizedBlock::new(Block { header, entries }, Some(certificate)).unwrap();
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], election.id).unwrap();
-    chain.blocks.iter().chain([&forged]).for_each(|block| writer.block(block).unwrap());
-    let mut bundle = std::mem::take(writer.get_mut());
-    bundle.extend(&honest[frames(&honest).1..]);
-    agree(name, &bundle, Some(expected));
+fn collude(name: &str, expected: &str, closed: bool, entry: impl FnOnce(&TestChain, &ElectionDefinition) -> Entry) {
+    agree(name, &Collusion::new(closed, entry).forged, Some(expected));
 }
 
 fn vote(chain: &TestChain, election: &ElectionDefinition, voter: u64, sequence: u32, selections: Vec<Selection>) -> Ballot {
@@ -532,16 +451,12 @@ fn frozen_rolls_are_judged_alike() {
     }
     let vote = Entry::Cast(ballot(chain.chain(), &election, &key(1), &[1]));
     chain.append(&[vote]).unwrap();
-    agree("frozen", &world::export(&chain, election.id), None);
+    agree("frozen", &export(&chain, election.id), None);
     // A colluding quorum adds another voter.
-    let honest = world::export(&chain, election.id);
+    let honest = export(&chain, election.id);
     let late = certify(&chain, 2..3);
     chain.append_unchecked(&[late]);
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], election.id).unwrap();
-    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    let mut bundle = std::mem::take(writer.get_mut());
-    bundle.extend(&honest[frames(&honest).1..]);
-    agree("frozen-and-certified", &bundle, Some("voter_keys"));
+    agree("frozen-and-certified", &closed_like(&honest, &chain, election.id), Some("voter_keys"));
 }
 
 /// Both verifiers agree on which ballots count after roll extensions and key replacements.
@@ -572,20 +487,16 @@ fn changed_rolls_and_keys_are_judged_alike() {
             let entries = [replace(&chain, 50, 51), cast(&chain, 51, 2, 1)];
             chain.append(&entries).unwrap();
         }
-        agree("moved", &world::export(&chain, election.id), None);
-        let at_fault = world::export(&chain, election.id);
+        agree("moved", &export(&chain, election.id), None);
+        let at_fault = export(&chain, election.id);
         for (name, entry) in [("left", cast(&chain, 2, 9, 1)), ("stays", replace(&chain, 0, 60)), ("taken", replace(&chain, 3, 2))]
         {
             let mut chain = chain.clone();
             chain.append_unchecked(&[entry]);
-            let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], election.id).unwrap();
-            chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-            let mut bundle = std::mem::take(writer.get_mut());
-            bundle.extend(&at_fault[frames(&at_fault).1..]);
-            agree(&format!("moved-{name}"), &bundle, Some("voter_keys"));
+            agree(&format!("moved-{name}"), &closed_like(&at_fault, &chain, election.id), Some("voter_keys"));
         }
         chain.finish_election(election.id).unwrap();
-        agree("moved-counted", &world::export(&chain, election.id), None);
+        agree("moved-counted", &export(&chain, election.id), None);
     }
 }
 
@@ -614,9 +525,9 @@ fn late_withdrawals_are_judged_alike() {
     });
     let decisions: Vec<Entry> = decisions.collect();
     chain.append(&decisions).unwrap();
-    agree("withdrawn", &world::export(&chain, election.id), None);
+    agree("withdrawn", &export(&chain, election.id), None);
     chain.finish_election(election.id).unwrap();
-    let whole = world::export(&chain, election.id);
+    let whole = export(&chain, election.id);
     agree("withdrawn-counted", &whole, None);
 
     let is_decision = |item: &BundleItem| match item {
@@ -654,7 +565,7 @@ fn late_withdrawals_are_judged_alike() {
 #[test]
 fn sealed_elections_hold() {
     let sealed = SealedChain::open(&definition(7, &["Ada", "Bob"]), 1, 1, 2).unwrap();
-    agree("sealed", &world::export(&sealed.chain, sealed.id), None);
+    agree("sealed", &export(&sealed.chain, sealed.id), None);
     for release in ["1", "ef10e48b", "2bb13a85", "ffadef18"] {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released").join(release).join("sealed.bundle");
         assert_eq!(peer_verdict(&file, &[]), None, "release {release}");
@@ -680,7 +591,7 @@ fn the_peer_reads_every_vector() {
 fn the_peer_judges_signatures_the_same() {
     let made = python("make_ed25519_cases.py", &[]);
     assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
-    let committed = std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/ed25519.json")).unwrap();
+    let committed = std::fs::read(vector_path("ed25519.json")).unwrap();
     assert!(made.stdout == committed, "tests/vectors/ed25519.json is not what tests/peer/make_ed25519_cases.py prints");
 }
 
@@ -705,9 +616,7 @@ fn changes_of_the_authorities_are_judged_alike() {
         }
     }
     chain.finish_election(election.id).unwrap();
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &chain.handovers(), election.id).unwrap();
-    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    let bundle = writer.finish(&chain.state).unwrap();
+    let bundle = bundles::bundle(&chain, &chain.handovers(), election.id);
     agree("epochs", &bundle, None);
 
     let whole = Parts::take(&bundle);
@@ -765,14 +674,14 @@ fn several_partitions_are_judged_alike() {
     for act in [Act::Define(election.clone()), Act::SetRoll { size: 4 }] {
         second.append(&[second.act(election.id, act)]).unwrap();
     }
-    let bundle = chains::bundle(&second, &second.handovers(), election.id);
+    let bundle = bundles::bundle(&second, &second.handovers(), election.id);
     agree("second-partition", &bundle, None);
-    agree("partition-inherits", &chains::bundle(&second, &first.handovers(), election.id), Some("genesis"));
+    agree("partition-inherits", &bundles::bundle(&second, &first.handovers(), election.id), Some("genesis"));
     let mut parts = Parts::take(&bundle);
     (parts.opening.partition, parts.opening.handovers) = (PartitionId(2), Vec::new());
     agree("third-partition", &parts.put(), Some("genesis"));
 
     let stranger = (0..).find(|voter| PartitionId::of_voter(&pseudonym(*voter), 2) == PartitionId(0)).unwrap();
     second.append_unchecked(&[second.certification(election.id, [(pseudonym(stranger), 1, stranger)].into_iter())]);
-    agree("voter-of-another-partition", &chains::bundle(&second, &second.handovers(), election.id), Some("voter_keys"));
+    agree("voter-of-another-partition", &bundles::bundle(&second, &second.handovers(), election.id), Some("voter_keys"));
 }

@@ -1,8 +1,6 @@
 //! Whole elections under bylaws, with forgeries of their rules, compared with the Python verifier in the manner of `peer_sealed.rs`.
 //! They are pinned as `vectors/bundles/bylaws-*.bundle` and `vectors/forks/bylaws-*.json`.
 
-use std::path::Path;
-
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
 use curve25519_dalek::scalar::Scalar as Exponent;
 use serde_json::{Value, json};
@@ -21,6 +19,7 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::{SealedChain, trustees};
 use voting_core::testing::{Draws, TestChain, definition, key, meetings};
 
+use crate::common::pinned;
 use crate::common::sealed::{Contests as _, RangeStatement, decode, draw, encode, hash, scalar};
 use crate::peer::agree;
 use crate::peer_sealed::Trial;
@@ -77,13 +76,9 @@ pub(crate) fn seated(trial: &Trial, contest: usize) -> Vec<&str> {
 }
 
 pub(crate) fn pin(trial: Trial, name: &str, codes: &str) {
-    let (path, bundle) = (Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/bundles"), trial.sealed.bundle());
-    let path = path.join(format!("{name}.bundle"));
-    if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
-        std::fs::write(&path, &bundle).unwrap();
-    }
+    let bundle = trial.sealed.bundle();
+    pinned::pin(&format!("bundles/{name}.bundle"), &bundle);
     trial.pin_and_compare(name, codes);
-    assert!(std::fs::read(&path).unwrap() == bundle, "{name} has changed");
     let mut understated = bundle;
     understated[15] -= 1;
     agree(&format!("{name}-understated"), &understated, Some("format"));

@@ -7,7 +7,8 @@ use voting_core::election::Phase;
 use voting_core::entry::AttendanceChange::Arrive;
 use voting_core::entry::{Act, Determination, Wording};
 
-use crate::editions::{chair_and_council, correct, meeting, recounted, rename, voters};
+use crate::corrections::correct;
+use crate::editions::{chair_and_council, meeting, recounted, rename, voters};
 use crate::peer_bylaws::{cast, marks, pin, seated};
 use crate::peer_sealed::Trial;
 use crate::random_bylaws::{draft, leave_list, open, second_edition};

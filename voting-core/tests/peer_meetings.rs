@@ -1,8 +1,6 @@
 //! Compares the library with the Python verifier on meetings and proxies, in the manner of `peer_sealed.rs`. The forks are pinned
 //! in `vectors/forks`, where the TypeScript verifier judges them too.
 
-use std::path::Path;
-
 use voting_core::ballot::{Selection, proxy_sequence};
 use voting_core::count::{Comparison, MajorityBase, RequiredMajority};
 use voting_core::election::{
@@ -18,16 +16,14 @@ use voting_core::testing::statutes::{self, SIZES, entitlement};
 use voting_core::testing::{TestChain, definition, key};
 use voting_core::{ElectionId, PartitionId};
 
+use crate::common::pinned::{pin, vector_path};
+use crate::meetings::cancel;
 use crate::peer::{agree, python};
 use crate::peer_sealed::Trial;
 use crate::peer_statutes::flipped;
 
 const CLOSE: Act = Act::Advance { to: Phase::Closed };
 const PUBLISH: Act = Act::Advance { to: Phase::Published };
-
-fn cancel() -> Act {
-    Act::Cancel { reason: "Withdrawn".to_owned() }
-}
 
 fn extension(voters: u64) -> Act {
     Act::ExtendRoll { voters, weight: voters, reason: "Joined in May".to_owned() }
@@ -90,13 +86,8 @@ impl Trial {
 
     #[track_caller]
     pub(crate) fn pin_and_compare(self, name: &str, codes: &str) {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("vectors/forks/{name}.json"));
-        let vector = self.to_vector();
-        if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
-            std::fs::write(&path, &vector).unwrap();
-        }
+        pin(&format!("forks/{name}.json"), self.to_vector());
         self.compare(name, codes);
-        assert!(std::fs::read_to_string(&path).unwrap() == vector, "{} has changed", path.display());
     }
 }
 
@@ -335,7 +326,7 @@ fn proxies_in_an_election_are_judged_alike() {
 
 #[test]
 fn the_peer_accepts_the_vectors_and_lists_the_votes() {
-    let path = |name| Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("vectors/bundles/{name}.bundle"));
+    let path = |name| vector_path(&format!("bundles/{name}.bundle"));
     for name in ["meeting", "proxies", "languages"] {
         let bundle = std::fs::read(path(name)).unwrap();
         agree(&format!("vector-{name}"), &bundle, None);

@@ -22,8 +22,9 @@ use voting_core::testing::sealed::{SealedChain, trustee_key, trustees};
 use voting_core::testing::{Draws, TestChain, key};
 use voting_core::{Canonical as _, PartitionId};
 
+use crate::common::bundles::frames;
 use crate::mix_rows::points_with;
-use crate::peer::{agree, frames, library_verdict, python};
+use crate::peer::{agree, library_verdict, python};
 use crate::sealed_ceremony::say;
 
 const ACCEPTED: &str = "accepted";

@@ -2,7 +2,6 @@
 //! `peer_sealed.rs`, and on the reports of random elections.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use voting_core::Ranking;
@@ -19,6 +18,7 @@ use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::statutes::{SIZES, VOTERS, answers, charter, draft, entitlement, marks, open};
 use voting_core::testing::{Numbers, TestChain, definition, key};
 
+use crate::common::pinned::vector_path;
 use crate::peer::{agree, python};
 use crate::peer_sealed::Trial;
 
@@ -405,7 +405,7 @@ fn random_elections_are_counted_alike() {
 
 #[test]
 fn the_peer_says_what_rests_on_the_tellers_word() {
-    let bundle = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/bundles/statutes-sealed.bundle");
+    let bundle = vector_path("bundles/statutes-sealed.bundle");
     let said = String::from_utf8(python("verify_bundle.py", &[bundle.to_str().unwrap()]).stdout).unwrap();
     let expected = "rest on the tellers' word: 2.\n  Amend the statutes: 2, counted by First teller and Second teller.\n";
     assert!(said.contains(expected), "{said}");

@@ -18,7 +18,8 @@ use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, definition, key, statutes};
 use voting_core::{Digest, PublicKey, Timestamp};
 
-use crate::meetings::{AGAINST, FOR, cancel, code, outcome, replace, state};
+use crate::common::code;
+use crate::meetings::{AGAINST, FOR, cancel, outcome, replace, state};
 
 const ACCEPTED: &str = "accepted";
 

@@ -1,9 +1,5 @@
 //! A meeting's proceedings as records, in its archive and in its bundle, which `vectors/bundles/proceedings.bundle` pins.
 
-use std::sync::Arc;
-
-use voting_core::archive::{Anchor, Archive};
-use voting_core::board::ElectionLog;
 use voting_core::count::MajorityBase;
 use voting_core::election::Phase;
 use voting_core::entry::AttendanceChange::Arrive;
@@ -18,10 +14,12 @@ use voting_core::testing::proceedings::{
     GUEST, RULES, adjournment, amendment, carried, decision, item, representative, retraction, topic,
 };
 use voting_core::testing::sealed::SealedChain;
-use voting_core::testing::{MemoryArchives, TestChain, key};
+use voting_core::testing::{TestChain, key};
 use voting_core::verify::{Check, Options, one_by_one, verify_meeting};
 
-use crate::meetings::{AGAINST, FOR, cancel, outcome, pin};
+use crate::archives::from_archive;
+use crate::common::pinned::pin;
+use crate::meetings::{AGAINST, FOR, cancel, outcome};
 use crate::proceedings::{decision_with, document, draft, hands, notice, plain_session, topic_with};
 
 /// The key of the representative's second phone.
@@ -88,7 +86,7 @@ fn one_bundle_proves_a_meeting_with_its_proceedings() {
     assert!(proceedings.iter().eq(meeting.election().proceedings().iter()));
     let quorum = |number: usize| (proceedings[number - 1].quorum.counted.voters, proceedings[number - 1].quorum.needed.voters);
     assert_eq!((proceedings.len(), quorum(8), quorum(12)), (24, (2, 4), (3, 2)));
-    pin("proceedings.bundle", &bundle);
+    pin("bundles/proceedings.bundle", &bundle);
 }
 
 #[test]
@@ -108,11 +106,8 @@ fn a_meeting_keeps_its_format_until_its_first_proceeding() {
 #[test]
 fn an_archive_keeps_the_proceedings_and_what_follows_from_them() {
     let meeting = whole_meeting();
-    let (archives, chain) = (Arc::new(MemoryArchives::default()), meeting.chain.chain());
-    let anchor = Anchor::at(&meeting.chain.state, meeting.id).unwrap();
-    Archive::write(archives.as_ref(), meeting.election(), &ElectionLog::new(chain, meeting.id), &[], &anchor).unwrap();
-    let archive = Archive::open(archives, chain, meeting.id, Arc::new(|_, _| {})).unwrap();
-    let (archived, live) = (archive.election(), meeting.election());
+    let archived = from_archive(&meeting);
+    let live = meeting.election();
     assert_eq!((archived.format(), archived.digest(), archived.quorum()), (6, live.digest(), live.quorum()));
     let kept = archived.proceedings();
     assert!(kept.iter().eq(live.proceedings().iter()));

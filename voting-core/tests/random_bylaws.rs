@@ -1,6 +1,5 @@
 //! Random open elections under bylaws, held on a ledger. They are small, so that ties are common, and some of their rules are unfit.
 
-use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical as _;
@@ -14,6 +13,7 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{Numbers, TestChain, definition};
 
+use crate::common::pinned::hex;
 use crate::peer_statutes::flipped;
 
 const NAMES: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
@@ -30,10 +30,6 @@ const CASTS: [[&str; 6]; 8] = [
     ["A", "B", "Abstain", "D", "None of the above", "F"],
     ["Yes", "No", "C", "None of these", "E", "F"],
 ];
-
-pub(crate) fn hex(value: &impl borsh::BorshSerialize) -> String {
-    HEXLOWER.encode(&borsh::to_vec(value).unwrap())
-}
 
 /// Defines an election whose roll is these voters.
 pub(crate) fn draft(charter: &Charter, voters: &[Entitlement]) -> Option<SealedChain> {

@@ -9,7 +9,7 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, definition, meetings};
 use voting_core::{Canonical as _, ElectionId, PartitionId, Timestamp};
 
-use crate::vectors::world::export;
+use crate::common::bundles::export;
 
 const ELECTION: ElectionId = ElectionId([1; 16]);
 

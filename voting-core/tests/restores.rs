@@ -10,8 +10,8 @@ use voting_core::testing::{TestChain, ballot, definition, key};
 use voting_core::verify::{Findings, Options, one_by_one, verify_election};
 use voting_core::{Canonical as _, Digest, ElectionId, Timestamp};
 
+use crate::common::bundles::export;
 use crate::peer::agree;
-use crate::vectors::world::export;
 
 pub(crate) const ELECTION: ElectionId = ElectionId([1; 16]);
 

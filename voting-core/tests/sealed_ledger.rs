@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
-use voting_core::bundle::BundleWriter;
 use voting_core::codec::Canonical;
 use voting_core::crypto::HashRng;
 use voting_core::election::{Contest, CountMethodId, DefinitionError, ElectionDefinition, Phase, RevoteRule, Secrecy, Trustees};
@@ -18,6 +17,9 @@ use voting_core::testing::sealed::{SealedChain, honest_message, trustee_key, tru
 use voting_core::testing::{MemoryScratch, TestChain, definition, key};
 use voting_core::verify::{Check, Options, Outcome, one_by_one, verify, verify_election};
 
+use crate::common::bundles::export;
+use crate::common::code;
+
 fn questions() -> ElectionDefinition {
     let mut definition = definition(7, &["Ada", "Bob", "Cyd"]);
     definition.contests.push(Contest::new("Which days?", CountMethodId::Approval, ["Mon", "Tue"]));
@@ -31,16 +33,6 @@ fn says(mark: u16, days: &[u16], tea: u16) -> Vec<Selection> {
     let days = if days.is_empty() { Selection::Blank } else { Selection::Marks(days.to_vec()) };
     let scores = [(0, tea), (1, 1)].into_iter().filter(|(_, score)| *score > 0).collect();
     vec![Selection::Marks(vec![mark]), days, Selection::Scores(scores)]
-}
-
-fn code(result: Result<impl Sized, Refusal>) -> &'static str {
-    result.err().expect("it is refused").code()
-}
-
-fn export(sealed: &SealedChain) -> Vec<u8> {
-    let mut writer = BundleWriter::begin(Vec::new(), &sealed.chain.genesis, PartitionId(0), &[], sealed.id).unwrap();
-    sealed.chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    writer.finish(&sealed.chain.state).unwrap()
 }
 
 /// Twelve voters: one votes twice and one challenges a ballot. Trustee 2 is absent and trustee 4 cheats.
@@ -98,7 +90,7 @@ fn three_of_five_trustees_count_what_nobody_has_read() {
     let tally = sealed.chain.act(id, Act::Tally { report: report.digest() });
     sealed.chain.append(&[tally]).unwrap();
     sealed.advance(Phase::Published).unwrap();
-    let bytes = export(&sealed);
+    let bytes = export(&sealed.chain, sealed.id);
     let scratch: Arc<dyn Scratch> = Arc::new(MemoryScratch::new(1));
     for (randomness, scratch) in [(None, Some(scratch)), (Some([7; 32]), None)] {
         let options = Options { randomness, scratch, genesis: Some(sealed.chain.genesis.digest()), ..Options::default() };
@@ -115,7 +107,7 @@ fn three_of_five_trustees_count_what_nobody_has_read() {
 #[test]
 fn no_bit_of_a_sealed_bundle_can_change() {
     let (sealed, _) = counted();
-    let bytes = export(&sealed);
+    let bytes = export(&sealed.chain, sealed.id);
     assert!(verify(bytes.as_slice(), &Options::default()).holds());
     let step = bytes.len() / 150;
     for at in (0..bytes.len()).step_by(step) {
@@ -394,7 +386,7 @@ fn a_frozen_roll_takes_nobody_in() {
     assert_eq!(code(act(&mut sealed, Act::FreezeRoll)), "wrong_phase");
     let ballots: Vec<_> = (0..2).map(|n| sealed.cast(n, 1, &says(0, &[], 1))).collect();
     sealed.chain.append(&ballots).unwrap();
-    assert!(verify(export(&sealed).as_slice(), &Options::default()).holds());
+    assert!(verify(export(&sealed.chain, sealed.id).as_slice(), &Options::default()).holds());
 }
 
 #[test]
@@ -417,7 +409,7 @@ fn weights_count_under_encryption() {
     assert_eq!(tally[0].options, [900_005, 0, 70]);
     assert_eq!((tally[1].options.clone(), tally[1].blank), (vec![70, 70], 900_005));
     assert_eq!(tally[2].options, [3 * 70 + 2 * 900_000, 900_075]);
-    assert!(verify(export(&sealed).as_slice(), &Options::default()).holds());
+    assert!(verify(export(&sealed.chain, sealed.id).as_slice(), &Options::default()).holds());
 }
 
 #[test]
@@ -456,9 +448,7 @@ fn a_bundle_with_a_lie_about_sealed_ballots_names_the_check() {
             lie(&mut entries);
             chain.append_unchecked(&entries);
         }
-        let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], sealed.id).unwrap();
-        chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-        let bytes = writer.finish(&chain.state).unwrap();
+        let bytes = export(&chain, sealed.id);
         verify(bytes.as_slice(), &Options::default()).failure.map(|failure| failure.check)
     };
     let cast = |change: fn(&mut Ballot)| {

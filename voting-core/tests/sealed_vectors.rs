@@ -37,6 +37,7 @@ use voting_core::sealed::{
 use voting_core::testing::sealed::{SealedChain, TestSeal, complete_ceremony, dealers, honest_message, trustee_key, trustees};
 use voting_core::testing::{Draws, Numbers, TestChain, definition, key};
 
+use crate::common::pinned::{is_blessing, to_file, unhex, vector_path};
 use crate::common::sealed::{Contests as _, RangeStatement, decode, encode, exponent, hash, scalar};
 
 /// The election of all ballots here.
@@ -46,22 +47,13 @@ fn hex(bytes: impl AsRef<[u8]>) -> String {
     HEXLOWER.encode(bytes.as_ref())
 }
 
-fn unhex(value: &Value) -> Vec<u8> {
-    HEXLOWER.decode(value.as_str().unwrap().as_bytes()).unwrap()
-}
-
-fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors/sealed.json")
-}
-
 /// The vectors that the library currently produces.
 fn made() -> &'static [Value] {
     static MADE: OnceLock<Vec<Value>> = OnceLock::new();
     MADE.get_or_init(|| {
         let made = [hashes(), ceremonies(), ballots(), invalid(), vec![decryption(), election_proof()], encodings()].concat();
-        if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
-            let lines: Vec<String> = made.iter().map(|vector| serde_json::to_string(vector).unwrap()).collect();
-            std::fs::write(path(), format!("[\n{}\n]\n", lines.join(",\n"))).unwrap();
+        if is_blessing() {
+            std::fs::write(vector_path("sealed.json"), to_file(&made)).unwrap();
         }
         made
     })
@@ -69,7 +61,7 @@ fn made() -> &'static [Value] {
 
 fn committed() -> Value {
     made();
-    serde_json::from_slice(&std::fs::read(path()).unwrap()).unwrap()
+    serde_json::from_slice(&std::fs::read(vector_path("sealed.json")).unwrap()).unwrap()
 }
 
 /// A contest's rules, as stored in the vector file.

@@ -1,9 +1,6 @@
 //! Questions, audiences and paper on a ledger, open and sealed.
 
-use std::sync::Arc;
-
 use voting_core::Ranking;
-use voting_core::archive::Archive;
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical as _;
 use voting_core::count::{RequiredMajority, Roll};
@@ -15,12 +12,11 @@ use voting_core::tally::PaperFigures;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::statutes::{SIZES, answers, charter, draft, entitlement, marks, open};
-use voting_core::testing::{MemoryArchives, TestChain, definition};
+use voting_core::testing::{TestChain, definition};
 use voting_core::verify::Check;
 
-fn code(result: Result<impl Sized, Refusal>) -> &'static str {
-    result.err().expect("it is refused").code()
-}
+use crate::archives::from_archive;
+use crate::common::code;
 
 fn mark(option: u16) -> Selection {
     Selection::Marks(vec![option])
@@ -314,13 +310,10 @@ fn an_archive_keeps_rules_turnouts_and_paper() {
     let mut election = voted(true, PaperWins, [0, 1, 2, 4, 5]);
     election.act(marks([2, 7])).unwrap();
     finish(&mut election);
-    let files = Arc::new(MemoryArchives::default());
-    election.chain.archive(election.id, files.as_ref()).unwrap();
-    let archive = Archive::open(files, election.chain.chain(), election.id, Arc::new(|_, _| {})).unwrap();
     let facts = |state: &ElectionState| {
         let contests: Vec<_> = (0..4).map(|at| (state.roll_of(at), state.turnout_of(at), state.is_withheld(at))).collect();
         let paper = state.paper().map(|paper| (paper.has_replaced_ballot(&pseudonym(2)), paper.contests()[0].tellers().to_vec()));
         (state.rules().clone(), state.result(state.lot_seed().unwrap()), contests, paper)
     };
-    assert_eq!(facts(archive.election()), facts(election.election()));
+    assert_eq!(facts(&from_archive(&election)), facts(election.election()));
 }

@@ -3,9 +3,6 @@
 //! To change the format deliberately, regenerate the files:
 //! `VOTING_BLESS=1 cargo test -p voting-core-tests statutes_vectors::`.
 
-use std::path::PathBuf;
-
-use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
 use voting_core::Ranking;
 use voting_core::ballot::Selection;
@@ -19,9 +16,7 @@ use voting_core::testing::TestChain;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::statutes::{SIZES, answers, charter, entitlement, marks, open};
 
-fn hex(value: &impl borsh::BorshSerialize) -> String {
-    HEXLOWER.encode(&borsh::to_vec(value).unwrap())
-}
+use crate::common::pinned::{hex, pin, to_file};
 
 fn majorities() -> Vec<Value> {
     let cases = [("3/4", 100), ("3/4", 101), (">3/4", 100), ("1/2", 10), (">2/3", 9), ("1/1", 7), ("1/3", 0)];
@@ -83,17 +78,7 @@ fn the_files_are_what_the_library_makes() {
     vectors.extend([1, 5, 8].map(entitlement).map(|voter| {
         json!({"kind": "entitlement", "weight": voter.weight, "audiences": voter.audiences, "bytes": hex(&voter.to_certified())})
     }));
-    let open = election(false, Precedence::OnlineWins, &mut vectors);
-    let sealed = election(true, Precedence::PaperWins, &mut vectors);
-    let lines: Vec<String> = vectors.iter().map(Value::to_string).collect();
-    let json = format!("[\n{}\n]\n", lines.join(",\n")).into_bytes();
-    for (name, made) in
-        [("bundles/statutes-open.bundle", open), ("bundles/statutes-sealed.bundle", sealed), ("statutes.json", json)]
-    {
-        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors").join(name);
-        if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {
-            std::fs::write(&path, &made).unwrap();
-        }
-        assert!(std::fs::read(&path).unwrap() == made, "{name} has changed");
-    }
+    pin("bundles/statutes-open.bundle", election(false, Precedence::OnlineWins, &mut vectors));
+    pin("bundles/statutes-sealed.bundle", election(true, Precedence::PaperWins, &mut vectors));
+    pin("statutes.json", to_file(&vectors));
 }

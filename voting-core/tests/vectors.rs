@@ -41,34 +41,27 @@ use voting_core::text::{check_line, check_paragraph};
 use voting_core::verify::{Check, Options, verify};
 
 use crate::chains;
+use crate::common::pinned::{is_blessing, pin, unhex, vector_path};
 use world::World;
 
 const ELECTION: ElectionId = ElectionId([0x7a; 16]);
 
-fn world() -> &'static World {
+pub(crate) fn world() -> &'static World {
     static WORLD: OnceLock<World> = OnceLock::new();
     WORLD.get_or_init(World::new)
 }
 
-fn path(file: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors").join(file)
-}
-
-fn blessing() -> bool {
-    std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1")
-}
-
 fn committed(file: &str) -> Value {
-    serde_json::from_slice(&std::fs::read(path(file)).unwrap()).unwrap()
+    serde_json::from_slice(&std::fs::read(vector_path(file)).unwrap()).unwrap()
 }
 
 /// Compares with the committed file, value by value: every hexadecimal string byte for byte.
 #[track_caller]
 fn pinned(file: &str, made: &Value) {
-    if blessing() {
+    if is_blessing() {
         let mut text = serde_json::to_string_pretty(made).unwrap();
         text.push('\n');
-        std::fs::write(path(file), text).unwrap();
+        std::fs::write(vector_path(file), text).unwrap();
     }
     let pinned = committed(file);
     let (pinned, made) = (pinned.as_array().unwrap(), made.as_array().unwrap());
@@ -80,11 +73,6 @@ fn pinned(file: &str, made: &Value) {
 
 fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}
-
-fn unhex(value: &Value) -> Vec<u8> {
-    let text = value.as_str().unwrap();
-    (0..text.len()).step_by(2).map(|at| u8::from_str_radix(&text[at..at + 2], 16).unwrap()).collect()
 }
 
 fn array<const N: usize>(value: &Value) -> [u8; N] {
@@ -457,10 +445,7 @@ fn report_and_receipts() {
 #[test]
 fn bundle() {
     let World { chain, election, bundle, .. } = world();
-    if blessing() {
-        std::fs::write(path("election.bundle"), bundle).unwrap();
-    }
-    assert!(std::fs::read(path("election.bundle")).unwrap() == *bundle, "election.bundle: other bytes than those of version 1");
+    pin("election.bundle", bundle);
     let mut reader = BundleReader::open(bundle.as_slice()).unwrap();
     let mut all = vec![vector("opening", reader.opening())];
     while let Some(block) = reader.next_block().unwrap() {
@@ -586,7 +571,7 @@ fn decodes_both<T: Canonical + DeserializeOwned + PartialEq + Debug>(vector: &Va
 
 #[test]
 fn committed_vectors_decode() {
-    if blessing() {
+    if is_blessing() {
         return; // other tests are writing the files
     }
     let mut decoded = BTreeSet::new();
@@ -732,7 +717,7 @@ fn the_worked_example_is_of_this_version() {
     let text = specification();
     let (_, example) = text.split_once("## 19.").unwrap();
     let files = ["ids.json", "entries.json", "blocks.json", "receipts.json", "votes.json"];
-    let mut known: String = files.iter().map(|file| std::fs::read_to_string(path(file)).unwrap()).collect();
+    let mut known: String = files.iter().map(|file| std::fs::read_to_string(vector_path(file)).unwrap()).collect();
     let position = Position { height: Height(8), index: 0 };
     let receipt = Receipt::build(&world().chain.blocks, position).unwrap();
     let leaf = leaf_hash(&receipt.entry.0);

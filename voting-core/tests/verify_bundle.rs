@@ -4,23 +4,22 @@ use std::sync::{Arc, OnceLock};
 
 use proptest::prelude::*;
 use voting_core::ballot::{Ballot, Selection};
-use voting_core::block::{Block, BlockHeader, EntryBytes, FinalizedBlock, Parent, payload_root};
-use voting_core::bundle::{BundleBlock, BundleItem, BundleWriter, Closing, Opening};
+use voting_core::bundle::{BundleBlock, BundleItem};
 use voting_core::certificate::Statement;
 use voting_core::codec::Canonical;
 use voting_core::crypto::{Signature, SigningKey};
 use voting_core::election::{ElectionDefinition, Phase, RevoteRule};
 use voting_core::entry::{Act, Entry, OfficerAct, VerifiedEntry};
-use voting_core::ids::{Digest, EntryHash, Height, PartitionId, View};
+use voting_core::ids::{Digest, EntryHash};
 use voting_core::state::Position;
 use voting_core::state::Refusal;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{MemoryScratch, TestChain, ballot, definition, key};
-use voting_core::time::Timestamp;
 use voting_core::verify::{Options, Outcome, Runner, one_by_one, verify, verify_with};
 
+use crate::common::bundles::{Collusion, MAGIC, Parts, export};
+
 const VOTERS: u64 = 40;
-const MAGIC: usize = 16;
 
 /// Two elections on one chain: the first with weights, blanks and replaced ballots, counted and published.
 struct World {
@@ -69,7 +68,7 @@ fn build() -> Result<World, Refusal> {
     let unrelated = chain.act(other.id, Act::SetRoll { size: 6 });
     chain.append(&[unrelated])?; // a block without any entry of the election
     chain.finish_election(election.id)?;
-    let bundle = write(&chain, &election);
+    let bundle = export(&chain, election.id);
     Ok(World { chain, election, bundle })
 }
 
@@ -78,14 +77,6 @@ fn marks_of(voter: u64) -> Vec<u16> {
         0 => vec![],
         rest => vec![rest as u16 - 1],
     }
-}
-
-fn write(chain: &TestChain, election: &ElectionDefinition) -> Vec<u8> {
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], election.id).expect("memory takes it");
-    for block in &chain.blocks {
-        writer.block(block).expect("the chain's own blocks");
-    }
-    writer.finish(&chain.state).expect("the chain's own state")
 }
 
 fn world() -> &'static World {
@@ -104,45 +95,7 @@ fn failed_check(bundle: &[u8], options: &Options) -> Option<&'static str> {
     report.failure.as_ref().map(|failure| failure.check.code())
 }
 
-/// A decoded bundle that tests modify and re-encode.
-struct Parts {
-    opening: Opening,
-    blocks: Vec<BundleBlock>,
-    closing: Closing,
-}
-
 impl Parts {
-    fn take() -> Self {
-        let bundle = &world().bundle;
-        let (mut rest, mut frames) = (&bundle[MAGIC..], Vec::new());
-        while let [_kind, a, b, c, d, content @ ..] = rest {
-            let length = u32::from_le_bytes([*a, *b, *c, *d]) as usize;
-            frames.push(&content[..length]);
-            rest = &content[length..];
-        }
-        let (first, last) = (frames[0], frames[frames.len() - 1]);
-        Self {
-            opening: Opening::from_canonical(first).unwrap(),
-            blocks: frames[1..frames.len() - 1].iter().map(|frame| BundleBlock::from_canonical(frame).unwrap()).collect(),
-            closing: Closing::from_canonical(last).unwrap(),
-        }
-    }
-
-    fn put(&self) -> Vec<u8> {
-        let mut bundle = world().bundle[..MAGIC].to_vec();
-        let mut frame = |kind: u8, content: Vec<u8>| {
-            bundle.push(kind);
-            bundle.extend((content.len() as u32).to_le_bytes());
-            bundle.extend(content);
-        };
-        frame(0, self.opening.to_canonical());
-        for block in &self.blocks {
-            frame(1, block.to_canonical());
-        }
-        frame(2, self.closing.to_canonical());
-        bundle
-    }
-
     /// The block with the first ballots.
     fn ballots(&mut self) -> &mut BundleBlock {
         let is_ballot = |item: &BundleItem| match item {
@@ -156,7 +109,7 @@ impl Parts {
 /// Changes a bundle and asserts which check fails.
 #[track_caller]
 fn forgery(expected: &str, change: impl FnOnce(&mut Parts)) {
-    let mut parts = Parts::take();
+    let mut parts = Parts::take(&world().bundle);
     change(&mut parts);
     assert_eq!(failed_check(&parts.put(), &Options::default()), Some(expected));
 }
@@ -177,7 +130,7 @@ fn the_bundle_holds_as_it_is_and_under_its_pinned_genesis() {
     let counted = summary.report.unwrap();
     assert_eq!(&counted, chain.state.election(election.id).unwrap().report().unwrap().as_ref());
     assert_eq!(counted.contests[0].counts.ballots, VOTERS, "replaced ballots do not count");
-    assert_eq!(Parts::take().put(), *bundle, "the parts are all there is");
+    assert_eq!(Parts::take(&world().bundle).put(), *bundle, "the parts are all there is");
 }
 
 #[test]
@@ -269,7 +222,7 @@ fn the_claimed_result_is_compared_with_the_count() {
     forgery("totals", |parts| votes(parts, 1_000_000));
     forgery("counts", |parts| parts.closing.manifest.voted += 1);
     forgery("counts", |parts| parts.closing.manifest.roll_size -= 1);
-    let mut uncounted = Parts::take();
+    let mut uncounted = Parts::take(&world().bundle);
     uncounted.closing.report = None;
     assert!(failed_check(&uncounted.put(), &Options::default()).is_some(), "a counted election has a report");
 }
@@ -277,7 +230,7 @@ fn the_claimed_result_is_compared_with_the_count() {
 #[test]
 fn another_network_is_not_this_one() {
     let eve = SigningKey::from_seed([66; 32]).public();
-    let mut parts = Parts::take();
+    let mut parts = Parts::take(&world().bundle);
     parts.opening.genesis.epoch.authorities[0].key = eve;
     assert!(failed_check(&parts.put(), &Options::default()).is_some());
     let pinned = Options { genesis: Some(Digest([1; 32])), ..Options::default() };
@@ -294,87 +247,37 @@ fn the_file_is_whole_and_nothing_else() {
     assert_eq!(failed_check(&longer, &Options::default()), Some("format"));
 }
 
-/// Appends a rule-breaking block, certified by a colluding quorum, and asserts which check fails.
+/// Asserts which check fails for a [`Collusion`].
 #[track_caller]
-fn collusion(expected: &str, entries: impl FnOnce(&TestChain, &ElectionDefinition) -> Vec<EntryBytes>, closed: bool) {
-    let mut chain = TestChain::new(4);
-    let election = definition(1, &["Ada", "Bob"]);
-    chain.open_election(&election, 5).unwrap();
-    let first = Entry::Cast(ballot(chain.chain(), &election, &key(0), &[0]));
-    chain.append(&[first]).unwrap();
-    if closed {
-        let close = chain.act(election.id, Act::Advance { to: Phase::Closed });
-        chain.append(&[close]).unwrap();
-    }
-    let honest = write(&chain, &election);
-    let entries = entries(&chain, &election);
-    let head = chain.head().unwrap();
-    let hashes: Vec<_> = entries.iter().map(EntryBytes::hash).collect();
-    let header = BlockHeader {
-        chain: chain.chain(),
-        epoch: 0,
-        view: View(head.view.0 + 1),
-        height: Height(head.height.0 + 1),
-        parent: Parent { view: head.view, hash: head.hash },
-        payload_root: payload_root(&hashes),
-        entries: entries.len() as u32,
-        state_root: chain.state.root(),
-        timestamp: later(chain.state.timestamp()),
-        preference: None,
-        successor: None,
-    };
-    let certificate = chain.certify(Statement::Finalize { view: header.view, block: header.hash() });
-    let finalized = FinalizedBlock::new(Block { header, entries }, Some(certificate)).unwrap();
-
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], election.id).unwrap();
-    chain.blocks.iter().chain([&finalized]).for_each(|block| writer.block(block).unwrap());
-    let mut forged = std::mem::take(writer.get_mut());
-    forged.extend(closing_frame(&honest));
+fn collusion(expected: &str, entry: impl FnOnce(&TestChain, &ElectionDefinition) -> Entry, closed: bool) {
+    let Collusion { honest, forged } = Collusion::new(closed, entry);
     assert_eq!(failed_check(&honest, &Options::default()), None);
     assert_eq!(failed_check(&forged, &Options::default()), Some(expected));
 }
 
-fn later(timestamp: Timestamp) -> Timestamp {
-    timestamp.saturating_add(std::time::Duration::from_secs(1))
-}
-
-fn closing_frame(bundle: &[u8]) -> Vec<u8> {
-    let (mut at, mut last) = (MAGIC, MAGIC);
-    while at < bundle.len() {
-        last = at;
-        let length = u32::from_le_bytes(bundle[at + 1..at + 5].try_into().unwrap());
-        at += 5 + length as usize;
-    }
-    bundle[last..].to_vec()
-}
-
 #[test]
 fn not_even_a_quorum_can_break_the_rules() {
-    let one = |entry: Entry| vec![entry.to_bytes()];
-    let vote = |chain: &TestChain, election: &ElectionDefinition, voter: u64, sequence, marks: &[u16]| {
-        cast(chain, election, voter, sequence, marks)
-    };
-    collusion("window", |chain, election| one(vote(chain, election, 1, 1, &[0])), true);
-    collusion("sequence", |chain, election| one(vote(chain, election, 0, 2, &[1])), false);
-    collusion("unique_ballots", |chain, election| one(vote(chain, election, 0, 1, &[0])), false);
-    collusion("voter_keys", |chain, election| one(vote(chain, election, 99, 1, &[0])), false);
-    collusion("selections", |chain, election| one(vote(chain, election, 1, 1, &[0, 1])), false);
-    collusion("selections", |chain, election| one(vote(chain, election, 1, 1, &[7])), false);
+    collusion("window", |chain, election| cast(chain, election, 1, 1, &[0]), true);
+    collusion("sequence", |chain, election| cast(chain, election, 0, 2, &[1]), false);
+    collusion("unique_ballots", |chain, election| cast(chain, election, 0, 1, &[0]), false);
+    collusion("voter_keys", |chain, election| cast(chain, election, 99, 1, &[0]), false);
+    collusion("selections", |chain, election| cast(chain, election, 1, 1, &[0, 1]), false);
+    collusion("selections", |chain, election| cast(chain, election, 1, 1, &[7]), false);
     let unsigned = |chain: &TestChain, election: &ElectionDefinition| {
-        let Entry::Cast(mut signed) = vote(chain, election, 1, 1, &[0]) else { unreachable!() };
+        let Entry::Cast(mut signed) = cast(chain, election, 1, 1, &[0]) else { unreachable!() };
         signed.ballot.selections = vec![Selection::Marks(vec![1])];
-        one(Entry::Cast(signed))
+        Entry::Cast(signed)
     };
     collusion("signatures", unsigned, false);
     let usurper = |chain: &TestChain, election: &ElectionDefinition| {
         let eve = SigningKey::from_seed([66; 32]);
         let sequence = chain.state.election(election.id).unwrap().acts().len() as u32 + 1;
         let act = Act::Advance { to: Phase::Closed };
-        one(Entry::act(OfficerAct { chain: chain.chain(), election: election.id, sequence, act, officer: eve.public() }, &eve))
+        Entry::act(OfficerAct { chain: chain.chain(), election: election.id, sequence, act, officer: eve.public() }, &eve)
     };
     collusion("life_cycle", usurper, false);
     let wrong_count =
-        |chain: &TestChain, election: &ElectionDefinition| one(chain.act(election.id, Act::Tally { report: Digest([1; 32]) }));
+        |chain: &TestChain, election: &ElectionDefinition| chain.act(election.id, Act::Tally { report: Digest([1; 32]) });
     collusion("recount", wrong_count, true);
 }
 
@@ -434,7 +337,7 @@ fn a_long_bundle_gives_the_same_report_in_any_order_of_jobs() {
         let mut ballots: Vec<_> =
             (batch * BALLOTS..(batch + 1) * BALLOTS).map(|n| ballot(chain.chain(), &election, &key(n), &[0])).collect();
         if batch == 1 {
-            bundles.push(write(&chain, &election));
+            bundles.push(export(&chain, election.id));
             ballots[70].signature = ballots[71].signature;
             forged_at = Some((Some(chain.state.height().next()), Some(70)));
         }
@@ -444,7 +347,7 @@ fn a_long_bundle_gives_the_same_report_in_any_order_of_jobs() {
             chain.append(&[]).unwrap();
         }
     }
-    bundles.push(write(&chain, &election));
+    bundles.push(export(&chain, election.id));
 
     let backwards = |jobs: usize, job: &(dyn Fn(usize) + Sync)| (0..jobs).rev().for_each(job);
     let options = Options { randomness: Some([1; 32]), ..Options::default() };

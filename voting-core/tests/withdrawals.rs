@@ -12,8 +12,8 @@ use voting_core::testing::definition;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::verify::{Options, verify};
 
+use crate::common::bundles::export;
 use crate::common::{Ledger, marks};
-use crate::vectors::world;
 
 const ADA: u16 = 0;
 
@@ -149,7 +149,7 @@ fn sealed_votes_for_them_are_decrypted_and_elect_nobody() {
     assert!(matches!(sealed.election().definition().secrecy, Secrecy::Sealed(_)));
     let late = sealed.chain.act(sealed.id, Act::Withdraw { contest: 0, option: 1, reason: "Has died".to_owned() });
     assert!(matches!(sealed.chain.append(&[late]), Err(Refusal::Phase { phase: Phase::Published, .. })));
-    let verified = verify(world::export(&sealed.chain, sealed.id).as_slice(), &Options::default());
+    let verified = verify(export(&sealed.chain, sealed.id).as_slice(), &Options::default());
     assert!(verified.holds(), "{:?}", verified.failure);
     assert_eq!(verified.summary.map(|summary| summary.withdrawals.len()), Some(1));
 }

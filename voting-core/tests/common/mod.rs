@@ -1,6 +1,8 @@
 //! A test ledger without consensus, in which tests choose the block times.
 
+pub(crate) mod bundles;
 pub(crate) mod model;
+pub(crate) mod pinned;
 pub(crate) mod recount;
 pub(crate) mod sealed;
 
@@ -237,6 +239,12 @@ impl Ledger {
         let closed = election.closed_height().expect("the election is closed");
         election.result(Digest(block_hash(closed).0)).expect("open ballots are counted as they come")
     }
+}
+
+/// The code of a refusal that is expected.
+#[track_caller]
+pub(crate) fn code(result: Result<impl Sized, Refusal>) -> &'static str {
+    result.err().expect("it is refused").code()
 }
 
 /// A fake hash for the block at a height.

@@ -11,7 +11,9 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, ballot, definition, key};
 use voting_core::verify::{Options, Summary, verify};
 
-use super::{blessing, path, pinned, world};
+use super::pinned;
+use crate::common::bundles::export;
+use crate::common::pinned::{pin, vector_path};
 use crate::restores;
 
 /// Files that an independent writer has made.
@@ -27,7 +29,7 @@ fn file(name: &str) -> String {
 }
 
 fn read(name: &str) -> Vec<u8> {
-    std::fs::read(path(&file(name))).unwrap()
+    std::fs::read(vector_path(&file(name))).unwrap()
 }
 
 /// An honest bundle in which a block that ends no epoch has its child as a tail, with the child's certificate.
@@ -36,7 +38,7 @@ fn tail_on_an_ordinary_block() -> Vec<u8> {
     chain.append(&[]).unwrap();
     let [.., block, child] = chain.blocks.as_mut_slice() else { panic!("it has blocks") };
     (block.tail, block.certificate) = (vec![child.block.header.clone()], child.certificate.clone());
-    world::export(&chain, restores::ELECTION)
+    export(&chain, restores::ELECTION)
 }
 
 /// A motion with a quorum of 0 percent by weight on a roll that was not weighed. Six of seven votes are for it.
@@ -67,7 +69,7 @@ fn formerly_certified() -> Vec<u8> {
     let mut chain = closed_motion(QuorumOf::Weight);
     certify_unreachable_quorum(&mut chain).unwrap();
     assert_eq!(chain.state.election(restores::ELECTION).unwrap().outcomes()[0].elected().count(), 0);
-    world::export(&chain, restores::ELECTION)
+    export(&chain, restores::ELECTION)
 }
 
 #[test]
@@ -87,13 +89,10 @@ fn each_bundle_fails_the_check_that_the_specification_names() {
     let made = [
         ("tail-on-an-ordinary-block", Some("certificates"), tail_on_an_ordinary_block()),
         ("zero-quorum-by-weight-as-formerly-certified", None, formerly_certified()),
-        ("restored", None, world::export(&restores::restored_twice(), restores::ELECTION)),
+        ("restored", None, export(&restores::restored_twice(), restores::ELECTION)),
     ];
     for (name, _, bundle) in &made {
-        if blessing() {
-            std::fs::write(path(&file(name)), bundle).unwrap();
-        }
-        assert!(read(name) == *bundle, "{name}: other bytes than those of version 1");
+        pin(&file(name), bundle);
     }
     let vectors = GIVEN.into_iter().chain(made.iter().map(|(name, fails, _)| (*name, *fails))).map(|(name, fails)| {
         let failure = verify(read(name).as_slice(), &Options::default()).failure;

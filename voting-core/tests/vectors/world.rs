@@ -15,14 +15,15 @@
 use std::time::Duration;
 
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
-use voting_core::bundle::BundleWriter;
 use voting_core::codec::Canonical;
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase, ResultVisibility, RevoteRule, Secrecy, Timing};
 use voting_core::entry::{Act, Entry};
-use voting_core::ids::{Digest, ElectionId, PartitionId};
+use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::Refusal;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, definition, key};
+
+use crate::common::bundles::export;
 
 /// Weight of each certified voter; the last one never votes.
 const WEIGHTS: [u64; 6] = [1, 2, 3, 1, 1, 1];
@@ -91,15 +92,6 @@ impl World {
         let bundle = export(&chain, id);
         Ok(Self { chain, election, others, ballots, bundle })
     }
-}
-
-/// The bundle of an election up to the chain's head.
-pub(crate) fn export(chain: &TestChain, election: ElectionId) -> Vec<u8> {
-    let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], election).expect("memory takes it");
-    for block in &chain.blocks {
-        writer.block(block).expect("the chain's own blocks");
-    }
-    writer.finish(&chain.state).expect("the chain's own state")
 }
 
 fn main_election() -> ElectionDefinition {
