@@ -16,7 +16,7 @@ use super::{ClockMessage, SignedClockAnswer, SyncedClock};
 pub(crate) async fn request_time(clock: &SyncedClock, transport: &dyn Transport, epoch: &Epoch) {
     let questions = clock.tick().into_iter().filter_map(|index| {
         let to = NodeName(epoch.authority(AuthorityIndex(index as u16))?.name.clone());
-        let number = random()?;
+        let number = getrandom::u64().ok()?;
         Some(async move {
             let bytes = Bytes::from(ClockMessage::Question(number).to_canonical());
             clock.record_request(index, number);
@@ -26,13 +26,6 @@ pub(crate) async fn request_time(clock: &SyncedClock, transport: &dyn Transport,
         })
     });
     join_all(questions).await;
-}
-
-/// Returns an unpredictable number, or `None` if the operating system has no randomness.
-fn random() -> Option<u64> {
-    let mut bytes = [0; 8];
-    getrandom::fill(&mut bytes).ok()?;
-    Some(u64::from_le_bytes(bytes))
 }
 
 /// Passes a response to the clock if an authority of the epoch signed it. `received_at` is monotonic time.

@@ -6,7 +6,7 @@
 //!
 //! A message over a cut link vanishes without an error, as on a real network.
 
-use std::collections::{BTreeMap, HashSet, VecDeque};
+use std::collections::{BTreeMap, HashSet};
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,17 +14,17 @@ use std::time::Duration;
 use async_trait::async_trait;
 use bytes::Bytes;
 use parking_lot::Mutex;
-use tokio::sync::{Notify, oneshot};
+use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout_at};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
+
+use super::MAX_WAIT;
 
 /// The capacity of an inbox in messages. A node that is this far behind catches up from the ledger anyway.
 pub const INBOX_MESSAGES: usize = 4_096;
 /// The capacity of an inbox in bytes: a dozen of the largest messages.
 pub const INBOX_BYTES: usize = 64 * 1024 * 1024;
-/// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
-const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
 /// An in-process network of [`MemoryTransport`] endpoints. Clones share the network.
 #[derive(Debug, Clone)]
@@ -39,61 +39,8 @@ struct Switch {
     cut: HashSet<(NodeName, NodeName)>,
 }
 
-#[derive(Debug, Default)]
-struct Inbox {
-    content: Mutex<Content>,
-    changed: Notify,
-}
-
-#[derive(Debug, Default)]
-struct Content {
-    messages: VecDeque<(Envelope, Option<oneshot::Sender<()>>)>,
-    bytes: usize,
-    closed: bool,
-}
-
-impl Inbox {
-    /// Queues a message. Returns `false` if the inbox is full.
-    fn put(&self, envelope: Envelope, taken: Option<oneshot::Sender<()>>, most: usize) -> bool {
-        let mut content = self.content.lock();
-        if content.messages.len() >= most || content.bytes + envelope.bytes.len() > INBOX_BYTES {
-            return false;
-        }
-        content.bytes += envelope.bytes.len();
-        content.messages.push_back((envelope, taken));
-        drop(content);
-        self.changed.notify_one();
-        true
-    }
-
-    async fn next(&self) -> Result<Envelope, TransportError> {
-        loop {
-            {
-                let mut content = self.content.lock();
-                if content.closed {
-                    self.changed.notify_one(); // others may wait on the same endpoint
-                    return Err(TransportError::Closed);
-                }
-                if let Some((envelope, taken)) = content.messages.pop_front() {
-                    content.bytes -= envelope.bytes.len();
-                    if !content.messages.is_empty() {
-                        self.changed.notify_one();
-                    }
-                    if let Some(taken) = taken {
-                        let _ = taken.send(()); // the sender may have stopped waiting
-                    }
-                    return Ok(envelope);
-                }
-            }
-            self.changed.notified().await;
-        }
-    }
-
-    fn close(&self) {
-        *self.content.lock() = Content { closed: true, ..Content::default() };
-        self.changed.notify_one();
-    }
-}
+/// The sender of a message may wait until it is taken.
+type Inbox = super::inbox::Inbox<oneshot::Sender<()>>;
 
 impl Default for MemoryNetwork {
     fn default() -> Self {
@@ -121,7 +68,7 @@ impl MemoryNetwork {
     /// Creates a node's endpoint. An existing one with that name is closed, as in a restart.
     #[must_use]
     pub fn join(&self, name: NodeName) -> MemoryTransport {
-        let inbox = Arc::new(Inbox::default());
+        let inbox = Arc::new(Inbox::new());
         if let Some(former) = self.switch.lock().inboxes.insert(name.clone(), Arc::clone(&inbox)) {
             former.close();
         }
@@ -181,7 +128,7 @@ impl RefUnwindSafe for MemoryTransport {}
 
 impl MemoryTransport {
     fn check(&self, bytes: &Bytes) -> Result<(), TransportError> {
-        if self.inbox.content.lock().closed {
+        if self.inbox.is_closed() {
             return Err(TransportError::Closed);
         }
         if bytes.len() > MAX_MESSAGE_BYTES {
@@ -249,7 +196,11 @@ impl Transport for MemoryTransport {
     }
 
     async fn receive(&self) -> Result<Envelope, TransportError> {
-        self.inbox.next().await
+        let (envelope, taken) = self.inbox.next().await?;
+        if let Some(taken) = taken {
+            let _ = taken.send(()); // the sender may have stopped waiting
+        }
+        Ok(envelope)
     }
 }
 

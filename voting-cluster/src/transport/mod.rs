@@ -1,6 +1,7 @@
 //! Backends of [`voting_core::seams::Transport`].
 
 mod direct;
+mod inbox;
 mod memory;
 #[cfg(feature = "redis")]
 mod redis;
@@ -11,3 +12,6 @@ pub use self::redis::RedisTransport;
 pub(crate) use direct::Frame;
 pub use direct::{DirectConfig, DirectError, DirectPeer, DirectTransport, LinkStatus};
 pub use memory::{INBOX_BYTES, INBOX_MESSAGES, MemoryNetwork, MemoryTransport};
+
+/// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
+const MAX_WAIT: std::time::Duration = std::time::Duration::from_secs(86_400);

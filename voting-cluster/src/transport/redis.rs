@@ -3,24 +3,25 @@
 //! Delivery is at most once: messages published during a resubscription are lost, and the protocols resend them. A requested
 //! acknowledgement goes to the sender's channel when the receiver takes the message.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
 use borsh::{BorshDeserialize, BorshSerialize};
 use bytes::Bytes;
 use parking_lot::Mutex;
-use tokio::sync::{Notify, Semaphore, oneshot};
+use tokio::sync::{Semaphore, oneshot};
 use tokio::time::timeout;
 use tracing::debug;
 use voting_core::ids::PartitionId;
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
-use super::{INBOX_BYTES, INBOX_MESSAGES};
+use super::inbox::Inbox;
+use super::{INBOX_MESSAGES, MAX_WAIT};
 use crate::redis::{Redis, RedisError, Subscriber, Subscription, convert};
 
 /// How long publishing is retried. After that, consensus resends important messages itself.
@@ -29,8 +30,6 @@ const PUBLISH_TIMEOUT: Duration = Duration::from_millis(1_500);
 const SUBSCRIBER_CHECK_TIMEOUT: Duration = Duration::from_millis(50);
 /// The maximum number of unfinished publish calls. Further messages are dropped.
 const MAX_IN_FLIGHT: usize = 1_024;
-/// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
-const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
 /// The payload published on a channel.
 #[derive(BorshSerialize, BorshDeserialize)]
@@ -53,17 +52,9 @@ pub struct RedisTransport {
 
 struct Shared {
     name: NodeName,
-    inbox: Mutex<Inbox>,
-    changed: Notify,
+    inbox: Inbox<u64>,
     waiting: Mutex<HashMap<u64, oneshot::Sender<()>>>,
     next: AtomicU64,
-    is_closed: AtomicBool,
-}
-
-#[derive(Default)]
-struct Inbox {
-    messages: VecDeque<(Envelope, Option<u64>)>,
-    bytes: usize,
 }
 
 impl Shared {
@@ -73,14 +64,10 @@ impl Shared {
                 let Some(kind) = MessageKind::from_number(kind) else {
                     return debug!(%from, kind, "a message of an unknown kind");
                 };
-                let mut inbox = self.inbox.lock();
-                if inbox.messages.len() >= INBOX_MESSAGES || inbox.bytes + bytes.len() > INBOX_BYTES {
-                    return debug!(%from, "the inbox is full; a message is lost");
+                let envelope = Envelope { from: NodeName(from.clone()), kind, bytes: bytes.into() };
+                if !self.inbox.put(envelope, ack_id, INBOX_MESSAGES) {
+                    debug!(%from, "the inbox is full; a message is lost");
                 }
-                inbox.bytes += bytes.len();
-                inbox.messages.push_back((Envelope { from: NodeName(from), kind, bytes: bytes.into() }, ack_id));
-                drop(inbox);
-                self.changed.notify_one();
             }
             Ok(Frame::Message { .. }) => {} // our own broadcast
             Ok(Frame::Ack(number)) => {
@@ -110,15 +97,12 @@ impl RedisTransport {
         partition: PartitionId,
         name: NodeName,
     ) -> Result<Self, RedisError> {
-        let mut start = [0; 8];
-        getrandom::fill(&mut start).map_err(|error| RedisError::Unexpected(format!("no randomness: {error}")))?;
+        let start = getrandom::u64().map_err(|error| RedisError::Unexpected(format!("no randomness: {error}")))?;
         let shared = Arc::new(Shared {
             name: name.clone(),
-            inbox: Mutex::default(),
-            changed: Notify::new(),
+            inbox: Inbox::new(),
             waiting: Mutex::default(),
-            next: AtomicU64::new(u64::from_be_bytes(start)), // so that acknowledgements from before a restart do not match
-            is_closed: AtomicBool::new(false),
+            next: AtomicU64::new(start), // so that acknowledgements from before a restart do not match
         });
         let subscribe = |channel: String| {
             let shared = Arc::clone(&shared);
@@ -134,14 +118,12 @@ impl RedisTransport {
 
     /// Leaves the network. Later calls return [`TransportError::Closed`].
     pub fn close(&self) {
-        self.shared.is_closed.store(true, Ordering::Release);
+        self.shared.inbox.close();
         self.subscriptions.lock().clear();
-        *self.shared.inbox.lock() = Inbox::default();
-        self.shared.changed.notify_one();
     }
 
     fn check(&self, bytes: &Bytes) -> Result<(), TransportError> {
-        if self.shared.is_closed.load(Ordering::Acquire) {
+        if self.shared.inbox.is_closed() {
             return Err(TransportError::Closed);
         }
         if bytes.len() > MAX_MESSAGE_BYTES {
@@ -233,35 +215,17 @@ impl Transport for RedisTransport {
     }
 
     async fn receive(&self) -> Result<Envelope, TransportError> {
-        loop {
-            if self.shared.is_closed.load(Ordering::Acquire) {
-                self.shared.changed.notify_one(); // others may wait on the same endpoint
-                return Err(TransportError::Closed);
-            }
-            let next = {
-                let mut inbox = self.shared.inbox.lock();
-                let next = inbox.messages.pop_front();
-                if let Some((envelope, _)) = &next {
-                    inbox.bytes -= envelope.bytes.len();
-                }
-                if !inbox.messages.is_empty() {
-                    self.shared.changed.notify_one();
-                }
-                next
-            };
-            if let Some((envelope, ack_id)) = next {
-                if let Some(number) = ack_id {
-                    // Sent in the background, so that cancelling this call cannot lose the message.
-                    let (redis, channel) = (self.redis.clone(), self.redis.keys().node(self.partition, &envelope.from.0));
-                    tokio::spawn(async move {
-                        let Ok(bytes) = borsh::to_vec(&Frame::Ack(number)) else { return };
-                        let _ = redis.ask_within(::redis::cmd("SPUBLISH").arg(channel).arg(bytes), PUBLISH_TIMEOUT).await;
-                    });
-                }
-                return Ok(envelope);
-            }
-            self.shared.changed.notified().await;
+        let (envelope, ack_id) = self.shared.inbox.next().await?;
+        if let Some(number) = ack_id {
+            // Sent in the background, so that cancelling this call cannot lose the message.
+            let redis = self.redis.clone();
+            let channel = redis.keys().node(self.partition, &envelope.from.0);
+            tokio::spawn(async move {
+                let Ok(bytes) = borsh::to_vec(&Frame::Ack(number)) else { return };
+                let _ = redis.ask_within(::redis::cmd("SPUBLISH").arg(channel).arg(bytes), PUBLISH_TIMEOUT).await;
+            });
         }
+        Ok(envelope)
     }
 }
 

@@ -40,6 +40,7 @@ use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
+use super::MAX_WAIT;
 use crate::shutdown;
 pub(crate) use frame::Frame;
 use identity::Identity;
@@ -65,8 +66,6 @@ const INBOX_MESSAGES: usize = 4_096;
 const INBOX_BYTES: usize = 64 * 1024 * 1024;
 /// Bytes gathered for one write.
 const WRITE_BYTES: usize = 64 * 1024;
-/// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
-const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
 const _: () = assert!(MAX_MESSAGE_BYTES < INBOX_BYTES, "every message fits the inbox");
 
