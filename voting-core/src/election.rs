@@ -40,6 +40,7 @@ use crate::count::SettingsError;
 use crate::count::bylaws::Flaw;
 pub use crate::count::{BallotForm, CountMethodId, Majority, Thresholds, UnknownMethod};
 use crate::crypto::{KeyError, PublicKey};
+use crate::english::TERMS;
 use crate::ids::{ChainId, Digest, ElectionId};
 use crate::sealed::ceremony::{CeremonySetup, SetupError};
 use crate::sealed::{Parameters, SealedContest, UnsealableContest};
@@ -490,6 +491,18 @@ pub enum DefinitionError {
         /// Its length in canonical bytes.
         actual: usize,
     },
+}
+
+impl DefinitionError {
+    /// Returns the catalogue's id for the reason of [`Self::Terms`] or [`Self::Question`].
+    ///
+    /// Those variants are released and have no room for it. But each reason is a whole message of the catalogue, so it is a key too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn message_id(&self) -> Option<&'static str> {
+        let (Self::Terms { reason } | Self::Question { reason, .. }) = self else { return None };
+        TERMS.iter().find(|(_, english)| english == reason).map(|(id, _)| *id)
+    }
 }
 
 const fn majority_name(majority: Majority) -> &'static str {

@@ -44,6 +44,7 @@ pub mod crypto;
 pub mod declared;
 mod deprecated;
 pub mod election;
+mod english;
 pub mod entry;
 pub mod epoch;
 pub mod evidence;

@@ -36,6 +36,7 @@ mod ballot_box;
 mod ballots;
 mod by_edition;
 pub mod bylaws;
+mod cause;
 mod chain;
 mod comparison;
 mod compatibility;
@@ -121,6 +122,7 @@ pub use traits::{Method, RankedMethod, SumMethod, Sums};
 pub mod internal {
     pub use crate::bylaws::bar::MAX_TERM;
     pub use crate::bylaws::check::MAX_ITEMS;
+    pub use crate::cause::{Cause, Message};
     #[allow(deprecated, reason = "voting-core exports it under its released path")]
     pub use crate::deprecated::CountError;
     pub use crate::digest::tag_prefix;

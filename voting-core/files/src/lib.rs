@@ -29,6 +29,8 @@ pub mod blt;
 #[cfg(feature = "tables")]
 mod deprecated;
 #[cfg(feature = "tables")]
+mod english;
+#[cfg(feature = "tables")]
 mod folder;
 mod ledger;
 mod preferences;

@@ -39,6 +39,7 @@ pub(crate) use self::labels::add_columns;
 pub use self::labels::read_labels_with_notes;
 pub use self::labels::{MAX_LABELS_BYTES, read_labels};
 pub use self::method_name::{MethodName, UnknownMethod};
+use crate::english::message;
 
 /// The rules for one question, before they are fitted to its options.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -159,8 +160,8 @@ impl RulesFile {
         let is_for_people = bylaws.ballot.is_for_people_on_lists();
         bylaws.method = self.method.map_or(bylaws.method, |method| method.further(is_for_people));
         let has_list_method = bylaws.method.map(FurtherMethod::carrier).is_some_and(CountMethodId::is_list_method);
-        let reason = "where voters choose people on lists, the method must be dhondt, sainte-lague or largest-remainder";
-        Flaw::unless(has_list_method || !is_for_people, "method", reason)?;
+        let reason = message!("flaw-people-method");
+        Flaw::require(has_list_method || !is_for_people, "method", reason)?;
         spellings::unify_labels(&mut bylaws);
         if bylaws.lists.is_none() && (is_for_people || spellings::are_people_on_these_lists(&bylaws, options)) {
             bylaws.lists = Some(Lists::default());
@@ -171,12 +172,12 @@ impl RulesFile {
 
     fn check_keys(&self) -> Result<(), Flaw> {
         let method = self.contest_method(None);
-        let reason = "a motion has two options, for and against, and is counted by plurality";
+        let reason = message!("flaw-motion");
         let is_plain = method == Some(CountMethodId::Plurality) && self.bylaws.ballot == BallotKind::Usual;
-        Flaw::unless(!self.motion || is_plain, "motion", reason)?;
-        let reason = "only the method `score`, or a ballot for `people` on lists, has points";
-        Flaw::unless(self.points.is_none() || method == Some(CountMethodId::Score), "points", reason)?;
-        let reason = "with strike-outs, a voter marks one list, so there is no number of marks to set";
-        Flaw::unless(self.marks.is_none() || self.bylaws.ballot != BallotKind::StrikeOuts, "marks", reason)
+        Flaw::require(!self.motion || is_plain, "motion", reason)?;
+        let reason = message!("flaw-points");
+        Flaw::require(self.points.is_none() || method == Some(CountMethodId::Score), "points", reason)?;
+        let reason = message!("flaw-strike-marks");
+        Flaw::require(self.marks.is_none() || self.bylaws.ballot != BallotKind::StrikeOuts, "marks", reason)
     }
 }

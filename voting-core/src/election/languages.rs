@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::limits::{MAX_DESCRIPTION_BYTES, MAX_TEXT_BYTES, MAX_TITLE_BYTES, MAX_TRANSLATIONS};
 use super::{Contest, ContestOption, DefinitionError};
+use crate::english::message;
 use crate::text::{TextError, check_line, check_paragraph, distinct_part};
 
 /// The languages of an election.
@@ -56,15 +57,15 @@ impl Languages {
     pub(super) fn check(&self, contests: &[Contest]) -> Result<(), DefinitionError> {
         let wrong = |reason| Err(DefinitionError::Terms { reason });
         if !(1..=MAX_TRANSLATIONS).contains(&self.translations.len()) {
-            return wrong("an election can have 1 to 16 translations");
+            return wrong(message!("terms-translations"));
         }
         let codes = || self.translations.iter().map(|translation| &translation.language);
         let is_code = |code: &String| (2..=3).contains(&code.len()) && code.bytes().all(|letter| letter.is_ascii_lowercase());
         if !codes().chain([&self.original]).all(is_code) {
-            return wrong("a language is written as two or three small letters, such as `fr`");
+            return wrong(message!("terms-language-code"));
         }
         if !codes().is_sorted_by(|one, next| one < next) || codes().any(|code| *code == self.original) {
-            return wrong("translations must be in alphabetical order, and no language may appear twice");
+            return wrong(message!("terms-language-order"));
         }
         self.translations.iter().try_for_each(|translation| translation.check(contests))
     }
@@ -74,9 +75,7 @@ impl Translation {
     fn check(&self, contests: &[Contest]) -> Result<(), DefinitionError> {
         let fits = |(texts, contest): (&ContestTexts, &Contest)| texts.options.len() == contest.options.len();
         if self.contests.len() != contests.len() || !self.contests.iter().zip(contests).all(fits) {
-            return Err(DefinitionError::Terms {
-                reason: "a translation must have the same questions and options as the original",
-            });
+            return Err(DefinitionError::Terms { reason: message!("terms-translation-shape") });
         }
         let text = |field: &str, result: Result<(), TextError>| {
             result.map_err(|reason| DefinitionError::Text { field: format!("translations.{}.{field}", self.language), reason })

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::entitlement::Headcount;
 use super::limits::MAX_PROXIES_HELD;
 use crate::count::{MajorityBase, RequiredMajority};
+use crate::english::message;
 use crate::ids::ElectionId;
 
 /// How many members one holder may represent.
@@ -30,9 +31,9 @@ impl ProxyRules {
 
     pub(super) fn check(self) -> Result<(), &'static str> {
         match self.most_percent {
-            _ if !(1..=MAX_PROXIES_HELD).contains(&self.most_held) => Err("the limit on one member's proxies must be 1 to 1,000"),
-            Some(0 | 101..) => Err("the limit on one member's share of the votes must be 1 to 100 percent"),
-            None if self.is_either => Err("a choice between two limits on proxies needs a limit on the share of the votes"),
+            _ if !(1..=MAX_PROXIES_HELD).contains(&self.most_held) => Err(message!("terms-proxies-held")),
+            Some(0 | 101..) => Err(message!("terms-proxies-share")),
+            None if self.is_either => Err(message!("terms-proxies-either")),
             _ => Ok(()),
         }
     }
@@ -71,7 +72,7 @@ impl Quorum {
     pub(crate) fn check(self) -> Result<(), &'static str> {
         let is_share = |share: RequiredMajority| share.is_canonical() && share.base() == MajorityBase::Entitled;
         let are_shares = self.of_members.into_iter().chain(self.of_weight).all(is_share);
-        if are_shares { Ok(()) } else { Err("a quorum is a fraction of the whole roll, in its lowest terms") }
+        if are_shares { Ok(()) } else { Err(message!("terms-quorum")) }
     }
 }
 

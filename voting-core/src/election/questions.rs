@@ -8,6 +8,7 @@ use super::limits::{MAX_ATTACHMENTS, MAX_AUDIENCES, MAX_TEXT_BYTES, MAX_TITLE_BY
 use super::{Contest, DefinitionError};
 use crate::count::bylaws::Bylaws;
 use crate::count::{BallotForm, CountMethodId, MajorityBase, RequiredMajority, Thresholds, Ties};
+use crate::english::message;
 use crate::ids::Digest;
 use crate::text::{TextError, check_line, check_paragraph};
 
@@ -100,10 +101,10 @@ impl Questions {
         let says_nothing = self.questions.iter().all(Question::is_plain)
             && ((!shares_audiences && groups.is_empty()) || self.audiences.is_empty());
         if self.questions.len() != contests.len() || says_nothing {
-            return wrong("the terms must have one entry per question, and say something about at least one");
+            return wrong(message!("terms-questions"));
         }
         if self.audiences.len() > MAX_AUDIENCES {
-            return wrong("an election can have at most 32 different groups of people who may answer a question");
+            return wrong(message!("terms-many-groups"));
         }
         for (index, (question, contest)) in self.questions.iter().zip(contests).enumerate() {
             question.check(contest, index, &self.audiences)?;
@@ -116,7 +117,7 @@ impl Questions {
             groups.contains(&self.audiences[audience].as_str())
                 || self.questions.iter().any(|question| question.audience.map(usize::from) == Some(audience))
         };
-        if (0..self.audiences.len()).all(is_used) { Ok(()) } else { wrong("a group has no question to answer") }
+        if (0..self.audiences.len()).all(is_used) { Ok(()) } else { wrong(message!("terms-idle-group")) }
     }
 }
 
@@ -162,13 +163,13 @@ impl Question {
             result.map_err(|reason| DefinitionError::Question { contest: index, field, reason })
         };
         text("text", check_paragraph(&self.text, MAX_TEXT_BYTES))?;
-        field("attachments", require(self.attachments.len() <= MAX_ATTACHMENTS, "a question has at most 10 attachments"))?;
+        field("attachments", require(self.attachments.len() <= MAX_ATTACHMENTS, message!("terms-attachments")))?;
         for (at, attachment) in self.attachments.iter().enumerate() {
             text(&format!("attachments[{at}].name"), check_line(&attachment.name, MAX_TITLE_BYTES))?;
         }
         if let Some(audience) = self.audience {
             let name = audiences.get(usize::from(audience));
-            field("audience", require(name.is_some(), "there is no such group"))?;
+            field("audience", require(name.is_some(), message!("terms-no-group")))?;
             text("audience.name", name.map_or(Ok(()), |name| check_line(name, MAX_TITLE_BYTES)))?;
         }
         field("motion", if self.is_motion { self.check_motion(contest) } else { Ok(()) })?;
@@ -179,41 +180,35 @@ impl Question {
 
     fn check_motion(&self, contest: &Contest) -> Result<(), &'static str> {
         let form = (contest.method, contest.options.len(), contest.seats, contest.max);
-        require(
-            form == (CountMethodId::Plurality, 2, 1, 1),
-            "a motion has two options, for and against, of which voters choose one",
-        )?;
-        require(contest.allow_blank, "voters must be able to abstain from a motion")?;
-        require(contest.thresholds.ties() == Ties::Fail, "no lot can decide a motion: a tie must fail")?;
-        require(self.reopen.is_none(), "a motion has no nominations to re-open")
+        require(form == (CountMethodId::Plurality, 2, 1, 1), message!("terms-motion-options"))?;
+        require(contest.allow_blank, message!("terms-motion-abstention"))?;
+        require(contest.thresholds.ties() == Ties::Fail, message!("terms-motion-lot"))?;
+        require(self.reopen.is_none(), message!("terms-motion-reopen"))
     }
 
     fn check_presentations(&self, contest: &Contest) -> Result<(), &'static str> {
         let ascend = self.presentations.is_sorted_by(|one, next| one.option < next.option);
         let exist = self.presentations.iter().all(|shown| usize::from(shown.option) < contest.options.len());
-        require(ascend && exist, "each must belong to another option of the question, in ascending order")?;
+        require(ascend && exist, message!("terms-presentation-order"))?;
         let have_files = self.presentations.iter().all(|shown| shown.photo.or(shown.statement).is_some());
-        require(have_files, "each needs a photo or a statement")
+        require(have_files, message!("terms-presentation-empty"))
     }
 }
 
 fn check_majority(majority: RequiredMajority, contest: &Contest) -> Result<(), &'static str> {
-    require(majority.is_canonical(), "the fraction must be above 0, at most 1, and in its lowest terms")?;
-    require(contest.method.takes_thresholds(), "only plurality, approval and score can require a majority")?;
-    require(contest.thresholds.required().is_none(), "the question already requires another majority")?;
-    require(contest.thresholds.with_required(majority).has_clauses(), "this majority belongs in the question's thresholds")?;
+    require(majority.is_canonical(), message!("terms-majority-fraction"))?;
+    require(contest.method.takes_thresholds(), message!("terms-majority-method"))?;
+    require(contest.thresholds.required().is_none(), message!("terms-majority-twice"))?;
+    require(contest.thresholds.with_required(majority).has_clauses(), message!("terms-majority-plain"))?;
     let scores_of_all =
         matches!(majority.base(), MajorityBase::Entitled | MajorityBase::Present) && contest.method.form() == BallotForm::Scores;
-    require(!scores_of_all, "scores do not say who agrees; choose approval, or a majority of the votes cast")?;
-    require(
-        majority.can_fill(super::most_winners(contest), contest.max),
-        "so many winners cannot all reach it; let voters mark more options",
-    )
+    require(!scores_of_all, message!("terms-majority-scores"))?;
+    require(majority.can_fill(super::most_winners(contest), contest.max), message!("terms-majority-seats"))
 }
 
 fn check_reopen(option: u16, contest: &Contest) -> Result<(), &'static str> {
-    require(usize::from(option) < contest.options.len(), "there is no such option")?;
-    require(!contest.method.is_list_method(), "nominations cannot be re-opened where seats go to lists")
+    require(usize::from(option) < contest.options.len(), message!("terms-no-option"))?;
+    require(!contest.method.is_list_method(), message!("terms-reopen-lists"))
 }
 
 const fn require(holds: bool, reason: &'static str) -> Result<(), &'static str> {

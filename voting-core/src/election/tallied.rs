@@ -6,6 +6,7 @@ use voting_count::internal::QuestionRules;
 
 use super::{BallotForm, Contest, DefinitionError, ElectionDefinition, Terms, Weighing};
 use crate::count::bylaws::{Base, Bylaws, Flaw, Measure};
+use crate::english::message;
 use crate::sealed::{MAX_SEALED_SUMS, SealedContest, check_contests};
 
 /// A part of one contest's ballots that is added up a second time: those of one audience, or all of them in another unit.
@@ -104,7 +105,7 @@ impl Terms {
         let contests = definition.contests.iter().enumerate().map(seal).collect::<Result<Vec<_>, DefinitionError>>()?;
         check_contests(&contests).map_err(DefinitionError::SealedBallot)?;
         if contests.iter().map(SealedContest::all_sums).sum::<usize>() > MAX_SEALED_SUMS {
-            return Err(DefinitionError::Terms { reason: "the conditions need more sums than the trustees can decrypt at once" });
+            return Err(DefinitionError::Terms { reason: message!("terms-many-sums") });
         }
         Ok(contests)
     }
@@ -116,9 +117,7 @@ impl Terms {
             return Ok(());
         }
         if all.len() != definition.contests.len() || all.iter().all(Bylaws::is_empty) || self.quorum().is_some() {
-            return Err(DefinitionError::Terms {
-                reason: "the terms must have bylaws for each question, and say something about at least one",
-            });
+            return Err(DefinitionError::Terms { reason: message!("terms-bylaws") });
         }
         let rules = self.complete(definition.clone());
         all.iter().zip(&rules.contests).enumerate().filter(|(_, (bylaws, _))| !bylaws.is_empty()).try_for_each(
@@ -136,32 +135,16 @@ impl Terms {
         for (at, condition) in self.bylaws(contest).conditions.iter().enumerate() {
             let field = |key: &str| format!("conditions[{at}].{key}");
             if let Some(group) = &condition.among {
-                Flaw::unless(
-                    self.audiences().contains(group),
-                    &field("among"),
-                    &format!("the election has no group called `{group}`"),
-                )?;
-                Flaw::unless(
-                    question.audience.is_none(),
-                    &field("among"),
-                    "a question for one group cannot have conditions for groups",
-                )?;
+                Flaw::require(self.audiences().contains(group), &field("among"), message!("flaw-no-group").with("group", group))?;
+                Flaw::require(question.audience.is_none(), &field("among"), message!("flaw-group-question"))?;
             }
             let needs_meeting = condition.measure == Measure::Attendance || condition.base() == Some(Base::Present);
-            Flaw::unless(
-                !needs_meeting || self.vote().is_some(),
-                &field("measure"),
-                "only a vote in a meeting has people who are present",
-            )?;
+            Flaw::require(!needs_meeting || self.vote().is_some(), &field("measure"), message!("flaw-no-meeting"))?;
             let key = field(if condition.among.is_some() { "among" } else { "by" });
             let adds_votes = condition.view(question.is_by_head).is_some_and(|view| view.has_sums);
-            Flaw::unless(
-                !adds_votes || !is_mixed,
-                &key,
-                "secret rankings are mixed, so they cannot also be counted by group or in another unit",
-            )?;
-            let reason = "tellers count paper ballots in one pile, so they cannot also be counted by group or in another unit";
-            Flaw::unless(!adds_votes || self.paper().is_none(), &key, reason)?;
+            Flaw::require(!adds_votes || !is_mixed, &key, message!("flaw-mixed"))?;
+            let reason = message!("flaw-paper");
+            Flaw::require(!adds_votes || self.paper().is_none(), &key, reason)?;
         }
         Ok(())
     }

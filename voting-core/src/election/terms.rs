@@ -11,6 +11,7 @@ use super::questions::{Question, Questions};
 use super::{DefinitionError, ElectionDefinition, Timing, Trustees};
 use crate::count::MajorityBase;
 use crate::count::bylaws::Bylaws;
+use crate::english::message;
 use crate::ids::Digest;
 use crate::sealed::ceremony::{Ceremony, CeremonyPhase, CeremonyRecord};
 
@@ -379,36 +380,34 @@ impl Terms {
     fn check_meeting(&self, definition: &ElectionDefinition) -> Result<(), &'static str> {
         self.proxies().map_or(Ok(()), ProxyRules::check)?;
         if self.allow_striking() && (self.about(Subject::Role).is_some() || self.proxies().is_some()) {
-            return Err("voters cannot be struck in a meeting, or where there are proxies");
+            return Err(message!("terms-striking"));
         }
         let mut majorities = self.questions().iter().filter_map(|question| question.majority);
         match self.about(Subject::Role) {
-            Some(_) if definition.timing != Timing::Officer => Err("a meeting and its votes are opened and closed by hand"),
-            Some(Term::Vote(_)) if self.proxies().is_some() => Err("a vote has the proxies of its meeting"),
+            Some(_) if definition.timing != Timing::Officer => Err(message!("terms-meeting-timing")),
+            Some(Term::Vote(_)) if self.proxies().is_some() => Err(message!("terms-vote-proxies")),
             Some(Term::Vote(_)) if definition.contests.iter().any(|contest| contest.thresholds.quorum_percent > 0) => {
-                Err("a vote has the quorum of its meeting")
+                Err(message!("terms-vote-quorum"))
             }
             Some(Term::Vote(_)) => Ok(()),
-            _ if majorities.any(|majority| majority.base() == MajorityBase::Present) => {
-                Err("only a vote in a meeting can require a majority of the members present")
-            }
-            Some(_) if self.paper().is_some() => Err("paper ballots belong to a meeting's votes, not to the meeting"),
+            _ if majorities.any(|majority| majority.base() == MajorityBase::Present) => Err(message!("terms-majority-present")),
+            Some(_) if self.paper().is_some() => Err(message!("terms-meeting-paper")),
             _ => self.quorum().map_or(Ok(()), Quorum::check),
         }
     }
 
     fn check_order_and_key(&self, trustees: Option<&Trustees>) -> Result<(), &'static str> {
         if !self.0.is_sorted_by(|one, next| one.subject() < next.subject()) {
-            return Err("terms must be in order and not repeat, and an election gets its key in only one way");
+            return Err(message!("terms-order"));
         }
         match (self.about(Subject::Key), trustees) {
-            (Some(_), None) => Err("an open election has no key"),
+            (Some(_), None) => Err(message!("terms-open-key")),
             (Some(Term::SharedKey(record)), Some(trustees)) => {
                 if trustees.ceremony(record.setup.context, record.setup.attempt) != record.setup {
-                    return Err("the shared key was made by other trustees, or for another threshold");
+                    return Err(message!("terms-other-key"));
                 }
                 let is_done = Ceremony::replay(record).is_ok_and(|ceremony| ceremony.phase() == CeremonyPhase::Done);
-                if is_done { Ok(()) } else { Err("the ceremony of the shared key is not finished") }
+                if is_done { Ok(()) } else { Err(message!("terms-unfinished-key")) }
             }
             _ => Ok(()),
         }

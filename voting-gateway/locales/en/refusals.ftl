@@ -237,6 +237,8 @@ refusal-two-spellings = `{ $one }` in `{ $earlier }` and `{ $other }` in `{ $lat
 refusal-office-after-motion = `{ $office }` is a motion, so `one_office` cannot keep { $name } from winning `{ $title }` as well: put { $name } on a ballot of yes and no instead (`ballot = "yes-no"`), or reword the motion's title if it elects nobody
 refusal-office-after-unopposed = { $name } was elected unopposed for `{ $office }`, and `{ $title }` allows only one office: take { $name } off that question
 refusal-edit-loses-vacancy = the result needs the sentence about the vacant seats of `{ $title }`, so keep it as a paragraph of its own, or give the question all its { $seats } seats
+refusal-label-needed = the rules of `{ $title }` need the label `{ $label }`: edit the question, and add it for { $names }
+refusal-label-needed-for-maximum = the rules of `{ $title }` need the label `{ $label }`: edit the question, and add it for { $names }. If a nominee has none, enter a value that nobody else has, such as their own name
 refusal-decimal-weights = the weights on the roll have decimals, so `{ $title }` cannot ask for a fixed number of votes or for a root: ask for a share, or count heads
 refusal-group-lost = the server no longer knows who is in the group `{ $name }`: choose its members again
 refusal-key-of-server = the server holds this key: make one of your own

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::check::check_limit;
 use super::{Base, Bylaws, Condition, Flaw, Limit, Measure, TieStep};
+use crate::english::message;
 use crate::{BallotForm, Contest, CountMethodId};
 
 impl Bylaws {
@@ -46,7 +47,7 @@ impl Bylaws {
         for (at, condition) in self.conditions.iter().enumerate() {
             check_bar(condition, &format!("conditions[{at}]"))?;
         }
-        Flaw::unless(self.total_points != Some(0), "total_points", "a ballot must have at least one point to give")?;
+        Flaw::require(self.total_points != Some(0), "total_points", message!("flaw-no-points"))?;
         self.check_named_seats(seats)?;
         self.check_last_step()
     }
@@ -59,8 +60,8 @@ impl Bylaws {
         let (label, wanted) = (&limit.label, limit.at_least.saturating_sub(limit.held.values().copied().max().unwrap_or(0)));
         let maximums = self.limits.iter().filter(|other| other.label == *label && other.value.is_none());
         let Some(room) = maximums.filter_map(|other| other.at_most).chain(seats).min() else { return Ok(()) };
-        let reason = format!("each `{label}` is to win at least {wanted} of the seats, but can win at most {room}");
-        Flaw::unless(wanted <= room, field, &reason)
+        let reason = message!("flaw-each-room").with("label", label).with("wanted", wanted).with("room", room);
+        Flaw::require(wanted <= room, field, reason)
     }
 
     /// A limit would take "Acme" and "ACME" for two employers.
@@ -71,15 +72,17 @@ impl Bylaws {
         let mut spellings = BTreeMap::new();
         for (label, value) in of_candidates.chain(of_limits) {
             let first = *spellings.entry((label.to_lowercase(), value.to_lowercase())).or_insert((label, value));
-            let reason = format!("`{}={}` and `{label}={value}` differ only in their capitals; spell them alike", first.0, first.1);
-            Flaw::unless(first == (label, value), "candidates", &reason)?;
+            if first != (label, value) {
+                let reason = message!("flaw-capitals").with("first", first.0).with("spelling", first.1);
+                return Err(Flaw::of("candidates", reason.with("label", label).with("value", value)));
+            }
         }
         Ok(())
     }
 
     fn check_label(&self, label: &str, field: &str) -> Result<(), Flaw> {
         let is_used = self.candidates.iter().any(|candidate| candidate.get(label).is_some());
-        Flaw::unless(is_used, field, &format!("no candidate has the label `{label}`, so this rule would do nothing"))
+        Flaw::require(is_used, field, message!("flaw-idle-rule").with("label", label))
     }
 
     fn check_meant(&self, limit: &Limit, field: &str) -> Result<(), Flaw> {
@@ -90,8 +93,8 @@ impl Bylaws {
                 .filter(|other| other.label == limit.label && other.value.as_deref().is_none_or(|own| own == value));
             let room = others.filter_map(|other| Some(other.at_most?.saturating_sub(other.held_by(value)))).min();
             let wanted = limit.at_least.saturating_sub(limit.held_by(value));
-            let reason = format!("`{value}` is to win at least {wanted} of the seats, but may win at most {}", room.unwrap_or(0));
-            Flaw::unless(room.is_none_or(|room| wanted <= room), field, &reason)?;
+            let reason = message!("flaw-room").with("value", value).with("wanted", wanted).with("room", room.unwrap_or(0));
+            Flaw::require(room.is_none_or(|room| wanted <= room), field, reason)?;
         }
         Ok(())
     }
@@ -106,8 +109,8 @@ impl Bylaws {
         }
         wanted.into_iter().try_for_each(|(label, values)| {
             let sum: u32 = values.values().sum();
-            let reason = format!("the minimums for `{label}` add up to {sum} seats, but the question fills {seats}");
-            Flaw::unless(sum <= u32::from(seats), "limits", &reason)
+            let reason = message!("flaw-minimums").with("label", label).with("sum", sum).with("seats", seats);
+            Flaw::require(sum <= u32::from(seats), "limits", reason)
         })
     }
 
@@ -123,32 +126,31 @@ impl Bylaws {
         if is_for_all && has_one_vote && shares_the_votes && !may_exceed(condition) && !self.apportions(contest) {
             // Any base that the denominator divides will do, if it is so large that one vote more hardly matters.
             let base = whole << 32;
-            let reason = format!("a ballot has one vote, so {} winners cannot each have {bar} of them", contest.seats);
-            Flaw::unless(bar.needed(base) * u128::from(contest.seats) <= base, field, &reason)?;
+            let reason = message!("flaw-one-vote").with("seats", contest.seats).with("bar", bar);
+            Flaw::require(bar.needed(base) * u128::from(contest.seats) <= base, field, reason)?;
         }
         let names_default = self.default_option.is_some() || contest.default_looks_like_one();
-        let reason = "say which option is the default, such as \"None of the above\"; the last one looks like a candidate";
-        Flaw::unless(condition.measure != Measure::AboveDefault || names_default, "default_option", reason)
+        let reason = message!("flaw-no-default");
+        Flaw::require(condition.measure != Measure::AboveDefault || names_default, "default_option", reason)
     }
 
     fn check_points(&self, contest: &Contest) -> Result<(), Flaw> {
-        let reason = format!("a candidate can get {} points, but a ballot has fewer to give", contest.max_score);
-        Flaw::unless(self.total_points.is_none_or(|total| total >= contest.max_score), "total_points", &reason)
+        let reason = message!("flaw-few-points").with("points", contest.max_score);
+        Flaw::require(self.total_points.is_none_or(|total| total >= contest.max_score), "total_points", reason)
     }
 
     fn check_tie_steps(&self, contest: &Contest) -> Result<(), Flaw> {
         let is_casting_vote = contest.thresholds.is_motion() && self.ties.contains(&TieStep::Person);
-        let reason =
-            "a tie has no majority, so a casting vote could never carry this motion; drop the majority or the casting vote";
-        Flaw::unless(!is_casting_vote || contest.thresholds.required().is_none(), "ties", reason)?;
-        let reason = "ranked pairs draws a lot between equal victories, so its last step for ties must be `lot`";
-        Flaw::unless(contest.method != CountMethodId::RankedPairs || self.ties.last() != Some(&TieStep::Listed), "ties", reason)?;
+        let reason = message!("flaw-casting-vote");
+        Flaw::require(!is_casting_vote || contest.thresholds.required().is_none(), "ties", reason)?;
+        let reason = message!("flaw-pairs-lot");
+        Flaw::require(contest.method != CountMethodId::RankedPairs || self.ties.last() != Some(&TieStep::Listed), "ties", reason)?;
         for (at, step) in self.ties.iter().enumerate() {
             let (TieStep::Lowest(label), field) = (step, format!("ties[{at}]")) else { continue };
             self.check_label(label, &field)?;
-            let reason = |value| format!("`{value}` cannot be put in order; write a whole number, or a date such as 1961-04-23");
+            let reason = |value| message!("flaw-unsortable").with("value", value);
             let mut values = self.candidates.iter().filter_map(|candidate| candidate.get(label));
-            values.find(|value| !is_sortable(value)).map_or(Ok(()), |value| Err(Flaw::new(field, reason(value))))?;
+            values.find(|value| !is_sortable(value)).map_or(Ok(()), |value| Err(Flaw::of(field, reason(value))))?;
         }
         Ok(())
     }
@@ -161,10 +163,10 @@ fn may_exceed(condition: &Condition) -> bool {
 
 fn check_bar(condition: &Condition, field: &str) -> Result<(), Flaw> {
     let bar = condition.needs;
-    Flaw::unless(bar.is_in_range(), &format!("{field}.needs"), "this fraction is too fine")?;
+    Flaw::require(bar.is_in_range(), &format!("{field}.needs"), message!("flaw-fraction"))?;
     let whole = u128::from(bar.denominator().unwrap_or(1));
-    Flaw::unless(may_exceed(condition) || bar.needed(whole) <= whole, field, &format!("nothing can reach {bar} of the whole"))?;
-    Flaw::unless(bar.needed(whole) > 0, field, "a bar of zero asks for nothing")
+    Flaw::require(may_exceed(condition) || bar.needed(whole) <= whole, field, message!("flaw-bar-high").with("bar", bar))?;
+    Flaw::require(bar.needed(whole) > 0, field, message!("flaw-bar-zero"))
 }
 
 /// Whether sorting by length and then by bytes puts such values in their natural order.

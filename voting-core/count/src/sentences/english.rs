@@ -1,6 +1,7 @@
 //! Writes sentences in English, for programs that have no Fluent.
 
 use super::Vocabulary;
+use crate::cause::fill;
 use crate::english::ENGLISH;
 use crate::text::join_with_and;
 
@@ -8,13 +9,7 @@ pub(super) struct English;
 
 impl Vocabulary for English {
     fn phrase(&self, id: &str, values: &[(&str, &str)]) -> Option<String> {
-        let mut pieces = ENGLISH.iter().find(|(known, _)| *known == id)?.1.split('{');
-        let mut phrase = pieces.next()?.to_owned();
-        for piece in pieces {
-            let (gap, rest) = piece.split_once('}')?;
-            phrase.extend([values.iter().find(|(name, _)| *name == gap)?.1, rest]);
-        }
-        Some(phrase)
+        fill(ENGLISH.iter().find(|(known, _)| *known == id)?.1, values)
     }
 
     fn number(&self, figure: &str) -> String {

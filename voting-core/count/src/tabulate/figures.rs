@@ -3,6 +3,7 @@
 use super::sums::{highest, marks, numbers, scores};
 use super::{Prepared, Result, check_thresholds};
 use crate::bylaws::{BallotKind, Base, Bylaws, Flaw, Measure};
+use crate::english::message;
 use crate::names::Ineligible;
 use crate::pipeline::{Crowd, Figures};
 use crate::ranking::Tier;
@@ -44,7 +45,7 @@ impl Reading<'_> {
             (Method::Ranked(_), Ballots::Scores(_)) => return Err(RulesError::NeedsRankings(method)),
             (Method::Ranked(counting), Ballots::Rankings(ballots)) => {
                 let fits = |most| ballots.iter().all(|ballot| ballot.ranking.options().count() <= usize::from(most));
-                Flaw::unless(self.most_marks.is_none_or(fits), "marks", "some ballots rank more candidates than the rules allow")?;
+                Flaw::require(self.most_marks.is_none_or(fits), "marks", message!("flaw-long-rankings"))?;
                 let rankings = ballots.iter().map(|ballot| (&ballot.ranking, ballot.count));
                 let profile = Profile::read(&self.prepared.settings, counting, options, &ineligible.withdrawn, rankings)
                     .ok_or(RulesError::TooManyBallots)?;
@@ -119,19 +120,17 @@ fn crowds(rules: &Rules, bylaws: &Bylaws, contest: &Contest, totals: Totals) -> 
     let weight = crowd(totals.ballots, if rules.is_weighted { rules.roll_weight } else { rules.roll_weight.or(rules.roll) });
     for condition in contest.thresholds.conditions(!rules.is_weighted).iter().chain(&bylaws.conditions) {
         let by_heads = !rules.is_weighted || condition.counts_heads(false);
-        let refuse = |reason| Err(Flaw::new("conditions", reason).into());
+        let refuse = |reason| Err(Flaw::of("conditions", reason).into());
         let needs_roll = matches!(condition.base(), Some(Base::Entitled | Base::Present | Base::RootOfEntitled));
         match condition.measure {
             _ if condition.among.is_some() => {
-                return refuse("a file of ballots does not say who is in which group; count each group's ballots apart");
+                return refuse(message!("flaw-file-groups"));
             }
             Measure::Attendance => {
-                return refuse("a file of ballots does not say who attended; use a condition on the turnout");
+                return refuse(message!("flaw-file-attendance"));
             }
             measure if measure.needs_ballots() && rules.is_weighted && by_heads => {
-                return refuse(
-                    "one count of a file cannot add up both heads and weights; count it once with its weights, and once without",
-                );
+                return refuse(message!("flaw-file-units"));
             }
             _ if needs_roll && by_heads && rules.roll.is_none() => return Err(RulesError::RollUnknown),
             _ if needs_roll && !by_heads && rules.roll_weight.is_none() => return Err(RulesError::RollWeightUnknown),

@@ -11,6 +11,7 @@ use super::explained::Explained;
 use super::file_count::roles;
 use super::{FileCount, FileCountError, Result, by_lists};
 use crate::ballots::{Format, Note};
+use crate::english::message;
 use crate::rules::{RulesFile, check_labels};
 use crate::source::Source;
 
@@ -174,15 +175,15 @@ impl FileCounter {
         if self.edition != Edition::First {
             check_labels(bylaws, &source.file.candidates).map_err(RulesError::from)?;
         }
-        let refuse_unless = |holds, field, reason| Flaw::unless(holds, field, reason).map_err(RulesError::from);
-        let reason = "these rules count every voter once, but the ballots are to be weighted";
+        let refuse_unless = |holds, field, reason| Flaw::require(holds, field, reason).map_err(RulesError::from);
+        let reason = message!("flaw-file-weights");
         refuse_unless(!(self.file.by_head && self.rules.is_weighted), "by_head", reason)?;
         let has_answers = matches!(&source.file.ballots, Ballots::Scores(ballots)
             if ballots.iter().flat_map(|ballot| &ballot.scores).all(|(_, score)| *score <= 1));
-        let reason = "this file does not say who voted no; it needs a column for each candidate, with yes or no in its cells";
+        let reason = message!("flaw-file-noes");
         refuse_unless(has_answers || !bylaws.ballot.is_yes_no(), "ballot", reason)?;
         let counts_voters = bylaws.conditions.iter().any(|condition| !condition.measure.is_per_option());
-        let reason = "a table of totals does not say how many people voted, so it cannot show a quorum";
+        let reason = message!("flaw-file-turnout");
         refuse_unless(!counts_voters || source.file.format != Format::CsvListTotals, "conditions", reason)?;
         if let Some(method) = bylaws.method.filter(|_| bylaws.ballot.is_for_people_on_lists()).map(|method| method.carrier()) {
             match (self.rules.ties, self.rules.thresholds.demands()) {

@@ -3,8 +3,8 @@
 use voting_count::text::join_with_and;
 use voting_count::{Amount, Outcome};
 
-use super::english::message;
 use super::file_count::FileCount;
+use crate::english::message;
 
 /// One count of the ballots, from the first preferences to the last seat.
 #[derive(Clone, Copy)]

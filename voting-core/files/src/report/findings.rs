@@ -7,8 +7,8 @@ use voting_count::text::join_with_and;
 use voting_count::{BallotForm, Round, share};
 
 use super::counts::OneCount;
-use super::english::message;
 use super::file_count::FileCount;
+use crate::english::message;
 use crate::sheet::Standing;
 
 impl FileCount {

@@ -5,12 +5,12 @@ use std::fmt::Write as _;
 use voting_count::Step;
 
 use super::counts::OneCount;
-use super::english::message;
 use super::explained::Person;
 use super::file_count::FileCount;
 use super::flow::{self, float};
 use super::markup::{colour, escape};
 use super::{command, phrases, ties};
+use crate::english::message;
 use crate::sheet::{Cell, Change, Stage, Standing, stages};
 
 const STYLE: &str = include_str!("page.css");

@@ -17,7 +17,6 @@ mod contest;
 mod counter;
 mod counts;
 mod doubts;
-mod english;
 mod error;
 mod explained;
 mod file_count;

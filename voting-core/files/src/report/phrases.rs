@@ -7,9 +7,9 @@ use voting_count::{
 };
 
 use super::Seed;
-use super::english::message;
 use super::file_count::FileCount;
 use crate::ballots::Setting;
+use crate::english::message;
 use crate::sheet::Standing;
 
 /// Returns the name of the winning threshold: "majority" for a single-seat method, otherwise "quota".

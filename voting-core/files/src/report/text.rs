@@ -4,10 +4,10 @@ use voting_count::Step;
 
 use super::columns::{fields, grid, table};
 use super::counts::OneCount;
-use super::english::message;
 use super::explained::Person;
 use super::file_count::FileCount;
 use super::{command, phrases, ties};
+use crate::english::message;
 use crate::sheet::{Cell, Stage, Standing, stages};
 
 /// Most stages in one table, to fit the width of a page.

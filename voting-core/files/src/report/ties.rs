@@ -3,8 +3,8 @@
 use voting_count::text::join_with_and;
 use voting_count::{CountMethodId, ListTie, Tie, TieBreak, TiePurpose};
 
-use super::english::message;
 use super::file_count::FileCount;
+use crate::english::message;
 
 /// Describes every tie and how it was broken, in the order of the count.
 pub(super) fn describe(counted: &FileCount) -> Vec<String> {

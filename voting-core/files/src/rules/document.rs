@@ -6,12 +6,14 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value};
 use serde_path_to_error::Segment;
+use voting_count::internal::Cause;
 use voting_count::text::{check_line, tidied};
 use voting_count::{MAX_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES, Unranked};
 
 use super::slipped::Suspect;
 use super::{MethodName, RulesFile, RulesFileError};
-use crate::syntax::words::{choices, cut, nearest};
+use crate::english::message;
+use crate::syntax::words::{advice_on_choice, cut, nearest};
 use crate::syntax::{self, Flaw};
 use crate::table::text_of;
 
@@ -22,15 +24,15 @@ const MAX_DEPTH: usize = 8;
 /// The keys of [`Question`].
 const QUESTION_KEYS: [&str; 8] = ["name", "method", "seats", "marks", "points", "unranked", "by_head", "motion"];
 /// Keys that people expect because of an option of the command line, and what to write instead.
-const HINTS: [(&str, &str); 7] = [
-    ("quorum", "write conditions = [{ measure = \"turnout\", needs = \"1/3\" }]"),
-    ("threshold", "write conditions = [{ measure = \"votes\", needs = \"4%\" }]"),
-    ("majority", "write conditions = [{ measure = \"votes\", needs = \"more than 1/2\" }]"),
-    ("at_most", "write limits = [{ label = \"employer\", at_most = 2 }]"),
-    ("labels", "write candidates = [{ name = \"Ada\", employer = \"Acme\" }]"),
-    ("max", "did you mean `marks`?"),
-    ("max_score", "did you mean `points`?"),
+const EXAMPLES: [(&str, &str); 5] = [
+    ("quorum", "conditions = [{ measure = \"turnout\", needs = \"1/3\" }]"),
+    ("threshold", "conditions = [{ measure = \"votes\", needs = \"4%\" }]"),
+    ("majority", "conditions = [{ measure = \"votes\", needs = \"more than 1/2\" }]"),
+    ("at_most", "limits = [{ label = \"employer\", at_most = 2 }]"),
+    ("labels", "candidates = [{ name = \"Ada\", employer = \"Acme\" }]"),
 ];
+/// Such keys that only have another name here.
+const SYNONYMS: [(&str, &str); 2] = [("max", "marks"), ("max_score", "points")];
 
 /// The keys that are not those of the bylaws.
 #[derive(Default, Deserialize)]
@@ -53,14 +55,15 @@ impl RulesFile {
     /// [`RulesFileError`] with the line and the key.
     pub fn read(bytes: &[u8]) -> Result<Self, RulesFileError> {
         if bytes.len() > MAX_RULES_BYTES {
-            return Err(RulesFileError::new(format_args!("a file of rules can have at most {} MiB", MAX_RULES_BYTES >> 20)));
+            return Err(RulesFileError::new(message!("flaw-file-size").with("most", MAX_RULES_BYTES >> 20)));
         }
-        let (text, _) =
-            text_of(bytes).map_err(|_| RulesFileError::new("this is not plain text; save the rules as text in UTF-8"))?;
+        let (text, _) = text_of(bytes).map_err(|_| RulesFileError::new(message!("flaw-not-text")))?;
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let line = |at: usize| 1 + text.bytes().take(at).filter(|byte| *byte == b'\n').count() as u64;
         let parsed = if text.trim_start().starts_with('{') { syntax::json::parse(&text) } else { syntax::toml::parse(&text) };
-        let (document, root) = parsed.map_err(|Flaw { span, message }| RulesFileError::new(message).at(line(span.start)))?;
+        let (document, root) = parsed.map_err(|Flaw { span, message }| {
+            RulesFileError::new(message!("flaw-syntax").with("detail", message)).at(line(span.start))
+        })?;
         Self::from_json(&document).map_err(|error| {
             let steps = error.field().unwrap_or_default().split(['.', '[', ']']).filter(|step| !step.is_empty());
             match root.find(&steps.map(str::to_owned).collect::<Vec<_>>()) {
@@ -76,7 +79,7 @@ impl RulesFile {
     /// [`RulesFileError`] with the key.
     pub fn from_json(document: &Value) -> Result<Self, RulesFileError> {
         let Value::Object(keys) = plain(document, 0)? else {
-            return Err(RulesFileError::new("rules are keys with their values, such as method = \"schulze\""));
+            return Err(RulesFileError::new(message!("flaw-not-keys")));
         };
         let suspects = Suspect::all_in(&keys);
         for suspect in &suspects {
@@ -112,7 +115,7 @@ impl RulesFile {
             let mut seen = BTreeMap::new();
             for (label, value) in &candidate.labels {
                 if seen.insert(label.to_lowercase(), value).is_some_and(|other| other != value) {
-                    let reason = format!("this candidate has the label `{}` twice, with different capitals; keep one", cut(label));
+                    let reason = message!("flaw-label-twice").with("label", cut(label));
                     return Err(RulesFileError::new(reason).of_field(&format!("candidates[{at}]")));
                 }
             }
@@ -125,11 +128,11 @@ impl RulesFile {
             [("seats", self.seats, MAX_OPTIONS), ("marks", self.marks, MAX_OPTIONS), ("points", self.points, MAX_SCORE.into())];
         for (key, number, most) in numbers {
             if number.is_some_and(|number| !(1..=most).contains(&number.into())) {
-                return Err(RulesFileError::new(format_args!("this must be a number from 1 to {most}")).of_field(key));
+                return Err(RulesFileError::new(message!("flaw-range").with("most", most)).of_field(key));
             }
         }
         let checked = self.name.iter().try_for_each(|name| check_line(name, MAX_TITLE_BYTES));
-        checked.map_err(|error| RulesFileError::new(format_args!("the name {error}")).of_field("name"))
+        checked.map_err(|error| RulesFileError::new(message!("flaw-name").with("error", error)).of_field("name"))
     }
 }
 
@@ -142,7 +145,7 @@ impl<'de> Deserialize<'de> for RulesFile {
 /// Copies a value without its nulls, and tidies the texts that could not stand in an election.
 fn plain(value: &Value, depth: usize) -> Result<Value, RulesFileError> {
     if depth > MAX_DEPTH {
-        return Err(RulesFileError::new("too many lists and tables are inside each other"));
+        return Err(RulesFileError::new(message!("flaw-too-deep")));
     }
     let tidy = |text: &String| if check_line(text, usize::MAX).is_ok() { text.clone() } else { tidied(text).into_owned() };
     Ok(match value {
@@ -152,7 +155,7 @@ fn plain(value: &Value, depth: usize) -> Result<Value, RulesFileError> {
             let mut copy = Map::new();
             for (key, value) in keys.iter().filter(|(_, value)| !value.is_null()) {
                 if copy.insert(tidy(key), plain(value, depth + 1)?).is_some() {
-                    return Err(RulesFileError::new(format_args!("the key `{}` appears twice", cut(&tidy(key)))));
+                    return Err(RulesFileError::new(message!("flaw-key-twice").with("key", cut(&tidy(key)))));
                 }
             }
             Value::Object(copy)
@@ -169,13 +172,13 @@ fn typed<T: DeserializeOwned>(keys: Map<String, Value>) -> Result<T, RulesFileEr
             _ => String::new(),
         };
         let field: String = error.path().iter().map(step).collect();
-        let reason = reworded(&error.inner().to_string(), error.path().iter().len() == 1);
-        RulesFileError::new(reason).of_field(field.trim_start_matches('.'))
+        let field = field.trim_start_matches('.');
+        RulesFileError::new(reworded(&error.inner().to_string(), field, error.path().iter().len() == 1)).of_field(field)
     })
 }
 
 /// Puts one of serde's messages, which speak of structs and variants, into the words of whoever wrote the file.
-fn reworded(message: &str, is_at_top: bool) -> String {
+fn reworded(message: &str, field: &str, is_at_top: bool) -> Cause {
     let (found, expected) = message.rsplit_once(", expected ").unwrap_or((message, ""));
     let known: Vec<&str> = expected.split('`').skip(1).step_by(2).collect();
     let quoted = |prefix: &str| found.strip_prefix(prefix).map(|word| word.trim_matches('`'));
@@ -183,30 +186,44 @@ fn reworded(message: &str, is_at_top: bool) -> String {
         return unknown_key(key, known, is_at_top);
     }
     if let Some(word) = quoted("unknown variant ") {
-        return format!("this cannot be \"{}\"; {}", cut(word), choices(word, &known));
+        return message!("flaw-no-choice").with("word", cut(word)).with_part("advice", advice_on_choice(word, &known));
     }
     if let Some(key) = quoted("missing field ") {
-        return format!("`{key}` is missing");
+        return message!("flaw-key-missing").with("key", key);
     }
-    let wanted = match expected {
-        _ if !found.starts_with("invalid ") => return message.to_owned(),
-        "u16" => "a whole number from 0 to 65535, without quotation marks",
-        "a boolean" => "true or false, without quotation marks",
-        "a string" | "string or map" | "map with a single key" | "unit" => "a text in quotation marks",
-        "a sequence" => "a list in [square brackets]; in TOML, each of several tables begins with its name in [[double ones]]",
-        "newtype variant" => "written with its label, as in { lowest = \"born\" }",
-        _ if expected == "a map" || expected.starts_with("struct ") => "a table of keys and values",
-        _ => expected,
-    };
-    format!("this must be {wanted}")
+    if !found.starts_with("invalid ") {
+        // Of a type's own error, serde keeps only the text. The key tells which type it was.
+        let refused = match field.rsplit('.').next() {
+            Some("method") => message!("flaw-no-method"),
+            Some("needs" | "bar") => message!("flaw-no-bar"),
+            _ => message!("flaw-unreadable"),
+        };
+        return refused.with("error", message);
+    }
+    match expected {
+        "u16" => message!("flaw-not-number").into(),
+        "a boolean" => message!("flaw-not-switch").into(),
+        "a string" | "string or map" | "map with a single key" | "unit" => message!("flaw-not-string").into(),
+        "a sequence" => message!("flaw-not-list").into(),
+        "newtype variant" => message!("flaw-not-labelled").with("example", "{ lowest = \"born\" }"),
+        _ if expected == "a map" || expected.starts_with("struct ") => message!("flaw-not-table").into(),
+        _ => message!("flaw-not-expected").with("error", expected),
+    }
 }
 
-fn unknown_key(key: &str, mut known: Vec<&str>, is_at_top: bool) -> String {
-    known.extend(QUESTION_KEYS.iter().filter(|_| is_at_top));
-    let hint = HINTS.iter().find(|(usual, _)| is_at_top && *usual == key).map(|(_, hint)| (*hint).to_owned());
-    let advice = hint.or_else(|| Some(format!("did you mean `{}`?", nearest(key, &known)?))).unwrap_or_else(|| {
-        let place = if is_at_top { "" } else { "; in TOML, a key for the whole question must stand above the first [table]" };
-        format!("the keys here are {}{place}", known.join(", "))
-    });
-    format!("there is no such key; {advice}")
+fn unknown_key(key: &str, mut known: Vec<&str>, is_at_top: bool) -> Cause {
+    if is_at_top {
+        if let Some((_, example)) = EXAMPLES.iter().find(|(usual, _)| *usual == key) {
+            return message!("flaw-no-key-write").with("example", example);
+        }
+        if let Some((_, near)) = SYNONYMS.iter().find(|(usual, _)| *usual == key) {
+            return message!("flaw-no-key-near").with("near", near);
+        }
+        known.extend(QUESTION_KEYS);
+    }
+    match nearest(key, &known) {
+        Some(near) => message!("flaw-no-key-near").with("near", near),
+        None if is_at_top => message!("flaw-no-key").with("keys", known.join(", ")),
+        None => message!("flaw-no-key-in-table").with("keys", known.join(", ")),
+    }
 }

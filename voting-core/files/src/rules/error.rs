@@ -2,23 +2,28 @@
 
 use std::fmt;
 
+use voting_count::internal::Cause;
 use voting_count::text::sanitize;
+
+use crate::english::message;
 
 /// A mistake in a file of rules, or in a table of labels. `Display` gives its line, its key and the reason.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RulesFileError {
     reason: String,
+    cause: Box<Cause>,
     field: Option<String>,
     line: Option<u64>,
 }
 
 impl RulesFileError {
-    pub(super) fn new(reason: impl fmt::Display) -> Self {
-        Self { reason: sanitize(&reason.to_string()).replace('\n', " "), field: None, line: None }
+    pub(super) fn new(cause: impl Into<Cause>) -> Self {
+        let cause: Cause = cause.into();
+        Self { reason: one_line(&cause.to_string()), cause: Box::new(cause), field: None, line: None }
     }
 
     pub(super) fn of_field(self, field: &str) -> Self {
-        Self { field: Some(sanitize(field).replace('\n', " ")).filter(|field| !field.is_empty()), ..self }
+        Self { field: Some(one_line(field)).filter(|field| !field.is_empty()), ..self }
     }
 
     pub(super) fn at(self, line: u64) -> Self {
@@ -42,18 +47,36 @@ impl RulesFileError {
     pub fn reason(&self) -> &str {
         &self.reason
     }
+
+    /// The reason alone, for any language.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cause(&self) -> &Cause {
+        &self.cause
+    }
+
+    /// The line, the key and the reason, for any language.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cause_with_place(&self) -> Cause {
+        let place = match (self.line, &self.field) {
+            (Some(line), Some(field)) => message!("flaw-at-line-and-key").with("line", line).with("key", field),
+            (Some(line), None) => message!("flaw-at-line").with("line", line),
+            (None, Some(field)) => message!("flaw-at-key").with("key", field),
+            (None, None) => return self.cause().clone(),
+        };
+        place.with_part("reason", self.cause().clone())
+    }
 }
 
 impl fmt::Display for RulesFileError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match (self.line, &self.field) {
-            (Some(line), Some(field)) => write!(f, "line {line}, `{field}`: ")?,
-            (Some(line), None) => write!(f, "line {line}: ")?,
-            (None, Some(field)) => write!(f, "`{field}`: ")?,
-            (None, None) => {}
-        }
-        f.write_str(&self.reason)
+        f.write_str(&one_line(&self.cause_with_place().to_string()))
     }
 }
 
 impl std::error::Error for RulesFileError {}
+
+fn one_line(text: &str) -> String {
+    sanitize(text).replace('\n', " ")
+}

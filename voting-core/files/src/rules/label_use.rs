@@ -5,10 +5,12 @@
 use std::collections::BTreeSet;
 
 use voting_count::bylaws::{Bylaws, Flaw, Labelled, Limit, Lists, TieStep};
+use voting_count::internal::{Cause, Message};
 use voting_count::text::join_with_and;
 
 use super::RulesFile;
 use super::spellings::{key, labels_of_rules, used_labels};
+use crate::english::message;
 use crate::syntax::words::{cut, nearest};
 
 /// The most labels or values that a message lists.
@@ -25,7 +27,7 @@ pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
         for (field, items) in [("only", &condition.only), ("except", &condition.except)] {
             let Some(first) = items.first() else { continue };
             if items.iter().all(|item| selects_nobody(bylaws, options, item)) {
-                return Err(Flaw::new(format!("conditions[{at}].{field}"), why_nobody(bylaws, field, first)));
+                return Err(Flaw::of(format!("conditions[{at}].{field}"), why_nobody(bylaws, field, first)));
             }
         }
     }
@@ -37,18 +39,20 @@ pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
             let used = used_labels(bylaws);
             alike.retain(|label| *label == limit.label || !used.iter().any(|used| used == label));
         }
-        check_spelling(&limit.label, &alike).map_err(|reason| Flaw::new(field.as_str(), reason))?;
+        check_spelling(&limit.label, &alike).map_err(|reason| Flaw::of(field.as_str(), reason))?;
         if let Some(value) = value_of_nobody(bylaws, limit) {
-            let advice = advice(value, values_of(bylaws, &limit.label), "its values are");
-            let reason =
-                format!("no candidate has `{}={}`, so this maximum would apply to nobody; {advice}", cut(&limit.label), cut(value));
-            return Err(Flaw::new(field, reason));
+            let advice = advice(value, values_of(bylaws, &limit.label), message!("flaw-values-are"));
+            let reason = message!("flaw-idle-maximum")
+                .with("label", cut(&limit.label))
+                .with("value", cut(value))
+                .with_part("advice", advice);
+            return Err(Flaw::of(field, reason));
         }
     }
     for (at, step) in bylaws.ties.iter().enumerate() {
         if let TieStep::Lowest(label) = step {
             let checked = check_spelling(label, &given_labels(bylaws)).and_then(|()| check_comparable(bylaws, label));
-            checked.map_err(|reason| Flaw::new(format!("ties[{at}]"), reason))?;
+            checked.map_err(|reason| Flaw::of(format!("ties[{at}]"), reason))?;
         }
     }
     Ok(())
@@ -172,59 +176,56 @@ fn selects_nobody(bylaws: &Bylaws, options: &[String], item: &str) -> bool {
     !options.iter().any(|name| name == item || has_it(name))
 }
 
-fn why_nobody(bylaws: &Bylaws, field: &str, item: &str) -> String {
+fn why_nobody(bylaws: &Bylaws, field: &str, item: &str) -> Cause {
     let (label, value) = item.split_once('=').unwrap_or((item, ""));
-    let effect = if field == "only" { "this condition would apply to nobody" } else { "this exception would apply to nobody" };
+    let effect = if field == "only" { message!("flaw-idle-condition") } else { message!("flaw-idle-exception") };
     if bylaws.lists.is_some() {
-        return format!("`{}` cannot select a list, because only its people have labels, so {effect}; name the list", cut(item));
+        return message!("flaw-list-label").with("item", cut(item)).with_part("effect", effect);
     }
     let values = values_of(bylaws, label);
     if values.contains(value) {
-        return format!("nobody with `{}` is on the ballot, so {effect}; check the names beside the labels", cut(item));
+        return message!("flaw-label-absent").with("item", cut(item)).with_part("effect", effect);
     }
     if !values.is_empty() {
-        let advice = advice(value, values, "its values are");
-        return format!("no candidate has `{}`, so {effect}; {advice}", cut(item));
+        let advice = advice(value, values, message!("flaw-values-are"));
+        return message!("flaw-no-value").with("item", cut(item)).with_part("effect", effect).with_part("advice", advice);
     }
     let labels = given_labels(bylaws);
-    let advice = if labels.is_empty() {
-        "give the label to those whom it is meant for (in a table, the heading must be exactly that), or remove the rule".to_owned()
-    } else {
-        advice(label, labels, "the labels are")
-    };
-    format!("no candidate has the label `{}`, so {effect}; {advice}", cut(label))
+    let advice =
+        if labels.is_empty() { message!("flaw-give-label").into() } else { advice(label, labels, message!("flaw-labels-are")) };
+    message!("flaw-no-label").with("label", cut(label)).with_part("effect", effect).with_part("advice", advice)
 }
 
-fn advice(typed: &str, known: BTreeSet<&str>, introduction: &str) -> String {
+fn advice(typed: &str, known: BTreeSet<&str>, listing: &'static Message) -> Cause {
     let known: Vec<&str> = known.into_iter().collect();
     if let Some(near) = nearest(typed, &known) {
-        return format!("did you mean `{}`? Correct the spelling, or remove the rule", cut(near));
+        return message!("flaw-respell").with("near", cut(near));
     }
-    let listed: Vec<String> = known.iter().take(MAX_LISTED).map(|word| format!("`{}`", cut(word))).collect();
-    format!("{introduction} {}. Correct the spelling, or remove the rule", join_with_and(&listed))
+    let listed = known.iter().take(MAX_LISTED).map(|word| message!("flaw-quoted").with("text", cut(word)));
+    Cause::from(listing).with_list("names", listed.collect())
 }
 
 /// [`Bylaws::check`] refuses any label that nobody has, but cannot suggest another.
-fn check_spelling(label: &str, given: &BTreeSet<&str>) -> Result<(), String> {
+fn check_spelling(label: &str, given: &BTreeSet<&str>) -> Result<(), Cause> {
     let given: Vec<&str> = given.iter().copied().collect();
     match nearest(label, &given) {
-        Some(near) if !given.contains(&label) => Err(format!(
-            "no candidate has the label `{}`, so this rule would do nothing; did you mean `{}`?",
-            cut(label),
-            cut(near)
-        )),
+        Some(near) if !given.contains(&label) => {
+            Err(message!("flaw-idle-rule-near").with("label", cut(label)).with("near", cut(near)))
+        }
         _ => Ok(()),
     }
 }
 
 /// The count puts shorter values first, so every year would come before every date.
-fn check_comparable(bylaws: &Bylaws, label: &str) -> Result<(), String> {
+fn check_comparable(bylaws: &Bylaws, label: &str) -> Result<(), Cause> {
     let values = || bylaws.candidates.iter().filter_map(|candidate| Some((&candidate.name, candidate.get(label)?)));
     let number = values().find(|(_, value)| value.parse::<u64>().is_ok());
     let date = values().find(|(_, value)| value.len() == 10 && value.split('-').map(str::len).eq([4, 2, 2]));
     let (Some((one, number)), Some((other, date))) = (number, date) else { return Ok(()) };
-    Err(format!(
-        "`{label}` is {number} for {one} but {date} for {other}, and a year or number cannot be compared with a date; \
-         give everybody a full date, or everybody a number"
-    ))
+    Err(message!("flaw-number-and-date")
+        .with("label", label)
+        .with("number", number)
+        .with("one", one)
+        .with("date", date)
+        .with("other", other))
 }

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use voting_count::bylaws::Labelled;
+use voting_count::internal::Cause;
 use voting_count::text::{text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
@@ -11,6 +12,7 @@ use super::{RulesFileError, dates};
 use crate::ballots::people::{MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
 use crate::ballots::{Account, Note};
 use crate::blt::clip;
+use crate::english::message;
 use crate::table::{Row, Table};
 
 /// The largest table of labels: a workbook with a thousand candidates and their statements.
@@ -40,37 +42,38 @@ pub fn read_labels(bytes: &[u8]) -> Result<Vec<Labelled>, RulesFileError> {
 #[doc(hidden)]
 pub fn read_labels_with_notes(bytes: &[u8]) -> Result<(Vec<Labelled>, Vec<Note>), RulesFileError> {
     if bytes.len() > MAX_LABELS_BYTES {
-        return Err(RulesFileError::new(format_args!("a table of labels can have at most {} MiB", MAX_LABELS_BYTES >> 20)));
+        return Err(RulesFileError::new(message!("flaw-table-size").with("most", MAX_LABELS_BYTES >> 20)));
     }
-    let table = Table::read(bytes, None).map_err(RulesFileError::new)?;
+    let table = Table::read(bytes, None).map_err(|error| RulesFileError::new(message!("flaw-table").with("error", error)))?;
     let head = headings(&table)?;
     let name_columns = names_or_first_column(head, &table);
     let (mut people, mut rows, mut lines) = (Vec::new(), Vec::new(), HashMap::new());
     for row in table.rows().filter(|row| row.line() > head.line() && !row.cells().eq(head.cells())) {
-        let wrong = |reason: &str| Err(RulesFileError::new(reason).at(row.line()));
+        let wrong = |cause: Cause| Err(RulesFileError::new(cause).at(row.line()));
         let name = text(&name_columns.iter().map(|column| row.cell(*column)).collect::<Vec<_>>().join(" "));
         if name.is_empty() || name.len() > MAX_TITLE_BYTES {
-            return wrong(&format!("this row needs a candidate's name, of at most {MAX_TITLE_BYTES} bytes"));
+            return wrong(message!("flaw-row-name").with("most", MAX_TITLE_BYTES));
         }
         if table.is_text() && row.len() > head.len() {
-            return wrong("this row has more cells than there are headings; put quotation marks around a cell that has a comma");
+            return wrong(message!("flaw-row-cells").into());
         }
         if let Some(first) = lines.insert(key(&name), row.line()) {
-            return wrong(&format!("`{}` already has a row, in line {first}", clip(&name)));
+            return wrong(message!("flaw-row-twice").with("name", clip(&name)).with("first", first));
         }
         if people.len() == MAX_OPTIONS {
-            return wrong(&format!("at most {MAX_OPTIONS} candidates can have labels"));
+            return wrong(message!("flaw-many-rows").with("most", MAX_OPTIONS));
         }
         people.push(Labelled::new(name));
         rows.push(row);
     }
     if people.is_empty() {
-        return Err(RulesFileError::new("the table has headings, but no candidates below them").at(head.line()));
+        return Err(RulesFileError::new(message!("flaw-no-rows")).at(head.line()));
     }
     let mut used = add_columns(&mut people, &rows, head, &name_columns)?;
     used.extend(name_columns);
-    let order = by_position(head, &rows, list_column(head, "list"))
-        .map_err(|error| RulesFileError::new(&error.what).at(error.line.unwrap_or(head.line())))?;
+    let order = by_position(head, &rows, list_column(head, "list")).map_err(|error| {
+        RulesFileError::new(message!("flaw-position").with("error", &error.what)).at(error.line.unwrap_or(head.line()))
+    })?;
     let mut notes = notes(&table, head, &rows, &used);
     notes.extend(note_on_order(head, &rows, &order).map(Note));
     if !table.is_text() && Table::sheets(bytes).is_ok_and(|sheets| sheets.len() > 1) {
@@ -109,7 +112,7 @@ fn headings(table: &Table) -> Result<Row<'_>, RulesFileError> {
     let has_several = |row: &Row<'_>| row.cells().filter(|cell| !cell.is_empty()).count() > 1 || row.len() == width.max(2);
     let mut first = table.rows().take(MAX_TITLE_ROWS).filter(has_several);
     let found = first.clone().find(|row| row.cells().any(names_a_person)).or_else(|| first.next());
-    found.ok_or_else(|| RulesFileError::new("a table of labels needs a column of names and one for each label, with headings"))
+    found.ok_or_else(|| RulesFileError::new(message!("flaw-no-headings")))
 }
 
 fn names_or_first_column(head: Row<'_>, table: &Table) -> Vec<usize> {
@@ -130,7 +133,7 @@ pub(crate) fn add_columns(
     taken: &[usize],
 ) -> Result<Vec<usize>, RulesFileError> {
     if head.len() > MAX_COLUMNS {
-        return Err(RulesFileError::new(format_args!("a table of labels can have at most {MAX_COLUMNS} columns")).at(head.line()));
+        return Err(RulesFileError::new(message!("flaw-many-columns").with("most", MAX_COLUMNS)).at(head.line()));
     }
     let (mut labels, mut spellings) = (Vec::new(), Spellings::default());
     let mut read = Vec::new();
@@ -141,7 +144,7 @@ pub(crate) fn add_columns(
             continue;
         }
         if labels.contains(&label) {
-            return Err(RulesFileError::new(format_args!("two columns are called `{}`", clip(&label))).at(head.line()));
+            return Err(RulesFileError::new(message!("flaw-column-twice").with("label", clip(&label))).at(head.line()));
         }
         dates::write_as_iso(&mut values);
         for (person, mut value) in people.iter_mut().zip(values).filter(|(_, value)| !NO_VALUE.contains(&key(value).as_str())) {

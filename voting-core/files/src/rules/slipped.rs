@@ -5,6 +5,7 @@ use voting_count::bylaws::Bylaws;
 
 use super::RulesFileError;
 use super::spellings::{key, used_labels};
+use crate::english::message;
 
 /// The keys of a file of rules, then those of a draft's question and of the command line that nobody would take for a label.
 const SETTINGS: [&str; 31] = [
@@ -76,10 +77,7 @@ impl Suspect {
 
     fn refusal(&self) -> RulesFileError {
         let label = &self.label;
-        let reason = format!(
-            "`{label}` looks like a setting, but here it is a label of one candidate, and no rule uses it; \
-             move it above the first [[candidates]], or remove it"
-        );
+        let reason = message!("flaw-slipped").with("label", label);
         RulesFileError::new(reason).of_field(&format!("candidates[{}].{label}", self.candidate))
     }
 }

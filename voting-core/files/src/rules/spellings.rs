@@ -6,6 +6,7 @@ use voting_count::bylaws::{Bylaws, Flaw, Labelled, Lists, TieStep};
 use voting_count::text::{distinct_part, tidied};
 
 use super::RulesFile;
+use crate::english::message;
 use crate::syntax::words::{cut, nearest};
 
 /// Returns what is left of a text without its capitals and spaces.
@@ -177,6 +178,6 @@ impl<'a> Names<'a> {
             return Ok(());
         }
         let near = nearest(typed, &self.0.iter().map(|(name, _)| *name).collect::<Vec<_>>());
-        near.map_or(Ok(()), |near| Err(Flaw::new(field, format!("`{}` is not on the ballot; did you mean `{near}`?", cut(typed)))))
+        near.map_or(Ok(()), |near| Err(Flaw::of(field, message!("flaw-absent-near").with("name", cut(typed)).with("near", near))))
     }
 }

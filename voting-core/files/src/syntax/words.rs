@@ -1,5 +1,9 @@
 //! Quotes what a user has typed, and guesses what they meant.
 
+use voting_count::internal::Cause;
+
+use crate::english::message;
+
 /// How alike two words must be, from 0 to 1, before one is suggested for the other.
 const LEAST_LIKENESS: f64 = 0.8;
 /// The most characters of the user's own text that a message repeats, and that are compared.
@@ -22,8 +26,13 @@ pub fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
 /// Lists some values, after the nearest one. That may be alike only in its spelling.
 #[must_use]
 pub fn choices(typed: &str, known: &[&str]) -> String {
+    advice_on_choice(typed, known).to_string()
+}
+
+/// Like [`choices`], for any language.
+pub(crate) fn advice_on_choice(typed: &str, known: &[&str]) -> Cause {
     match nearest(typed, known) {
-        Some(word) => format!("did you mean \"{}\"? If not, choose one of: {}", cut(word), known.join(", ")),
-        None => format!("choose one of: {}", known.join(", ")),
+        Some(word) => message!("flaw-choices-near").with("near", cut(word)).with("choices", known.join(", ")),
+        None => message!("flaw-choices").with("choices", known.join(", ")),
     }
 }

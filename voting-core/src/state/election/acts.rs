@@ -11,6 +11,7 @@ use super::votes::Surroundings;
 use crate::codec::Canonical as _;
 use crate::count::Roll;
 use crate::election::{Charter, DefinitionError, ElectionDefinition, Phase, Timing};
+use crate::english::message;
 use crate::entry::{Act, MAX_REASON_BYTES, OfficerAct, PaperStep};
 use crate::ids::{Digest, ElectionId, EntryHash};
 use crate::state::sealed::SealedState;
@@ -42,7 +43,7 @@ impl ElectionState {
             Act::OpenVote { definition, terms, is_ahead } => {
                 let mut vote = self.clone();
                 if terms.vote().is_none() && matches!(self.phase, Phase::Draft | Phase::Ready) {
-                    return Err(DefinitionError::Terms { reason: "only a meeting's vote can be defined and opened at once" }.into());
+                    return Err(DefinitionError::Terms { reason: message!("terms-open-at-once") }.into());
                 }
                 vote.set_charter(act.election, Charter { definition: definition.clone(), terms: terms.clone() }, true, around)?;
                 vote.open_vote(*is_ahead, around, (position, now))?;
@@ -101,7 +102,7 @@ impl ElectionState {
         charter.check_acceptable()?;
         // Authorities that know only version 1 must come to the same verdict on every act that they can read.
         if (format > 1) != has_terms {
-            return Err(DefinitionError::Terms { reason: "the act is not of the format version that this election needs" }.into());
+            return Err(DefinitionError::Terms { reason: message!("terms-format") }.into());
         }
         if !self.voters.is_empty() && definition.registrar != self.definition.registrar {
             return Err(self.wrong_phase("changing the registrar after voters were certified"));

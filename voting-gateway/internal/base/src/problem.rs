@@ -21,6 +21,7 @@ pub use self::field::describe_fields;
 pub use self::phases::{explanation, standing};
 #[cfg(feature = "openapi")]
 pub use self::response::{error_response, is_schema_mismatch, unknown_field};
+pub use self::words::cause_in;
 use crate::audit;
 
 tokio::task_local! {
@@ -214,6 +215,9 @@ impl From<Code> for Problem {
 impl From<Refusal> for Problem {
     fn from(refusal: Refusal) -> Self {
         let mut problem = Self::refused(refusal.code(), explanation(&refusal));
+        if let Refusal::Definition(error) = &refusal {
+            problem.0.translations = Self::from(error.clone()).0.translations;
+        }
         if let Refusal::AlreadyVoted { ballot, at, .. } = refusal {
             let body = &mut problem.0.body;
             (body.recorded_at, body.ballot_hash) = (Some(at.to_string()), Some(ballot.to_string()));

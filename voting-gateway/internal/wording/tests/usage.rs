@@ -1,5 +1,6 @@
 //! Compares the English messages with the ids that the sources of the gateway and its crates name.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -7,6 +8,8 @@ use voting_wording::Language;
 
 /// The folder that has the gateway and all its crates.
 const GATEWAY: &str = "../..";
+/// The folder that has the core, the count and the readers of files.
+const CORE: &str = "../../../voting-core";
 const PREFIXES: [&str; 6] = ["format-", "language-", "mail-", "minutes-", "practice-", "result-"];
 /// A source that has one of these asks for messages.
 const CALLS: [&str; 6] = [".say(", ".text(", ".template(", "Draft::new(", "texts::draft(", "impl Words"];
@@ -129,6 +132,31 @@ fn every_refusal_is_used_by_a_source_that_names_its_values() {
         }
     }
     assert!(unused.is_empty(), "no source asks for {unused:?}");
+}
+
+#[test]
+fn every_flaw_is_used_by_a_source_that_names_its_values() {
+    let sources: Vec<_> = files(Path::new(CORE), "rs").into_iter().map(read).collect();
+    let ids: Vec<_> = english_ids().into_iter().filter(|id| id.starts_with("flaw-") || id.starts_with("terms-")).collect();
+    assert!(ids.len() > 100, "the search is blind");
+    for id in ids {
+        let call = format!("message!(\"{id}\")");
+        let users: Vec<_> = sources.iter().filter(|source| source.contains(&call)).collect();
+        assert!(!users.is_empty(), "no source asks for {id}");
+        let text = Language::ENGLISH.template(&id, &[]);
+        for name in text.split('{').skip(1).filter_map(|rest| rest.split('}').next()) {
+            assert!(users.iter().all(|source| source.contains(&format!("(\"{name}\", "))), "a source gives {id} no ${name}");
+        }
+    }
+}
+
+/// `DefinitionError::message_id` finds the id by the text.
+#[test]
+fn no_two_reasons_against_terms_are_alike() {
+    let mut texts = BTreeSet::new();
+    for id in english_ids().iter().filter(|id| id.starts_with("terms-")) {
+        assert!(texts.insert(Language::ENGLISH.text(id)), "{id} has the text of another");
+    }
 }
 
 /// A reason that German lacks would appear in English, and nothing else would fail.

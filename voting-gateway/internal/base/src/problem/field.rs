@@ -5,6 +5,8 @@ use std::fmt::Display;
 use serde_json::{Value, json};
 use voting_api::codes::Code;
 use voting_core::election::{Contest, DefinitionError, MAX_ATTACHMENTS, MAX_CONTESTS, MAX_OPTIONS, Misfit};
+use voting_core::sealed::MAX_TRUSTEES;
+use voting_core::sealed::ceremony::SetupError;
 use voting_core::text::TextError;
 
 use super::Problem;
@@ -54,7 +56,7 @@ impl Problem {
 
     /// Returns the problem for a definition with these contests. With them, it can name the field that does not suit a method.
     pub fn invalid_definition(error: &DefinitionError, contests: &[Contest]) -> Self {
-        let Some((path, limit)) = locate(error, contests) else { return Self::new(Code::InvalidDefinition, error.to_string()) };
+        let Some((path, limit)) = locate(error, contests) else { return explained(error, None) };
         let mut problem = explained(error, limit);
         problem.0.reason = Some(problem.detail().to_owned());
         problem.0.body.detail = error.to_string();
@@ -101,8 +103,25 @@ fn explained(error: &DefinitionError, limit: Option<usize>) -> Problem {
         E::Settings { reason, .. } => invalid(reason.to_string()).translated("reason-method", &[]),
         E::Unreachable { reason, .. } => invalid((*reason).to_owned()).translated("reason-unreachable", &[]),
         E::Unsealable { reason, .. } => invalid(reason.to_string()).translated("reason-unsealable", &[]),
-        E::Question { reason, .. } => invalid((*reason).to_owned()),
-        E::Bylaws { flaw, .. } => invalid(flaw.to_string()),
+        E::Terms { reason } | E::Question { reason, .. } => {
+            let problem = invalid((*reason).to_owned());
+            match error.message_id() {
+                Some(id) => problem.translated(id, &[]),
+                None => problem,
+            }
+        }
+        E::Bylaws { flaw, .. } => invalid(flaw.to_string()).caused_by(flaw.cause()),
+        E::Trustees(reason) => {
+            let problem = invalid(error.to_string());
+            match reason {
+                SetupError::Parameters(_) => problem.translated("reason-trustees", &[("most", &MAX_TRUSTEES.to_string())]),
+                SetupError::Key { index, .. } => problem.translated("reason-trustee-key", &[("number", &index.to_string())]),
+                SetupError::SameKey { index } => problem.translated("reason-same-key", &[("number", &index.to_string())]),
+                _ => problem.translated("reason-trustee-keys", &[]),
+            }
+        }
+        E::MinBallots => invalid(error.to_string()).translated("reason-min-ballots", &[]),
+        E::Registrar(_) => invalid(error.to_string()).translated("reason-registrar", &[]),
         E::Times { .. } => invalid(error.to_string()).translated("reason-times", &[]),
         E::SameTrustee { name } => invalid(error.to_string()).translated("reason-same-trustee", &[("name", name)]),
         E::SealedBallot(_) | E::TooLong { .. } => invalid(error.to_string()).translated("reason-ballot-too-large", &[]),
@@ -158,7 +177,11 @@ pub fn describe_fields(schema: &mut Value) {
 
 #[cfg(test)]
 mod tests {
-    use voting_core::count::bylaws::Flaw;
+    use voting_core::count::bylaws::{Bylaws, Flaw, Limit};
+    use voting_core::crypto::KeyError;
+    use voting_core::election::CountMethodId;
+    use voting_core::formats::rules::{RulesFile, check_labels};
+    use voting_core::state::Refusal;
 
     use super::*;
 
@@ -176,5 +199,56 @@ mod tests {
         let flaw = Flaw::new("limits[0]", "no candidate has the label `employer`");
         let flawed = Problem::from(DefinitionError::Bylaws { contest: 0, flaw });
         assert_eq!(flawed.sentences()["en"], "No candidate has the label “employer”.");
+    }
+
+    fn german(error: DefinitionError) -> String {
+        Problem::from(error).sentences()["de"].clone()
+    }
+
+    #[test]
+    fn a_flaw_is_translated_and_still_equals_its_english() {
+        let mut bylaws = Bylaws::default();
+        bylaws.limits.push(Limit::at_most("employer", 1));
+        let flaw = bylaws.check(&Contest::new("Board", CountMethodId::Approval, ["Ada", "Bob"])).unwrap_err();
+        assert_eq!(flaw, Flaw::new("limits[0]", "no candidate has the label `employer`, so this rule would do nothing"));
+
+        let sentences = Problem::from(DefinitionError::Bylaws { contest: 0, flaw }).sentences();
+        assert_eq!(sentences.keys().collect::<Vec<_>>(), ["de", "en"]);
+        assert_eq!(sentences["en"], "No candidate has the label “employer”, so this rule would do nothing.");
+        assert_eq!(sentences["de"], "Niemand hat das Merkmal „employer“. Diese Regel hätte deshalb keine Wirkung.");
+    }
+
+    #[test]
+    fn the_parts_and_lists_of_a_flaw_are_translated_too() {
+        let rules = r#"
+            conditions = [{ measure = "votes", needs = "1/3", only = ["region=Quay"] }]
+            candidates = [{ name = "Ada", region = "North" }, { name = "Bob", region = "South" }]
+        "#;
+        let options = ["Ada".to_owned(), "Bob".to_owned()];
+        let bylaws = RulesFile::read(rules.as_bytes()).unwrap().bylaws_for(&options).unwrap();
+        let flaw = check_labels(&bylaws, &options).unwrap_err();
+        assert_eq!(
+            german(DefinitionError::Bylaws { contest: 0, flaw }),
+            "Niemand hat „region=Quay“. Diese Bedingung würde deshalb für niemanden gelten. Es gibt nur „North“ und „South“. \
+             Korrigieren Sie die Schreibweise, oder entfernen Sie die Regel."
+        );
+    }
+
+    #[test]
+    fn terms_questions_and_keys_are_refused_in_german() {
+        let terms = DefinitionError::Terms { reason: "an open election has no key" };
+        assert_eq!(german(terms.clone()), "Eine offene Wahl hat keinen Schlüssel.");
+        assert_eq!(Problem::from(terms.clone()).sentences()["en"], "An open election has no key.");
+        assert_eq!(Problem::from(Refusal::Definition(terms.clone())).sentences()["de"], german(terms));
+
+        let question = DefinitionError::Question { contest: 0, field: "reopen", reason: "there is no such option" };
+        assert_eq!(german(question), "Diese Option gibt es nicht.");
+        let same_key = DefinitionError::Trustees(SetupError::SameKey { index: 2 });
+        assert_eq!(german(same_key), "Der Schlüssel von Treuhänder 2 ist doppelt angegeben.");
+        assert_eq!(german(DefinitionError::MinBallots), "Die Mindestzahl an Stimmzetteln muss 1 oder größer sein.");
+        assert_eq!(
+            german(DefinitionError::Registrar(KeyError::Weak)),
+            "Der Schlüssel, der das Verzeichnis signiert, ist ungültig."
+        );
     }
 }

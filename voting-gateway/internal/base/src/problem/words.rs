@@ -4,10 +4,13 @@
 //! server need not know who asks, and a page loads no texts for it.
 //!
 //! A `reason-` message has no English, because an error of the core or the table of codes has that already.
+//! The core also brings the English of `flaws.ftl`, with the id of the message.
 
 use std::collections::BTreeMap;
 
 use voting_api::codes::Code;
+use voting_core::count::internal::{Cause, Message};
+use voting_core::text::sanitize;
 use voting_wording::Language;
 
 use super::Problem;
@@ -26,12 +29,16 @@ impl Problem {
         })
     }
 
-    /// Adds the message `id` in the languages that have it. The `detail` stays as it is.
+    /// Adds the message `id` in the other languages that have it. The `detail` stays as it is.
     pub fn translated(mut self, id: &str, values: &[(&str, &str)]) -> Self {
-        for words in Language::all() {
-            if words.has(id) {
-                self.0.translations.insert(words.tag().to_owned(), words.say(id, values));
-            }
+        self.0.translations.extend(translations(id, |words| words.say(id, values)));
+        self
+    }
+
+    /// Like [`Self::translated`], for what is wrong with rules.
+    pub fn caused_by(mut self, cause: Option<&Cause>) -> Self {
+        if let Some(cause) = cause {
+            self.0.translations.extend(translations(cause.id(), |words| cause_in(words, cause)));
         }
         self
     }
@@ -45,10 +52,21 @@ impl Problem {
     }
 
     fn said(code: Code, id: &str, say: impl Fn(Language) -> String) -> Self {
-        let others = Language::all().filter(|words| *words != Language::ENGLISH && words.has(id));
-        let translations = others.map(|words| (words.tag().to_owned(), say(words))).collect();
-        Self::new(code, say(Language::ENGLISH)).with_translations(translations)
+        Self::new(code, say(Language::ENGLISH)).with_translations(translations(id, say))
     }
+}
+
+/// Writes what is wrong with rules in a language. It may quote anything that was in a file.
+pub fn cause_in(words: Language, cause: &Cause) -> String {
+    let say = |message: &Message, values: &[(&str, &str)]| words.say(message.id, values);
+    let join = |items: &[String]| words.list(items);
+    sanitize(&cause.worded(&say, &join))
+}
+
+/// Returns what each language but English says, if it has the message `id`.
+fn translations(id: &str, say: impl Fn(Language) -> String) -> BTreeMap<String, String> {
+    let others = Language::all().filter(|words| *words != Language::ENGLISH && words.has(id));
+    others.map(|words| (words.tag().to_owned(), say(words))).collect()
 }
 
 /// Gives a reason that is written for a terminal its capital, quotation marks and full stop.

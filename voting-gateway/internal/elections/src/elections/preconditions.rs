@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use voting_api::awaits_nominations;
 use voting_api::codes::Code;
 use voting_core::count::Role;
-use voting_core::count::bylaws::{Bylaws, Flaw, TieStep};
+use voting_core::count::bylaws::{Bylaws, TieStep};
 use voting_core::election::{Charter, DefinitionError, ElectionDefinition, Timing};
 use voting_core::state::ElectionState;
-use voting_core::text::join_with_and;
 use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::roll::{Size, check_guardable, check_mixable, check_weight};
+use voting_wording::Language;
 
 use super::motions::check_sides;
 use super::namesakes::check_spellings;
@@ -67,7 +67,7 @@ pub fn check_draft(charter: &Charter) -> Result<(), DefinitionError> {
 /// Refuses a ballot that nominations have filled while its candidates lack the labels that its rules go by. Elsewhere a candidate
 /// without labels may be meant to have none, but a nominee who was overlooked would escape every limit. The label of a reserved seat
 /// is only for those who stand for it.
-pub fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
+pub fn check_labelled(charter: &Charter) -> Result<(), Problem> {
     if charter.terms.nominations().is_none() {
         return Ok(());
     }
@@ -80,20 +80,19 @@ pub fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
             let standing =
                 (0_u16..).zip(&contest.options).filter(|(option, _)| !contest.withdrawn.contains(option) && !is_answer(*option));
             let lacking = standing.filter(|(_, option)| !is_given(bylaws, label) || is_overlooked(bylaws, &option.name, &needed));
-            let names: Vec<_> = lacking.map(|(_, option)| format!("`{}`", option.name)).collect();
+            let names: Vec<&str> = lacking.map(|(_, option)| option.name.as_str()).collect();
             if !names.is_empty() {
-                let title = &contest.title;
-                let names = join_with_and(&names);
-                let mut reason =
-                    format!("the rules of `{title}` need the label `{label}`: edit the question, and add it for {names}");
-                if is_only_capped(bylaws, label) {
-                    reason.push_str(". If a nominee has none, enter a value that nobody else has, such as their own name");
-                }
-                return Err(DefinitionError::Bylaws { contest: at, flaw: Flaw::new("candidates", reason) });
+                let id = if is_only_capped(bylaws, label) { "refusal-label-needed-for-maximum" } else { "refusal-label-needed" };
+                let values = |words: Language| {
+                    let quoted: Vec<String> = names.iter().map(|name| words.say("flaw-quoted", &[("text", *name)])).collect();
+                    [("title", contest.title.clone()), ("label", label.to_owned()), ("names", words.list(&quoted))]
+                };
+                let problem = Problem::worded_by(Code::InvalidDefinition, id, values);
+                return Err(problem.about(&format!("contests[{at}].rules.candidates")));
             }
         }
     }
-    charter.check()
+    Ok(charter.check()?)
 }
 
 /// Whether a label serves only maximums, so that a value of one's own has the same effect as none.

@@ -358,7 +358,7 @@ fn a_question_keeps_its_rules_and_seats_and_is_announced_only_with_labels() {
     let closed = book.applied_to(&draft);
     assert_eq!((closed.definition.contests[0].seats, closed.terms.audiences()), (2, draft.terms.audiences()));
     assert_eq!(check_draft(&closed), Ok(()));
-    let refusal = check_labelled(&closed).unwrap_err().to_string();
+    let refusal = check_labelled(&closed).unwrap_err().detail().to_owned();
     assert!(
         refusal.contains("need the label `employer`") && refusal.contains("add it for `Ada`. If a nominee has none"),
         "{refusal}"

@@ -10,7 +10,8 @@ use voting_core::count::internal::Seating;
 use voting_core::election::{Contest, Phase};
 use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
-use voting_gateway_base::problem::Problem;
+use voting_gateway_base::problem::{Problem, cause_in};
+use voting_wording::Language;
 
 use super::mended::Mended;
 use super::offer::{Offer, Since, narrowed};
@@ -127,7 +128,8 @@ pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again
     }
     // For example, two minimums have lapsed and only one seat is open. The rules do not say which of them gets it.
     if let Err(flaw) = next.check(again) {
-        return Err(refused("refusal-run-off-unfit-rules", &[("flaw", &flaw.to_string())]));
+        let values = |words: Language| [("flaw", flaw.cause().map_or_else(|| flaw.to_string(), |cause| cause_in(words, cause)))];
+        return Err(Problem::worded_by(Code::NoRunOff, "refusal-run-off-unfit-rules", values));
     }
     Ok(next)
 }
