@@ -5,14 +5,13 @@ use std::path::{Path, PathBuf};
 
 use voting_config::Overrides;
 use voting_core::chains::MAX_CHAINS;
-use voting_core::crypto::SigningKey;
 use voting_core::epoch::Authority;
 use voting_core::ids::PartitionId;
 use voting_gateway_settings::{ServeSettings, WebhookSettings};
 
 use super::error::PlanError;
 use super::layout::ledger_file;
-use super::plan::{GatewayChoices, NetworkFiles, NetworkKeys, Plan};
+use super::plan::{GatewayChoices, NetworkFiles, Plan};
 use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER, refuse_if_moved};
 use crate::ledger::{RedbLedger, file_name};
 
@@ -54,7 +53,8 @@ impl Plan {
 
     fn migrate(&self, dir: &Path, data: &Path, choices: &GatewayChoices) -> Result<NetworkFiles, PlanError> {
         let migration = Migration::begin(data, dir)?;
-        let written = self.write_network(dir, choices, || Ok(migration.network()), |name, to| migration.copy_ledgers(name, to))?;
+        let written =
+            self.write_network(dir, choices, || Ok(migration.identity.clone()), |name, to| migration.copy_ledgers(name, to))?;
         migration.finish();
         Ok(written)
     }
@@ -82,13 +82,6 @@ impl Migration {
             drop(opened.map_err(|source| EmbeddedError::Ledger { name: name.clone(), source })?);
         }
         Ok(migration)
-    }
-
-    fn network(&self) -> NetworkKeys {
-        let Identity { genesis, authorities, officer, registrar, pseudonym_secret } = self.identity.clone();
-        let names = genesis.epoch.authorities.iter().map(|authority| authority.name.clone());
-        let authorities = names.zip(authorities).collect();
-        NetworkKeys { genesis, authorities, officer, registrar, pseudonyms: SigningKey::from_seed(pseudonym_secret) }
     }
 
     fn copy_ledgers(&self, authority: &str, to: &Path) -> Result<(), PlanError> {

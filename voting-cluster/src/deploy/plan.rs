@@ -15,7 +15,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use voting_core::crypto::SigningKey;
-use voting_core::epoch::{Authority, Epoch, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
+use voting_core::epoch::{Genesis, LeaderPolicy, QuorumRule};
 use voting_core::seams::Clock;
 use voting_gateway_settings::BackupSettings;
 
@@ -27,6 +27,7 @@ use super::keys::{KeyFileError, generate_key, write_key};
 use super::layout::FIRST_START;
 use super::systemd::{Service, with_writable};
 use crate::clock::ClockConfig;
+use crate::embedded::{EmbeddedConfig, Identity};
 
 /// The content of the first-start marker.
 const FIRST_START_TEXT: &str = "\
@@ -90,25 +91,15 @@ impl Plan {
     }
 
     /// Generates the keys and the genesis of a new network.
-    fn generate_keys(&self, clock: &dyn Clock) -> Result<NetworkKeys, PlanError> {
-        let quorum = self.quorum.threshold(self.authorities)?;
-        let authorities = (0..self.authorities).map(|n| named_key(format!("authority-{n}"))).collect::<Result<Vec<_>, _>>()?;
-        let [officer, registrar, pseudonyms] = [generate_key()?, generate_key()?, generate_key()?];
-        let genesis = Genesis {
+    fn generate_keys(&self, clock: &dyn Clock) -> Result<Identity, PlanError> {
+        let config = EmbeddedConfig {
             network: self.network.clone(),
-            founded_at: clock.now(),
-            epoch: Epoch {
-                number: 0,
-                authorities: authorities.iter().map(|(name, key)| Authority { name: name.clone(), key: key.public() }).collect(),
-                quorum,
-                leader: self.leader,
-                timers: Timers::default(),
-            },
-            officers: vec![Officer { name: "election office".to_owned(), key: officer.public() }],
-            partitions: 1,
+            authorities: Some(self.authorities),
+            quorum: Some(self.quorum),
+            leader: self.leader,
+            ..EmbeddedConfig::default()
         };
-        genesis.check()?;
-        Ok(NetworkKeys { genesis, authorities, officer, registrar, pseudonyms })
+        Identity::generate_with(&config, clock, || generate_key().map_err(PlanError::Key))
     }
 
     /// `fill` writes the initial content of each authority's data folder.
@@ -116,7 +107,7 @@ impl Plan {
         &self,
         dir: &Path,
         choices: &GatewayChoices,
-        network_keys: impl FnOnce() -> Result<NetworkKeys, PlanError>,
+        network_keys: impl FnOnce() -> Result<Identity, PlanError>,
         fill: impl Fn(&str, &Path) -> Result<(), PlanError>,
     ) -> Result<NetworkFiles, PlanError> {
         if self.gateways == 0 || self.gateways > 100 {
@@ -131,7 +122,10 @@ impl Plan {
         for folder in [&keys, &services] {
             fs::create_dir(folder).map_err(PlanError::file(folder))?;
         }
-        let NetworkKeys { genesis, authorities, officer, registrar, pseudonyms } = network_keys()?;
+        let Identity { genesis, authorities, officer, registrar, pseudonym_secret } = network_keys()?;
+        let names = genesis.epoch.authorities.iter().map(|authority| authority.name.clone());
+        let authorities: Vec<_> = names.zip(authorities).collect();
+        let pseudonyms = SigningKey::from_seed(pseudonym_secret);
         let office =
             [("officer", officer), ("registrar", registrar), ("pseudonyms", pseudonyms)].map(|(name, key)| (name.to_owned(), key));
         let office_name = genesis.network.clone();
@@ -247,15 +241,6 @@ struct GatewayFile {
     private_webhooks: bool,
     #[serde(flatten)]
     settings: GatewaySettings,
-}
-
-/// A network's genesis and all its secret keys.
-pub(super) struct NetworkKeys {
-    pub(super) genesis: Genesis,
-    pub(super) authorities: Vec<(String, SigningKey)>,
-    pub(super) officer: SigningKey,
-    pub(super) registrar: SigningKey,
-    pub(super) pseudonyms: SigningKey,
 }
 
 impl Messages {

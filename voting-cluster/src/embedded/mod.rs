@@ -268,6 +268,15 @@ impl Identity {
     /// # Errors
     /// [`EmbeddedError::Config`] for an invalid size or quorum, or [`EmbeddedError::Randomness`].
     pub fn generate(config: &EmbeddedConfig, clock: &dyn Clock) -> Result<Self, EmbeddedError> {
+        Self::generate_with(config, clock, random_key)
+    }
+
+    /// Like [`Identity::generate`], for a caller with its own errors.
+    pub(crate) fn generate_with<E: From<EpochError>>(
+        config: &EmbeddedConfig,
+        clock: &dyn Clock,
+        random_key: impl Fn() -> Result<SigningKey, E>,
+    ) -> Result<Self, E> {
         let n = config.authorities.unwrap_or(DEFAULT_AUTHORITIES);
         let quorum = config.quorum.unwrap_or(QuorumRule::Byzantine).threshold(n)?;
         let authorities = (0..n).map(|_| random_key()).collect::<Result<Vec<_>, _>>()?;
@@ -287,7 +296,7 @@ impl Identity {
             partitions: 1,
         };
         genesis.check()?;
-        Ok(Self { genesis, authorities, officer, registrar, pseudonym_secret: random_bytes()? })
+        Ok(Self { genesis, authorities, officer, registrar, pseudonym_secret: random_key()?.to_seed() })
     }
 
     /// Reads the identity in a data folder, or generates and writes one if there is none. Only an identity that was
@@ -403,14 +412,10 @@ fn open_store(common: &Common, has_run: bool) -> Result<Arc<dyn Store>, Embedded
     })
 }
 
-fn random_bytes() -> Result<[u8; 32], EmbeddedError> {
-    let mut bytes = [0; 32];
-    getrandom::fill(&mut bytes).map_err(|error| EmbeddedError::Randomness(error.to_string()))?;
-    Ok(bytes)
-}
-
 fn random_key() -> Result<SigningKey, EmbeddedError> {
-    random_bytes().map(SigningKey::from_seed)
+    let mut seed = [0; 32];
+    getrandom::fill(&mut seed).map_err(|error| EmbeddedError::Randomness(error.to_string()))?;
+    Ok(SigningKey::from_seed(seed))
 }
 
 /// A running network. Unless a method says otherwise, it refers to the main chain.
